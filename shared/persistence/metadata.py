@@ -40,3 +40,12 @@ def words_index(name: str) -> Index:
     return Index(
         name, words, postgresql_using="gin", postgresql_with={"gin_pending_list_limit": 256}
     )
+
+
+def lookup_index(name: str, column: str) -> Index:
+    """Finds rows by an id that only some of them have.
+
+    It does not begin with the tenant. Every statement names one, and while a table is young the
+    planner takes any index that does, to read all of that tenant's rows by it.
+    """
+    return Index(name, column, postgresql_where=text(f"{column} is not null"))

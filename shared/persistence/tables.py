@@ -8,6 +8,7 @@ from sqlalchemy import (
     Boolean,
     CheckConstraint,
     Column,
+    Computed,
     ForeignKeyConstraint,
     Identity,
     Index,
@@ -23,7 +24,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 from sqlalchemy.types import UserDefinedType
 
-from shared.persistence.metadata import metadata, moment, tenant_id, words_index
+from shared.persistence.metadata import lookup_index, metadata, moment, tenant_id, words_index
 
 
 class Xid8(UserDefinedType[int]):
@@ -191,14 +192,10 @@ domain_events = Table(
     Column("version", SmallInteger, nullable=False),
     Column("body", JSONB, nullable=False),
     moment("occurred_at", required=True),
+    # under row-level security no index is searched by ``->>``, which is not leakproof
+    Column("conversation_key", Text, Computed("body ->> 'conversation_id'", persisted=True)),
     Index("ix_domain_events_stream", "tenant_id", "tx", "id"),
-    Index(
-        "ix_domain_events_activity",
-        "tenant_id",
-        text("(body ->> 'conversation_id')"),
-        "id",
-        postgresql_where=text(ACTIVITY),
-    ),
+    Index("ix_domain_events_activity", "conversation_key", "id", postgresql_where=text(ACTIVITY)),
 )
 
 sends = Table(
@@ -235,8 +232,10 @@ sends = Table(
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
     UniqueConstraint("tenant_id", "conversation_id", "seq"),
-    Index("ix_sends_native", "tenant_id", "channel_id", "native_id"),
-    Index("ix_sends_reply", "tenant_id", "reply_id"),
+    lookup_index("ix_sends_reserved", "reserved_id"),
+    lookup_index("ix_sends_native", "native_id"),
+    lookup_index("ix_sends_echoed", "echoed_id"),
+    Index("ix_sends_reply", "reply_id"),
     Index(
         "ix_sends_unfinished",
         "tenant_id",
@@ -346,8 +345,13 @@ jobs = Table(
     ForeignKeyConstraint(["tenant_id", "batch_id"], ["job_batches.tenant_id", "job_batches.id"]),
     Index("ix_jobs_recent", "tenant_id", text("created_at DESC"), text("id DESC")),
     Index("ix_jobs_status_recent", "tenant_id", "status", text("created_at DESC"), text("id DESC")),
-    Index("ix_jobs_batch", "tenant_id", "batch_id"),
-    Index("ix_jobs_processing", "tenant_id", postgresql_where=text("status = 'PROCESSING'")),
+    lookup_index("ix_jobs_batch", "batch_id"),
+    Index(
+        "ix_jobs_open",
+        "status",
+        "tenant_id",
+        postgresql_where=text("status in ('QUEUED', 'PROCESSING', 'RETRYING')"),
+    ),
     Index(
         "ix_jobs_next_retry_at",
         "next_retry_at",

@@ -16,7 +16,7 @@ _UNKNOWN = text(
     SELECT DISTINCT given.native_id FROM unnest(CAST(:ids AS text[])) AS given(native_id)
     WHERE NOT EXISTS (SELECT FROM messages m WHERE m.tenant_id = :tenant
                       AND m.channel_id = :channel AND m.kind = 'message'
-                      AND m.native_id = given.native_id)
+                      AND m.direction IN ('in', 'out') AND m.native_id = given.native_id)
       AND NOT EXISTS (SELECT FROM sends s WHERE s.tenant_id = :tenant
                       AND s.channel_id = :channel
                       AND given.native_id IN (s.native_id, s.echoed_id))

@@ -146,7 +146,7 @@ _PARTICIPANTS = text(
 _BETWEEN = text(
     f"""
     SELECT id, name, body, occurred_at FROM domain_events
-    WHERE tenant_id = :tenant AND body->>'conversation_id' = :conversation
+    WHERE tenant_id = :tenant AND conversation_key = :conversation
       AND {ACTIVITY} AND id < :id
     ORDER BY id DESC LIMIT :limit
     """  # noqa: S608 - only our own condition is put in

@@ -88,6 +88,7 @@ class SqlMessageStore:
             .where(
                 messages.c.tenant_id == self._tenant_id,
                 messages.c.channel_id == channel_id,
+                messages.c.direction.in_(("in", "out")),  # in the index it stands before the id
                 messages.c.kind == "message",
                 messages.c.native_id == native_id,
             )

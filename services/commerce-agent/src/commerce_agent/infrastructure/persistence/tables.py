@@ -20,7 +20,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TSVECTOR, UUID
 
-from shared.persistence.metadata import NOW, metadata, moment, tenant_id, words_index
+from shared.persistence.metadata import NOW, lookup_index, metadata, moment, tenant_id, words_index
 from shared.persistence.tables import Xid8
 
 customers = Table(
@@ -54,6 +54,7 @@ customer_aliases = Table(
     moment("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "address"),
     ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),
+    Index("ix_customer_aliases_hidden", "tenant_id", postgresql_where=text("address like '%@lid'")),
     Index("ix_customer_aliases_customer", "tenant_id", "customer_id"),
 )
 """A customer's WhatsApp addresses: ``628…@c.us`` and ``…@lid``."""
@@ -104,6 +105,12 @@ conversations = Table(
     UniqueConstraint("tenant_id", "channel_id", "customer_id"),
     ForeignKeyConstraint(["tenant_id", "assignee"], ["memberships.tenant_id", "memberships.id"]),
     Index("ix_conversations_latest", "tenant_id", text(f"{LATEST} DESC"), text("id DESC")),
+    Index("ix_conversations_customer", "customer_id"),
+    Index(
+        "ix_conversations_unanswered",
+        "first_unanswered_at",
+        postgresql_where=text("owner = 'ai' and first_unanswered_at is not null"),
+    ),
     Index("ix_conversations_next", "next_at", postgresql_where=text("next_at is not null")),
     CheckConstraint("owner in ('ai', 'person', 'paused')", name="owner"),
     CheckConstraint("status in ('open', 'pending', 'snoozed', 'resolved')", name="status"),
@@ -145,7 +152,7 @@ messages = Table(
     ),
     UniqueConstraint("tenant_id", "channel_id", "direction", "kind", "native_id"),
     Index("ix_messages_thread", "tenant_id", "conversation_id", "received_at"),
-    Index("ix_messages_answered_by", "tenant_id", "answered_by"),
+    lookup_index("ix_messages_answered_by", "answered_by"),
     Index(
         "ix_messages_unanswered",
         "tenant_id",
@@ -222,7 +229,8 @@ turns = Table(
         unique=True,
         postgresql_where=text("state = 'open'"),
     ),
-    Index("ix_turns_reply", "tenant_id", "reply_id"),
+    Index("ix_turns_conversation", "conversation_id", "started_at"),
+    lookup_index("ix_turns_reply", "reply_id"),
     CheckConstraint("state in ('open', 'ended')", name="state"),
 )
 

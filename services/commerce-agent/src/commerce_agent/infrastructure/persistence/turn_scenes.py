@@ -48,7 +48,7 @@ _HISTORY = f"""
             UNION ALL
             (SELECT 'platform', 'text', body->>'note', '{{}}', occurred_at, 0
              FROM domain_events
-             WHERE tenant_id = :tenant AND body->>'conversation_id' = CAST(c.id AS text)
+             WHERE tenant_id = :tenant AND conversation_key = CAST(c.id AS text)
                AND {ACTIVITY} AND name = 'conversation.returned'
              ORDER BY id DESC LIMIT :limit)
         ) AS said ORDER BY at DESC, tie DESC LIMIT :limit
@@ -87,11 +87,13 @@ _RECENT_REPLIES = """
       AND state <> 'cancelled' AND created_at > moment.now - CAST(:replies_within AS interval)
 """
 _RECENT_TURNS = """
-    SELECT count(*) FROM turns o
-    JOIN conversations theirs ON theirs.tenant_id = o.tenant_id AND theirs.id = o.conversation_id
-    WHERE o.tenant_id = :tenant AND theirs.customer_id = c.customer_id
-      AND o.started_at > moment.now - CAST(:turns_within AS interval)
+    SELECT CAST(sum((
+        SELECT count(*) FROM turns o WHERE o.tenant_id = :tenant AND o.conversation_id = theirs.id
+        AND o.started_at > moment.now - CAST(:turns_within AS interval))) AS bigint)
+    FROM conversations theirs
+    WHERE theirs.tenant_id = :tenant AND theirs.customer_id = c.customer_id
 """
+"""No join: planned for young tables, that reads all conversations for each of the shop's turns."""
 _IS_OVER_BUDGET = f"""
     SELECT FROM llm_budgets b LEFT JOIN llm_usage u ON u.tenant_id = b.tenant_id
         AND u.day = CAST(moment.now AT TIME ZONE shop.timezone AS date)
