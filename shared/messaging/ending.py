@@ -14,9 +14,9 @@ async def end(tasks: Iterable[asyncio.Task[Any]], *, within: float = float("inf"
     Once is not enough: until Python 3.12 ``asyncio.wait_for``, which drivers use, forgets a
     cancellation that meets the answer it waits for.
     """
+    running = {task for task in tasks if not task.done()}
     loop = asyncio.get_running_loop()
     last = loop.time() + within
-    running = set(tasks)
     while running and loop.time() < last:
         for task in running:
             task.cancel()

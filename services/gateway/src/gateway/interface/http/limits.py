@@ -100,12 +100,13 @@ class RequestLimits:
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
-        refused = _refuse(scope)
+        limit = _limit(scope)
+        refused = _refuse(scope, limit)
         if refused is not None:
             await errors.response(errors.of_http(refused), scope)(scope, receive, send)
             return
-        patience = self._patience if _limit(scope) < CHAT_FILE_BYTES else _LONG_PATIENCE
-        await self._app(scope, _Bounded(receive, _limit(scope), patience), send)
+        patience = self._patience if limit < CHAT_FILE_BYTES else _LONG_PATIENCE
+        await self._app(scope, _Bounded(receive, limit, patience), send)
 
 
 class _Bounded:
@@ -153,10 +154,10 @@ def _is_sheet(scope: Scope) -> bool:
     return path.startswith("/v1/crm/tenants/") and path.endswith("/import")
 
 
-def _refuse(scope: Scope) -> HTTPException | None:
+def _refuse(scope: Scope, limit: int) -> HTTPException | None:
     if "\0" in scope["path"] or b"%00" in scope["query_string"] or b"\0" in scope["query_string"]:
         return HTTPException(400, "an address holds no NUL")
     for name, value in scope["headers"]:
-        if name == b"content-length" and value.isdigit() and int(value[:12]) > _limit(scope):
-            return ContentTooLarge(_limit(scope))
+        if name == b"content-length" and value.isdigit() and int(value[:12]) > limit:
+            return ContentTooLarge(limit)
     return None

@@ -6,8 +6,6 @@ from typing import Any, TypeVar
 
 from fastapi import Request
 
-from shared.messaging.ending import end
-
 T = TypeVar("T")
 
 
@@ -16,15 +14,20 @@ async def while_connected(request: Request, waiting: Coroutine[Any, Any, T], oth
 
     The request's body has been read before.
     """
-    wait = asyncio.create_task(waiting)
-    hung_up = asyncio.create_task(_disconnected(request))
     try:
-        await asyncio.wait({wait, hung_up}, return_when=asyncio.FIRST_COMPLETED)
-        return wait.result() if wait.done() else otherwise
-    finally:
-        await end([wait, hung_up])
+        async with asyncio.timeout(None) as patience:
+            watching = asyncio.create_task(_end_with_the_connection(request, patience))
+            try:
+                return await waiting
+            finally:
+                watching.cancel()
+    except TimeoutError:
+        if not patience.expired():
+            raise
+        return otherwise
 
 
-async def _disconnected(request: Request) -> None:
+async def _end_with_the_connection(request: Request, patience: asyncio.Timeout) -> None:
     while (await request.receive())["type"] != "http.disconnect":
         pass
+    patience.reschedule(asyncio.get_running_loop().time())
