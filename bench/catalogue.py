@@ -30,7 +30,7 @@ class Catalogue:
         _write(file, count)
         seconds: list[float] = []
         growth: list[float] = []
-        async with PostgresForTests(private=True) as server:
+        async with PostgresForTests(private=True, embedded=True) as server:
             for number in range(options.rounds):
                 db = await server.database()
                 await rows.a_tenant(db)

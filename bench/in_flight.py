@@ -68,7 +68,9 @@ class InFlight:
         found: list[Row] = []
         async with AsyncExitStack() as entered:
             redis = entered.enter_context(RedisForTests(private=True))
-            server = await entered.enter_async_context(PostgresForTests(private=True))
+            server = await entered.enter_async_context(
+                PostgresForTests(private=True, embedded=True)
+            )
             assert server.server is not None
             assert server.server.process is not None
             postmaster = server.server.process.pid

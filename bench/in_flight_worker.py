@@ -26,7 +26,7 @@ from bench.shop import open_worker
 from shared.config.settings import PlatformSettings
 from shared.messaging.consume import consume
 from shared.messaging.port import Queue
-from shared.observability.process import loop_factory
+from shared.observability.process import run_tuned
 
 _GO_ON = asyncio.Event()
 
@@ -98,5 +98,4 @@ def _memory() -> dict[str, float]:
 if __name__ == "__main__":
     if os.environ.get("BENCH_TRACE") == "1":
         tracemalloc.start()
-    with asyncio.Runner(loop_factory=loop_factory()) as runner:
-        runner.run(main())
+    run_tuned(main())

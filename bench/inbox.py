@@ -117,7 +117,7 @@ class Inbox:
     title = f"The list of {CONVERSATIONS:,} conversations: milliseconds of its statement"
 
     async def run(self, options: Options) -> list[Row]:
-        async with PostgresForTests(private=True) as server:
+        async with PostgresForTests(private=True, embedded=True) as server:
             db = await server.database()
             shop = await _fill(db, options.count(CONVERSATIONS))
             async with open_database(db.settings) as database:

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from tests.support.postgres import installed_bin_dir
+from ai_platform.embedded.binaries import wheel_bin_dir
 from tests.support.rabbitmq import installed_broker
 
 _TICKS = os.sysconf("SC_CLK_TCK")
@@ -35,11 +35,9 @@ def _first(pattern: str, path: str) -> str:
 
 
 def _postgresql() -> str:
-    folder = installed_bin_dir()
-    if folder is None:
-        return "from the wheel"
+    """The embedded one, which every scenario runs on."""
     answer = subprocess.run(
-        [folder / "postgres", "--version"], capture_output=True, text=True, check=True
+        [wheel_bin_dir() / "postgres", "--version"], capture_output=True, text=True, check=True
     )
     return answer.stdout.split()[-1 if "(" not in answer.stdout else 2]
 

@@ -92,7 +92,7 @@ class Platform:
     def __init__(self, folder: Path, *, settings: Mapping[str, str] | None = None) -> None:
         self.folder = folder
         self.port = free_port()
-        self._postgres = PostgresForTests(private=True)
+        self._postgres = PostgresForTests(private=True, embedded=True)
         self._settings = settings or {}
         self._pepper = new_secret_key()
         self.processes: dict[str, Process] = {}

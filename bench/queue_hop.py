@@ -210,7 +210,7 @@ async def _full_load(engine: Engine, count: int) -> Load:
 async def _engines(folder: Path) -> AsyncIterator[list[Engine]]:
     """All at once: who has nothing to do costs next to nothing."""
     async with AsyncExitStack() as entered:
-        postgres = await entered.enter_async_context(PostgresForTests(private=True))
+        postgres = await entered.enter_async_context(PostgresForTests(private=True, embedded=True))
         broker = entered.enter_context(RabbitForTests(private=True))
         assert postgres.server is not None
         assert postgres.server.process is not None

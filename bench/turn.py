@@ -10,7 +10,7 @@ nothing is shared between two.
 import asyncio
 import gc
 import time
-from collections.abc import Coroutine, Sequence
+from collections.abc import Sequence
 from contextlib import ExitStack
 from datetime import timedelta
 from statistics import median
@@ -58,7 +58,7 @@ from shared.kernel.clock import utc_now
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
 from shared.messaging.port import Queue
 from shared.messaging.rows import QueueRows
-from shared.observability.process import loop_factory
+from shared.observability.process import run_tuned
 from tests.support import rows
 from tests.support.memory_journal import MemoryJournal
 from tests.support.postgres import PostgresForTests, TestDatabase
@@ -98,12 +98,12 @@ class Turn:
 
     async def run(self, options: Options) -> list[Row]:
         structlog.configure(wrapper_class=structlog.make_filtering_bound_logger(40))
-        return await asyncio.to_thread(_in_a_loop_of_workers, self._measure(options))
+        return await asyncio.to_thread(run_tuned, self._measure(options))
 
     async def _measure(self, options: Options) -> list[Row]:
         with ExitStack() as entered:
             redis = entered.enter_context(RedisForTests(private=True))
-            async with PostgresForTests(private=True) as server:
+            async with PostgresForTests(private=True, embedded=True) as server:
                 assert server.server is not None
                 assert server.server.process is not None
                 db = await server.database()
@@ -122,12 +122,6 @@ class Turn:
             "fifths are LangGraph's own run of a graph, although it has one node and one step."
         )
         return measured
-
-
-def _in_a_loop_of_workers(measured: Coroutine[Any, Any, list[Row]]) -> list[Row]:
-    """Our workers run on another event loop than ``asyncio.run`` makes, where it is installed."""
-    with asyncio.Runner(loop_factory=loop_factory()) as runner:
-        return runner.run(measured)
 
 
 def settings_for(db: TestDatabase, redis: RedisForTests, **llm: Any) -> PlatformSettings:

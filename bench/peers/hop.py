@@ -21,6 +21,8 @@ from uuid import UUID
 
 import structlog
 
+from shared.observability.process import run_tuned
+
 BODY = "x" * 1400
 """With what surrounds it a message has about 1.5 KB."""
 IN_FLIGHT = 100
@@ -39,7 +41,8 @@ class Producer(ABC):
             sending = set()
             for number in numbers:
                 due = began + number / rate
-                await asyncio.sleep(max(0, due - time.monotonic()))
+                while (early := due - time.monotonic()) > 0:  # noqa: ASYNC110 - libuv rounds down too
+                    await asyncio.sleep(early)
                 sending.add(asyncio.create_task(self.send(number, due)))
             await asyncio.gather(*sending)
         else:
@@ -336,7 +339,7 @@ def main() -> None:
     # standard output is for answers
     structlog.configure(logger_factory=structlog.PrintLoggerFactory(sys.stderr))
     with contextlib.suppress(KeyboardInterrupt):
-        asyncio.run(_serve(engine, role))
+        run_tuned(_serve(engine, role))
 
 
 if __name__ == "__main__":

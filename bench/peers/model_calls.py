@@ -31,7 +31,7 @@ from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.llm.prepared import ToolSet
 from shared.config.settings import LlmSettings
-from shared.observability.process import loop_factory
+from shared.observability.process import run_tuned
 
 AT_ONCE = 100
 _MESSAGES: list[BaseMessage] = [
@@ -90,5 +90,4 @@ async def _many(call: Call, calls: int) -> None:
 
 if __name__ == "__main__":
     structlog.configure(logger_factory=structlog.PrintLoggerFactory(sys.stderr))
-    with asyncio.Runner(loop_factory=loop_factory()) as runner:
-        print(json.dumps(runner.run(main(sys.argv[1], int(sys.argv[2]), int(sys.argv[3])))))
+    print(json.dumps(run_tuned(main(sys.argv[1], int(sys.argv[2]), int(sys.argv[3])))))

@@ -5,6 +5,8 @@ import sys
 
 import uvicorn
 
+from gateway.interface.http.protocol import BoundedHttp
+
 
 def main() -> None:
     module, port = sys.argv[1:]
@@ -17,6 +19,8 @@ def main() -> None:
         access_log=False,
         server_header=False,
         proxy_headers=False,
+        http=BoundedHttp,
+        ws="none",
     )
 
 

@@ -4,7 +4,8 @@ import asyncio
 import gc
 import signal
 import sys
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Coroutine, Mapping
+from typing import Any, TypeVar
 
 import structlog
 from pydantic import ValidationError
@@ -13,6 +14,7 @@ from shared.config.settings import PlatformSettings
 from shared.observability import logging
 from shared.observability.metrics import serve_metrics
 
+T = TypeVar("T")
 Serve = Callable[[PlatformSettings, asyncio.Event], Awaitable[None]]
 """Runs a service until the event is set, then finishes what it holds and returns."""
 
@@ -37,11 +39,15 @@ def run_services(process: str, services: Mapping[str, Serve]) -> None:
     except ValidationError as error:
         sys.exit(_settings_problem(error))
     logging.configure(process, settings.observability)
+    if not run_tuned(_run(process, settings, services)):
+        sys.exit(1)
+
+
+def run_tuned(work: Coroutine[Any, Any, T]) -> T:
+    """`asyncio.run` with the event loop and the garbage collector as a service has them."""
     _spare_the_collector()
     with asyncio.Runner(loop_factory=loop_factory()) as runner:
-        fine = runner.run(_run(process, settings, services))
-    if not fine:
-        sys.exit(1)
+        return runner.run(work)
 
 
 def _spare_the_collector() -> None:
