@@ -77,6 +77,7 @@ async def _servers(entered: AsyncExitStack, folder: Path, platform: Platform) ->
     broker = entered.enter_context(RabbitForTests(private=True))
     events = await platform.postgres.database(migrated=False)
     environment = {
+        "DATABASE_URL": (await platform.postgres.database()).url,
         "BENCH_SECRET": platform.webhook_secret,
         "BENCH_DATABASE_URL": events.owner_url,
         "BENCH_RABBITMQ_URL": broker.url,
@@ -106,6 +107,7 @@ async def _servers(entered: AsyncExitStack, folder: Path, platform: Platform) ->
     return {
         "bare_asgi": await peer("bare_asgi", most=45_000),
         "floor": await peer("group_commit", most=25_000, store=platform.postgres_pid),
+        "inbox_alone": await peer("inbox_alone", most=20_000, store=platform.postgres_pid),
         "ours": ours,
         "usual_design": await peer("usual_design", most=3_000, store=platform.postgres_pid),
         "rabbitmq_publish": await peer("rabbitmq_publish", most=4_000, store=broker.pid),
@@ -180,7 +182,6 @@ def _closed_rows(runs: Runs) -> list[Row]:
                 goal=2.5,
                 better="lower",
             ),
-            row(f"{prefix}.floor_vs_bare_asgi", ratios(rate["floor"], rate["bare_asgi"])),
             row(
                 f"{prefix}.floor_cpu_vs_bare_asgi",
                 ratios(cpu["floor"], cpu["bare_asgi"]),
@@ -193,6 +194,11 @@ def _closed_rows(runs: Runs) -> list[Row]:
                 ratios(rate["ours"], rate["rabbitmq_publish"]),
                 goal=5,
             ),
+        ]
+        rows += [
+            row(f"{prefix}.{least}_vs_{peer}", ratios(rate[least], rate[peer]))
+            for least in ("floor", "inbox_alone")
+            for peer in ("bare_asgi", "usual_design", "rabbitmq_publish")
         ]
         for name, each in of.items():
             rows += _figures(f"{prefix}.{name}", each)

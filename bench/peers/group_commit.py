@@ -3,7 +3,6 @@ signature, and one INSERT for all who wait, on one raw connection. No second loo
 metrics, limits, patience, headers), no work for anybody to do, no hash to know a body again by."""
 
 import asyncio
-import hmac
 import os
 from typing import Any
 from uuid import uuid4
@@ -11,9 +10,10 @@ from uuid import uuid4
 import asyncpg
 
 from bench.peers import bare_asgi
+from shared.security.signatures import hmac_sha512_matches
 from tests.support.postgres import plain
 
-SECRET = os.environ["BENCH_SECRET"].encode()
+SECRET = os.environ["BENCH_SECRET"]
 _TABLE = "CREATE TABLE IF NOT EXISTS floor_events (id uuid PRIMARY KEY, body bytea NOT NULL)"
 _STORE = "INSERT INTO floor_events SELECT * FROM unnest($1::uuid[], $2::bytea[])"
 
@@ -40,6 +40,18 @@ class Group:
                 stored.set_result(None)
 
 
+async def signed_body(scope: Any, receive: Any) -> bytes:
+    message = await receive()
+    body: bytes = message["body"]
+    while message.get("more_body", False):
+        message = await receive()
+        body += message["body"]
+    given = next(value for name, value in scope["headers"] if name == b"x-webhook-hmac")
+    if not hmac_sha512_matches(SECRET, body, given.decode()):
+        raise PermissionError
+    return body
+
+
 async def app(scope: Any, receive: Any, send: Any) -> None:
     if scope["type"] == "lifespan":
         await receive()
@@ -51,14 +63,6 @@ async def app(scope: Any, receive: Any, send: Any) -> None:
         await connection.close()
         await send({"type": "lifespan.shutdown.complete"})
         return
-    message = await receive()
-    body = message["body"]
-    while message.get("more_body", False):
-        message = await receive()
-        body += message["body"]
-    given = next(value for name, value in scope["headers"] if name == b"x-webhook-hmac")
-    if not hmac.compare_digest(hmac.digest(SECRET, body, "sha512").hex().encode(), given):
-        raise PermissionError
-    await scope["state"]["group"].store(body)
+    await scope["state"]["group"].store(await signed_body(scope, receive))
     await send(bare_asgi.START)
     await send(bare_asgi.BODY)

@@ -6,11 +6,12 @@ import sys
 import uvicorn
 
 from gateway.interface.http.protocol import BoundedHttp
+from shared.observability.process import run_tuned
 
 
 def main() -> None:
     module, port = sys.argv[1:]
-    uvicorn.run(
+    config = uvicorn.Config(
         f"{module}:app",
         host="127.0.0.1",
         port=int(port),
@@ -22,6 +23,8 @@ def main() -> None:
         http=BoundedHttp,
         ws="none",
     )
+    config.load()
+    run_tuned(uvicorn.Server(config).serve())
 
 
 if __name__ == "__main__":
