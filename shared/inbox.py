@@ -20,7 +20,7 @@ import structlog
 from prometheus_client import Counter, Histogram
 
 from shared.kernel.errors import Unavailable
-from shared.kernel.ids import TenantId, new_ids
+from shared.kernel.ids import TenantId, new_id_numbers
 from shared.messaging.port import Queue
 from shared.persistence.database import DRIVER_ERRORS, Database, SystemRole
 
@@ -29,9 +29,9 @@ log = structlog.get_logger()
 _MAX_ROWS = 500
 _MAX_BYTES = 4_000_000
 _STATEMENT_SECONDS = 5.0
-_WAKE_SECONDS = 0.02
-"""While batch follows upon batch, workers are told no more often: they have enough to do, and each
-notification is a transaction of its own."""
+_WAKE_SECONDS = 0.05
+"""Workers are told of a lone event at once, and of a stream no more often than this: each
+notification is a transaction of its own, and so is the claim that follows it."""
 _LOST = (
     OSError,
     asyncpg.InterfaceError,
@@ -103,7 +103,8 @@ class InboxWriter:
         self._waiting: deque[_Waiting] = deque()
         self._arrived = asyncio.Event()
         self._closing = False
-        self._woke = float("-inf")
+        self._woke = 0.0
+        self._waking: asyncio.TimerHandle | None = None
         self._connection: asyncpg.Connection | None = None
 
     async def __aenter__(self) -> Self:
@@ -120,6 +121,9 @@ class InboxWriter:
         self._closing = True
         self._arrived.set()
         await self._flusher
+        if self._waking is not None:
+            self._waking.cancel()
+            self._wake()
         await self._disconnect()
 
     async def accept(self, event: InboxEvent) -> None:
@@ -165,10 +169,12 @@ class InboxWriter:
         else:  # one of them is at fault: only that one is refused
             for waiting in batch:
                 self._settle([waiting], await self._store([waiting]))
-        now = self._loop.time()
-        if not self._waiting or now - self._woke >= _WAKE_SECONDS:
-            self._woke = now
-            self._database.waker.wake(Queue.CRM_TASKS)
+        if self._waking is None:
+            self._waking = self._loop.call_at(self._woke + _WAKE_SECONDS, self._wake)
+
+    def _wake(self) -> None:
+        self._waking, self._woke = None, self._loop.time()
+        self._database.waker.wake(Queue.CRM_TASKS)
 
     async def _store(self, batch: list[_Waiting]) -> Exception | None:
         """Run the statement, twice if the connection broke: doing it again is harmless."""
@@ -225,11 +231,11 @@ class InboxWriter:
 def _columns(batch: list[_Waiting]) -> tuple[object, ...]:
     events = [event for event, _ in batch]
     tenants, sources, endpoints, bodies, headers = zip(*events, strict=True)
-    return (
-        new_ids(len(events)),
-        tenants,
+    return (  # ids as text: of any other object in an array the driver asks whether it is one too
+        [number.to_bytes(16).hex() for number in new_id_numbers(len(events))],
+        [tenant.bytes.hex() for tenant in tenants],
         sources,
-        endpoints,
+        [endpoint.bytes.hex() for endpoint in endpoints],
         bodies,
         [sha256(body).digest() for body in bodies],
         _json(headers),

@@ -21,11 +21,16 @@ _last = 0
 
 def new_id() -> UUID:
     """Return a UUIDv7 (RFC 9562) that is greater than every one this process made before."""
-    return new_ids(1)[0]
+    return UUID(int=new_id_numbers(1)[0])
 
 
 def new_ids(count: int) -> list[UUID]:
     """So many rising ids, for less than the price of asking for each."""
+    return [UUID(int=number) for number in new_id_numbers(count)]
+
+
+def new_id_numbers(count: int) -> list[int]:
+    """The same as integers, for who only passes them on."""
     global _last
     with _lock:
         # 48 bits of milliseconds and 12 bits of sub-millisecond fraction, as RFC 9562 method 3
@@ -36,6 +41,6 @@ def new_ids(count: int) -> list[UUID]:
     return [_uuid7(stamp + number, bits) for number, bits in enumerate(random)]
 
 
-def _uuid7(stamp: int, bits: int) -> UUID:
+def _uuid7(stamp: int, bits: int) -> int:
     value = ((stamp >> 12) << 80) | (0x7 << 76) | ((stamp & 0xFFF) << 64) | (0b10 << 62)
-    return UUID(int=value | (bits & _62_BITS))
+    return value | (bits & _62_BITS)

@@ -101,7 +101,7 @@ inbox_events = Table(
     moment("processed_at"),
     UniqueConstraint("tenant_id", "source", "endpoint_id", "body_sha256"),
     Index("ix_inbox_events_waiting", "received_at", postgresql_where=text("state = 'received'")),
-    CheckConstraint("source ~ '^[a-z][a-z0-9_]{0,62}$'", name="source"),
+    CheckConstraint("source ~ '^[a-z][a-z0-9_]*$' and length(source) <= 63", name="source"),
     CheckConstraint("state in ('received', 'stored', 'ignored', 'parked')", name="state"),
 )
 """What the outside told us, byte for byte, before anybody understood it. No foreign keys: what

@@ -132,6 +132,20 @@ async def test_workers_are_woken_after_the_last_batch_of_a_stream(database: Data
     assert woken[-1] == before + 1001
 
 
+async def test_an_event_close_behind_another_wakes_the_workers_too(database: Database) -> None:
+    woken: asyncio.Queue[Queue] = asyncio.Queue()
+
+    class Ears:
+        def wake(self, queue: Queue) -> None:
+            woken.put_nowait(queue)
+
+    async with InboxWriter(Database(database.engine, Ears())) as inbox, asyncio.timeout(10):
+        for body in (b"first", b"second"):
+            await inbox.accept(an_event(body))
+            assert await woken.get() is Queue.CRM_TASKS
+    assert woken.empty()
+
+
 async def test_leaving_stores_what_is_still_waiting(
     database: Database, test_database: TestDatabase
 ) -> None:

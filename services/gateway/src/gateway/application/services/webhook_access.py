@@ -94,7 +94,10 @@ def _choose(
 ) -> Sequence[Endpoint]:
     if channel_id is None:
         return endpoints or ()
-    return [endpoint for endpoint in endpoints or () if endpoint.channel_id == channel_id]
+    for endpoint in endpoints or ():
+        if endpoint.channel_id.int == channel_id.int:  # UUIDs are compared by Python code
+            return (endpoint,)
+    return ()
 
 
 def _signed_by(

@@ -54,8 +54,10 @@ class Patience:
         self._timer: asyncio.TimerHandle | None = None
 
     def __enter__(self) -> None:
-        loop = asyncio.get_running_loop()
-        task = asyncio.current_task(loop)  # which asks for the loop again if it is not told
+        if not self._until:  # to ask for it is a system call until Python 3.12
+            self._loop = asyncio.get_running_loop()
+        loop = self._loop
+        task = asyncio.current_task(loop)
         assert task is not None
         self._until[task] = loop.time() + self._seconds
         if self._timer is None:
@@ -80,7 +82,7 @@ class Patience:
         trace: TracebackType | None,
     ) -> None:
         """Raises TimeoutError when the time was over before the block was."""
-        task = asyncio.current_task()
+        task = asyncio.current_task(self._loop)
         assert task is not None
         if self._until.pop(task, None) is not None:
             return

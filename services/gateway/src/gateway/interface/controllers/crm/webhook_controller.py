@@ -24,7 +24,7 @@ PREFIX = "/v1/crm/webhook/whatsapp/"
 _PATH = re.compile(rf"{PREFIX}({UUID_PATTERN})(?:/({UUID_PATTERN}))?\Z")
 _KEPT_HEADERS = ("user-agent", "x-request-id", "x-webhook-request-id", "x-webhook-timestamp")
 _SIGNATURE = "x-webhook-hmac"
-_READ_HEADERS = tuple((name.encode(), name) for name in (*_KEPT_HEADERS, _SIGNATURE, LENGTH))
+_READ_HEADERS = {name.encode(): name for name in (*_KEPT_HEADERS, _SIGNATURE, LENGTH)}
 
 
 class WhatsAppWebhook(WebhookDoor):
@@ -37,11 +37,10 @@ class WhatsAppWebhook(WebhookDoor):
 
     def headers(self, given: Sequence[tuple[bytes, bytes]]) -> dict[str, str]:
         """The first of each name counts."""
-        first = dict(reversed(given))
         return {
-            name: first[raw][:HEADER_LENGTH].decode("latin-1")  # which reads any bytes
-            for raw, name in _READ_HEADERS
-            if raw in first
+            _READ_HEADERS[name]: value[:HEADER_LENGTH].decode("latin-1")  # which reads any bytes
+            for name, value in reversed(given)
+            if name in _READ_HEADERS
         }
 
     def admit(
@@ -55,13 +54,7 @@ class WhatsAppWebhook(WebhookDoor):
     ) -> InboxEvent:
         signature, channel_id = headers.pop(_SIGNATURE, None), _channel(to)
         signed_by = await container.webhook_access.verify(to.tenant_id, channel_id, body, signature)
-        return InboxEvent(
-            tenant_id=to.tenant_id,
-            source=to.source,
-            endpoint_id=channel_id or signed_by,
-            body=body,
-            headers=headers,
-        )
+        return InboxEvent(to.tenant_id, to.source, signed_by, body, headers)
 
 
 def _channel(to: Address) -> ChannelId | None:
