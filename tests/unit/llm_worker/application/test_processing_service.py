@@ -111,6 +111,20 @@ def names(models: Sequence[LLMConfig]) -> list[str]:
     return [model.name for model in models]
 
 
+async def test_who_is_shown_a_long_history_gets_a_model_that_takes_it() -> None:
+    models = [a_model("smart", fallbacks=("roomy",), context_tokens=2000), a_model("roomy")]
+    runner = Runner()
+    service = ProcessingService(Setups(a_setup(models=models)), runner)
+    history = [{"role": "user", "content": "kopi " * 2000}]
+    await service.process_multi_agent(a_request(), {"history": history})
+    assert {kind: names(agent.models) for kind, agent in runner.asked["agents"].items()} == {
+        AgentType.MAIN: ["roomy"],
+        AgentType.FOLLOWUP: ["roomy"],
+        AgentType.MODERATION: ["smart", "roomy"],
+        AgentType.FALLBACK: ["smart", "roomy"],
+    }
+
+
 async def test_one_question_goes_to_the_requested_model_and_its_fallbacks() -> None:
     runner, record = Runner(), RunRecord()
     service = ProcessingService(Setups(a_setup()), runner)

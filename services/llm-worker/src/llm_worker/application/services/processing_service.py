@@ -15,6 +15,9 @@ from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.llm_selector import estimated_tokens
 
+HISTORY = 50
+"""How many of the last messages of a job's history an agent is shown."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Agent:
@@ -119,8 +122,8 @@ class ProcessingService:
         record = RunRecord() if record is None else record
         setup = await setup_with(self._setups, request.tenant_id, request.config_name)
         configs = setup.agents_for(request.config_name)
-        agents = {kind: _agent(setup, agent, request) for kind, agent in configs.items()}
-        config = _chain(setup, request.config_name, "", request.prompt)[0]
+        agents = {kind: _agent(setup, agent, request, context) for kind, agent in configs.items()}
+        config = _chain(setup, request.config_name, request.prompt)[0]
         text, tokens, agent_type = await self._llm_runner.run_multi_agent(
             config,
             agents,
@@ -138,10 +141,12 @@ class ProcessingService:
         return ProcessingResult(text=text, tokens=tokens, agent_type=agent_type.value)
 
 
-def _agent(setup: Setup, agent: AgentConfig, request: ProcessingRequest) -> Agent:
+def _agent(
+    setup: Setup, agent: AgentConfig, request: ProcessingRequest, context: Mapping[str, Any] | None
+) -> Agent:
     system_prompt = setup.template(agent.template_name).render(request.variables)
     name = agent.llm_config_name or request.config_name
-    models = _chain(setup, name, system_prompt, request.prompt)
+    models = _chain(setup, name, system_prompt, request.prompt, _shown(agent.type, context))
     return Agent(
         system_prompt=system_prompt,
         models=[agent.tuned(model) for model in models],
@@ -149,6 +154,13 @@ def _agent(setup: Setup, agent: AgentConfig, request: ProcessingRequest) -> Agen
     )
 
 
-def _chain(setup: Setup, name: str, system_prompt: str, user_prompt: str) -> tuple[LLMConfig, ...]:
-    size = estimated_tokens((system_prompt, user_prompt))
-    return setup.chain(name, prompt_tokens=size)
+def _shown(to: AgentType, context: Mapping[str, Any] | None) -> str:
+    """A text about as long as what this agent is shown of a job's context."""
+    if not context or to not in (AgentType.MAIN, AgentType.FOLLOWUP):
+        return ""
+    history = context.get("history")
+    return str({**context, "history": history[-HISTORY:] if isinstance(history, list) else ""})
+
+
+def _chain(setup: Setup, name: str, *shown: str) -> tuple[LLMConfig, ...]:
+    return setup.chain(name, prompt_tokens=estimated_tokens(shown))

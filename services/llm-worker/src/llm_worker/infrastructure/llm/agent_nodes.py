@@ -17,7 +17,7 @@ from langgraph.runtime import Runtime
 from pydantic import BaseModel, ConfigDict, Field
 
 from llm_worker.application.dto.processing_dto import RunRecord
-from llm_worker.application.services.processing_service import Agent, TextStream
+from llm_worker.application.services.processing_service import HISTORY, Agent, TextStream
 from llm_worker.domain.entities.agent_config import AgentType
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.infrastructure.llm.agent_state import AgentState
@@ -28,8 +28,6 @@ from llm_worker.infrastructure.llm.structured import F, Form, best_method
 
 Monotonic = Callable[[], float]
 
-_HISTORY = 50
-"""Earlier messages of a conversation that an agent is shown."""
 _NOT_SHOWN = frozenset({"history", "is_followup"})
 """What a job's context holds for the pipeline itself."""
 
@@ -237,7 +235,7 @@ def _history(context: Mapping[str, Any]) -> list[BaseMessage]:
         if isinstance(each, Mapping) and isinstance(each.get("content"), str) and each["content"]:
             kind = AIMessage if each.get("role") == "assistant" else HumanMessage
             said.append(kind(each["content"]))
-    return said[-_HISTORY:]
+    return said[-HISTORY:]
 
 
 def _prompt_of(state: AgentState) -> str:
