@@ -85,8 +85,8 @@ class InFlight:
         options.notes[self.name] = (
             f"{load.turns} turns in flight, the model takes {load.delay:g} s, "
             f"{load.per_second:.1f} turns/s arrive for {2 * load.delay:g} s; the second half is "
-            "counted. What dominates: the CPU of a turn's 23 statements here and in PostgreSQL; "
-            "each waiting turn also renews its lease every 10 s. Compare a waiting turn's memory "
+            "counted. What dominates: the CPU of a turn's statements here and in PostgreSQL; "
+            "leases are renewed together, every 10 s. Compare a waiting turn's memory "
             "with that of an empty graph of one node (traced_graph_alone). With HTTP, the "
             "request's body, headers and connection come on top."
         )

@@ -68,7 +68,8 @@ class Ingest:
             f"loader: {'wrk' if _has_wrk() else 'own, in Python, which takes a core itself'}. "
             "What dominates: ours, the HTTP server and its ASGI calls, then both hashes of the "
             "body and the share of a group's statement; the usual design, FastAPI and the ORM "
-            "session; RabbitMQ, one publish and confirm per request."
+            "session; RabbitMQ, one publish and confirm per request. 'floor' is a signature and "
+            "one grouped row of two columns; 'inbox_alone' is a signature and our two rows."
         )
         return rows
 

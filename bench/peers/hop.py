@@ -59,15 +59,18 @@ class Handled:
     def __init__(self) -> None:
         self._seconds: list[float] = []
         self._changed = asyncio.Event()
+        self.awaited = asyncio.Event()
 
     def note(self, due: float) -> None:
         self._seconds.append(time.monotonic() - due)
         self._changed.set()
 
     async def take(self, count: int) -> list[float]:
+        self.awaited.set()
         while len(self._seconds) < count:
             self._changed.clear()
             await self._changed.wait()
+        self.awaited.clear()
         taken, self._seconds = self._seconds[:count], self._seconds[count:]
         return taken
 
@@ -222,6 +225,7 @@ async def thinnest_worker() -> AsyncIterator[Handled]:
     async def work() -> None:
         async with asyncio.TaskGroup() as handling:
             while True:
+                await handled.awaited.wait()  # its polls shall not be counted in the others' runs
                 await free.acquire()
                 free.release()
                 rows = await pool.fetch(_LEASE, free._value)
