@@ -22,17 +22,26 @@ class PostgresTaskQueue:
         self._rows = rows
         self._waker = waker
         self._poll = poll
+        self._empty: dict[Queue, tuple[asyncio.Event, float]] = {}
+        """Queues that their last claim emptied: what wakes us since then, and when to look anyway.
+        To look again at once would double the claims of a worker that keeps up."""
 
     async def claim(
         self, queue: Queue, limit: int, *, wait: timedelta, attempts_below: int | None = None
     ) -> Sequence[Claim]:
         loop = asyncio.get_running_loop()
         end = loop.time() + wait.total_seconds()
-        woken = self._woken(queue)
+        if queue in self._empty:
+            woken, until = self._empty.pop(queue)
+            await sleep_until(woken, min(until, end) - loop.time())
+        else:
+            woken = self._woken(queue)
         while True:
             woken.clear()
             picked = await self._look(queue, limit, attempts_below)
             left = end - loop.time()
+            if picked.claims and picked.emptied:
+                self._empty[queue] = (woken, loop.time() + self._pause(picked))
             if picked.claims or left <= 0:
                 return picked.claims
             await sleep_until(woken, min(left, self._pause(picked)))

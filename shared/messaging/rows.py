@@ -4,8 +4,9 @@ Leases and due times are set and judged by the database's clock. A lease that ra
 somebody dead: whoever claims the row next finds one attempt more.
 """
 
+from collections import Counter
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Any
 from uuid import UUID
@@ -126,6 +127,8 @@ class Picked:
     """Due rows were seen that we did not get: another look may bring more."""
     next_due: timedelta | None
     """How long until the next row falls due; ``None``: nothing is planned."""
+    emptied: bool = False
+    """The claims are all that was due: another look would bring nothing before a wake-up."""
 
 
 class QueueRows:
@@ -146,7 +149,7 @@ class QueueRows:
     ) -> Picked:
         """Lease the due rows whose turn it is, but none of the tenants ``besides`` whom it looks;
         the lease is committed when this returns."""
-        return await self._claim(
+        picked = await self._claim(
             CLAIM_DUE,
             queue,
             limit=limit,
@@ -154,6 +157,11 @@ class QueueRows:
             below=attempts_below,
             besides=list(besides),
         )
+        if picked.contended or attempts_below is not None or besides:
+            return picked
+        shares = Counter(claim.tenant_id for claim in picked.claims).values()
+        # only who got a full share of the limit may have been cut short
+        return replace(picked, emptied=max(shares, default=0) * len(shares) < limit)
 
     async def claim_named(
         self, queue: Queue, ids: Sequence[UUID], attempts_below: int | None = None
