@@ -52,6 +52,8 @@ MODELS = {"llm_0ms": 0.0, "llm_200ms": 0.2}
 """Name of a configuration, and seconds that its model takes."""
 CALLS = 500
 """Of the bare client and of ours, in each block."""
+BLOCKS = 2
+"""Of each round."""
 _PROMPT = "Apa bedanya kopi arabika dan robusta? Jawab dalam dua kalimat untuk pemula."
 _WAIT = 30
 _POLL_SECONDS = 0.05
@@ -149,10 +151,8 @@ class Jobs:
                 for name, delay in MODELS.items()
             }
             urls = {name: stub.model_url for name, stub in stubs.items()}
-            options.say("the bare client and ours")
-            calls = await _model_calls(urls["llm_0ms"], options)
             engines = await entered.enter_async_context(_engines(options.folder, urls))
-            runs = await _alternate(engines, stubs, options)
+            runs, calls = await _alternate(engines, stubs, options)
             memory = {
                 name: (resident_mib(descendants(*each.pids)), _memory_of(each.stores))
                 for name, each in engines.items()
@@ -334,13 +334,19 @@ def _figures(name: str, runs: Runs, client: Mapping[str, float], memory: Memory)
 
 async def _alternate(
     engines: Mapping[str, Engine], stubs: Mapping[str, Stubs], options: Options
-) -> Runs:
-    """A B C, A B C …, first once for nothing: connections, caches and code get warm."""
+) -> tuple[Runs, Mapping[str, Sequence[float]]]:
+    """A B C, A B C …, first once for nothing: connections, caches and code get warm.
+
+    The bare client has its turn in each round: what is taken off must be of the same minutes.
+    """
+    calls: dict[str, list[float]] = defaultdict(list)
     runs: dict[tuple[str, str], list[Run]] = defaultdict(list)
     for engine in engines.values():
         for model in MODELS:
             await _load(engine, model, stubs[model], options.seconds(3))
     for number in range(options.rounds):
+        for way, spent in (await _model_calls(stubs["llm_0ms"].model_url, options)).items():
+            calls[way] += spent
         for model in MODELS:
             for name, engine in engines.items():
                 runs[name, model].append(
@@ -350,7 +356,7 @@ async def _alternate(
                 f"{name} {runs[name, model][-1].measured.rate:,.0f}" for name in engines
             )
             options.say(f"round {number + 1}, {model}: {rates} jobs/s")
-    return runs
+    return runs, calls
 
 
 async def _load(engine: Engine, model: str, stub: Stubs, seconds: float) -> Run:
@@ -407,7 +413,7 @@ async def _clients(engine: Engine, request: bytes, seconds: float) -> tuple[Meas
 
 
 async def _model_calls(url: str, options: Options) -> Mapping[str, Sequence[float]]:
-    argv = [url, str(options.count(CALLS)), str(options.rounds)]
+    argv = [url, str(options.count(CALLS)), str(BLOCKS)]
     process = await asyncio.create_subprocess_exec(
         *(sys.executable, "-m", "bench.peers.model_calls", *argv),
         env={"PATH": os.environ["PATH"], "PYTHONPATH": python_path()},
