@@ -56,14 +56,18 @@ _TAKE_FREELY = text(
     {_TAKEN}
     FROM unnest(CAST(:jobs AS uuid[]), CAST(:claims AS uuid[]), CAST(:leases AS uuid[]))
         AS wanted (job, claim, lease)
-    WHERE jobs.id = wanted.job AND {_WAITS}
+    WHERE jobs.id = wanted.job AND jobs.id = ANY(CAST(:jobs AS uuid[])) AND ({_WAITS}) IS TRUE
     AND EXISTS (SELECT FROM queue_messages q
                 WHERE q.id = wanted.claim AND q.lease_id = wanted.lease)
     AND NOT EXISTS (SELECT FROM llm_budgets b WHERE b.tenant_id = jobs.tenant_id)
     {_GIVEN}, wanted.claim
     """  # noqa: S608 - constants
 ).columns(context=JSONB, variables=JSONB)
-"""The common case in one statement: the jobs wait, and their tenant has no limits."""
+"""The common case in one statement: the jobs wait, and their tenant has no limits.
+
+``ANY`` and ``IS TRUE`` have them found by id. By the statistics hardly a job waits, so the planner
+would go by the status, through the whole of a backlog each time.
+"""
 _TAKE = text(f"{_TAKEN} WHERE id = :job AND {_WAITS} {_GIVEN}").columns(
     context=JSONB, variables=JSONB
 )
