@@ -186,7 +186,9 @@ class _Topics:
         before = self._pubsub
         always = [self._always] if self._always and before is None else []
         if fresh or stale or always:
-            pubsub = before or self._redis.pubsub(ignore_subscribe_messages=True)
+            pubsub = before or self._redis.pubsub(
+                ignore_subscribe_messages=True, push_handler_func=_as_it_is
+            )
             try:
                 async with asyncio.timeout(_TIMEOUT):
                     if always:
@@ -228,3 +230,8 @@ class _Topics:
             if message is not None:
                 for heard in self._listeners.get(message["channel"].decode(), ()):
                     heard.put(message["data"])
+
+
+async def _as_it_is(pushed: T) -> T:
+    """redis-py's own handler makes a log line of every message, with all that is in it."""
+    return pushed

@@ -13,8 +13,9 @@ G = TypeVar("G", bound=Hashable)
 W = TypeVar("W")
 R = TypeVar("R")
 
-_MOST = 20
-"""A larger burst goes in pieces: what follows, often in another process, begins with the first."""
+_MOST = 34
+"""A larger burst goes in pieces: what follows, often in another process, begins with the first.
+A hundred jobs at once are done soonest in three pieces, one for each stage."""
 
 Together = Callable[[G, Sequence[W]], Awaitable[Sequence[R | Exception]]]
 """Does the wishes of one group; each one's result, or its error, in their order. What it raises is

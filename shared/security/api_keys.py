@@ -5,6 +5,7 @@ import hmac
 import re
 import secrets
 from dataclasses import dataclass, field
+from functools import lru_cache
 
 from pydantic import SecretStr
 
@@ -38,5 +39,11 @@ def split(plaintext: str) -> str | None:
 
 def digest(plaintext: str, pepper: SecretStr) -> bytes:
     """What is stored instead of the key; compare with `hmac.compare_digest`."""
-    key = read_secret_key(pepper, "API_KEY_PEPPER")
-    return hmac.new(key, plaintext.encode(), hashlib.sha256).digest()
+    digested = _peppered(pepper).copy()
+    digested.update(plaintext.encode())
+    return digested.digest()
+
+
+@lru_cache(maxsize=1)  # every request asks, and a process has one
+def _peppered(pepper: SecretStr) -> hmac.HMAC:
+    return hmac.new(read_secret_key(pepper, "API_KEY_PEPPER"), digestmod=hashlib.sha256)

@@ -23,7 +23,7 @@ from shared.cache.heard import Heard
 from shared.cache.port import Cache
 from shared.jobs import ENDED, topic, topics_of_ids
 from shared.kernel.errors import Unavailable
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import TenantId, new_id_numbers
 
 POLL = timedelta(seconds=2)
 _MARK_BITS = 16
@@ -87,7 +87,8 @@ class JobWatch:
 
     def new_id(self) -> JobId:
         """For a job that somebody will wait for."""
-        return JobId(int=JobId.new().int >> _MARK_BITS << _MARK_BITS | _MARK)
+        [number] = new_id_numbers(1)
+        return JobId(int=number >> _MARK_BITS << _MARK_BITS | _MARK)
 
     def hearing(self, tenant_id: TenantId, job_id: JobId) -> AbstractAsyncContextManager[Heard]:
         """What is told of a job from now on, for `until_ended`."""

@@ -35,13 +35,15 @@ class JobCreate(RequestBody):
         "that it chose.",
     )
     context: JsonObject = Field(
-        default={},
+        default_factory=dict,
         description="For `multi`: `is_followup`, `history`, and what the agents may know.",
     )
     needs_moderation: bool = Field(
         default=False, description="Whether moderation looks first; `multi` alone has one."
     )
-    variables: JsonObject = Field(default={}, description="Values of the template's places.")
+    variables: JsonObject = Field(
+        default_factory=dict, description="Values of the template's places."
+    )
     max_retries: int | None = Field(
         default=None,
         strict=True,
@@ -65,7 +67,9 @@ class JobCreate(RequestBody):
         max_length=2000,
         description="Is told when the job has ended; a public https address.",
     )
-    metadata: JsonObject = Field(default={}, description="Your own; lists can be filtered by it.")
+    metadata: JsonObject = Field(
+        default_factory=dict, description="Your own; lists can be filtered by it."
+    )
     stream: bool = Field(
         default=False, description="Tell the text at `/events` while it is written."
     )
