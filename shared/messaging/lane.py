@@ -65,6 +65,8 @@ class Lane:
                 "role": SystemRole.RELAY.value,
                 # an empty queue makes a plan that reads the whole table; it is kept when rows came
                 "enable_seqscan": "off",
+                # only a plain index scan marks finished rows, so that the next one passes them by
+                "enable_bitmapscan": "off",
                 # a lease that dies with the server has no holder: its row is claimed again, under
                 # another id, and who held it can no longer end it
                 "synchronous_commit": "off",

@@ -65,9 +65,10 @@ class SystemRole(StrEnum):
     OPERATOR = "platform_operator"
 
 
-_BY_INDEX: Final = "SET LOCAL enable_seqscan = off; "
+_BY_INDEX: Final = "SET LOCAL enable_seqscan = off; SET LOCAL enable_bitmapscan = off; "
 """The queue is empty most of the time. A plan that is made then reads the whole table, as nothing
-is in it; and the connection keeps that plan when thousands of finished rows wait for a vacuum."""
+is in it; and the connection keeps that plan when thousands of finished rows wait for a vacuum.
+A bitmap scan, too, reads all of those each time."""
 
 
 class NobodyToWake:

@@ -13,8 +13,17 @@ from shared.persistence.database import Database, open_database
 from shared.persistence.unit_of_work import Transaction
 from tests.integration.shared.messaging.bench import LEASE, SqlBench, add_tenant
 from tests.support.postgres import TestDatabase
+from tests.support.stack import until
 
 _SCANS = "SELECT seq_scan FROM pg_stat_user_tables WHERE relname = 'queue_messages'"
+_READ_BY_INDEX = """
+    SELECT sum(idx_tup_read)::bigint FROM pg_stat_user_indexes WHERE relname = 'queue_messages'
+"""
+_NOBODY_BEGAN_BEFORE = "SELECT txid_snapshot_xmin(txid_current_snapshot()) > $1"
+_LANE_IS_CLOSED = """
+    SELECT count(*) = 0 FROM pg_stat_activity
+    WHERE datname = current_database() AND application_name = 'queue'
+"""
 
 
 async def test_plans_made_while_the_queue_is_empty_never_read_all_of_it(
@@ -35,6 +44,36 @@ async def test_plans_made_while_the_queue_is_empty_never_read_all_of_it(
         async with database.engine.connect() as connection:
             await connection.execute(text("SELECT pg_stat_force_next_flush()"))
     assert await test_database.fetchval(_SCANS) == before
+
+
+async def test_claims_after_a_burst_do_not_read_its_finished_rows_again_and_again(
+    test_database: TestDatabase,
+) -> None:
+    burst, claims = 5000, 20
+    await test_database.execute("ALTER TABLE queue_messages SET (autovacuum_enabled = off)")
+    await test_database.execute(
+        "INSERT INTO queue_messages (id, tenant_id, queue, kind, key)"
+        " SELECT gen_random_uuid(), $1, 'crm_tasks', 'hop', n FROM generate_series(1, $2) n",
+        await add_tenant(test_database),
+        burst,
+    )
+    await test_database.execute("ANALYZE queue_messages")
+    # nobody marks a row as dead before its end is in the log
+    await test_database.execute("SET LOCAL synchronous_commit = on; DELETE FROM queue_messages")
+    await test_database.execute("ANALYZE queue_messages")  # many pages, and no row in them
+    ended = await test_database.fetchval("SELECT txid_current()")
+    await until(lambda: test_database.fetchval(_NOBODY_BEGAN_BEFORE, ended))
+
+    async with open_database(test_database.settings) as database:
+        rows = QueueRows(database, LEASE)
+        for _ in range(claims):
+            await rows.claim_due(Queue.CRM_TASKS, 10)
+
+    # a connection has told its figures when it is gone
+    await until(lambda: test_database.fetchval(_LANE_IS_CLOSED))
+    read = await test_database.fetchval(_READ_BY_INDEX)
+    assert isinstance(read, int)
+    assert 0 < read < burst * claims / 2
 
 
 @pytest.mark.parametrize(
