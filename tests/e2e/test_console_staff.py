@@ -139,6 +139,7 @@ async def test_a_ticket_of_no_conversation_is_seen_and_done(stack: Stack, browse
     async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
         await sign_in(page, email)
         await page.get_by_role("link", name="Tickets 1").click()
+        await page.wait_for_url("**/console/tickets")  # and for its scripts, which hear a choice
         ticket = page.locator(".ticket")
         assert await ticket.locator(".said").inner_text(timeout=PATIENCE) == advice
         await ticket.get_by_label("Status of #1").select_option("resolved")
