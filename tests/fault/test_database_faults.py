@@ -483,7 +483,8 @@ class SmallDisk:
 
 @asynccontextmanager
 async def small_disk(server: PostgresForTests) -> AsyncIterator[SmallDisk]:
-    """Move the log of a running server onto a disk of its own with 20 MB to spare."""
+    """Move the log of a running server onto a disk of its own with 60 MB to spare: the test's
+    database may take a segment of 16 MB, and a recovery needs another."""
     assert server.server is not None
     log = server.folder / "postgres" / "pg_wal"
     if not _can_mount(log.parent):
@@ -494,7 +495,7 @@ async def small_disk(server: PostgresForTests) -> AsyncIterator[SmallDisk]:
     shutil.move(log, aside)
     log.mkdir()
     owner, size = aside.stat(), sum(f.stat().st_size for f in aside.rglob("*"))
-    options = f"size={size + 20_000_000},uid={owner.st_uid},gid={owner.st_gid},mode=0700"
+    options = f"size={size + 60_000_000},uid={owner.st_uid},gid={owner.st_gid},mode=0700"
     subprocess.run(["mount", "-t", "tmpfs", "-o", options, "tmpfs", str(log)], check=True)
     try:
         subprocess.run(["cp", "-a", f"{aside}/.", str(log)], check=True)
