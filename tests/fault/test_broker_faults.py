@@ -186,8 +186,10 @@ async def test_row_06_an_unreachable_broker_costs_time_and_no_memory(
             }
 
         bus.proxy.pass_through()
-        assert await customers.are_answered_again(seconds=BACK) < BACK
-        assert await bus.is_attached()
+        # not the next answer: it stands behind all that has waited, as long as the machine takes
+        async with asyncio.timeout(BACK):
+            await until(bus.is_attached)
+            await until(lambda: test_database.fetchval("SELECT count(*) > 1 FROM messages"))
         await customers.all_answered()
         await bus.live.rest()
 
