@@ -12,6 +12,7 @@ import struct
 import time
 import zlib
 from collections.abc import AsyncIterator, Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
@@ -43,7 +44,7 @@ from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
 from shared.waha.parsing import parse_event
-from shared.waha.reading import LONGEST_TEXT
+from shared.waha.reading import LONGEST_TEXT, Unreadable
 from tests.fault.hostile.house import House, a_number, as_json, is_refused
 from tests.fault.hostile.listener import EvilListener, evil_listener
 from tests.integration.gateway.conftest import PEPPER, running
@@ -313,6 +314,11 @@ def _event(text: str) -> bytes:
     return as_json({"event": "message", "session": "s" + text[:1000], "payload": payload})
 
 
+def _as_webhook(text: str) -> None:
+    with suppress(Unreadable):  # some of the texts are no id, and to say so is an end too
+        parse_event(_event(text))
+
+
 def _offline() -> Callable[[str], object]:
     model = OfflineChatModel().bind_tools([])
     return lambda text: model.invoke([SystemMessage("x"), HumanMessage(as_data(text))])
@@ -325,7 +331,7 @@ def _about_media(text: str) -> str:
 
 _WORDS = _words()
 PATHS: dict[str, tuple[Callable[[str], object], int]] = {
-    "webhook": (lambda text: parse_event(_event(text)), 150_000),
+    "webhook": (_as_webhook, 150_000),
     "media path": (lambda text: media_path(f"http://x/api/files/{text}"), 2_000),
     "name of a customer": (tidy_line, 1_024),
     "language": (detect_language, LONGEST_TEXT),
