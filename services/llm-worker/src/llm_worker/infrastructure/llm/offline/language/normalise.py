@@ -129,7 +129,8 @@ class Utterance:
 
 def read(message: str) -> Utterance:
     """Bring a message into the words that `understanding` knows."""
-    plain = unicodedata.normalize("NFKC", message[:LONGEST]).lower().replace("’", "'")
+    # cut twice: one ligature may become eighteen characters
+    plain = unicodedata.normalize("NFKC", message[:LONGEST])[:LONGEST].lower().replace("’", "'")
     if _SUNDANESE.search(plain):
         plain = _ITS.sub(r"\1nya", _SISTER.sub(" ", plain))
     if _MAKASSARESE.search(plain):
