@@ -21,7 +21,7 @@ _last = 0
 
 def new_id() -> UUID:
     """Return a UUIDv7 (RFC 9562) that is greater than every one this process made before."""
-    return UUID(int=_uuid7(_first_stamp(1), int.from_bytes(os.urandom(8))))
+    return UUID(int=new_id_numbers(1)[0])
 
 
 def new_ids(count: int) -> list[UUID]:
@@ -31,19 +31,14 @@ def new_ids(count: int) -> list[UUID]:
 
 def new_id_numbers(count: int) -> list[int]:
     """The same as integers, for who only passes them on."""
-    random = struct.unpack(f"={count}Q", os.urandom(8 * count))
-    return [_uuid7(stamp, bits) for stamp, bits in enumerate(random, _first_stamp(count))]
-
-
-def _first_stamp(count: int) -> int:
-    """Of so many in a row that nobody else gets."""
     global _last
     with _lock:
         # 48 bits of milliseconds and 12 bits of sub-millisecond fraction, as RFC 9562 method 3
         milliseconds, rest = divmod(time.time_ns(), 1_000_000)
         stamp = max((milliseconds << 12) | (rest * 4096 // 1_000_000), _last + 1)
         _last = stamp + count - 1
-    return stamp
+    random = struct.unpack(f"={count}Q", os.urandom(8 * count))
+    return [_uuid7(stamp + number, bits) for number, bits in enumerate(random)]
 
 
 def _uuid7(stamp: int, bits: int) -> int:
