@@ -15,7 +15,7 @@ R = TypeVar("R")
 
 _MOST = 34
 """A larger burst goes in pieces: what follows, often in another process, begins with the first.
-A hundred jobs at once are done soonest in three pieces, one for each stage."""
+Larger pieces take less CPU, smaller ones add less delay; docs/performance.md has the figures."""
 
 Together = Callable[[G, Sequence[W]], Awaitable[Sequence[R | Exception]]]
 """Does the wishes of one group; each one's result, or its error, in their order. What it raises is

@@ -22,6 +22,7 @@ _UNKNOWN = text(
                       AND given.native_id IN (s.native_id, s.echoed_id))
     """
 )
+"""Both directions are named because the index has the direction before the id."""
 _HIDDEN = text(
     """
     SELECT a.address FROM customer_aliases a
