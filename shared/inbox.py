@@ -22,7 +22,8 @@ from prometheus_client import Counter, Histogram
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id_numbers
 from shared.messaging.port import Queue
-from shared.persistence.database import DRIVER_ERRORS, Database, SystemRole
+from shared.persistence.begun import DRIVER_ERRORS
+from shared.persistence.database import Database, SystemRole
 
 log = structlog.get_logger()
 

@@ -11,21 +11,12 @@ from contextlib import suppress
 from typing import Any
 
 import asyncpg
-from sqlalchemy import text
-from sqlalchemy.dialects.postgresql.asyncpg import dialect
 
-from shared.persistence.database import DRIVER_ERRORS, Database, DatabaseUnavailable, SystemRole
+from shared.persistence.begun import DRIVER_ERRORS
+from shared.persistence.database import Database, DatabaseUnavailable, SystemRole
+from shared.persistence.prepared import Prepared
 
 _PATIENCE_SECONDS = 10.0
-
-
-class LaneStatement:
-    """SQL whose values are written ``:name``."""
-
-    def __init__(self, sql: str) -> None:
-        compiled: Any = text(sql).compile(dialect=dialect())  # type: ignore[no-untyped-call]
-        self.sql = str(compiled)
-        self.names: Sequence[str] = compiled.positiontup
 
 
 class Lane:
@@ -38,13 +29,13 @@ class Lane:
         self._connection: asyncpg.Connection | None = None
         database.closes_with_it(self._close)
 
-    async def fetch(self, statement: LaneStatement, **values: Any) -> Sequence[asyncpg.Record]:
+    async def fetch(self, statement: Prepared, **values: Any) -> Sequence[asyncpg.Record]:
         """The rows of a statement that is committed when this returns, though not on disk yet.
 
         Raises:
             DatabaseUnavailable: the server is away; whether it was committed nobody can tell.
         """
-        arguments = [values[name] for name in statement.names]
+        arguments = statement.arguments(values)
         async with self._turn:
             try:
                 connection = await self._connect()

@@ -19,9 +19,10 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.fair_pick import CLOCK, DUE, NEXT_DUE, UNHELD, fair_pick
-from shared.messaging.lane import Lane, LaneStatement
+from shared.messaging.lane import Lane
 from shared.messaging.port import Claim, ClaimLost, GiveUp, Queue
 from shared.persistence.database import Database, SystemRole, system_transaction
+from shared.persistence.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
 
 log = structlog.get_logger()
@@ -50,7 +51,7 @@ _FEWER = """
 
 _OTHERS = "r.tenant_id <> ALL(CAST(:besides AS uuid[]))"
 
-CLAIM_DUE = LaneStatement(
+CLAIM_DUE = Prepared(
     f"{fair_pick(free=UNHELD, which=_FEWER, whose=_OTHERS)}, claimed AS ({_LEASE}) {_ANSWER}"
 )
 
@@ -59,7 +60,7 @@ _HAS_TIME = f"""
     AND {UNHELD} AND {_FEWER}
 """  # noqa: S608 - constants
 
-CLAIM_NAMED = LaneStatement(
+CLAIM_NAMED = Prepared(
     f"""
     WITH {CLOCK},
     candidates AS MATERIALIZED (
@@ -78,7 +79,7 @@ CLAIM_NAMED = LaneStatement(
 )
 """By hints."""
 
-_RENEW = LaneStatement(
+_RENEW = Prepared(
     """
     UPDATE queue_messages SET lease_until = platform_now() + :lease
     WHERE id IN (
@@ -170,7 +171,7 @@ class QueueRows:
         of them is, and somebody was writing to it."""
         return await self._claim(CLAIM_NAMED, queue, ids=list(ids), below=attempts_below)
 
-    async def _claim(self, statement: LaneStatement, queue: Queue, **parameters: Any) -> Picked:
+    async def _claim(self, statement: Prepared, queue: Queue, **parameters: Any) -> Picked:
         lease = {"queue": queue.value, "lease_id": new_id(), "lease": self._lease}
         rows = await self._lane.fetch(statement, **lease, **parameters)
         leased = [row for row in rows if row["id"] is not None]

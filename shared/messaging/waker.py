@@ -17,7 +17,8 @@ from sqlalchemy.engine import make_url
 from shared.config.settings import DatabaseSettings
 from shared.messaging.ending import end
 from shared.messaging.port import Queue
-from shared.persistence.database import DRIVER_ERRORS, DatabaseUnavailable
+from shared.persistence.begun import DRIVER_ERRORS
+from shared.persistence.database import DatabaseUnavailable
 
 _CHANNEL = "platform_queue"
 _PAUSE = timedelta(milliseconds=4)

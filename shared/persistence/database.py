@@ -19,17 +19,8 @@ from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine, create_async_en
 from shared.config.settings import DatabaseSettings
 from shared.kernel.errors import Unavailable
 from shared.messaging.port import Queue, Waker
-from shared.persistence.begun import BeginningConnection
+from shared.persistence.begun import DRIVER_ERRORS, BeginningConnection, driver_of
 from shared.persistence.pool import FairPool
-
-DRIVER_ERRORS: Final = (
-    OSError,
-    asyncpg.PostgresError,
-    asyncpg.InterfaceError,
-    asyncpg.InternalClientError,
-)
-"""What a raw connection raises whose server has gone. The last one after the server took its leave
-and before the stream has ended: until then the connection does not say that it is closed."""
 
 _GOODBYE_SECONDS = 2.0
 _STATEMENTS_KEPT = 300
@@ -146,8 +137,9 @@ def make_engine(url: str, **pool: Any) -> AsyncEngine:
         connect_args={
             "connection_class": BeginningConnection,
             "prepared_statement_cache_size": _STATEMENTS_KEPT,
+            "statement_cache_size": _STATEMENTS_KEPT,  # asyncpg's own, for `Prepared`
         },
-        json_serializer=_to_json,
+        json_serializer=to_json,
         json_deserializer=orjson.loads,
         hide_parameters=True,
         poolclass=FairPool,
@@ -155,7 +147,8 @@ def make_engine(url: str, **pool: Any) -> AsyncEngine:
     )
 
 
-def _to_json(value: Any) -> str:
+def to_json(value: Any) -> str:
+    """A value for a JSON column."""
     # asyncpg's UUIDs are a subclass, which orjson leaves to us
     return orjson.dumps(value, default=_plain).decode()
 
@@ -218,7 +211,7 @@ async def _begin(engine: AsyncEngine, settings: str) -> AsyncConnection:
     """A connection with a transaction begun; those of the pool that died are thrown away."""
     while True:
         opened = await engine.connect()
-        driver = await _driver(opened)
+        driver = driver_of(opened)
         had_worked = driver.was_used
         try:
             await driver.begin(settings)
@@ -235,8 +228,27 @@ async def _begin(engine: AsyncEngine, settings: str) -> AsyncConnection:
 
 
 async def _give_back(opened: AsyncConnection) -> None:
-    if not opened.invalidated and (await _driver(opened)).is_unused:
-        await opened.invalidate()  # nothing will end the transaction that was begun
+    try:
+        if not opened.invalidated:
+            await _tidy(opened)
+    finally:
+        await _close(opened)
+
+
+async def _tidy(opened: AsyncConnection) -> None:
+    """Leave nothing on the connection that SQLAlchemy does not know of."""
+    driver = driver_of(opened)
+    try:
+        if driver.owns_transaction and not driver.is_spoiled:
+            await driver.end("ROLLBACK")
+    except DBAPIError:  # the transaction ends with its connection
+        driver.is_spoiled = True
+    finally:
+        if driver.is_spoiled:
+            await opened.invalidate()
+
+
+async def _close(opened: AsyncConnection) -> None:
     try:
         await opened.close()
     except DBAPIError as error:
@@ -246,16 +258,17 @@ async def _give_back(opened: AsyncConnection) -> None:
         await opened.close()
 
 
-async def _driver(opened: AsyncConnection) -> BeginningConnection:
-    driver = (await opened.get_raw_connection()).driver_connection
-    assert isinstance(driver, BeginningConnection)
-    return driver
-
-
 async def commit(opened: AsyncConnection) -> None:
-    """Commit; raises `CommitUnclear` when the answer never came."""
+    """Commit.
+
+    Raises:
+        CommitUnclear: the answer never came.
+        DatabaseUnavailable: that of an earlier statement never came; nothing is committed.
+    """
+    if opened.invalidated or (driver := driver_of(opened)).is_spoiled:
+        raise DatabaseUnavailable
     try:
-        await opened.commit()
+        await (driver.end("COMMIT") if driver.owns_transaction else opened.commit())
     except (OSError, DBAPIError) as error:
         if is_disconnect(error):
             raise CommitUnclear from error

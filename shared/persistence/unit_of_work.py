@@ -5,7 +5,7 @@ from types import TracebackType
 from typing import Any, Self
 from uuid import UUID
 
-from sqlalchemy import BigInteger, bindparam, text
+from sqlalchemy import BigInteger
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -14,8 +14,9 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Claim, ClaimLost, Finish, Queue, Task
 from shared.persistence.database import Database, commit, connection
+from shared.persistence.prepared import Prepared
 
-_FINISH_ALL = text(
+_FINISH_ALL = Prepared(
     """
     SELECT finish_task(c.id, c.generation, c.lease)
     FROM unnest(CAST(:ids AS uuid[]), CAST(:generations AS bigint[]), CAST(:leases AS uuid[]))
@@ -23,7 +24,7 @@ _FINISH_ALL = text(
     ORDER BY c.place
     """
 )
-_CLOSE = text(
+_CLOSE = Prepared(
     """
     WITH told AS (
         INSERT INTO domain_events (id, tenant_id, name, version, body, occurred_at)
@@ -42,14 +43,13 @@ _CLOSE = text(
     SELECT count(wanted.id) AS wanted,
            CASE WHEN :claim IS NOT NULL THEN finish_task(:claim, :generation, :lease) END AS finish
     FROM wanted
-    """
-).bindparams(
-    bindparam("events", type_=JSONB),
-    bindparam("tasks", type_=JSONB),
-    bindparam("tenant", type_=PG_UUID),
-    bindparam("claim", type_=PG_UUID),
-    bindparam("generation", type_=BigInteger),
-    bindparam("lease", type_=PG_UUID),
+    """,
+    events=JSONB,
+    tasks=JSONB,
+    tenant=PG_UUID,
+    claim=PG_UUID,
+    generation=BigInteger,
+    lease=PG_UUID,
 )
 """What a transaction ends with, in one statement: its events, its work, and its claim."""
 
@@ -110,8 +110,8 @@ class Transaction:
             "generations": [claim.generation for claim in claims],
             "leases": [claim.lease_id for claim in claims],
         }
-        answers = (await self.connection.execute(_FINISH_ALL, values)).scalars()
-        outcomes = [Finish(answer) for answer in answers]
+        answers = await _FINISH_ALL.fetch(self.connection, values)
+        outcomes = [Finish(answer) for (answer,) in answers]
         for claim, outcome in zip(claims, outcomes, strict=True):
             self._finished(claim, outcome)
         return outcomes
@@ -149,11 +149,11 @@ class Transaction:
             "tasks": [_task_row(task) for task in self._tasks],
             "tenant": self.tenant_id,
         }
-        closed = (await self.connection.execute(_CLOSE, values | _claim_values(claim))).one()
+        [closed] = await _CLOSE.fetch(self.connection, values | _claim_values(claim))
         self._events.clear()
         self._tasks.clear()
         if claim is not None:
-            outcome = Finish(closed.finish)
+            outcome = Finish(closed["finish"])
             if outcome is Finish.LOST:
                 raise ClaimLost
             self._finished(claim, outcome)

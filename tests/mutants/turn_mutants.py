@@ -85,8 +85,8 @@ TURN = (
         name="commit-not-fenced",
         breaks="a worker that lost the conversation commits its reply",
         file=f"{PERSISTENCE}/conversation_repository.py",
-        old="_BEGIN_COMMIT = _RELEASE_LEASE.where(",
-        new="_BEGIN_COMMIT = _ONE.values(lease_owner=None, lease_until=None).where(",
+        old="    _RELEASE_LEASE.where(",
+        new="    _ONE.values(lease_owner=None, lease_until=None).where(",
         tests=(f"{RULES}::test_nofence_the_commit_itself_asks_for_the_lease",),
         says="assert stale is None",
         rule="NOFENCE",
@@ -168,9 +168,9 @@ TURN = (
         breaks="a reply is committed although staff have taken over",
         file=f"{PERSISTENCE}/conversation_repository.py",
         old='conversations.c.owner == bindparam("ai"),\n'
-        '    conversations.c.owner_epoch == bindparam("as_owner"),\n',
+        '        conversations.c.owner_epoch == bindparam("as_owner"),\n',
         new='conversations.c.owner >= func.left(bindparam("ai"), 0),\n'
-        '    conversations.c.owner_epoch + 9 > bindparam("as_owner"),\n',
+        '        conversations.c.owner_epoch + 9 > bindparam("as_owner"),\n',
         tests=(
             f"{TURNS}::test_takeover_while_the_model_thinks_sends_nothing_and_keeps_the_turn_open",
         ),

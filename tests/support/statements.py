@@ -12,14 +12,17 @@ not counted: warm up before.
 """
 
 from collections.abc import Callable
+from contextlib import ExitStack
 from types import TracebackType
 from typing import Any, Self
+from unittest.mock import patch
 
 from sqlalchemy import event
 
-from shared.messaging.lane import Lane, LaneStatement
+from shared.messaging.lane import Lane
 from shared.persistence.begun import BeginningConnection
 from shared.persistence.database import Database
+from shared.persistence.prepared import Prepared
 
 
 class Statements:
@@ -44,12 +47,14 @@ class Statements:
         return len(self.texts)
 
     def __enter__(self) -> Self:
+        self._undo = ExitStack()
         for name, listener in self._listeners():
             event.listen(self._engine, name, listener)
-        self._begin = BeginningConnection.begin
-        BeginningConnection.begin = self._begins  # type: ignore[method-assign]
-        self._fetch = Lane.fetch
-        Lane.fetch = self._fetches  # type: ignore[method-assign]
+            self._undo.callback(event.remove, self._engine, name, listener)
+        self._watch(BeginningConnection, "begin", lambda settings: self._note(settings or "BEGIN"))
+        self._watch(BeginningConnection, "run", self._note)
+        self._watch(BeginningConnection, "end", self._note)
+        self._watch(Lane, "fetch", self._commits_itself)
         return self
 
     def __exit__(
@@ -58,31 +63,24 @@ class Statements:
         error: BaseException | None,
         trace: TracebackType | None,
     ) -> None:
-        BeginningConnection.begin = self._begin  # type: ignore[method-assign]
-        Lane.fetch = self._fetch  # type: ignore[method-assign]
-        for name, listener in self._listeners():
-            event.remove(self._engine, name, listener)
+        self._undo.close()
 
-    @property
-    def _begins(self) -> Callable[..., Any]:
-        begin = self._begin
+    def _watch(self, owner: type, method: str, tell: Callable[[Any], None]) -> None:
+        """Tell the first argument of each call."""
+        original = getattr(owner, method)
 
-        async def counted(connection: BeginningConnection, settings: str) -> None:
-            self.texts.append(settings or "BEGIN")
-            await begin(connection, settings)
+        def told(instance: object, first: Any, *more: Any, **named: Any) -> Any:
+            tell(first)
+            return original(instance, first, *more, **named)
 
-        return counted
+        self._undo.enter_context(patch.object(owner, method, told))
 
-    @property
-    def _fetches(self) -> Callable[..., Any]:
-        fetch = self._fetch
+    def _note(self, text: str) -> None:
+        self.texts.append(" ".join(text.split()))
 
-        async def counted(lane: Lane, statement: LaneStatement, **values: Any) -> Any:
-            self.texts.append(" ".join(statement.sql.split()))
-            self._own_transactions += 1
-            return await fetch(lane, statement, **values)
-
-        return counted
+    def _commits_itself(self, statement: Prepared) -> None:
+        self._note(statement.sql)
+        self._own_transactions += 1
 
     def _listeners(self) -> tuple[tuple[str, Callable[..., None]], ...]:
         return (
@@ -94,7 +92,7 @@ class Statements:
     def _executes(
         self, connection: Any, cursor: Any, text: str, values: Any, context: Any, many: bool
     ) -> None:
-        self.texts.append(" ".join(text.split()))
+        self._note(text)
 
     def _commits(self, connection: Any) -> None:
         self.texts.append("COMMIT")

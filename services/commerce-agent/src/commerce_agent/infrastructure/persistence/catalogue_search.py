@@ -11,7 +11,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import TextClause, text
+from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.catalogue_search import SearchResult
@@ -26,6 +26,7 @@ from commerce_agent.infrastructure.persistence.search_sql import FOR_SALE, brows
 from commerce_agent.infrastructure.persistence.search_synonyms import synonyms_of
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
+from shared.persistence.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
 
 LARGEST_RESULT = 50
@@ -127,9 +128,9 @@ async def _find(
 
 
 async def _page(
-    connection: AsyncConnection, statement: TextClause, values: Mapping[str, Any]
+    connection: AsyncConnection, statement: Prepared, values: Mapping[str, Any]
 ) -> SearchResult:
-    rows = (await connection.execute(statement, values)).mappings().all()
+    rows = await statement.fetch(connection, values)
     return SearchResult(
         products=tuple(
             to_product_row(row, [_variant_row(each) for each in row["variants"]]) for row in rows

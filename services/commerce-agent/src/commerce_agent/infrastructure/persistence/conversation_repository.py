@@ -1,12 +1,12 @@
 """Conversations in PostgreSQL: the row's lock is what everything about one queues up for."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import timedelta
 from functools import lru_cache
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import BigInteger, Row, Select, bindparam, func, or_, select, text, update
+from sqlalchemy import BigInteger, Select, bindparam, func, or_, select, text, update
 from sqlalchemy.dialects.postgresql import INTERVAL, insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -32,6 +32,7 @@ from commerce_agent.infrastructure.persistence.seen import EVERYTHING, Seen
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
+from shared.persistence.prepared import Prepared
 
 _NOW = func.platform_now()
 _MINE = (
@@ -55,7 +56,7 @@ _LOCK_THEIRS = (
     .with_for_update(key_share=True)
 )
 _FOR = bindparam("lease", type_=INTERVAL)
-_TAKE_LEASE = (
+_TAKE_LEASE = Prepared(
     _ONE.where(or_(conversations.c.lease_until.is_(None), conversations.c.lease_until <= _NOW))
     .values(
         lease_owner=bindparam("worker"),
@@ -84,11 +85,13 @@ _RENEW_LEASES = text(
 ).bindparams(bindparam("lease", type_=INTERVAL))
 _RELEASE_LEASE = update(conversations).where(*_HELD).values(lease_owner=None, lease_until=None)
 _HEARD = bindparam("heard", type_=BigInteger)
-_BEGIN_COMMIT = _RELEASE_LEASE.where(
-    conversations.c.owner == bindparam("ai"),
-    conversations.c.owner_epoch == bindparam("as_owner"),
-    or_(_HEARD.is_(None), conversations.c.inbound_seq == _HEARD),
-).returning(*conversations.c, _NOW.label("now"))
+_BEGIN_COMMIT = Prepared(
+    _RELEASE_LEASE.where(
+        conversations.c.owner == bindparam("ai"),
+        conversations.c.owner_epoch == bindparam("as_owner"),
+        or_(_HEARD.is_(None), conversations.c.inbound_seq == _HEARD),
+    ).returning(*conversations.c, _NOW.label("now"))
+)
 _TRIES = 5
 """A conversation can be merged away between two statements; its customer then has another."""
 
@@ -152,8 +155,7 @@ class SqlConversationRepository:
             .limit(1)
             .with_for_update(key_share=True)
         )
-        row = (await self._connection.execute(latest)).one_or_none()
-        return None if row is None else self._known(row)
+        return await self._first(latest, {})
 
     async def of_customers(self, customer_ids: Sequence[CustomerId]) -> list[Conversation]:
         """All conversations of these customers, locked in id order.
@@ -170,7 +172,7 @@ class SqlConversationRepository:
             .order_by(conversations.c.id)
             .with_for_update(key_share=True)
         )
-        rows = (await self._connection.execute(theirs)).all()
+        rows = (await self._connection.execute(theirs)).mappings().all()
         if self._seen.values:
             visible = (await self._connection.execute(self._visible(theirs))).all()
             if len(visible) < len(rows):
@@ -181,10 +183,10 @@ class SqlConversationRepository:
         self, conversation_id: ConversationId, *, worker: UUID, for_: timedelta
     ) -> Lease | LeaseTaken | None:
         values = {"worker": worker, "lease": for_, **self._key(conversation_id)}
-        row = (await self._connection.execute(_TAKE_LEASE, values)).one_or_none()
-        if row is not None:
+        if leased := await _TAKE_LEASE.fetch(self._connection, values):
+            [row] = leased
             self._known(row)
-            return Lease(conversation_id=conversation_id, worker=worker, epoch=row.lease_epoch)
+            return Lease(conversation_id=conversation_id, worker=worker, epoch=row["lease_epoch"])
         taken = (
             await self._connection.execute(
                 select(conversations.c.lease_until).where(*self._mine(conversation_id))
@@ -217,8 +219,8 @@ class SqlConversationRepository:
             "heard": inbound_seq,
             **self._held(lease),
         }
-        row = (await self._connection.execute(_BEGIN_COMMIT, values)).one_or_none()
-        return None if row is None else BegunCommit(self._remember(row), row.now)
+        begun = await _BEGIN_COMMIT.fetch(self._connection, values)
+        return BegunCommit(self._remember(begun[0]), begun[0]["now"]) if begun else None
 
     async def flush(self) -> list[DomainEvent]:
         events: list[DomainEvent] = []
@@ -227,8 +229,8 @@ class SqlConversationRepository:
             changed = {name: value for name, value in after.items() if value != before[name]}
             if changed:
                 values = {f"new_{name}": value for name, value in changed.items()}
-                await self._connection.execute(
-                    _change(tuple(changed)), values | self._key(conversation.id)
+                await _change(tuple(changed)).fetch(
+                    self._connection, values | self._key(conversation.id)
                 )
                 before.update(changed)
             events += conversation.pull_events()
@@ -245,15 +247,15 @@ class SqlConversationRepository:
         return statement.where(self._seen.text(self._seen.condition))
 
     async def _first(self, statement: Any, values: dict[str, Any]) -> Conversation | None:
-        row = (await self._connection.execute(statement, values)).one_or_none()
+        row = (await self._connection.execute(statement, values)).mappings().one_or_none()
         return None if row is None else self._known(row)
 
-    def _known(self, row: Row[Any]) -> Conversation:
+    def _known(self, row: Mapping[Any, Any]) -> Conversation:
         """One row is one object: asked twice, the same conversation comes back."""
-        known = self._loaded.get(row.id)
+        known = self._loaded.get(row["id"])
         return known[0] if known else self._remember(row)
 
-    def _remember(self, row: Row[Any]) -> Conversation:
+    def _remember(self, row: Mapping[Any, Any]) -> Conversation:
         conversation = _conversation(row)
         self._loaded[conversation.id] = (conversation, _columns(conversation))
         return conversation
@@ -272,43 +274,42 @@ class SqlConversationRepository:
 
 
 @lru_cache(maxsize=128)
-def _change(names: tuple[str, ...]) -> Any:
+def _change(names: tuple[str, ...]) -> Prepared:
     """The statement that writes these columns of one conversation."""
-    return _ONE.values(
-        {name: bindparam(f"new_{name}", type_=conversations.c[name].type) for name in names}
-    )
+    new = {name: bindparam(f"new_{name}", type_=conversations.c[name].type) for name in names}
+    return Prepared(_ONE.values(new))
 
 
-def _conversation(row: Row[Any]) -> Conversation:
+def _conversation(row: Mapping[Any, Any]) -> Conversation:
     return Conversation(
-        id=row.id,
-        tenant_id=row.tenant_id,
-        channel_id=row.channel_id,
-        customer_id=row.customer_id,
-        address=row.address,
-        owner=Owner(row.owner),
-        owner_epoch=row.owner_epoch,
-        owner_reason=row.owner_reason,
-        lease_epoch=row.lease_epoch,
-        inbound_seq=row.inbound_seq,
-        out_seq=row.out_seq,
-        first_unanswered_at=row.first_unanswered_at,
-        state=ConversationState(row.state),
-        failed_turns=row.failed_turns,
-        incident_since=row.incident_since,
-        trouble=row.trouble,
-        handover=HandOver(**row.handover) if row.handover else None,
-        last_message_at=row.last_message_at,
-        objects_until=row.objects_until,
-        status=ConversationStatus(row.status),
-        priority=TicketPriority(row.priority),
-        unread=row.unread,
-        waiting_since=row.waiting_since,
-        assignee=row.assignee,
-        team=row.team,
-        owner_since=row.owner_since,
-        snoozed_until=row.snoozed_until,
-        ai_returns_at=row.ai_returns_at,
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        channel_id=row["channel_id"],
+        customer_id=row["customer_id"],
+        address=row["address"],
+        owner=Owner(row["owner"]),
+        owner_epoch=row["owner_epoch"],
+        owner_reason=row["owner_reason"],
+        lease_epoch=row["lease_epoch"],
+        inbound_seq=row["inbound_seq"],
+        out_seq=row["out_seq"],
+        first_unanswered_at=row["first_unanswered_at"],
+        state=ConversationState(row["state"]),
+        failed_turns=row["failed_turns"],
+        incident_since=row["incident_since"],
+        trouble=row["trouble"],
+        handover=HandOver(**row["handover"]) if row["handover"] else None,
+        last_message_at=row["last_message_at"],
+        objects_until=row["objects_until"],
+        status=ConversationStatus(row["status"]),
+        priority=TicketPriority(row["priority"]),
+        unread=row["unread"],
+        waiting_since=row["waiting_since"],
+        assignee=row["assignee"],
+        team=row["team"],
+        owner_since=row["owner_since"],
+        snoozed_until=row["snoozed_until"],
+        ai_returns_at=row["ai_returns_at"],
     )
 
 

@@ -25,6 +25,7 @@ from commerce_agent.infrastructure.persistence.tables import (
     messages,
 )
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, TenantId, new_id
+from shared.persistence.prepared import Prepared
 from shared.persistence.tables import sends
 
 _ORIGINAL = "original_body"
@@ -48,7 +49,7 @@ _UNCLAIMED = and_(
     ),
 )
 """Answered by an AI reply of which no bubble has been claimed."""
-_ANSWER = text(
+_ANSWER = Prepared(
     """
     WITH waiting AS MATERIALIZED (
         SELECT id, received_at FROM messages
@@ -187,8 +188,8 @@ class SqlMessageStore:
             "ids": list(ids),
             "reply": by,
         }
-        row = (await self._connection.execute(_ANSWER, values)).one()
-        return Answered(row.answered, row.oldest)
+        [row] = await _ANSWER.fetch(self._connection, values)
+        return Answered(row["answered"], row["oldest"])
 
     async def typed_since(
         self, conversation_id: ConversationId, sent_at: datetime

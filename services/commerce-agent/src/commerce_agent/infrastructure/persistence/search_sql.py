@@ -10,10 +10,9 @@ from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import Any, Final
 
-from sqlalchemy import TextClause, text
-
 from commerce_agent.domain.services.catalogue_words import SHORTEST_PREFIX, Term
 from commerce_agent.domain.services.search_synonyms import Phrase
+from shared.persistence.prepared import Prepared
 
 FOR_SALE: Final = """p.tenant_id = :tenant AND p.active AND EXISTS (
     SELECT FROM variants v WHERE v.tenant_id = :tenant AND v.product_id = p.id AND v.active)"""
@@ -43,7 +42,7 @@ Shape = tuple[bool, ...]
 
 def matching(
     terms: Sequence[Term], *, all_of_them: bool, within_categories: bool
-) -> tuple[TextClause, dict[str, Any]]:
+) -> tuple[Prepared, dict[str, Any]]:
     """The statement that finds products in which all terms occur, or any, and its own values.
 
     Besides it takes ``tenant``, ``limit`` and, ``within_categories``, ``categories``.
@@ -56,18 +55,18 @@ def matching(
 
 
 @lru_cache(maxsize=256)
-def _matching(shape: Shape, all_of_them: bool, within_categories: bool) -> TextClause:
+def _matching(shape: Shape, all_of_them: bool, within_categories: bool) -> Prepared:
     names = [f"t{number}" for number in range(len(shape))]
     occurs = [_occurs(name, denied) for name, denied in zip(names, shape, strict=True)]
     counted = " + ".join(f"CASE WHEN {each} THEN 1 ELSE 0 END" for each in occurs)
     ranked = " + ".join(_rank(name) for name in names)
     fits = (" AND " if all_of_them else " OR ").join(occurs)
     order = _ORDER.format(occurs=counted, where=ranked, in_stock=_IN_STOCK)
-    return text(_PAGE.format(order=order, which=f"{_within(within_categories)} AND ({fits})"))
+    return Prepared(_PAGE.format(order=order, which=f"{_within(within_categories)} AND ({fits})"))
 
 
 @lru_cache(maxsize=2)
-def browsing(within_categories: bool) -> TextClause:
+def browsing(within_categories: bool) -> Prepared:
     """Something of each category in turn, what is in stock first, in the shop's own order."""
     turns = f"""
         SELECT p.*, row_number() OVER (
@@ -75,7 +74,7 @@ def browsing(within_categories: bool) -> TextClause:
         FROM products p WHERE {_within(within_categories)}
     """  # noqa: S608 - constants
     page = _PAGE.format(order="p.turn, p.category", which="true")
-    return text(page.replace("FROM products p", f"FROM ({turns}) AS p"))
+    return Prepared(page.replace("FROM products p", f"FROM ({turns}) AS p"))
 
 
 def _within(categories: bool) -> str:

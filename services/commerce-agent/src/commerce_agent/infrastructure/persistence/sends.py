@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any
 
-from sqlalchemy import bindparam, func, or_, select, text, update
+from sqlalchemy import func, or_, select, text, update
 from sqlalchemy.dialects.postgresql import JSONB
 
 from commerce_agent.application.ports.send_store import Bubble, EchoedSend, SendKind
@@ -12,12 +12,13 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from shared.kernel.ids import ChannelId, ConversationId, SendId, new_id
 from shared.messaging.port import Queue, Task
+from shared.persistence.prepared import Prepared
 from shared.persistence.tables import sends
 from shared.persistence.unit_of_work import Transaction
 
 SEND_TASK = "send"
 
-_ADD = text(
+_ADD = Prepared(
     """
     INSERT INTO sends (tenant_id, channel_id, conversation_id, kind, reply_id, turn_id, author,
                        owner_epoch, id, seq, body, media, reply_to)
@@ -25,8 +26,9 @@ _ADD = text(
            b.id, b.seq, b.body, b.media, b.reply_to
     FROM jsonb_to_recordset(:bubbles) AS b (
         id uuid, seq bigint, body text, media jsonb, reply_to text)
-    """
-).bindparams(bindparam("bubbles", type_=JSONB))
+    """,
+    bubbles=JSONB,
+)
 
 # Evidence is kept in any case. The state ends only when no call can be running any more: unknown
 # past the window of the last claim, or back in line to be repeated.
@@ -111,7 +113,7 @@ class SqlSendStore:
             "owner_epoch": conversation.owner_epoch,
             "bubbles": rows,
         }
-        await self._connection.execute(_ADD, values)
+        await _ADD.fetch(self._connection, values)
         for row in rows:
             await self._tx.enqueue(send_task(row["id"], conversation.id, row["seq"]))
         return [row["id"] for row in rows]

@@ -20,6 +20,7 @@ from commerce_agent.infrastructure.persistence.journal_codec import handle_from_
 from commerce_agent.infrastructure.persistence.tenant_repository import to_tenant
 from llm_worker.infrastructure.persistence.llm_use import IS_SPENT
 from shared.kernel.ids import TenantId
+from shared.persistence.prepared import Prepared, Record
 from shared.persistence.tables import ACTIVITY
 
 _TURNS_WITHIN: Final = timedelta(hours=1)
@@ -99,7 +100,7 @@ _IS_OVER_BUDGET = f"""
         AND u.day = CAST(moment.now AT TIME ZONE shop.timezone AS date)
     WHERE b.tenant_id = c.tenant_id AND {IS_SPENT}
 """
-_SCENE = text(
+_SCENE = Prepared(
     f"""
     WITH moment AS MATERIALIZED (SELECT platform_now() AS now),
     stamp (value) AS MATERIALIZED ({_STAMP})
@@ -145,33 +146,35 @@ class SqlScenes:
             "replies_within": REPLIES_WITHIN,
             "turns_within": _TURNS_WITHIN,
         }
-        row = (await self._connection.execute(_SCENE, values)).one()
+        [row] = await _SCENE.fetch(self._connection, values)
         return Scene(
-            now=row.now,
-            tenant=to_tenant(row._mapping),
+            now=row["now"],
+            tenant=to_tenant(row),
             customer=CustomerCard(
-                name=row.customer_name,
-                language=row.customer_language,
-                has_address=row.has_address,
-                note=row.note,
+                name=row["customer_name"],
+                language=row["customer_language"],
+                has_address=row["has_address"],
+                note=row["note"],
             ),
             open_turn=_open_turn(row),
-            waiting=tuple(_waiting(*each) for each in row.waiting or ()),
-            stamp=row.stamp,
-            history=None if row.stamp == known_stamp else _history(row.history or ()),
-            handles=tuple(handle_from_json(handle) for handle in row.handles),
-            asked=_asked(*row.asked) if row.asked else None,
-            recent_replies=row.recent_replies,
-            recent_turns=row.recent_turns,
-            is_over_budget=row.is_over_budget,
+            waiting=tuple(_waiting(*each) for each in row["waiting"] or ()),
+            stamp=row["stamp"],
+            history=None if row["stamp"] == known_stamp else _history(row["history"] or ()),
+            handles=tuple(handle_from_json(handle) for handle in row["handles"]),
+            asked=_asked(*row["asked"]) if row["asked"] else None,
+            recent_replies=row["recent_replies"],
+            recent_turns=row["recent_turns"],
+            is_over_budget=row["is_over_budget"],
         )
 
     async def sees_pictures(self, llm_config_name: str) -> bool:
         return bool(await self._connection.scalar(_SEES, {"name": llm_config_name}))
 
 
-def _open_turn(row: Any) -> OpenTurn | None:
-    return None if row.turn_id is None else OpenTurn(id=TurnId(row.turn_id), discards=row.discards)
+def _open_turn(row: Record) -> OpenTurn | None:
+    if row["turn_id"] is None:
+        return None
+    return OpenTurn(id=TurnId(row["turn_id"]), discards=row["discards"])
 
 
 def _asked(

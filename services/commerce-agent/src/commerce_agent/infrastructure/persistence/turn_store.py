@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any, Final
 
-from sqlalchemy import BigInteger, Text, bindparam, select, text, update
+from sqlalchemy import BigInteger, Text, select, update
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -21,6 +21,7 @@ from commerce_agent.infrastructure.persistence.journal_codec import (
 from commerce_agent.infrastructure.persistence.tables import turn_steps, turns
 from llm_worker.infrastructure.persistence.llm_use import counted
 from shared.kernel.ids import ConversationId, TenantId, new_id
+from shared.persistence.prepared import Prepared, Record
 
 MOST_HANDLES: Final = 200
 """What was shown longer ago is no longer meant by "the second one"."""
@@ -78,10 +79,9 @@ _TYPES: Final[dict[str, Any]] = {
 }
 
 
-def _statement(sql: str) -> Any:
+def _statement(sql: str) -> Prepared:
     """SQL with the types of those values that their places do not tell."""
-    typed = (bindparam(name, type_=kind) for name, kind in _TYPES.items() if f":{name}" in sql)
-    return text(sql).bindparams(*typed)
+    return Prepared(sql, **{name: kind for name, kind in _TYPES.items() if f":{name}" in sql})
 
 
 _BEGIN = _statement(f"WITH begun AS ({_BEGUN}) {_STEPS.format(held='')}")
@@ -98,14 +98,14 @@ _SHOW = _statement(
     f"UPDATE conversations SET handles = {_SHOWN}"  # noqa: S608 - constants
     " WHERE tenant_id = :tenant AND id = :conversation"
 )
-_END = text(
+_END = Prepared(
     """
     UPDATE turns SET state = 'ended', outcome = :outcome, reply_id = :reply,
                      prompt_version = :prompt_version, ended_at = platform_now()
     WHERE tenant_id = :tenant AND id = :turn
     """
 )
-_END_OPEN = text(
+_END_OPEN = Prepared(
     """
     UPDATE turns SET state = 'ended', outcome = :outcome, ended_at = platform_now()
     WHERE tenant_id = :tenant AND conversation_id = :conversation AND state = 'open'
@@ -163,7 +163,7 @@ class SqlTurnStore:
             steps=[_step(entry)],
             **more,
         )
-        return kept.first() is not None
+        return bool(kept)
 
     async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolDone | None:
         found = await self._connection.execute(
@@ -208,11 +208,11 @@ class SqlTurnStore:
         if handles:
             await self._execute(_SHOW, conversation=conversation_id, **_shown(handles))
 
-    async def _execute(self, statement: Any, **values: Any) -> Any:
-        return await self._connection.execute(statement, {"tenant": self._tenant_id, **values})
+    async def _execute(self, statement: Prepared, **values: Any) -> Sequence[Record]:
+        return await statement.fetch(self._connection, {"tenant": self._tenant_id, **values})
 
 
-def _kept_with(entry: Entry) -> tuple[Any, dict[str, Any]]:
+def _kept_with(entry: Entry) -> tuple[Prepared, dict[str, Any]]:
     """The statement that keeps a step with what follows from it, and that one's values."""
     step = entry.body
     if isinstance(step, Spoken):

@@ -14,7 +14,6 @@ from sqlalchemy import (
     insert,
     literal,
     select,
-    text,
     tuple_,
     update,
 )
@@ -34,11 +33,12 @@ from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import Prompt
 from shared.kernel.ids import TenantId
 from shared.persistence.metadata import NOW
+from shared.persistence.prepared import Prepared
 from shared.persistence.tables import job_attempts, job_batches, jobs
 from shared.persistence.unit_of_work import Transaction
 
 # One statement for one job and for a thousand; the moments are the database's, once for all.
-_CREATE = text(
+_CREATE = Prepared(
     """
     WITH clock AS MATERIALIZED (SELECT platform_now() AS now)
     INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, pipeline, context,
@@ -54,8 +54,10 @@ _CREATE = text(
         metadata jsonb, callback_url text, retry_of uuid, batch_id uuid, max_retries integer,
         deadline double precision)
     RETURNING created_at
-    """
-).bindparams(bindparam("jobs", type_=JSONB), bindparam("tenant", type_=PG_UUID))
+    """,
+    jobs=JSONB,
+    tenant=PG_UUID,
+)
 
 # an array, not a list of places: one prepared statement for any number
 _FIND_ALL = select(jobs).where(
@@ -78,9 +80,7 @@ class SqlJobRepository:
 
     async def create(self, *new: Job) -> None:
         values = {"tenant": self.tenant_id, "jobs": [_inserted(job) for job in new]}
-        created: datetime = (
-            (await self._tx.connection.execute(_CREATE, values)).scalars().unique().one()
-        )
+        created: datetime = (await _CREATE.fetch(self._tx.connection, values))[0]["created_at"]
         for job in new:
             job.deadline_at += created - job.created_at
             job.created_at = job.updated_at = created

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from uuid import UUID
 
 import structlog
-from sqlalchemy import Row, bindparam, text
+from sqlalchemy import Row, text
 from sqlalchemy.dialects.postgresql import JSONB
 
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
@@ -28,6 +28,7 @@ from shared.persistence.database import (
     SystemRole,
     system_transaction,
 )
+from shared.persistence.prepared import Prepared, Record
 from shared.persistence.unit_of_work import Transaction
 
 log = structlog.get_logger()
@@ -51,7 +52,7 @@ _GIVEN = """
 """
 _HELD = "EXISTS (SELECT FROM queue_messages q WHERE q.id = :claim AND q.lease_id = :lease)"
 """A worker that slept past its lease takes no job from the one that has its claim now."""
-_TAKE_FREELY = text(
+_TAKE_FREELY = Prepared(
     f"""
     {_TAKEN}
     FROM unnest(CAST(:jobs AS uuid[]), CAST(:claims AS uuid[]), CAST(:leases AS uuid[]))
@@ -62,15 +63,13 @@ _TAKE_FREELY = text(
     AND NOT EXISTS (SELECT FROM llm_budgets b WHERE b.tenant_id = jobs.tenant_id)
     {_GIVEN}, wanted.claim
     """  # noqa: S608 - constants
-).columns(context=JSONB, variables=JSONB)
+)
 """The common case in one statement: the jobs wait, and their tenant has no limits.
 
 ``ANY`` and ``IS TRUE`` have them found by id. By the statistics hardly a job waits, so the planner
 would go by the status, through the whole of a backlog each time.
 """
-_TAKE = text(f"{_TAKEN} WHERE id = :job AND {_WAITS} {_GIVEN}").columns(
-    context=JSONB, variables=JSONB
-)
+_TAKE = Prepared(f"{_TAKEN} WHERE id = :job AND {_WAITS} {_GIVEN}")
 
 _LOOK = text(
     f"""
@@ -134,12 +133,11 @@ _RUNS_USE = """
 _SAID = ", ".join(f"j.{name}" for name in sorted(ENDED))
 
 
-def _ending(change: str, where: str = _STILL_OURS) -> Any:
+def _ending(change: str, where: str = _STILL_OURS) -> Prepared:
     """A change of jobs together with the attempts and the use of the runs that end with it, of one
     run or of many. What it returns are the jobs that it has changed."""
-    return (
-        text(
-            f"""
+    return Prepared(
+        f"""
         WITH given AS MATERIALIZED (
             SELECT * FROM jsonb_to_recordset(:endings) AS g (
                 job uuid, run bigint, event_id uuid, event text, result text, agent_type text,
@@ -176,10 +174,8 @@ def _ending(change: str, where: str = _STILL_OURS) -> Any:
             FROM ended e JOIN given g ON g.job = e.id WHERE g.event IS NOT NULL
         )
         SELECT * FROM ended
-        """  # noqa: S608 - constants
-        )
-        .bindparams(bindparam("endings", type_=JSONB))
-        .columns(moderation=JSONB)
+        """,  # noqa: S608 - constants
+        endings=JSONB,
     )
 
 
@@ -263,10 +259,10 @@ class SqlJobDesk:
             "leases": [each.claim.lease_id for each in wanted],
         }
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(_TAKE_FREELY, held)).all()
+            rows = await _TAKE_FREELY.fetch(tx.connection, held)
             if rows:
                 await tx.commit()
-        taken = {row.claim: _running(tenant_id, row) for row in rows}
+        taken = {row["claim"]: _running(tenant_id, row) for row in rows}
         return [taken.get(each.claim.id) for each in wanted]
 
     async def _start_with_care(
@@ -296,7 +292,7 @@ class SqlJobDesk:
         if wait is not None:
             await tx.commit()
             raise Postpone(wait)
-        taken = (await tx.connection.execute(_TAKE, about)).one()
+        [taken] = await _TAKE.fetch(tx.connection, about)
         await tx.commit()
         return _running(claim.tenant_id, taken)
 
@@ -327,13 +323,13 @@ class SqlJobDesk:
         """Raises `ClaimLost` when somebody else has one of the claims; nothing is written then."""
         async with Transaction(self._database, tenant_id) as tx:
             values = {"endings": [each.values for each in completions]}
-            ended = {row.id: row for row in await tx.connection.execute(_COMPLETE, values)}
+            ended = {row["id"]: row for row in await _COMPLETE.fetch(tx.connection, values)}
             claims = [each.claim for each in completions if each.job_id in ended]
             if Finish.LOST in await tx.finish_all(claims):
                 raise ClaimLost
             for row in ended.values():
-                if row.callback_url is not None:
-                    await tx.enqueue(callback_task(row.id))
+                if row["callback_url"] is not None:
+                    await tx.enqueue(callback_task(row["id"]))
             if ended:
                 await tx.commit()
         return [
@@ -374,8 +370,8 @@ class SqlJobDesk:
                 "error": error,
                 "event": "job.retrying",
             }
-            ended = await tx.connection.execute(_RETRY, _one(_run_values(job, record) | changes))
-            if ended.one_or_none() is None:
+            ended = await _RETRY.fetch(tx.connection, _one(_run_values(job, record) | changes))
+            if not ended:
                 raise ClaimLost
             # the same row again: its generation rises, so that finishing leaves it planned
             await tx.enqueue(run_task(job.id, priority=job.priority, delay=delay))
@@ -391,7 +387,7 @@ class SqlJobDesk:
 
     async def stopped(self, claim: Claim, job: RunningJob, record: RunRecord) -> None:
         async with Transaction(self._database, job.tenant_id) as tx:
-            await tx.connection.execute(_STOPPED, _one(_run_values(job, record)))
+            await _STOPPED.fetch(tx.connection, _one(_run_values(job, record)))
             if (await tx.connection.execute(_IS_OPEN, {"job": job.id})).scalar_one():
                 raise ClaimLost  # another run does it, and its work is that run's to finish
             await tx.finish(claim)
@@ -399,7 +395,7 @@ class SqlJobDesk:
 
     async def release(self, job: RunningJob, record: RunRecord) -> None:
         async with Transaction(self._database, job.tenant_id) as tx:
-            await tx.connection.execute(_RELEASE, _one(_run_values(job, record)))
+            await _RELEASE.fetch(tx.connection, _one(_run_values(job, record)))
             await tx.commit()
 
     async def outdated(self, runs: Collection[Run]) -> set[Run]:
@@ -425,16 +421,16 @@ async def fail_unstarted(tx: Transaction, job_id: UUID, code: str, error: str) -
     as it is."""
     values = _NOTHING_USED | {"job": job_id, "run": 1, "event_id": new_id()}
     changes = {"error_code": code, "error": error, "event": "job.failed"}
-    ended = (await tx.connection.execute(_FAIL_UNSTARTED, _one(values | changes))).one_or_none()
-    if ended is not None and ended.callback_url is not None:
+    ended = await _FAIL_UNSTARTED.fetch(tx.connection, _one(values | changes))
+    if ended and ended[0]["callback_url"] is not None:
         await tx.enqueue(callback_task(job_id))
 
 
-async def _end(tx: Transaction, statement: Any, values: dict[str, Any], claim: Claim) -> None:
-    ended = (await tx.connection.execute(statement, _one(values))).one_or_none()
-    if ended is None:
+async def _end(tx: Transaction, statement: Prepared, values: dict[str, Any], claim: Claim) -> None:
+    ended = await statement.fetch(tx.connection, _one(values))
+    if not ended:
         raise ClaimLost  # cancelled, or done by somebody else: nothing of this run counts
-    if ended.callback_url is not None:
+    if ended[0]["callback_url"] is not None:
         await tx.enqueue(callback_task(values["job"]))
     tx.finish_with_commit(claim)
     await tx.commit()
@@ -458,28 +454,28 @@ def _wait(seen: Row[Any]) -> timedelta | None:
     return None
 
 
-def _running(tenant_id: TenantId, row: Row[Any]) -> RunningJob:
+def _running(tenant_id: TenantId, row: Record) -> RunningJob:
     return RunningJob(
-        id=row.id,
+        id=row["id"],
         tenant_id=tenant_id,
-        run=row.run,
-        prompt=row.prompt,
-        config_name=row.config_name,
-        template_name=row.template_name,
-        is_multi=row.pipeline == "multi",
-        context=row.context,
-        variables=row.variables,
-        needs_moderation=row.needs_moderation,
-        stream=row.stream,
-        priority=row.priority,
-        retry_count=row.retry_count,
-        max_retries=row.max_retries,
-        left=row.remaining,
+        run=row["run"],
+        prompt=row["prompt"],
+        config_name=row["config_name"],
+        template_name=row["template_name"],
+        is_multi=row["pipeline"] == "multi",
+        context=row["context"],
+        variables=row["variables"],
+        needs_moderation=row["needs_moderation"],
+        stream=row["stream"],
+        priority=row["priority"],
+        retry_count=row["retry_count"],
+        max_retries=row["max_retries"],
+        left=row["remaining"],
     )
 
 
-def _ended(row: Row[Any]) -> Mapping[str, Any]:
-    return {name: getattr(row, name) for name in ENDED}
+def _ended(row: Record) -> Mapping[str, Any]:
+    return {name: row[name] for name in ENDED}
 
 
 def _one(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -15,6 +15,7 @@ from llm_worker.domain.entities.llm_budget import (
 from llm_worker.infrastructure.persistence.llm_use import IS_SPENT
 from llm_worker.infrastructure.persistence.tables import llm_budgets
 from shared.kernel.ids import TenantId
+from shared.persistence.prepared import Prepared
 
 _DAY = """
     CROSS JOIN LATERAL (SELECT platform_now() AT TIME ZONE t.timezone AS now) local
@@ -30,7 +31,7 @@ _TODAY = text(
     FROM tenants t {_DAY} WHERE t.id = :tenant
     """  # noqa: S608 - constants
 )
-_PATIENCE = text(
+_PATIENCE = Prepared(
     f"""
     SELECT b.over_budget, day.ends_at - platform_now() AS wait
     FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {_DAY}
@@ -92,11 +93,10 @@ class SqlLLMBudgetRepository:
         return LLMUsage(**row._mapping)
 
     async def check(self) -> timedelta:
-        found = await self._connection.execute(_PATIENCE, {"tenant": self._tenant_id})
-        row = found.one_or_none()
-        if row is None:
+        found = await _PATIENCE.fetch(self._connection, {"tenant": self._tenant_id})
+        if not found:
             return timedelta(0)
-        wait: timedelta = row.wait
-        if row.over_budget == OverBudget.REFUSE:
+        wait: timedelta = found[0]["wait"]
+        if found[0]["over_budget"] == OverBudget.REFUSE:
             raise LLMBudgetSpent(retry_after=wait)
         return wait
