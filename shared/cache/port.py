@@ -27,11 +27,13 @@ class Cache(Protocol):
         ...
 
     async def publish(self, topic: str, message: bytes) -> None:
-        """Tell the present subscribers; the message is lost on everybody else."""
+        """Tell the present subscribers, in the order of the calls and without waiting for a server;
+        the message is lost on everybody else."""
         ...
 
     def subscribe(self, *topics: str) -> AbstractAsyncContextManager[Heard]:
-        """Messages of these topics from now on. After a lost connection some may be missing."""
+        """Messages of these topics from now on, with those that are still on their way. After a
+        lost connection some may be missing."""
         ...
 
     async def healthy(self) -> bool:

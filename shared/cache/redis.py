@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from datetime import timedelta
+from functools import partial
 from time import monotonic
 from typing import TypeVar
 
@@ -23,6 +24,8 @@ log = structlog.get_logger()
 
 _TIMEOUT = 0.5
 """Seconds for one command. A cache slower than this is worth less than no cache."""
+_LISTING = 3.0
+"""Seconds for reading all keys."""
 _REST = 1.0
 """Seconds during which a server that failed is not asked again."""
 _RECONNECT = 0.5
@@ -41,20 +44,22 @@ class RedisCache:
         always: str | None = None,
         now: Callable[[], float] = monotonic,
     ) -> None:
+        # `_ask` has the time limit: redis-py's own cost a task and a timer for each message
         pool = BlockingConnectionPool.from_url(
             url,
             max_connections=20,
-            timeout=_TIMEOUT,
-            socket_timeout=_TIMEOUT,
+            timeout=None,
+            socket_timeout=None,
             socket_connect_timeout=_TIMEOUT,
         )
-        # it waits for minutes, so it has a connection of its own without a timeout
+        # it waits for minutes, so it has a connection of its own
         self._listening = Redis.from_url(url, socket_timeout=None, socket_connect_timeout=_TIMEOUT)
         self._topics = _Topics(self._listening, self._note_away, always and prefix + always)
         self._redis = Redis(connection_pool=pool)
         self._prefix = prefix
         self._now = now
-        self._publishes: Gathered[None, tuple[str, bytes], None] = Gathered(self._publish)
+        self._untold: list[tuple[str, bytes]] = []
+        self._telling: asyncio.Task[None] | None = None
         self._away_until = 0.0
         self._is_away = False
 
@@ -70,7 +75,7 @@ class RedisCache:
         await self._ask(lambda: self._redis.delete(self._prefix + key), None)
 
     async def entries(self, prefix: str) -> Mapping[str, bytes]:
-        return await self._ask(lambda: self._entries(self._prefix + prefix), None) or {}
+        return await self._ask(lambda: self._entries(self._prefix + prefix), None, _LISTING) or {}
 
     async def _entries(self, prefix: str) -> dict[str, bytes]:
         pattern = "".join(f"[{char}]" if char in "*?[" else char for char in prefix) + "*"
@@ -83,19 +88,21 @@ class RedisCache:
         }
 
     async def publish(self, topic: str, message: bytes) -> None:
-        await self._publishes.one(None, (self._prefix + topic, message))
+        self._untold.append((self._prefix + topic, message))
+        if self._telling is None or self._telling.done():
+            self._telling = asyncio.create_task(self._tell(), name="cache messages")
 
-    async def _publish(self, _: None, told: Sequence[tuple[str, bytes]]) -> Sequence[None]:
+    async def _tell(self) -> None:
         """A hundred jobs that end at once are told in one message and on one connection."""
+        while self._untold:
+            told, self._untold = self._untold, []
+            await self._ask(partial(self._send, told), None)
 
-        async def send() -> None:
-            async with self._redis.pipeline(transaction=False) as pipeline:
-                for topic, message in told:
-                    pipeline.publish(topic, message)
-                await pipeline.execute()
-
-        await self._ask(send, None)
-        return [None] * len(told)
+    async def _send(self, told: Sequence[tuple[str, bytes]]) -> None:
+        async with self._redis.pipeline(transaction=False) as pipeline:
+            for topic, message in told:
+                pipeline.publish(topic, message)
+            await pipeline.execute()
 
     async def healthy(self) -> bool:
         self._away_until = 0.0
@@ -105,15 +112,21 @@ class RedisCache:
         return self._topics.heard([self._prefix + topic for topic in topics])
 
     async def aclose(self) -> None:
+        if self._telling is not None:
+            await asyncio.wait([self._telling], timeout=2 * _TIMEOUT)
+            await end([self._telling])
         await self._topics.aclose()
         await self._redis.aclose(close_connection_pool=True)
         await self._listening.aclose()
 
-    async def _ask(self, command: Callable[[], Awaitable[T]], otherwise: T | None) -> T | None:
+    async def _ask(
+        self, command: Callable[[], Awaitable[T]], otherwise: T | None, seconds: float = _TIMEOUT
+    ) -> T | None:
         if self._now() < self._away_until:
             return otherwise
         try:
-            answer = await command()
+            async with asyncio.timeout(seconds):
+                answer = await command()
         except _FAILURES as error:
             self._note_away(error)
             return otherwise

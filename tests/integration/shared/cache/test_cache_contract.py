@@ -80,7 +80,10 @@ async def test_who_comes_back_to_a_topic_hears_it_again(cache: Cache) -> None:
             await cache.publish("a", word)
             async with asyncio.timeout(5):
                 assert await anext(messages) == word
-        await cache.publish("a", b"nobody listens")
+        async with cache.subscribe("behind") as behind, asyncio.timeout(5):
+            await cache.publish("a", b"nobody listens")
+            await cache.publish("behind", b"it has passed")
+            await anext(behind)
 
 
 async def test_it_says_that_it_is_well(cache: Cache) -> None:
@@ -158,6 +161,9 @@ async def test_topics_that_are_always_heard_need_no_subscription() -> None:
                         return again.done()
 
                     await until(is_back)
+                    await cache.publish("job:1:7f", b"last")
+                    while await anext(ours) != b"last":  # those that were on their way
+                        pass
         await cache.aclose()
 
 
@@ -187,3 +193,19 @@ async def test_keys_are_listed_by_how_they_begin(cache: Cache) -> None:
             await asyncio.sleep(0.01)
     assert await cache.entries("a*:") == {"a*:1": b"a*:1", "a*:2": b"a*:2"}
     assert len(await cache.entries("")) == 4
+
+
+async def test_what_is_published_last_still_leaves(redis_server: RedisForTests) -> None:
+    prefix = f"test:{uuid4().hex}:"
+    leaving, staying = (RedisCache(redis_server.url, prefix=prefix) for _ in range(2))
+    async with staying.subscribe("t") as heard, asyncio.timeout(5):
+        for word in (b"1", b"2"):
+            await leaving.publish("t", word)
+        await leaving.aclose()
+        assert [await anext(heard), await anext(heard)] == [b"1", b"2"]
+    await staying.aclose()
+
+
+async def test_nobody_waits_for_a_server_to_publish(cache: Cache) -> None:
+    with pytest.raises(StopIteration):
+        cache.publish("t", b"word").send(None)
