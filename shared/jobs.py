@@ -38,8 +38,14 @@ def run_task(
 
 
 def topic(tenant_id: TenantId, job_id: UUID) -> str:
-    """Where the cache tells of a job's states and of the text that it writes."""
+    """Where the cache tells how a job's runs end, and that it is cancelled."""
     return f"job:{tenant_id}:{job_id}"
+
+
+def progress_topic(tenant_id: TenantId, job_id: UUID) -> str:
+    """Where it tells that a run has begun, and the text that it writes: nothing that who only waits
+    for the end has to hear."""
+    return f"job-progress:{tenant_id}:{job_id}"
 
 
 def topics_of_ids(ending: str) -> str:

@@ -31,7 +31,7 @@ from shared.config.settings import (
     QueueSettings,
     SecuritySettings,
 )
-from shared.jobs import topic
+from shared.jobs import progress_topic, topic
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Queue, Task
 from shared.observability.heartbeat import is_alive
@@ -204,7 +204,8 @@ async def test_a_job_is_done_and_told_while_it_is_written(
             test_database, tenant, config_name="mine", stream=True, available_in=0.5
         )
         told = []
-        async with cache.subscribe(topic(tenant, job_id)) as news, asyncio.timeout(30):
+        topics = topic(tenant, job_id), progress_topic(tenant, job_id)
+        async with cache.subscribe(*topics) as news, asyncio.timeout(30):
             async for message in news:
                 told.append(json.loads(message))
                 if told[-1].get("status") == "COMPLETED":

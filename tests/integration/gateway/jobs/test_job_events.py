@@ -31,7 +31,7 @@ from shared.cache.heard import Heard
 from shared.cache.memory import MemoryCache
 from shared.cache.open import open_cache
 from shared.config.settings import CacheSettings
-from shared.jobs import ENDED, delta_news, reset_news, status_news, topic
+from shared.jobs import ENDED, delta_news, progress_topic, reset_news, status_news, topic
 from shared.kernel.ids import TenantId
 from tests.integration.gateway.conftest import Shop, a_key, settings_for
 from tests.integration.gateway.jobs.test_job_routes import ASKED, move, submit
@@ -161,7 +161,9 @@ async def test_whoever_hangs_up_leaves_nothing_behind(
         assert await next_status(news) == ("QUEUED", 0)
         reading = asyncio.ensure_future(anext(news))
         await asyncio.sleep(0)
-        assert list(cache._listeners) == [topic(shop.id, job.job_id)]
+        assert list(cache._listeners) == [
+            each(shop.id, job.job_id) for each in (topic, progress_topic)
+        ]
         reading.cancel()
         await asyncio.wait([reading])
     assert not cache._listeners
@@ -235,8 +237,8 @@ async def test_many_who_wait_share_their_looks_and_look_for_the_end_only(
     waiting = [asyncio.create_task(watch.until_ended(shop.id, job, LONG)) for _ in range(50)]
     await until(lambda: len(cache._listeners[name]) == 50)
     await move(gateway_db, str(job.job_id), "PROCESSING")
-    await cache.publish(name, status_news("PROCESSING", 1))
-    await cache.publish(name, delta_news(1, 1, "Ba"))
+    for word in (status_news("PROCESSING", 1), delta_news(1, 1, "Ba")):
+        await cache.publish(progress_topic(shop.id, job.job_id), word)
     await move(gateway_db, str(job.job_id), "COMPLETED")
     await cache.publish(name, status_news("COMPLETED", 1))
     async with asyncio.timeout(10):
@@ -346,7 +348,7 @@ async def test_a_job_is_watched_over_http(
             name, stamp, told = await anext(events)
             assert (name, stamp, told["status"]) == ("status", "1-PROCESSING", "PROCESSING")
             if shared_cache:
-                about = topic(shop.id, UUID(job_id))
+                about = progress_topic(shop.id, UUID(job_id))
                 await cache.publish(about, reset_news(1, 1))
                 await cache.publish(about, delta_news(1, 1, "Baik\nsekali"))
                 reset, delta = await anext(events), await anext(events)

@@ -13,7 +13,7 @@ from llm_worker.infrastructure.cache import text_deltas as module
 from llm_worker.infrastructure.cache.text_deltas import TextDeltas, text_deltas
 from llm_worker.infrastructure.llm.answers import MAX_ANSWER_CHARACTERS
 from shared.cache.memory import MemoryCache
-from shared.jobs import topic
+from shared.jobs import progress_topic
 from shared.kernel.ids import TenantId
 
 
@@ -60,7 +60,7 @@ async def listener(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Listener]:
     monkeypatch.setattr(module, "_PAUSE", 0)
     cache, job = MemoryCache(), a_job()
     async with (
-        cache.subscribe(topic(job.tenant_id, job.id)) as news,
+        cache.subscribe(progress_topic(job.tenant_id, job.id)) as news,
         text_deltas(cache, job) as deltas,
     ):
         assert deltas is not None

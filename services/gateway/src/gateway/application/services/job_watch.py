@@ -7,21 +7,20 @@ time share a look.
 
 import asyncio
 import secrets
-from collections.abc import AsyncIterator, Mapping
-from contextlib import AbstractAsyncContextManager, suppress
+from collections.abc import AsyncIterator
+from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import Any, TypeAlias
+from typing import TypeAlias
 
 import orjson
 
 from gateway.application.dto.job_dto import JobStatusDTO
 from gateway.application.services.job_looks import JobLooks
 from gateway.domain.value_objects.job_id import JobId
-from gateway.domain.value_objects.job_status import JobStatus
 from shared.cache.heard import Heard
 from shared.cache.port import Cache
-from shared.jobs import ENDED, topic, topics_of_ids
+from shared.jobs import ENDED, progress_topic, topic, topics_of_ids
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id_numbers
 
@@ -116,7 +115,8 @@ class JobWatch:
     ) -> JobStatusDTO:
         loop = asyncio.get_running_loop()
         while not (job.status.is_final or self._stopping.is_set()) and (now := loop.time()) < ends:
-            told = await _word_of_end(heard, min(ends, now + self._poll.total_seconds()))
+            word = await heard.next(min(timedelta(seconds=ends - now), self._poll))
+            told = {} if word is None else orjson.loads(word)
             if told.get("ended", {}).keys() == ENDED:
                 return job.completed(told["run"], told["ended"])
             job = await self._look(tenant_id, job)
@@ -132,7 +132,8 @@ class JobWatch:
         loop = asyncio.get_running_loop()
         ends = loop.time() + lasting.total_seconds()
         void: tuple[int, int] | None = None
-        async with self._cache.subscribe(topic(tenant_id, job.job_id)) as heard:
+        topics = topic(tenant_id, job.job_id), progress_topic(tenant_id, job.job_id)
+        async with self._cache.subscribe(*topics) as heard:
             while True:
                 job = await self._look(tenant_id, job)
                 if stamp_of(job) != seen or job.status.is_final:
@@ -158,22 +159,6 @@ class JobWatch:
             return await self._looks.get_going(tenant_id, known.job_id)
         except Unavailable:  # watching outlives the database's restart
             return known
-
-
-async def _word_of_end(heard: Heard, until: float) -> Mapping[str, Any]:
-    """What is said when the job has ended; nothing when the loop's clock shows ``until`` before.
-    What else is said is no reason to look."""
-    with suppress(TimeoutError):
-        async with asyncio.timeout_at(until):
-            async for message in heard:
-                told: dict[str, Any] = orjson.loads(message)
-                if _tells_of_end(told):
-                    return told
-    return {}
-
-
-def _tells_of_end(told: dict[str, Any]) -> bool:
-    return told["type"] == "status" and JobStatus(told["status"]).is_final
 
 
 def _text_news(message: bytes) -> TextReset | TextDelta | None:

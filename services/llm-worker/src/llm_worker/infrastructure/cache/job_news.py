@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from shared.cache.port import Cache
-from shared.jobs import status_news, topic
+from shared.jobs import progress_topic, status_news, topic
 from shared.kernel.ids import TenantId
 
 _LONGEST_RESULT = 20_000
@@ -29,4 +29,5 @@ class CachedJobNews:
     ) -> None:
         if ended is not None and len(ended["result"]) > _LONGEST_RESULT:
             ended = None
-        await self.cache.publish(topic(tenant_id, job_id), status_news(status, run, ended))
+        where = progress_topic if status == "PROCESSING" else topic
+        await self.cache.publish(where(tenant_id, job_id), status_news(status, run, ended))

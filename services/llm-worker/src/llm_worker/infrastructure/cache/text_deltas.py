@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 from llm_worker.application.ports.jobs import RunningJob
 from llm_worker.infrastructure.llm.answers import MAX_ANSWER_CHARACTERS, strip_reasoning
 from shared.cache.port import Cache
-from shared.jobs import delta_news, reset_news, topic
+from shared.jobs import delta_news, progress_topic, reset_news
 from shared.messaging.ending import end
 
 _PAUSE = 0.1
@@ -22,7 +22,7 @@ class TextDeltas:
 
     def __init__(self, cache: Cache, job: RunningJob) -> None:
         self._cache = cache
-        self._topic = topic(job.tenant_id, job.id)
+        self._topic = progress_topic(job.tenant_id, job.id)
         self._run = job.run
         self._attempt = 0
         self._text = ""
