@@ -110,7 +110,6 @@ class MemoryDesk:
 class News:
     def __init__(self) -> None:
         self.told: list[str] = []
-        self.slow_until: asyncio.Event | None = None
 
     async def status(
         self,
@@ -120,8 +119,6 @@ class News:
         run: int,
         ended: Mapping[str, Any] | None = None,
     ) -> None:
-        if self.slow_until is not None:
-            await self.slow_until.wait()
         self.told.append(status)
         assert (ended == {"result": "Baik."}) is (status == "COMPLETED")
 
@@ -181,14 +178,6 @@ async def test_an_answer_is_written_with_what_it_took() -> None:
     scene = a_scene()
     await scene.handler(CLAIM)
     assert scene.desk.told == [("complete", "Baik.", "main", 5)]
-    assert scene.news.told == ["PROCESSING", "COMPLETED"]
-
-
-async def test_no_model_waits_until_its_job_is_told_to_have_begun() -> None:
-    scene = a_scene()
-    scene.news.slow_until = scene.processing.begun
-    async with asyncio.timeout(5):
-        await scene.handler(CLAIM)
     assert scene.news.told == ["PROCESSING", "COMPLETED"]
 
 

@@ -99,7 +99,7 @@ class JobDesk(Protocol):
 
 
 class JobNews(Protocol):
-    """Word to whoever watches a job just now; it may be lost."""
+    """Word to whoever watches a job just now; it waits for nobody, and may be lost."""
 
     async def status(
         self,

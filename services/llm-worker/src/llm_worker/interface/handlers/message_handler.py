@@ -58,21 +58,24 @@ class RunningJobs:
     """The jobs of this process. Those that somebody cancelled or took over are stopped."""
 
     desk: JobDesk
-    _running: dict["asyncio.Task[ProcessingResult]", Run] = field(default_factory=dict)
+    _running: dict[asyncio.Timeout, Run] = field(default_factory=dict)
     """A worker that slept may have two runs of one job: the one that it lost, and its next."""
 
     async def run(
-        self, job: RunningJob, task: "asyncio.Task[ProcessingResult]", begun: Awaitable[None]
-    ) -> None:
-        """Wait until the task has ended, however it ends. That it has ``begun`` is told meanwhile:
-        no model is asked later because a cache is slow."""
-        self._running[task] = Run(job.id, job.run)
+        self, job: RunningJob, work: Awaitable[ProcessingResult]
+    ) -> ProcessingResult | None:
+        """What the work returns or raises; ``None``: it was stopped."""
+        stop = asyncio.timeout(None)
+        self._running[stop] = Run(job.id, job.run)
         try:
-            await begun
-            await asyncio.wait({task})
+            async with stop:
+                return await work
+        except Exception:
+            if stop.expired():  # whatever the work has made of being cancelled
+                return None
+            raise
         finally:
-            del self._running[task]
-            await end([task])
+            del self._running[stop]
 
     async def watch(self) -> None:
         """Stop what is outdated, until cancelled."""
@@ -84,11 +87,10 @@ class RunningJobs:
 
     async def look(self) -> None:
         """Stop what is outdated now."""
-        seen = dict(self._running)
-        outdated = await self.desk.outdated(set(seen.values()))
-        for task, run in seen.items():
-            if run in outdated:
-                task.cancel()
+        outdated = await self.desk.outdated(set(self._running.values()))
+        for stop, run in self._running.items():
+            if run in outdated and not stop.expired():
+                stop.reschedule(0)
 
     @asynccontextmanager
     async def watched(self) -> AsyncIterator["RunningJobs"]:
@@ -133,32 +135,27 @@ class MessageHandler:
         """Answer the job and end it; its new status, and its row if it has completed."""
         loop = asyncio.get_running_loop()
         ends = loop.time() + job.left.total_seconds()
-        async with self.streams(job) as stream:
-            task = asyncio.create_task(self._process(job, record, stream))
-            begun = self.news.status(job.tenant_id, job.id, "PROCESSING", job.run)
-            await self.running.run(job, task, begun)
-        if task.cancelled():
-            return await self._stopped(claim, job, record), None
-        error = task.exception()
-        ending: End
-        if error is None:
-            answer = task.result()
-            ending, status = (
-                partial(
-                    self.desk.complete,
-                    claim,
-                    job,
-                    record,
-                    text=answer.text,
-                    agent_type=answer.agent_type,
-                ),
-                "COMPLETED",
-            )
-        elif isinstance(error, DomainError) and not isinstance(error, _NOT_THE_MODELS):
+        await self.news.status(job.tenant_id, job.id, "PROCESSING", job.run)
+        try:
+            async with self.streams(job) as stream:
+                answer = await self.running.run(job, self._process(job, record, stream))
+        except _NOT_THE_MODELS:
+            raise
+        except DomainError as error:
             left = timedelta(seconds=ends - loop.time())
             ending, status = self._failure(claim, job, record, error, left)
         else:
-            raise error
+            if answer is None:
+                return await self._stopped(claim, job, record), None
+            status = "COMPLETED"
+            ending = partial(
+                self.desk.complete,
+                claim,
+                job,
+                record,
+                text=answer.text,
+                agent_type=answer.agent_type,
+            )
         try:
             return status, await self._written(ending)
         except ClaimLost:  # cancelled in the last moment, or another's
