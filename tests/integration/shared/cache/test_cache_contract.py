@@ -41,8 +41,16 @@ async def test_what_is_set_can_be_read_until_it_is_deleted(cache: Cache) -> None
     await cache.delete("k")
 
 
+async def delivered(cache: Cache, topic: str, message: bytes) -> None:
+    """Publish, and wait until the message is no longer on its way."""
+    async with cache.subscribe("behind") as behind, asyncio.timeout(5):
+        await cache.publish(topic, message)
+        await cache.publish("behind", b"it has passed")
+        await anext(behind)
+
+
 async def test_subscribers_hear_their_topics_from_now_on(cache: Cache) -> None:
-    await cache.publish("a", b"too early")
+    await delivered(cache, "a", b"too early")
     async with cache.subscribe("a", "b") as messages:
         await cache.publish("c", b"not ours")
         await cache.publish("a", b"1")
@@ -80,10 +88,7 @@ async def test_who_comes_back_to_a_topic_hears_it_again(cache: Cache) -> None:
             await cache.publish("a", word)
             async with asyncio.timeout(5):
                 assert await anext(messages) == word
-        async with cache.subscribe("behind") as behind, asyncio.timeout(5):
-            await cache.publish("a", b"nobody listens")
-            await cache.publish("behind", b"it has passed")
-            await anext(behind)
+        await delivered(cache, "a", b"nobody listens")
 
 
 async def test_it_says_that_it_is_well(cache: Cache) -> None:
