@@ -13,7 +13,6 @@ from uuid import UUID
 
 import pytest
 import pytest_asyncio
-from sqlalchemy.exc import NoResultFound
 
 from commerce_agent.application.ports.callbacks import Told
 from commerce_agent.application.ports.inbox import InboxState
@@ -21,6 +20,7 @@ from commerce_agent.application.ports.message_store import AnsweredHow
 from commerce_agent.application.ports.shop_agent import Handle, Spoken
 from commerce_agent.application.ports.turn_store import Entry, TurnOutcome
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveryNotFound
+from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.tenant import TenantNotFound
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import (
@@ -138,7 +138,7 @@ async def test_nothing_of_another_tenant_is_found(
         assert await work.turns.entries(theirs.turn) == []
         assert await work.turns.find_result(theirs.turn, step=2, call=0) is None
         assert await work.sends.find_conversation(conversation.channel_id, "3EB0SENT") is None
-        with pytest.raises(NoResultFound):
+        with pytest.raises(ConversationNotFound):
             await work.scenes.read(their_conversation, known_stamp=None, history=9)
         assert await work.inbox.find(theirs.inbox) is None
         with pytest.raises(TenantNotFound):

@@ -45,7 +45,7 @@ class Scenes(Protocol):
     async def read(
         self, conversation: Conversation, *, known_stamp: str | None, history: int
     ) -> Scene:
-        """``history``: so many of the last things said."""
+        """``history``: so many of the last things said. Raises `ConversationNotFound`."""
         ...
 
     async def sees_pictures(self, llm_config_name: str) -> bool:

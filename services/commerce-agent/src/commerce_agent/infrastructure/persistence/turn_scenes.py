@@ -11,7 +11,7 @@ from commerce_agent.application.ports.message_store import Waiting
 from commerce_agent.application.ports.shop_agent import Asked, CustomerCard, Question, Said
 from commerce_agent.application.ports.turn_scene import Scene
 from commerce_agent.application.ports.turn_store import OpenTurn
-from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
 from commerce_agent.domain.services.message_text import describe
 from commerce_agent.domain.services.turn_rules import REPLIES_WITHIN
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, TurnId
@@ -146,7 +146,10 @@ class SqlScenes:
             "replies_within": REPLIES_WITHIN,
             "turns_within": _TURNS_WITHIN,
         }
-        [row] = await _SCENE.fetch(self._connection, values)
+        found = await _SCENE.fetch(self._connection, values)
+        if not found:
+            raise ConversationNotFound(conversation=str(conversation.id))
+        [row] = found
         return Scene(
             now=row["now"],
             tenant=to_tenant(row),
