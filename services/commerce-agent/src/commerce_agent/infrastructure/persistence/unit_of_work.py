@@ -2,7 +2,7 @@
 
 from datetime import datetime
 from types import TracebackType
-from typing import Any, Self
+from typing import Any, Self, cast
 
 from sqlalchemy import delete
 
@@ -71,6 +71,7 @@ from commerce_agent.infrastructure.persistence.member_repository import SqlMembe
 from commerce_agent.infrastructure.persistence.message_store import SqlMessageStore
 from commerce_agent.infrastructure.persistence.note_repository import SqlNoteRepository
 from commerce_agent.infrastructure.persistence.notice_templates import SqlNoticeTemplates
+from commerce_agent.infrastructure.persistence.on_demand import OnDemand, of_tenant, of_viewer
 from commerce_agent.infrastructure.persistence.order_repository import SqlOrderRepository
 from commerce_agent.infrastructure.persistence.participants import SqlParticipants
 from commerce_agent.infrastructure.persistence.payment_account_repository import (
@@ -101,38 +102,47 @@ from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
 
+_FLUSHED = (
+    "tenants", "channels", "payment_accounts", "products", "customers", "orders", "conversations",
+    "payments", "members", "notes", "labels", "quick_replies", "ticket_boards", "ticket_templates",
+    "tickets",
+)  # fmt: skip
+"""The stores that keep aggregates, in the order in which those are written."""
+
 
 class SqlUnitOfWork:
     """Keeps the promises of `UnitOfWork`. Conversations that are not ``seen``, and what belongs to
     them, do not exist in it."""
 
-    tenants: TenantRepository
-    channels: ChannelRepository
-    payment_accounts: PaymentAccountRepository
-    products: ProductRepository
-    stock: Stock
-    orders: OrderRepository
-    payments: PaymentRepository
-    evidence: PaymentRecord
-    reconciliations: ReconciliationStore
-    customers: CustomerRepository
-    conversations: ConversationRepository
-    members: MemberRepository
-    notes: NoteRepository
-    participants: Participants
-    labels: LabelRepository
-    quick_replies: QuickReplyRepository
-    tickets: TicketRepository
-    ticket_boards: TicketBoardRepository
-    ticket_templates: TicketTemplateRepository
-    messages: MessageStore
-    early: EarlyEvents
-    sends: SendStore
-    notices: NoticeTemplates
-    turns: TurnStore
-    scenes: Scenes
-    inbox: Inbox
-    history: ChannelHistory
+    tenants: OnDemand[TenantRepository] = of_tenant(SqlTenantRepository)
+    channels: OnDemand[ChannelRepository] = of_tenant(SqlChannelRepository)
+    payment_accounts: OnDemand[PaymentAccountRepository] = of_tenant(SqlPaymentAccountRepository)
+    products: OnDemand[ProductRepository] = of_tenant(SqlProductRepository)
+    stock: OnDemand[Stock] = of_tenant(SqlStock)
+    orders: OnDemand[OrderRepository] = of_tenant(SqlOrderRepository)
+    payments: OnDemand[PaymentRepository] = of_tenant(SqlPaymentRepository)
+    evidence: OnDemand[PaymentRecord] = of_tenant(SqlPaymentRecord)
+    reconciliations: OnDemand[ReconciliationStore] = of_tenant(SqlReconciliations)
+    customers: OnDemand[CustomerRepository] = of_tenant(SqlCustomerRepository)
+    conversations: OnDemand[ConversationRepository] = of_viewer(SqlConversationRepository)
+    members: OnDemand[MemberRepository] = of_tenant(SqlMemberRepository)
+    notes: OnDemand[NoteRepository] = of_tenant(SqlNoteRepository)
+    participants: OnDemand[Participants] = of_tenant(SqlParticipants)
+    labels: OnDemand[LabelRepository] = of_viewer(SqlLabelRepository)
+    quick_replies: OnDemand[QuickReplyRepository] = of_tenant(SqlQuickReplyRepository)
+    tickets: OnDemand[TicketRepository] = OnDemand(
+        lambda unit: SqlTicketRepository(unit.tx, unit.seen)
+    )
+    ticket_boards: OnDemand[TicketBoardRepository] = of_tenant(SqlTicketBoardRepository)
+    ticket_templates: OnDemand[TicketTemplateRepository] = of_tenant(SqlTicketTemplateRepository)
+    messages: OnDemand[MessageStore] = of_tenant(SqlMessageStore)
+    early: OnDemand[EarlyEvents] = of_tenant(SqlEarlyEvents)
+    sends: OnDemand[SendStore] = OnDemand(lambda unit: SqlSendStore(unit.tx))
+    notices: OnDemand[NoticeTemplates] = of_tenant(SqlNoticeTemplates)
+    turns: OnDemand[TurnStore] = of_tenant(SqlTurnStore)
+    scenes: OnDemand[Scenes] = of_tenant(SqlScenes)
+    inbox: OnDemand[Inbox] = OnDemand(lambda unit: SqlInbox(unit.tx))
+    history: OnDemand[ChannelHistory] = of_tenant(SqlChannelHistory)
 
     def __init__(
         self,
@@ -143,7 +153,8 @@ class SqlUnitOfWork:
         seen: Seen = EVERYTHING,
     ) -> None:
         self.tx = Transaction(database, tenant_id)
-        self._seen = seen
+        self.seen = seen
+        self.stores: dict[str, Any] = {}
         self.replayed: str | None = None
         self._effect = effect.key if isinstance(effect, Effect) else effect
         self._tells_more = isinstance(effect, Effect)
@@ -154,13 +165,18 @@ class SqlUnitOfWork:
         `flush` before that."""
         joined = cls.__new__(cls)
         joined.tx, joined.replayed, joined._effect = tx, None, None
-        joined._tells_more, joined._seen = False, EVERYTHING
-        joined._open_repositories()
+        joined._tells_more, joined.seen = False, EVERYTHING
+        joined.stores = {}
         return joined
+
+    @property
+    def _conversations(self) -> SqlConversationRepository:
+        """With what merging needs beyond the port."""
+        return cast(SqlConversationRepository, self.conversations)
 
     async def __aenter__(self) -> Self:
         await self.tx.__aenter__()
-        self._open_repositories()
+        self.stores.clear()
         try:
             if self._effect is not None:
                 await self._enter_effect(self._effect)
@@ -168,59 +184,6 @@ class SqlUnitOfWork:
             await self.tx.__aexit__(type(error), error, error.__traceback__)
             raise
         return self
-
-    def _open_repositories(self) -> None:
-        connection, tenant_id = self.tx.connection, self.tx.tenant_id
-        tenants = SqlTenantRepository(connection, tenant_id)
-        channels = SqlChannelRepository(connection, tenant_id)
-        accounts = SqlPaymentAccountRepository(connection, tenant_id)
-        products = SqlProductRepository(connection, tenant_id)
-        customers = SqlCustomerRepository(connection, tenant_id)
-        self._conversations = SqlConversationRepository(connection, tenant_id, self._seen)
-        orders = SqlOrderRepository(connection, tenant_id)
-        payments = SqlPaymentRepository(connection, tenant_id)
-        members = SqlMemberRepository(connection, tenant_id)
-        notes = SqlNoteRepository(connection, tenant_id)
-        labels = SqlLabelRepository(connection, tenant_id, self._seen)
-        replies = SqlQuickReplyRepository(connection, tenant_id)
-        boards = SqlTicketBoardRepository(connection, tenant_id)
-        templates = SqlTicketTemplateRepository(connection, tenant_id)
-        tickets = SqlTicketRepository(self.tx, self._seen)
-        self._repositories = (
-            tenants,
-            channels,
-            accounts,
-            products,
-            customers,
-            orders,
-            self._conversations,
-            payments,
-            members,
-            notes,
-            labels,
-            replies,
-            boards,
-            templates,
-            tickets,
-        )
-        self.tenants, self.channels, self.products = tenants, channels, products
-        self.payment_accounts = accounts
-        self.orders, self.stock = orders, SqlStock(connection, tenant_id)
-        self.customers, self.conversations = customers, self._conversations
-        self.payments, self.evidence = payments, SqlPaymentRecord(connection, tenant_id)
-        self.members, self.tickets = members, tickets
-        self.notes, self.labels, self.quick_replies = notes, labels, replies
-        self.ticket_boards, self.ticket_templates = boards, templates
-        self.participants = SqlParticipants(connection, tenant_id)
-        self.messages = SqlMessageStore(connection, tenant_id)
-        self.reconciliations = SqlReconciliations(connection, tenant_id)
-        self.early = SqlEarlyEvents(connection, tenant_id)
-        self.sends = SqlSendStore(self.tx)
-        self.notices = SqlNoticeTemplates(connection, tenant_id)
-        self.turns = SqlTurnStore(connection, tenant_id)
-        self.scenes = SqlScenes(connection, tenant_id)
-        self.inbox = SqlInbox(self.tx)
-        self.history = SqlChannelHistory(connection, tenant_id)
 
     async def __aexit__(
         self,
@@ -316,7 +279,8 @@ class SqlUnitOfWork:
         )
 
     async def flush(self) -> None:
-        events = [event for each in self._repositories for event in await each.flush()]
+        used = (self.stores[name] for name in _FLUSHED if name in self.stores)
+        events = [event for each in used for event in await each.flush()]
         self.tx.record(*events)
         for task in (task for event in events for task in notices_after(event)):
             await self.tx.enqueue(task)
