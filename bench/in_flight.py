@@ -16,19 +16,23 @@ import json
 import os
 import sys
 import tracemalloc
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from functools import partial
-from typing import Any
 
 import httpx2
-from langgraph.graph import START, MessagesState, StateGraph
 
 from bench.machine import cpu_seconds
 from bench.report import Row, percentile, row
 from bench.runner import Options
 from bench.shop import Shop, a_shop, open_conversations
+from bench.turn import a_turn
+from commerce_agent.application.ports.shop_agent import Heard
+from commerce_agent.domain.value_objects.ids import MessageId
+from commerce_agent.infrastructure.llm.conversation_messages import build_messages
+from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
+from shared.kernel.ids import new_id
 from tests.support import rows
 from tests.support.postgres import PostgresForTests, TestDatabase
 from tests.support.redis import RedisForTests
@@ -78,7 +82,7 @@ class InFlight:
             for http in (False, True):
                 options.say(f"memory of {load.turns} waiting turns, {_client(http)}")
                 found += await _memory(server, redis, load, quick, http=http)
-            found.append(await _graph_alone(load.turns))
+            found += await _floors(load.turns)
             options.say(f"{load.turns} turns in flight for {load.delay:g} s")
             slow = await entered.enter_async_context(model_and_waha(load.delay))
             found += await _rate(server, redis, load, slow.model_url, postmaster)
@@ -159,32 +163,38 @@ async def _kib_per_turn(
     return (during[held] - before[held]) / load.turns
 
 
-async def _graph_alone(turns: int) -> Row:
-    """What LangGraph itself holds for a graph of one node that waits and does nothing else."""
-    go_on = asyncio.Event()
+async def _floors(turns: int) -> list[Row]:
+    """What no turn inside a graph can do without: no claim, lease, journal, tool or call."""
 
-    async def node(state: MessagesState) -> MessagesState:
+    async def with_prompt(go_on: asyncio.Event) -> object:
+        turn = a_turn()
+        heard = Heard(message_id=MessageId(new_id()), text=ASKED, at=turn.now)
+        messages = build_messages(turn, [heard], "id", history=0)
         await go_on.wait()
-        return {"messages": []}
+        return messages
 
-    builder = StateGraph(MessagesState)
-    builder.add_node("node", node)
-    builder.add_edge(START, "node")
-    graph: Any = builder.compile()
+    nodes = {"graph_alone": asyncio.Event.wait, "graph_and_prompt": with_prompt}
+    return [
+        row(f"in_flight.traced_{name}", [await _held(node, turns)], unit="KiB", better="lower")
+        for name, node in nodes.items()
+    ]
+
+
+async def _held(node: Callable[[asyncio.Event], Awaitable[object]], turns: int) -> float:
+    """KiB of each run of our graph while this node waits."""
+    go_on, graph = asyncio.Event(), OneStepGraph(node)
     tracemalloc.start()
     before, _ = tracemalloc.get_traced_memory()
     async with asyncio.TaskGroup() as group:
         for _ in range(turns):
-            group.create_task(graph.ainvoke({"messages": []}))
+            group.create_task(graph.run(go_on))
         for _ in range(20):  # rounds of the loop until all of them wait
             await asyncio.sleep(0)
         gc.collect()
         during, _ = tracemalloc.get_traced_memory()
         go_on.set()
     tracemalloc.stop()
-    held = (during - before) / turns / 1024
-    note = "by Python: an empty StateGraph of one node that waits"
-    return row("in_flight.traced_graph_alone", [held], unit="KiB", better="lower", note=note)
+    return (during - before) / turns / 1024
 
 
 # -- rate and delay --------------------------------------------------------------------------------

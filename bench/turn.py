@@ -117,9 +117,9 @@ class Turn:
         options.notes[self.name] = (
             "Counted: from the claim of the conversation.turn row to the commit of the reply, "
             "turns one after the other; SET LOCAL (tenant, role) counts as a statement although it "
-            "travels with BEGIN. What dominates: round trips to PostgreSQL (SQLAlchemy's and "
-            "asyncpg's CPU for each), then LangChain's call of a model. Of the graph part, four "
-            "fifths are LangGraph's own run of a graph, although it has one node and one step."
+            "travels with BEGIN. What dominates: round trips to PostgreSQL with the pool's "
+            "bookkeeping, then LangGraph. Of the graph part, more than half is LangGraph's own run "
+            "of a graph, although it has one node and one step."
         )
         return measured
 

@@ -12,10 +12,6 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import lru_cache, partial
-from typing import Any, cast
-
-from langgraph.channels import EphemeralValue
-from langgraph.pregel import NodeBuilder, Pregel
 
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.shop_agent import (
@@ -38,6 +34,7 @@ from commerce_agent.domain.services.whatsapp_text import to_whatsapp
 from commerce_agent.domain.value_objects.facts import Fact
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.conversation_messages import Pictures, build_messages
+from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
@@ -109,13 +106,7 @@ class CRMLangGraphRunner:
         self._media = media
         self._tools = ToolRegistry(executors)
         self._monotonic = monotonic
-        agent = NodeBuilder().subscribe_only("run").do(self._agent).write_to("outcome")
-        self._graph: Pregel[Any, None, _Run, AgentOutcome] = Pregel(
-            nodes={"agent": agent},
-            channels={"run": EphemeralValue(_Run), "outcome": EphemeralValue(object)},
-            input_channels="run",
-            output_channels="outcome",
-        )
+        self._graph = OneStepGraph(self._agent)
 
     async def run(self, turn: Turn, journal: Journal, setup: Setup) -> AgentOutcome:
         """Go on where the journal stands, until there is something to send or nothing left to say.
@@ -129,7 +120,7 @@ class CRMLangGraphRunner:
             AgentUnavailable: no model can answer at the moment, or the tenant's is set up wrongly.
             Fenced: the conversation is no longer ours.
         """
-        return cast(AgentOutcome, await self._graph.ainvoke(_Run(turn, journal, setup)))
+        return await self._graph.run(_Run(turn, journal, setup))
 
     async def _agent(self, run: _Run) -> AgentOutcome:
         loop = _TurnLoop(run, self._caller, self._tools, self._monotonic, self._media)
