@@ -78,12 +78,12 @@ class TenantHidden(NotFound):
 
 def container_of(connection: HTTPConnection) -> Container:
     """The container of the application that serves this request."""
-    return cast(Container, connection.state.container)
+    return cast(Container, connection.scope["state"]["container"])
 
 
 async def current_caller(request: Request) -> Caller:
     """Whose key came with the request; `ApiRoute` has looked before the body was read."""
-    caller = getattr(request.state, "caller", None)
+    caller = request.scope["state"].get("caller")
     if not isinstance(caller, Caller):
         raise Unauthorized
     return caller

@@ -30,6 +30,8 @@ def checked_object(value: Mapping[str, Any], *, field: str, longest: int) -> dic
     Raises:
         InvalidData: too large, nested more than 20 deep, or with something that is not JSON.
     """
+    if not value:
+        return {}
     size = 0
     for part in _parts(value, field, 0):
         size += part

@@ -1,7 +1,6 @@
 """LLM jobs: submitted, watched, cancelled and done again."""
 
 from collections.abc import AsyncIterator
-from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Annotated, Any
 from uuid import UUID
@@ -48,12 +47,16 @@ from shared.kernel.ids import TenantId
 
 router = APIRouter(tags=["jobs"], route_class=ApiRoute)
 
+LONGEST_WAIT = 60
+"""Seconds."""
+writer = KeyFor(Scope.JOBS_WRITE)
+
 Reader = Annotated[TenantId, Depends(KeyFor(Scope.JOBS_READ))]
-Writer = Annotated[TenantId, Depends(KeyFor(Scope.JOBS_WRITE))]
+Writer = Annotated[TenantId, Depends(writer)]
 Wait = Annotated[
     int,
     BeforeValidator(written_plainly),
-    Query(ge=0, le=60, description="Seconds to wait for the job's end before answering."),
+    Query(ge=0, le=LONGEST_WAIT, description="Seconds to wait for the job's end before answering."),
 ]
 
 LONGEST_STREAM = timedelta(minutes=10)
@@ -99,20 +102,13 @@ async def submit_job(
     """Accept a prompt for the workers. With `wait` the answer comes when the job has ended, or
     after so many seconds with how it stands then; either way the job goes on. The same request
     again, by its `Idempotency-Key`, tells how its job stands by then."""
-    container = container_of(request)  # every dependency is a twentieth of what FastAPI costs here
-    submissions, watch, dto = container.job_submissions, container.job_watch, body.dto()
-    if earlier is not None:
+    if earlier is None:
+        job = await submitted(request, tenant, body, wait)
+    else:
+        container = container_of(request)
         job = await _made(container.job_looks, tenant, earlier)
-        job = await _until_ended(request, watch, tenant, job, wait)
-    elif wait == 0:
-        job = await submissions.submit(tenant, dto)
-    else:  # whoever listens before the job is there misses nothing of it
-        new = watch.new_id()
-        async with watch.hearing(tenant, new) as heard:
-            job = await submissions.submit(tenant, replace(dto, job_id=new))
-            end = watch.until_ended(tenant, job, timedelta(seconds=wait), heard)
-            job = await while_connected(request, end, otherwise=job)
-    response.headers["location"] = _location(job)
+        job = await _until_ended(request, container.job_watch, tenant, job, wait)
+    response.headers["location"] = location(job)
     return JobAnswer.of(job)
 
 
@@ -196,7 +192,7 @@ async def retry_job(
         async with open_jobs(tenant) as work:
             job = await work.jobs.retry_job(job_id)
             await work.commit()
-    response.headers["location"] = _location(job)
+    response.headers["location"] = location(job)
     return JobAnswer.of(job)
 
 
@@ -229,6 +225,19 @@ async def job_events(
         yield _event(each)
 
 
+async def submitted(request: Request, tenant: TenantId, body: JobCreate, wait: int) -> JobStatusDTO:
+    """A new job when it has ended, or after ``wait`` seconds. Raises as `JobSubmissions.submit`."""
+    container = container_of(request)
+    submissions, watch = container.job_submissions, container.job_watch
+    if wait == 0:
+        return await submissions.submit(tenant, body.dto())
+    new = watch.new_id()
+    async with watch.hearing(tenant, new) as heard:  # who listens beforehand misses nothing
+        job = await submissions.submit(tenant, body.dto(new))
+        end = watch.until_ended(tenant, job, timedelta(seconds=wait), heard)
+        return await while_connected(request, end, otherwise=job)
+
+
 async def _made(looks: JobLooks, tenant: TenantId, earlier: Answer) -> JobStatusDTO:
     """The job that was made when the request came for the first time."""
     return await looks.get(tenant, JobId.parse(orjson.loads(earlier.body)["job_id"]))
@@ -252,7 +261,7 @@ def _event(news: News) -> ServerSentEvent:
     return ServerSentEvent(event="delta", data={**told, "text": news.text})
 
 
-def _location(job: JobStatusDTO) -> str:
+def location(job: JobStatusDTO) -> str:
     return f"/v1/jobs/{job.job_id}"
 
 

@@ -57,10 +57,7 @@ class ApiRoute(APIRoute):
 
         async def enter(request: Request) -> Response:
             container = container_of(request)
-            caller = await container.authentication.caller(request.headers.get("authorization"))
-            request.state.caller = caller
-            if caller.tenant_id is not None:
-                structlog.contextvars.bind_contextvars(tenant_id=str(caller.tenant_id))
+            caller = await let_in(request)
             given = request.headers.get("idempotency-key")
             if request.method != "POST" or given is None:
                 return await handle(request)
@@ -76,6 +73,19 @@ class ApiRoute(APIRoute):
             return response
 
         return enter
+
+
+async def let_in(request: Request) -> Caller:
+    """Whose key came with the request; routes and log lines know it from now on.
+
+    Raises: as `Authentication.caller`.
+    """
+    authorization = request.headers.get("authorization")
+    caller = await container_of(request).authentication.caller(authorization)
+    request.scope["state"]["caller"] = caller
+    if caller.tenant_id is not None:
+        structlog.contextvars.bind_contextvars(tenant_id=str(caller.tenant_id))
+    return caller
 
 
 async def _attempt(request: Request, caller: Caller, route: str, key: str) -> Attempt:

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable, Container, Iterator
-from decimal import Decimal
 from typing import Annotated, Any, ClassVar, Generic, Literal, TypeVar
 
 from fastapi import Header, Query, Response
@@ -75,8 +74,8 @@ class Cost(Answer):
     @classmethod
     def of(cls, nanos: int) -> "Cost":
         """From billionths of a US dollar."""
-        written = f"{Decimal(nanos).scaleb(-9):f}"
-        return cls(amount=written.rstrip("0").rstrip(".") if "." in written else written)
+        dollars, rest = divmod(nanos, 10**9)
+        return cls(amount=f"{dollars}.{rest:09}".rstrip("0").rstrip("."))
 
 
 class PageOf(BaseModel, Generic[T]):

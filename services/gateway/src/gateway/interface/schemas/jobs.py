@@ -11,6 +11,7 @@ from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.application.services.job_service import LARGEST_BATCH
 from gateway.domain.entities.job import LONGEST_DEADLINE, MOST_RETRIES, Answerer, Pipeline
 from gateway.domain.repositories.job_repository import JobAttempt
+from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import LONGEST_PROMPT
 from gateway.interface.schemas.common import Answer, Cost, RequestBody, read
@@ -74,8 +75,8 @@ class JobCreate(RequestBody):
         default=False, description="Tell the text at `/events` while it is written."
     )
 
-    def dto(self) -> JobDTO:
-        return JobDTO(**read(self, type(self)))
+    def dto(self, job_id: JobId | None = None) -> JobDTO:
+        return JobDTO(**vars(self), job_id=job_id)
 
 
 class BatchCreate(RequestBody):
