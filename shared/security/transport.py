@@ -9,6 +9,7 @@ import asyncio
 import socket
 from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import contextmanager
+from functools import lru_cache
 
 import aiohttp
 import httpx2
@@ -47,23 +48,17 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         self._allowed = allowed
         self._max_connections = max_connections or 0
         self._session: aiohttp.ClientSession | None = None
+        self._checked = lru_cache(maxsize=16)(self._check)
 
     async def handle_async_request(self, request: httpx2.Request) -> httpx2.Response:
-        url = request.url
-        port = url.port or (443 if url.scheme == "https" else 80)
-        self._allowed.check_scheme(url.scheme, url.host, port)
-        if _is_address(url.host):  # aiohttp asks its resolver for names alone
-            self._allowed.check(url.host, port, [url.host])
+        url = self._checked(str(request.url))
         if self._session is not None:
-            # the loop hears now of kept connections that the other side has ended since it listened
-            await asyncio.sleep(0)
-            await asyncio.sleep(0)
+            await _listened()
         limits = request.extensions.get("timeout", {})
         with _as_httpx2():
             answer = await self._open_session().request(
                 request.method,
-                # the client has made a header of what stood before the host's name
-                URL(str(url), encoded=True).with_user(None),
+                url,
                 headers=[
                     (name.decode(), value.decode())
                     for name, value in request.headers.raw
@@ -71,9 +66,7 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
                 ],
                 data=await request.aread() or None,
                 allow_redirects=False,
-                timeout=aiohttp.ClientTimeout(
-                    total=None, connect=limits.get("connect"), sock_read=limits.get("read")
-                ),
+                timeout=_timeout(limits.get("connect"), limits.get("read")),
             )
         return httpx2.Response(
             answer.status, headers=answer.raw_headers, stream=_Body(answer), request=request
@@ -82,6 +75,16 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
     async def aclose(self) -> None:
         if self._session is not None:
             await self._session.close()
+
+    def _check(self, address: str) -> URL:
+        """Judge what the address itself says; where a name leads is the resolver's to judge."""
+        url = httpx2.URL(address)
+        port = url.port or (443 if url.scheme == "https" else 80)
+        self._allowed.check_scheme(url.scheme, url.host, port)
+        if _is_address(url.host):  # aiohttp asks its resolver for names alone
+            self._allowed.check(url.host, port, [url.host])
+        # the client has made a header of what stood before the host's name
+        return URL(address, encoded=True).with_user(None)
 
     def _open_session(self) -> aiohttp.ClientSession:
         """Made by the first request: it belongs to the event loop that runs then."""
@@ -144,6 +147,18 @@ class _Resolver(AbstractResolver):
 
     async def close(self) -> None:
         """There is nothing to close."""
+
+
+async def _listened() -> None:
+    """Let the loop hear of kept connections that the other side has ended since it listened."""
+    gone_round = asyncio.Event()
+    asyncio.get_running_loop().call_soon(gone_round.set)
+    await gone_round.wait()
+
+
+@lru_cache(maxsize=64)
+def _timeout(connect: float | None, read: float | None) -> aiohttp.ClientTimeout:
+    return aiohttp.ClientTimeout(total=None, connect=connect, sock_read=read)
 
 
 def _is_address(host: str) -> bool:

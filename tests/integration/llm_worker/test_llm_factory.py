@@ -5,9 +5,11 @@ import os
 import subprocess
 import sys
 import textwrap
+import threading
 import time
 from dataclasses import replace
 from datetime import timedelta
+from unittest.mock import patch
 from uuid import uuid4
 
 import httpx2
@@ -19,9 +21,11 @@ from llm_worker.domain.entities.llm_config import InvalidLLMConfig, KeyNotAllowe
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.infrastructure.llm import llm_factory
 from llm_worker.infrastructure.llm.client_pool import ClientPool
 from llm_worker.infrastructure.llm.errors import ModelKeyInvalid, as_platform_error
 from llm_worker.infrastructure.llm.offline_model import OfflineChatModel
+from llm_worker.infrastructure.llm.prepared import ToolSet
 from shared.kernel.ids import TenantId
 from shared.security.addresses import AddressRefused
 from shared.security.outbound import safe_transport
@@ -259,3 +263,30 @@ def _python(script: str, **environment: str) -> str:
     )
     assert done.returncode == 0, done.stderr
     return done.stdout
+
+
+async def test_who_comes_while_a_provider_loads_waits_beside_the_loop_too(
+    make_factory: MakeFactory, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A module stands in ``sys.modules`` long before it is loaded, as the offline one does here."""
+    threads: list[int] = []
+    monkeypatch.setattr(
+        llm_factory, "import_module", lambda _: threads.append(threading.get_ident())
+    )
+    factory = make_factory()
+    await asyncio.gather(*(factory.load(ProviderType.OFFLINE) for _ in range(2)))
+    await factory.load(ProviderType.OFFLINE)
+    assert len(threads) == 2
+    assert threading.get_ident() not in threads
+
+
+async def test_sets_of_tools_that_take_turns_are_each_bound_once(
+    make_factory: MakeFactory, llm: FakeLlm
+) -> None:
+    prepared = make_factory().prepare(a_local_config(llm))
+    sets = [ToolSet([{"name": name, "parameters": {"type": "object"}}]) for name in ("a", "b")]
+    with patch.object(type(prepared.model), "bind_tools", wraps=prepared.model.bind_tools) as bound:
+        for tools in sets * 2:
+            await prepared.ask([HumanMessage("hi")], tools)
+    assert bound.call_count == 2
+    assert [each.body["tools"][0]["function"]["name"] for each in llm.requests] == list("abab")

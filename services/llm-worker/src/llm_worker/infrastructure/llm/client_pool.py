@@ -54,7 +54,8 @@ class ClientPool:
 
         ``build`` is called with ``base_url``, ``api_key`` and ``http``. Needs a running loop.
         """
-        clients = self._loops.setdefault(asyncio.get_running_loop(), _LoopClients())
+        loop = asyncio.get_running_loop()
+        clients = self._loops.get(loop) or self._loops.setdefault(loop, _LoopClients())
         # a digest, so that no key stands in a long-lived dictionary in plain text
         identity = (provider, base_url, sha256(key.encode()).digest())
         found = clients.open.get(identity)

@@ -6,7 +6,6 @@ its first model is made, because they cost seconds and most processes use one of
 
 import asyncio
 import os
-import sys
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from hashlib import sha256
@@ -82,6 +81,7 @@ class LLMFactory:
         self._settings = settings
         self._scripted = scripted
         self._environment = environment
+        self._loaded: set[str] = set()
         self._clients = ClientPool(transport)
         self._offline_model: BaseChatModel | None = None
         self._local: PreparedModel | None = None
@@ -132,8 +132,10 @@ class LLMFactory:
         `create` works without it, and blocks for as long.
         """
         module = _MODULES.get(provider)
-        if module is not None and module not in sys.modules:
+        # not by `sys.modules`, where it stands from the moment that another call begins to load it
+        if module is not None and module not in self._loaded:
             await asyncio.to_thread(import_module, module)
+            self._loaded.add(module)
 
     def account_digest(self, config: LLMConfig) -> str:
         """A short digest that tells accounts apart, by address and key, and gives neither away;
@@ -159,10 +161,9 @@ class LLMFactory:
 
     def _account(self, config: LLMConfig, key: str) -> "_Account":
         """Where this configuration's calls go, with that key."""
-        module = _module(config.provider)
 
         def build(**address: Any) -> _Account:
-            return _Account(module.build_client(**address))
+            return _Account(_module(config.provider).build_client(**address))
 
         return self._clients.get(config.provider, config.address, key, build)
 

@@ -6,6 +6,7 @@ process, and passing them by costs a call more than everything else that we do a
 
 from collections.abc import Mapping, Sequence
 from typing import Any, cast
+from weakref import WeakKeyDictionary
 
 from langchain_core.language_models import BaseChatModel
 from langchain_core.messages import (
@@ -23,6 +24,8 @@ from llm_worker.application.services.processing_service import TextStream
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 
 _MOST_SETS = 64
+
+_Bound = tuple[BaseChatModel, Mapping[str, Any]]
 
 
 class ToolSet:
@@ -79,11 +82,11 @@ class ToolSets:
 
 
 class PreparedModel:
-    """One model, and how it is asked with the tools that it was offered last."""
+    """One model, and how it is asked with each set of tools that is still offered."""
 
     def __init__(self, model: BaseChatModel) -> None:
         self.model = model
-        self._offered: tuple[ToolSet, BaseChatModel, Mapping[str, Any]] | None = None
+        self._offered: WeakKeyDictionary[ToolSet, _Bound] = WeakKeyDictionary()
 
     async def ask(
         self, messages: list[BaseMessage], tools: ToolSet, stream: TextStream | None = None
@@ -99,19 +102,19 @@ class PreparedModel:
         message.response_metadata = {**told, **message.response_metadata}
         return message
 
-    def _with(self, tools: ToolSet) -> tuple[BaseChatModel, Mapping[str, Any]]:
+    def _with(self, tools: ToolSet) -> _Bound:
         if not tools.schemas:
             return self.model, {}
         if tools.by_schema and getattr(self.model, "holds_to_schemas", False):
             return self.model, {"response_format": tools.answer_format}
-        if self._offered is None or self._offered[0] is not tools:
+        if tools not in self._offered:
             choice = {"tool_choice": "any"} if tools.must_call else {}
             bound: Any = self.model.bind_tools(tools.schemas, **choice)
             if isinstance(bound, RunnableBinding):
-                self._offered = (tools, cast(BaseChatModel, bound.bound), bound.kwargs)
+                self._offered[tools] = (cast(BaseChatModel, bound.bound), bound.kwargs)
             else:
-                self._offered = (tools, bound, {})
-        return self._offered[1:]
+                self._offered[tools] = (bound, {})
+        return self._offered[tools]
 
 
 async def _streamed(

@@ -110,8 +110,7 @@ def validate_response(
         return ValidationResult(ResponseQuality.REFUSAL, "the provider held the answer back")
     if not response:
         return ValidationResult(ResponseQuality.EMPTY, "the model said nothing")
-    visible = _INVISIBLE.sub("", response)
-    if not visible:
+    if _INVISIBLE.fullmatch(response):
         return ValidationResult(ResponseQuality.WHITESPACE_ONLY, "the model sent blanks only")
     if _ERROR.match(response):
         return ValidationResult(ResponseQuality.ERROR_INDICATOR, "an error in place of an answer")

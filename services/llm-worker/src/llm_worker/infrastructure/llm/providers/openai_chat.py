@@ -3,11 +3,13 @@
 Loading this module loads the OpenAI SDK; only `LLMFactory` imports it, when a model needs it.
 """
 
+import json
 from functools import cached_property
 from typing import Any, ClassVar
 
 import httpx2
 import openai
+import orjson
 from langchain_core.callbacks import AsyncCallbackManagerForLLMRun
 from langchain_core.messages import BaseMessage, BaseMessageChunk
 from langchain_core.outputs import ChatGenerationChunk, ChatResult
@@ -41,18 +43,18 @@ class CompatibleChatOpenAI(ChatOpenAI):
         request = httpx2.Request(
             "POST",
             self._address,
-            json={**payload, **more},
+            content=orjson.dumps({**payload, **more}),
             headers=self._headers,
             extensions=self._limits,
         )
         response = await sdk._client._transport.handle_async_request(request)
         try:
-            await response.aread()
+            body = await response.aread()
         finally:
             await response.aclose()
         if not response.is_success:
             raise sdk._make_status_error_from_response(response)
-        return self._create_chat_result(response.json())
+        return self._create_chat_result(json.loads(body))
 
     @cached_property
     def _address(self) -> httpx2.URL:
@@ -60,14 +62,17 @@ class CompatibleChatOpenAI(ChatOpenAI):
         return sdk._prepare_url("/chat/completions")
 
     @cached_property
-    def _headers(self) -> dict[str, str]:
+    def _headers(self) -> httpx2.Headers:
         sdk: openai.AsyncOpenAI = self.root_async_client
-        return {
-            "accept": "application/json",
-            "accept-encoding": "gzip, deflate",
-            "user-agent": sdk.user_agent,
-            **sdk.auth_headers,
-        }
+        return httpx2.Headers(
+            {
+                "accept": "application/json",
+                "accept-encoding": "gzip, deflate",
+                "content-type": "application/json",
+                "user-agent": sdk.user_agent,
+                **sdk.auth_headers,
+            }
+        )
 
     @cached_property
     def _limits(self) -> dict[str, Any]:
