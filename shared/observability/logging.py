@@ -4,6 +4,7 @@ A name of an event and ids are all a line needs. What slips in all the same is c
 that hold text, numbers or secrets are masked by name, and phone numbers and keys by their shape.
 """
 
+import json
 import logging
 import re
 import sys
@@ -12,6 +13,7 @@ from contextvars import ContextVar
 from functools import lru_cache
 from typing import Any
 
+import orjson
 import structlog
 
 from shared.config.settings import ObservabilitySettings
@@ -52,12 +54,12 @@ def configure(service: str, settings: ObservabilitySettings) -> None:
     if settings.log_format == "console":
         renderer = structlog.dev.ConsoleRenderer(colors=sys.stderr.isatty())
     else:
-        renderer = structlog.processors.JSONRenderer()
+        renderer = structlog.processors.JSONRenderer(_json)
     level = logging.getLevelNamesMapping()[settings.log_level]
     structlog.configure(
         processors=[*shared, renderer],
         wrapper_class=structlog.make_filtering_bound_logger(level),
-        logger_factory=structlog.PrintLoggerFactory(sys.stderr),
+        logger_factory=structlog.WriteLoggerFactory(sys.stderr),
         cache_logger_on_first_use=True,
     )
     handler = logging.StreamHandler(sys.stderr)
@@ -68,6 +70,13 @@ def configure(service: str, settings: ObservabilitySettings) -> None:
         )
     )
     logging.basicConfig(handlers=[handler], level=max(level, logging.WARNING), force=True)
+
+
+def _json(event: Any, *, default: Callable[[Any], Any]) -> str:
+    try:
+        return orjson.dumps(event, default=default).decode()
+    except TypeError:  # half a character, a huge number, a key that is no text
+        return json.dumps(event, default=default, separators=(",", ":"))
 
 
 def redact(_: Any, __: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:

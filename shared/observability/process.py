@@ -18,8 +18,9 @@ T = TypeVar("T")
 Serve = Callable[[PlatformSettings, asyncio.Event], Awaitable[None]]
 """Runs a service until the event is set, then finishes what it holds and returns."""
 
-_NEW_OBJECTS = 10_000
-"""Containers made and not freed, after which the collector looks at the young ones."""
+_NEW_OBJECTS = 50_000
+"""Containers made and not freed, after which the collector looks at the young ones. More than
+a hundred jobs in flight hold: looking at those found nothing, and took a thirtieth of a worker."""
 
 log = structlog.get_logger()
 

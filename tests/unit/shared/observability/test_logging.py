@@ -57,7 +57,7 @@ log = structlog.get_logger()
 try:
     raise ValueError("customer wrote: kopi susu {KEY}")
 except ValueError:
-    log.exception("handler_failed", tenant_id="t1")
+    log.exception("handler_failed", tenant_id="t1", odd=[chr(0xD800), 2**70])
 logging.getLogger("sqlalchemy").warning("INSERT ('kopi susu')")
 """
     lines = subprocess.run(
@@ -67,6 +67,7 @@ logging.getLogger("sqlalchemy").warning("INSERT ('kopi susu')")
     assert first["event"] == "handler_failed"
     assert first["exc_type"] == "ValueError"
     assert first["tenant_id"] == "t1"
+    assert first["odd"] == ["\ud800", 2**70]
     assert first["service"] == "test"
     assert second["logger"] == "sqlalchemy"
     assert "kopi susu" not in lines
