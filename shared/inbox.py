@@ -20,7 +20,7 @@ import structlog
 from prometheus_client import Counter, Histogram
 
 from shared.kernel.errors import Unavailable
-from shared.kernel.ids import TenantId, new_id_numbers
+from shared.kernel.ids import TenantId, new_id_texts
 from shared.messaging.port import Queue
 from shared.persistence.begun import DRIVER_ERRORS
 from shared.persistence.database import Database, SystemRole
@@ -233,7 +233,7 @@ def _columns(batch: list[_Waiting]) -> tuple[object, ...]:
     events = [event for event, _ in batch]
     tenants, sources, endpoints, bodies, headers = zip(*events, strict=True)
     return (  # ids as text: of any other object in an array the driver asks whether it is one too
-        [number.to_bytes(16).hex() for number in new_id_numbers(len(events))],
+        new_id_texts(len(events)),
         [tenant.bytes.hex() for tenant in tenants],
         sources,
         [endpoint.bytes.hex() for endpoint in endpoints],

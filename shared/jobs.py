@@ -27,11 +27,12 @@ def run_task(
     payload: dict[str, Any] | None = None,
 ) -> Task:
     """The work of doing this job. Its row is kept until the job has ended."""
+    key = str(job_id)
     return Task(
         queue=Queue.AI_TASKS,
         kind=RUN,
-        key=str(job_id),
-        payload={"job_id": str(job_id), **(payload or {})},
+        key=key,
+        payload={"job_id": key, **(payload or {})},
         priority=priority,
         delay=delay,
     )

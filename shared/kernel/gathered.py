@@ -13,7 +13,7 @@ G = TypeVar("G", bound=Hashable)
 W = TypeVar("W")
 R = TypeVar("R")
 
-_MOST = 34
+_MOST = 20
 """A larger burst goes in pieces: what follows, often in another process, begins with the first.
 Larger pieces take less CPU, smaller ones add less delay; docs/performance.md has the figures."""
 

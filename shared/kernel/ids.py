@@ -29,8 +29,13 @@ def new_ids(count: int) -> list[UUID]:
     return [UUID(int=number) for number in new_id_numbers(count)]
 
 
+def new_id_texts(count: int) -> list[str]:
+    """The same as 32 hexadecimal digits each, for who only passes them on to the database."""
+    return [f"{number:032x}" for number in new_id_numbers(count)]
+
+
 def new_id_numbers(count: int) -> list[int]:
-    """The same as integers, for who only passes them on."""
+    """The same as integers."""
     global _last
     with _lock:
         # 48 bits of milliseconds and 12 bits of sub-millisecond fraction, as RFC 9562 method 3

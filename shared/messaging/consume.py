@@ -6,6 +6,7 @@ import time
 import traceback
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from datetime import timedelta
+from functools import cache
 from uuid import UUID
 
 import structlog
@@ -185,8 +186,9 @@ class _Worker:
         started = time.monotonic()
         outcome = await self._outcome(claim)
         kind = claim.kind if claim.kind in self._routes else "unknown"
-        TASKS.labels(claim.queue.value, kind, outcome).inc()
-        SECONDS.labels(claim.queue.value, kind).observe(time.monotonic() - started)
+        tasks, seconds = _meters(claim.queue, kind, outcome)
+        tasks.inc()
+        seconds.observe(time.monotonic() - started)
 
     async def _outcome(self, claim: Claim) -> str:
         route = self._routes.get(claim.kind)
@@ -263,6 +265,11 @@ class _Worker:
                 if loop.time() >= last:
                     raise
             await asyncio.sleep(self._rng.uniform(0.5, 1.5))
+
+
+@cache  # finding the place costs more than counting there
+def _meters(queue: Queue, kind: str, outcome: str) -> tuple[Counter, Histogram]:
+    return TASKS.labels(queue.value, kind, outcome), SECONDS.labels(queue.value, kind)
 
 
 def _is_last_try(claim: Claim) -> bool:

@@ -20,10 +20,9 @@ async def retried(unit: Callable[[], Awaitable[T]], rng: random.Random | None = 
     Raises:
         Contended: others were in the way all the time.
     """
-    draw = rng or random.Random()
     for tries in range(1, TRIES):
         try:
             return await unit()
         except Contended:
-            await asyncio.sleep(draw.uniform(0, 0.02 * 2**tries))
+            await asyncio.sleep((rng or random).uniform(0, 0.02 * 2**tries))
     return await unit()

@@ -11,7 +11,7 @@ from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.kernel.events import DomainEvent
-from shared.kernel.ids import TenantId, new_id
+from shared.kernel.ids import TenantId, new_id_texts
 from shared.messaging.port import Claim, ClaimLost, Finish, Queue, Task
 from shared.persistence.database import Database, commit, connection
 from shared.persistence.prepared import Prepared
@@ -144,9 +144,10 @@ class Transaction:
 
     async def _close(self) -> None:
         claim, self._claim = self._claim, None
+        ids = iter(new_id_texts(len(self._events) + len(self._tasks)))
         values = {
-            "events": [_event_row(event) for event in self._events],
-            "tasks": [_task_row(task) for task in self._tasks],
+            "events": [_event_row(event, next(ids)) for event in self._events],
+            "tasks": [_task_row(task, next(ids)) for task in self._tasks],
             "tenant": self.tenant_id,
         }
         [closed] = await _CLOSE.fetch(self.connection, values | _claim_values(claim))
@@ -165,9 +166,9 @@ def _claim_values(claim: Claim | None) -> dict[str, Any]:
     return {"claim": claim.id, "generation": claim.generation, "lease": claim.lease_id}
 
 
-def _task_row(task: Task) -> dict[str, Any]:
+def _task_row(task: Task, row_id: str) -> dict[str, Any]:
     return {
-        "id": new_id(),
+        "id": row_id,
         "queue": task.queue,
         "kind": task.kind,
         "key": task.key,
@@ -180,9 +181,9 @@ def _task_row(task: Task) -> dict[str, Any]:
     }
 
 
-def _event_row(event: DomainEvent) -> dict[str, Any]:
+def _event_row(event: DomainEvent, row_id: str) -> dict[str, Any]:
     return {
-        "id": new_id(),
+        "id": row_id,
         "tenant_id": event.tenant_id,
         "name": event.name,
         "version": event.version,

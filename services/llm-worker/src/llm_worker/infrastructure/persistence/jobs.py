@@ -7,6 +7,7 @@ is held once more by a trigger.
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from datetime import timedelta
+from itertools import count
 from typing import Any, NamedTuple
 from uuid import UUID
 
@@ -19,7 +20,7 @@ from llm_worker.application.ports.jobs import Run, RunningJob
 from llm_worker.infrastructure.persistence.llm_use import IS_SPENT, counted
 from shared.jobs import ENDED, callback_task, run_task
 from shared.kernel.gathered import Gathered
-from shared.kernel.ids import TenantId, new_id
+from shared.kernel.ids import TenantId, new_id, new_id_texts
 from shared.messaging.port import Claim, ClaimLost, Finish, Postpone
 from shared.persistence.database import (
     Contended,
@@ -54,14 +55,16 @@ _HELD = "EXISTS (SELECT FROM queue_messages q WHERE q.id = :claim AND q.lease_id
 """A worker that slept past its lease takes no job from the one that has its claim now."""
 _TAKE_FREELY = Prepared(
     f"""
+    WITH held AS MATERIALIZED (
+        SELECT job, place
+        FROM unnest(CAST(:jobs AS uuid[]), CAST(:claims AS uuid[]), CAST(:leases AS uuid[]))
+            WITH ORDINALITY AS wanted (job, claim, lease, place)
+        WHERE lease = (SELECT q.lease_id FROM queue_messages q WHERE q.id = claim)
+    )
     {_TAKEN}
-    FROM unnest(CAST(:jobs AS uuid[]), CAST(:claims AS uuid[]), CAST(:leases AS uuid[]))
-        AS wanted (job, claim, lease)
-    WHERE jobs.id = wanted.job AND jobs.id = ANY(CAST(:jobs AS uuid[])) AND ({_WAITS}) IS TRUE
-    AND EXISTS (SELECT FROM queue_messages q
-                WHERE q.id = wanted.claim AND q.lease_id = wanted.lease)
-    AND NOT EXISTS (SELECT FROM llm_budgets b WHERE b.tenant_id = jobs.tenant_id)
-    {_GIVEN}, wanted.claim
+    WHERE id = ANY(ARRAY(SELECT job FROM held)) AND ({_WAITS}) IS TRUE
+    AND NOT EXISTS (SELECT FROM llm_budgets b WHERE b.tenant_id = :tenant)
+    {_GIVEN}, (SELECT place FROM held WHERE job = id LIMIT 1)
     """  # noqa: S608 - constants
 )
 """The common case in one statement: the jobs wait, and their tenant has no limits.
@@ -124,9 +127,8 @@ _USED = """
 
 
 _RUNS_USE = """
-    SELECT e.tenant_id, sum(g.tokens_in + g.tokens_out) AS tokens, sum(g.cost_nanos) AS cost_nanos,
-           sum(g.calls) AS calls
-    FROM ended e JOIN given g ON g.job = e.id WHERE g.calls > 0 GROUP BY e.tenant_id
+    SELECT tenant_id, sum(runs_tokens) AS tokens, sum(runs_cost) AS cost_nanos, sum(calls) AS calls
+    FROM ended WHERE calls > 0 GROUP BY tenant_id
 """
 
 
@@ -147,17 +149,18 @@ def _ending(change: str, where: str = _STILL_OURS) -> Prepared:
                 template_version integer)
         ), ended AS (
             UPDATE jobs j SET {change}{_USED} FROM given g WHERE {where}
-            RETURNING j.tenant_id, j.id, j.callback_url, j.next_retry_at, {_SAID}
+            RETURNING j.tenant_id, j.id, j.callback_url, j.next_retry_at, {_SAID},
+                      g.run, g.attempts, g.calls, g.event_id, g.event, g.error_code,
+                      g.tokens_in + g.tokens_out AS runs_tokens, g.cost_nanos AS runs_cost
         ), kept AS (
             INSERT INTO job_attempts (tenant_id, id, job_id, run, number, agent, config_name,
                                       model, started_at, milliseconds, tokens_in, tokens_out,
                                       cost_nanos, outcome, error)
-            SELECT e.tenant_id, a.id, e.id, g.run,
+            SELECT e.tenant_id, a.id, e.id, e.run,
                    (SELECT count(*) FROM job_attempts b WHERE b.job_id = e.id) + a.number,
                    a.agent, a.config_name, a.model, a.started_at, a.milliseconds, a.tokens_in,
                    a.tokens_out, a.cost_nanos, a.outcome, a.error
-            FROM ended e JOIN given g ON g.job = e.id
-            CROSS JOIN jsonb_to_recordset(g.attempts) AS a (
+            FROM ended e CROSS JOIN jsonb_to_recordset(e.attempts) AS a (
                 id uuid, number integer, agent text, config_name text, model text,
                 started_at timestamptz, milliseconds integer, tokens_in bigint,
                 tokens_out bigint, cost_nanos bigint, outcome text, error text)
@@ -165,15 +168,15 @@ def _ending(change: str, where: str = _STILL_OURS) -> Prepared:
             {counted(_RUNS_USE)}
         ), told AS (
             INSERT INTO domain_events (id, tenant_id, name, version, body, occurred_at)
-            SELECT g.event_id, e.tenant_id, g.event, 1,
+            SELECT e.event_id, e.tenant_id, e.event, 1,
                    jsonb_strip_nulls(jsonb_build_object(
-                       'job_id', e.id, 'agent_type', g.agent_type, 'error_code', g.error_code,
+                       'job_id', e.id, 'agent_type', e.agent_type, 'error_code', e.error_code,
                        'next_retry_at', e.next_retry_at,
                        'retry_count', CASE WHEN e.next_retry_at IS NOT NULL THEN e.retry_count END
                    )), platform_now()
-            FROM ended e JOIN given g ON g.job = e.id WHERE g.event IS NOT NULL
+            FROM ended e WHERE e.event IS NOT NULL
         )
-        SELECT * FROM ended
+        SELECT j.id, j.callback_url, {_SAID} FROM ended j
         """,  # noqa: S608 - constants
         endings=JSONB,
     )
@@ -254,6 +257,7 @@ class SqlJobDesk:
     ) -> Sequence[RunningJob | None]:
         """Claims come in batches, and so are their jobs taken; ``None``: not this one."""
         held = {
+            "tenant": tenant_id,
             "jobs": [each.job_id for each in wanted],
             "claims": [each.claim.id for each in wanted],
             "leases": [each.claim.lease_id for each in wanted],
@@ -262,8 +266,8 @@ class SqlJobDesk:
             rows = await _TAKE_FREELY.fetch(tx.connection, held)
             if rows:
                 await tx.commit()
-        taken = {row["claim"]: _running(tenant_id, row) for row in rows}
-        return [taken.get(each.claim.id) for each in wanted]
+        taken = {row["place"]: _running(tenant_id, row) for row in rows}
+        return [taken.get(place) for place, _ in enumerate(wanted, start=1)]
 
     async def _start_with_care(
         self, tx: Transaction, claim: Claim, job_id: UUID
@@ -489,22 +493,15 @@ _NOTHING_USED: dict[str, Any] = {
     "tokens_out": 0,
     "cost_nanos": 0,
     "calls": 0,
-    "moderation": None,
-    "template_name": None,
-    "template_version": None,
-    "agent_type": None,
-    "error_code": None,
-    "event": None,
 }
 
 
 def _run_values(job: RunningJob, record: RunRecord) -> dict[str, Any]:
-    return _NOTHING_USED | {
+    event_id, *ids = new_id_texts(1 + len(record.attempts))
+    return {
         "job": job.id,
         "run": job.run,
-        "attempts": [
-            _attempt_row(number, attempt) for number, attempt in enumerate(record.attempts, start=1)
-        ],
+        "attempts": list(map(_attempt_row, count(1), ids, record.attempts)),
         "tokens_in": record.tokens_in,
         "tokens_out": record.tokens_out,
         "cost_nanos": record.cost_nanos,
@@ -512,13 +509,13 @@ def _run_values(job: RunningJob, record: RunRecord) -> dict[str, Any]:
         "moderation": None if record.moderation is None else dict(record.moderation),
         "template_name": record.template_name,
         "template_version": record.template_version,
-        "event_id": new_id(),
+        "event_id": event_id,
     }
 
 
-def _attempt_row(number: int, attempt: Attempt) -> dict[str, Any]:
+def _attempt_row(number: int, attempt_id: str, attempt: Attempt) -> dict[str, Any]:
     return {
-        "id": new_id(),
+        "id": attempt_id,
         "number": number,
         "agent": attempt.agent,
         "config_name": attempt.config_name,
