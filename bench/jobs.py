@@ -1,15 +1,16 @@
 """LLM jobs: from ``POST`` to the readable result, beside FastAPI with Celery.
 
 A hundred clients; each sends a job with ``?wait=30`` and sends its next one when the result is in
-the answer. Both sides offer that request, so that no polling interval decides who is quicker;
-``celery_polled`` is the same peer with clients that ask every 50 ms, as most are written. The model
-is a stub in a process of its own, which answers at once or after 200 ms, and every job makes
-one call of it. Latencies are told without the stub's.
+the answer. Both sides offer that request, so that no polling interval decides who is quicker, and
+call the model by the same client. ``celery_stock`` is the peer with ChatOpenAI as it comes, and
+``celery_polled`` that one with clients that ask every 50 ms, as most are written. The model is a
+stub in a process of its own, which answers at once or after 200 ms, and every job makes one call of
+it. Latencies are told without the stub's. ``floor`` is `bench.peers.least_jobs`.
 
 CPU is that of all processes that a job passes: gateway, worker, database, broker and cache here;
 uvicorn, Celery's worker, broker and Redis there; load and stub are nobody's. The bare client of the
-model is taken off, each side's as that side calls it: the asynchronous call that ours awaits, and
-``invoke`` in a single thread there. Memory is the proportional share after all the load.
+model is taken off: the asynchronous call that ours awaits, or ``invoke`` in a single thread for the
+stock client. Memory is the proportional share after all the load.
 """
 
 import asyncio
@@ -21,6 +22,7 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from statistics import median
 
@@ -35,7 +37,7 @@ from bench.platform import Platform, Process, answers, python_path
 from bench.report import Row, ratios, row
 from bench.runner import Options
 from shared.kernel.ids import new_id
-from tests.support.postgres import TestDatabase
+from tests.support.postgres import PostgresForTests, TestDatabase
 from tests.support.rabbitmq import RabbitForTests
 from tests.support.redis import RedisForTests
 from tests.support.stack import free_port
@@ -160,16 +162,16 @@ class Jobs:
         client = {name: median(calls[each.client]) for name, each in engines.items()}
         load = ", ".join(f"{each:.1f}" for each in os.getloadavg())
         options.notes[self.name] = (
-            f"{CLIENTS} clients; load average at the end {load}. What dominates: on both sides "
-            "LangChain's client of the model, which takes most of a worker. Then, ours, FastAPI; "
-            "the database's share is small, because what comes at the same moment shares a "
-            "transaction, and all waits hear of their ends over one connection. With RabbitMQ "
-            "the reservation, the publish, the confirm and the ack of a hint come on top. "
+            f"{CLIENTS} clients; load average at the end {load}. What dominates: ours, the model's "
+            "client, which is half of the worker; after it no single part of gateway or worker has "
+            "more than a tenth of them. The added delay is the queue for the CPU, in which each of "
+            "a job's round trips to PostgreSQL waits anew: fourteen, where the floor has three. "
             "Celery's: threads that take turns, and the round trips of its broker and its results."
         )
         return [
             *_comparisons("jobs", "ours", runs, client, memory, goals=(4, 1 / 4)),
             *_comparisons("jobs.rabbitmq", "ours_rabbitmq", runs, client, memory, goals=(3, 1 / 3)),
+            *_beside("jobs.floor", "floor", "celery", runs, client),
             *_ceilings(runs, calls),
             _without_result(runs),
             *_call_rows(calls),
@@ -191,11 +193,7 @@ def _comparisons(
     *,
     goals: tuple[float, float],
 ) -> list[Row]:
-    def both(model: str, figure: str, peer: str = "celery") -> list[float]:
-        mine, theirs = ([_own(run, figure, client[name]) for run in runs[name, model]]
-                        for name in (ours, peer))  # fmt: skip
-        return ratios(mine, theirs)
-
+    both = partial(_over, ours, "celery", runs, client)
     rate, cpu = goals
     most = "services, database, broker and cache, without the bare client's"
     return [
@@ -214,17 +212,8 @@ def _comparisons(
             better="lower",
             note="without the servers",
         ),
-        row(f"{prefix}.vs_celery_polled_rate", both("llm_0ms", "rate", "celery_polled")),
-        row(
-            f"{prefix}.vs_celery_polled_cpu",
-            both("llm_0ms", "cpu", "celery_polled"),
-            better="lower",
-        ),
-        row(
-            f"{prefix}.vs_celery_polled_added_p50",
-            both("llm_200ms", "added_p50", "celery_polled"),
-            better="lower",
-        ),
+        *_beside(prefix, ours, "celery_stock", runs, client),
+        *_beside(prefix, ours, "celery_polled", runs, client),
         row(f"{prefix}.vs_celery_rate_200ms", both("llm_200ms", "rate")),
         row(f"{prefix}.vs_celery_added_p99", both("llm_200ms", "added_p99"), better="lower"),
         row(
@@ -234,6 +223,26 @@ def _comparisons(
             note="services",
         ),
     ]
+
+
+def _beside(prefix: str, one: str, peer: str, runs: Runs, client: Mapping[str, float]) -> list[Row]:
+    """The three figures of the goals, for a pair that has none."""
+    at, both = f"{prefix}.vs_{peer}", partial(_over, one, peer, runs, client)
+    return [
+        row(f"{at}_rate", both("llm_0ms", "rate")),
+        row(f"{at}_cpu", both("llm_0ms", "cpu"), better="lower"),
+        row(f"{at}_added_p50", both("llm_200ms", "added_p50"), better="lower"),
+    ]
+
+
+def _over(
+    one: str, peer: str, runs: Runs, client: Mapping[str, float], model: str, figure: str
+) -> list[float]:
+    """A figure of one engine over its peer's, round by round."""
+    mine, theirs = (
+        [_own(run, figure, client[name]) for run in runs[name, model]] for name in (one, peer)
+    )
+    return ratios(mine, theirs)
 
 
 def _own(run: Run, figure: str, client: float) -> float:
@@ -445,7 +454,9 @@ async def _engines(folder: Path, urls: Mapping[str, str]) -> AsyncIterator[Mappi
         ]
         prompt = await engines[0].system_prompt()
         celery = await _celery(entered, folder, urls, broker, prompt)
-        engines += [celery, replace(celery, name="celery_polled", is_polled=True)]
+        stock = replace(celery, name="celery_stock", path="/stock/jobs", client="invoke")
+        engines += [celery, stock, replace(stock, name="celery_polled", is_polled=True)]
+        engines.append(await _floor(entered, folder, urls, prompt))
         for engine in engines:
             await engine.check()
         yield {engine.name: engine for engine in engines}
@@ -494,6 +505,39 @@ async def _ours(
     )
 
 
+async def _floor(
+    entered: AsyncExitStack, folder: Path, urls: Mapping[str, str], system_prompt: str
+) -> Engine:
+    postgres = await entered.enter_async_context(PostgresForTests(private=True, embedded=True))
+    assert postgres.server is not None
+    assert postgres.server.process is not None
+    database = await postgres.database()
+    environment = {
+        "DATABASE_URL": database.url,
+        "BENCH_TENANT": str(new_id()),
+        "BENCH_MODELS": json.dumps(urls),
+        "BENCH_SYSTEM_PROMPT": system_prompt,
+    }
+    port = free_port()
+    argv = ["-m", "bench.peers.least_jobs.worker"]
+    worker = Process(argv, folder / "floor-worker.log", environment)
+    entered.callback(worker.stop)
+    argv = ["-m", "bench.peers.server", "bench.peers.least_jobs.api", str(port)]
+    api = Process(argv, folder / "floor-api.log", environment)
+    entered.callback(api.stop)
+    await answers(api, port)
+    return Engine(
+        name="floor",
+        port=port,
+        path="/jobs",
+        headers=[],
+        client="same_call",
+        services=[api, worker],
+        stores=[postgres.server.process.pid],
+        database=database,
+    )
+
+
 async def _celery(
     entered: AsyncExitStack,
     folder: Path,
@@ -524,9 +568,9 @@ async def _celery(
     return Engine(
         name="celery",
         port=port,
-        path="/jobs",
+        path="/same/jobs",
         headers=[],
-        client="invoke",
+        client="same_call",
         services=[api, worker],
         stores=[redis.pid, broker.pid],
     )

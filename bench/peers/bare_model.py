@@ -1,8 +1,13 @@
-"""The bare client of a model as anyone writes it: LangChain's ChatOpenAI, built once, with the
-settings that our own configuration of the same model has."""
+"""The same model in two ways: LangChain's ChatOpenAI as it comes, built once, and our own
+configuration of it."""
 
 from langchain_openai import ChatOpenAI
 from pydantic import SecretStr
+
+from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.domain.value_objects.temperature import Temperature
 
 MODEL = "fake"
 MAX_TOKENS = 1024
@@ -20,4 +25,15 @@ def bare_model(url: str) -> ChatOpenAI:
         max_retries=0,
         timeout=TIMEOUT_SECONDS,
         use_responses_api=False,
+    )
+
+
+def our_config(url: str) -> LLMConfig:
+    return LLMConfig(
+        name="bench",
+        provider=ProviderType.OPENAI_COMPATIBLE,
+        model=ModelName(MODEL),
+        base_url=url,
+        temperature=Temperature(0),
+        max_tokens=MAX_TOKENS,
     )

@@ -3,17 +3,29 @@ and a chat model for each configuration that is built once.
 
 What must not be lost is set up as Celery's manual advises: quorum queues, confirmed publishes,
 acknowledged after the work. What would cost and is not needed here is off: events, rate limits.
-Our worker and this one send a model the same messages with the same settings.
+Our worker and this one send a model the same messages with the same settings, by one of two
+clients: ``same`` is the very one that our worker awaits, on an event loop that the threads share;
+``stock`` is ChatOpenAI as it comes, in each thread.
 """
 
+import asyncio
 import json
 import os
+import threading
+from functools import cache
 from typing import Any
 
+import uvloop
 from celery import Celery
 from celery.result import AsyncResult
+from celery.signals import worker_init
+from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, SystemMessage
 
-from bench.peers.bare_model import bare_model
+from bench.peers.bare_model import bare_model, our_config
+from llm_worker.infrastructure.llm.llm_factory import LLMFactory
+from llm_worker.infrastructure.llm.prepared import PreparedModel, ToolSet
+from shared.config.settings import LlmSettings
+from shared.security.outbound import safe_transport
 
 app = Celery(
     "bench",
@@ -34,13 +46,37 @@ app.conf.update(
     worker_prefetch_multiplier=1,
     worker_send_task_events=False,
 )
-_MODELS = {name: bare_model(url) for name, url in json.loads(os.environ["BENCH_MODELS"]).items()}
+_URLS: dict[str, str] = json.loads(os.environ["BENCH_MODELS"])
+_STOCK = {name: bare_model(url) for name, url in _URLS.items()}
 _SYSTEM_PROMPT = os.environ["BENCH_SYSTEM_PROMPT"]
+_NO_TOOLS = ToolSet(())
+_LOOP = uvloop.new_event_loop()
+
+
+@worker_init.connect
+def _run_loop(**_: Any) -> None:
+    threading.Thread(target=_LOOP.run_forever, daemon=True).start()
+
+
+@cache
+def _same(config_name: str) -> PreparedModel:
+    factory = LLMFactory(
+        LlmSettings(), transport=lambda: safe_transport(["127.0.0.1"], max_connections=None)
+    )
+    return factory.prepare(our_config(_URLS[config_name]))
+
+
+async def _ask(config_name: str, messages: list[BaseMessage]) -> AIMessage:
+    return await _same(config_name).ask(messages, _NO_TOOLS)
 
 
 @app.task
-def run_job(prompt: str, config_name: str) -> dict[str, Any]:
-    message = _MODELS[config_name].invoke([("system", _SYSTEM_PROMPT), ("human", prompt)])
+def run_job(prompt: str, config_name: str, client: str) -> dict[str, Any]:
+    messages = [SystemMessage(_SYSTEM_PROMPT), HumanMessage(prompt)]
+    if client == "stock":
+        message = _STOCK[config_name].invoke(messages)
+    else:
+        message = asyncio.run_coroutine_threadsafe(_ask(config_name, messages), _LOOP).result()
     tokens = message.usage_metadata["total_tokens"] if message.usage_metadata else 0
     return {"result": message.text, "tokens": tokens}
 

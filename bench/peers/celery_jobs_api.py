@@ -1,7 +1,7 @@
 """The usual API before such a worker: FastAPI hands the job to Celery and reads its result.
 
-``POST /jobs?wait=30`` answers when the job has ended, as ours does: ``AsyncResult.get`` hears of
-the end over Redis, in one of FastAPI's threads, of which there are enough.
+``POST /{client}/jobs?wait=30`` answers when the job has ended, as ours does: ``AsyncResult.get``
+hears of the end over Redis, in one of FastAPI's threads, of which there are enough.
 """
 
 from collections.abc import AsyncIterator
@@ -34,9 +34,9 @@ async def _lifespan(_: FastAPI) -> AsyncIterator[None]:
 app = FastAPI(lifespan=_lifespan)
 
 
-@app.post("/jobs", status_code=202)
-def submit(body: JobCreate, response: Response, wait: float = 0) -> dict[str, Any]:
-    job = run_job.delay(body.prompt, body.config_name)
+@app.post("/{client}/jobs", status_code=202)
+def submit(client: str, body: JobCreate, response: Response, wait: float = 0) -> dict[str, Any]:
+    job = run_job.delay(body.prompt, body.config_name, client)
     if wait:
         try:
             job.get(timeout=wait)
@@ -45,6 +45,6 @@ def submit(body: JobCreate, response: Response, wait: float = 0) -> dict[str, An
     return as_told(job)
 
 
-@app.get("/jobs/{job_id}")
+@app.get("/{client}/jobs/{job_id}")
 def look(job_id: str) -> dict[str, Any]:
     return as_told(AsyncResult(job_id, app=celery))

@@ -23,12 +23,8 @@ from typing import Any
 import structlog
 from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage
 
-from bench.peers.bare_model import MAX_TOKENS, MODEL, bare_model
+from bench.peers.bare_model import bare_model, our_config
 from llm_worker.bootstrap import open_models
-from llm_worker.domain.entities.llm_config import LLMConfig
-from llm_worker.domain.value_objects.model_name import ModelName
-from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.llm.prepared import ToolSet
 from shared.config.settings import LlmSettings
 from shared.observability.process import run_tuned
@@ -44,14 +40,7 @@ Call = Callable[[], Awaitable[Any]]
 
 async def main(url: str, calls: int, rounds: int) -> dict[str, list[float]]:
     bare = bare_model(url)
-    config = LLMConfig(
-        name="bench",
-        provider=ProviderType.OPENAI_COMPATIBLE,
-        model=ModelName(MODEL),
-        base_url=url,
-        temperature=Temperature(0),
-        max_tokens=MAX_TOKENS,
-    )
+    config = our_config(url)
     async with open_models(LlmSettings(), allow_hosts=["127.0.0.1"]) as models:
         prepared = models.factory.prepare(config)
         nothing = ToolSet(())
