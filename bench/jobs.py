@@ -518,14 +518,12 @@ async def _floor(
         "BENCH_MODELS": json.dumps(urls),
         "BENCH_SYSTEM_PROMPT": system_prompt,
     }
-    port = free_port()
     argv = ["-m", "bench.peers.least_jobs.worker"]
     worker = Process(argv, folder / "floor-worker.log", environment)
     entered.callback(worker.stop)
-    argv = ["-m", "bench.peers.server", "bench.peers.least_jobs.api", str(port)]
-    api = Process(argv, folder / "floor-api.log", environment)
-    entered.callback(api.stop)
-    await answers(api, port)
+    api, port = await _api(
+        entered, "bench.peers.least_jobs.api", folder / "floor-api.log", environment
+    )
     return Engine(
         name="floor",
         port=port,
@@ -552,7 +550,6 @@ async def _celery(
         "BENCH_MODELS": json.dumps(urls),
         "BENCH_SYSTEM_PROMPT": system_prompt,
     }
-    port = free_port()
     worker = Process(
         ["-m", "celery", "-A", "bench.peers.celery_jobs", "worker", "--loglevel", "WARNING",
          "--pool", "threads", "-c", str(CLIENTS),
@@ -561,10 +558,9 @@ async def _celery(
         environment,
     )  # fmt: skip
     entered.callback(worker.stop)
-    argv = ["-m", "bench.peers.server", "bench.peers.celery_jobs_api", str(port)]
-    api = Process(argv, folder / "celery-api.log", environment)
-    entered.callback(api.stop)
-    await answers(api, port)
+    api, port = await _api(
+        entered, "bench.peers.celery_jobs_api", folder / "celery-api.log", environment
+    )
     return Engine(
         name="celery",
         port=port,
@@ -574,3 +570,14 @@ async def _celery(
         services=[api, worker],
         stores=[redis.pid, broker.pid],
     )
+
+
+async def _api(
+    entered: AsyncExitStack, module: str, log: Path, environment: Mapping[str, str]
+) -> tuple[Process, int]:
+    """A peer's HTTP server once it answers, and its port."""
+    port = free_port()
+    api = Process(["-m", "bench.peers.server", module, str(port)], log, environment)
+    entered.callback(api.stop)
+    await answers(api, port)
+    return api, port
