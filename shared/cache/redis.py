@@ -23,7 +23,8 @@ T = TypeVar("T")
 log = structlog.get_logger()
 
 _TIMEOUT = 0.5
-"""Seconds for one command. A cache slower than this is worth less than no cache."""
+"""Seconds for one command, with the wait for a connection. A cache slower than this is worth less
+than no cache."""
 _LISTING = 3.0
 """Seconds for reading all keys."""
 _REST = 1.0

@@ -1,8 +1,7 @@
 """Statements that every turn or job runs: SQLAlchemy compiles them once, asyncpg runs them.
 
-SQLAlchemy's own execution costs about twice as much again as the driver's, whatever the statement.
-That is no matter for a page or a command, which use ``connection.execute``; both kinds may stand in
-one transaction.
+SQLAlchemy's own execution was about a fifth of a turn's CPU. That is no matter for a page or a
+command, which use ``connection.execute``; both kinds may stand in one transaction.
 """
 
 from collections.abc import Mapping, Sequence
@@ -19,7 +18,7 @@ from shared.persistence.database import to_json
 Record: TypeAlias = asyncpg.Record
 """A row: ``row["name"]``, or unpacked in the order of its columns."""
 
-_DIALECT = dialect(json_serializer=to_json)  # type: ignore[no-untyped-call]
+_DIALECT = dialect(json_serializer=to_json)  # type: ignore[no-untyped-call]  # it has no types
 
 
 class Prepared:
