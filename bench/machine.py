@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from ai_platform.embedded.binaries import wheel_bin_dir
+from ai_platform.embedded.binaries import postgres_bin_dir
 from tests.support.rabbitmq import installed_broker
 
 _TICKS = os.sysconf("SC_CLK_TCK")
@@ -37,7 +37,7 @@ def _first(pattern: str, path: str) -> str:
 def _postgresql() -> str:
     """The embedded one, which every scenario runs on."""
     answer = subprocess.run(
-        [wheel_bin_dir() / "postgres", "--version"], capture_output=True, text=True, check=True
+        [postgres_bin_dir() / "postgres", "--version"], capture_output=True, text=True, check=True
     )
     return answer.stdout.split()[-1 if "(" not in answer.stdout else 2]
 

@@ -153,7 +153,7 @@ def _fast_folder() -> Path | None:
 
 class PostgresForTests:
     """A server on which databases are made. ``private`` forces one of our own, for tests that kill
-    or restart it; ``embedded`` the wheel's binaries."""
+    or restart it; ``embedded`` the binaries of ``ai-platform up``."""
 
     def __init__(self, *, private: bool = False, embedded: bool = False) -> None:
         given = os.environ.get("TEST_DATABASE_URL")

@@ -6,7 +6,7 @@
         await waha.until(lambda: waha.texts(...))
         stack.kill("commerce-agent"); stack.start("commerce-agent")
 
-PostgreSQL and Valkey are the wheels' own; services are forked from a process that has imported them
+PostgreSQL and Valkey are the real ones; services are forked from a process that has imported them
 (`tests.support.fork_server`). Waiting times are short by settings; nothing else differs from what a
 user runs.
 """

@@ -1,4 +1,4 @@
-"""The embedded PostgreSQL, as the wheel brings it."""
+"""The embedded PostgreSQL."""
 
 import os
 import shutil
@@ -14,7 +14,7 @@ import asyncpg
 import pytest
 
 from ai_platform.embedded import unprivileged
-from ai_platform.embedded.binaries import major_version, wheel_bin_dir
+from ai_platform.embedded.binaries import wheel_bin_dir
 from ai_platform.embedded.environment import DATABASE
 from ai_platform.embedded.postgres import SUPERUSER, EmbeddedPostgres
 from ai_platform.embedded.prepare import prepare_database
@@ -137,10 +137,6 @@ def test_a_server_that_cannot_start_says_why(folder: Path) -> None:
     with pytest.raises(EmbeddedServerError, match="no space left"):
         server.start()
     shutil.rmtree(server.socket_dir)
-
-
-def test_the_highest_version_of_the_wheel_is_taken() -> None:
-    assert major_version(wheel_bin_dir()) >= 18
 
 
 _PARENT = """

@@ -1,4 +1,4 @@
-"""The embedded cache: the wheel's Valkey, and fakeredis where there is no such wheel."""
+"""The embedded cache: Valkey, and fakeredis where there is none."""
 
 import shutil
 import signal
@@ -24,12 +24,12 @@ def folder() -> Iterator[Path]:
     shutil.rmtree(made)
 
 
-@pytest.fixture(params=["wheel", "fakeredis"])
+@pytest.fixture(params=["valkey", "fakeredis"])
 def server(
     request: pytest.FixtureRequest, folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[EmbeddedValkey]:
     if request.param == "fakeredis":
-        monkeypatch.setattr(module, "_wheel_binary", lambda: None)
+        monkeypatch.setattr(module, "valkey_binary", lambda: None)
     made = EmbeddedValkey(folder, folder)
     made.start()
     yield made
@@ -92,7 +92,7 @@ _PARENT = """
 import sys, time
 from pathlib import Path
 from ai_platform.embedded import valkey
-valkey._wheel_binary = lambda: None
+valkey.valkey_binary = lambda: None
 valkey.EmbeddedValkey(Path(sys.argv[1]), Path(sys.argv[1])).start()
 print("up", flush=True)
 time.sleep(60)

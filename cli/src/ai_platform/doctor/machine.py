@@ -6,7 +6,7 @@ import shutil
 import sys
 
 from ai_platform.doctor.report import Finding, failed, note, ok
-from ai_platform.embedded.binaries import major_version, wheel_bin_dir
+from ai_platform.embedded.binaries import major_version, postgres_bin_dir
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.options import free_port
 from ai_platform.embedded.unprivileged import namespaces_work
@@ -51,12 +51,13 @@ def check_embedded_postgres() -> Finding:
     if sys.platform == "win32":
         return failed("Embedded PostgreSQL", "does not run on Windows yet: set DATABASE_URL")
     try:
-        version = major_version(wheel_bin_dir())
+        bin_dir = postgres_bin_dir()
+        found = f"{major_version(bin_dir)} in {bin_dir}"
     except CommandFailed as error:
         return failed("Embedded PostgreSQL", str(error))
     if os.geteuid() == 0 and not namespaces_work():
         return note(
             "Embedded PostgreSQL",
-            f"{version}; root may not make user namespaces here, so it runs as the user nobody",
+            f"{found}; root may not make user namespaces here, so it runs as the user nobody",
         )
-    return ok("Embedded PostgreSQL", str(version))
+    return ok("Embedded PostgreSQL", found)

@@ -15,7 +15,7 @@ from typing import IO
 from urllib.parse import quote
 
 from ai_platform.embedded import child
-from ai_platform.embedded.binaries import major_version, wheel_bin_dir
+from ai_platform.embedded.binaries import major_version, postgres_bin_dir
 from ai_platform.embedded.data_dir import runtime_dir
 from ai_platform.embedded.unprivileged import Unprivileged
 from ai_platform.errors import EmbeddedServerError
@@ -101,7 +101,7 @@ class EmbeddedPostgres:
 
     @functools.cached_property
     def _binaries(self) -> Path:
-        return self._bin_dir or wheel_bin_dir()
+        return self._bin_dir or postgres_bin_dir()
 
     @functools.cached_property
     def _user(self) -> Unprivileged:
@@ -119,6 +119,7 @@ class EmbeddedPostgres:
             "unix_socket_permissions": "0700",
             "shared_buffers": "64MB",
             "max_connections": "100",
+            "jit": "off",  # as in the wheel, which has none
             "timezone": "UTC",
             "log_timezone": "UTC",
             "log_error_verbosity": "terse",
