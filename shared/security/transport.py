@@ -21,7 +21,9 @@ from shared.security.addresses import AllowedHosts
 _KEPT_SECONDS = 30
 _LONGEST_LINE = 65_536
 """Of an answer's headers; some of those that real servers send exceed aiohttp's 8 KiB."""
-_NEVER_BY_ITSELF = ("Accept", "Accept-Encoding", "Content-Type", "User-Agent")
+_NEVER_BY_ITSELF = ("Accept", "Content-Type", "User-Agent")
+_NOT_PASSED_ON = (b"transfer-encoding", b"accept-encoding")
+"""The body goes out whole, and the answer shall come as it is."""
 
 _ERRORS: Sequence[tuple[type[Exception], type[httpx2.TransportError]]] = (
     (aiohttp.ConnectionTimeoutError, httpx2.ConnectTimeout),
@@ -42,6 +44,9 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
     Requests wait for one another when there are more than ``max_connections`` at once; ``None``
     lets them all pass. Of the time limits, "connect" holds from the wait for a connection until
     there is one, and "read" for each silence after it.
+
+    Compression is declined, and a body that has it all the same stays packed: 400 bytes, packed
+    three times, hold the event loop for seconds without a byte that a limit could count.
     """
 
     def __init__(self, allowed: AllowedHosts, *, max_connections: int | None) -> None:
@@ -62,15 +67,14 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
                 headers=[
                     (name.decode(), value.decode())
                     for name, value in request.headers.raw
-                    if name.lower() != b"transfer-encoding"  # the body goes out whole
+                    if name.lower() not in _NOT_PASSED_ON
                 ],
                 data=await request.aread() or None,
                 allow_redirects=False,
                 timeout=_timeout(limits.get("connect"), limits.get("read")),
             )
-        return httpx2.Response(
-            answer.status, headers=answer.raw_headers, stream=_Body(answer), request=request
-        )
+        told = [each for each in answer.raw_headers if each[0].lower() != b"content-encoding"]
+        return httpx2.Response(answer.status, headers=told, stream=_Body(answer), request=request)
 
     async def aclose(self) -> None:
         if self._session is not None:
@@ -97,6 +101,7 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
                     keepalive_timeout=_KEPT_SECONDS,
                 ),
                 cookie_jar=aiohttp.DummyCookieJar(),
+                headers={"Accept-Encoding": "identity"},
                 skip_auto_headers=_NEVER_BY_ITSELF,
                 auto_decompress=False,
                 max_line_size=_LONGEST_LINE,

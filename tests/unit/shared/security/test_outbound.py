@@ -1,6 +1,8 @@
 """Addresses that tenants choose never lead into our own network."""
 
 import asyncio
+import gzip
+import re
 import socket
 from base64 import b64encode
 from collections.abc import AsyncIterator
@@ -220,3 +222,20 @@ async def test_a_request_goes_out_as_it_was_written(listener: Any) -> None:
     assert b"authorization: basic " + b64encode(b"toko:r@hasia").lower() in headers
     assert b"content-length: 8" in headers
     assert not any(header.startswith(b"transfer-encoding") for header in headers)
+
+
+async def test_nothing_is_unpacked() -> None:
+    """Zeros behind an inner archive's end yield nothing that a limit on the body could count."""
+    bomb = gzip.compress(gzip.compress(b"{}") + bytes(1000))
+    asked: list[bytes] = []
+
+    async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        asked.append(await reader.readuntil(b"\r\n\r\n"))
+        writer.write(b"HTTP/1.0 200 OK\r\nContent-Encoding: gzip, gzip\r\n\r\n" + bomb)
+        writer.close()
+
+    async with await asyncio.start_server(serve, "127.0.0.1", 0) as server:
+        port = server.sockets[0].getsockname()[1]
+        async with open_client(["127.0.0.1"], timeout=TIMEOUT) as client:
+            assert (await client.get(f"http://127.0.0.1:{port}/")).content == bomb
+    assert re.findall(rb"accept-encoding: (.*)\r", asked[0].lower()) == [b"identity"]
