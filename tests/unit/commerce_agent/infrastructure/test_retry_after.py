@@ -26,3 +26,8 @@ NOW = datetime(2026, 11, 25, 12, tzinfo=UTC)
 )
 def test_it_is_read_as_seconds_or_a_date(written: str | None, meant: timedelta | None) -> None:
     assert retry_after(written, now=NOW) == meant
+
+
+def test_numbers_beyond_all_measure_break_nothing() -> None:
+    assert retry_after("9" * 5000, now=NOW) == timedelta(seconds=10**8)
+    assert retry_after(f"Fri, 25 Dec {'9' * 30} 10:00:00 GMT", now=NOW) is None

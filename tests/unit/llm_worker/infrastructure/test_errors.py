@@ -140,3 +140,7 @@ def test_a_text_or_a_list_in_the_answers_place_is_a_provider_that_is_away(kind: 
 def test_another_missing_attribute_is_our_own_bug() -> None:
     error = as_platform_error(AttributeError("'Job' object has no attribute 'name'"))
     assert isinstance(error, errors.ModelCallFailed)
+
+
+def test_a_year_beyond_all_calendars_asks_for_no_wait() -> None:
+    assert retry_after(f"Fri, 25 Dec {'9' * 30} 10:00:00 GMT", now=NOW) is None

@@ -84,10 +84,10 @@ def retry_after(value: str | None, *, now: datetime) -> timedelta | None:
     if value is None:
         return None
     if value.strip().isdecimal() and value.isascii():
-        return timedelta(seconds=min(int(value), 10**8))
+        return timedelta(seconds=min(float(value), 10**8))
     try:
         at = parsedate_to_datetime(value)
-    except ValueError:
+    except (ValueError, OverflowError):
         return None
     wait = (at if at.tzinfo else at.replace(tzinfo=UTC)) - now
     return wait if wait > timedelta(0) else None

@@ -161,7 +161,7 @@ def retry_after(value: str | None, *, now: datetime) -> timedelta | None:
     except ValueError:
         try:
             moment = parsedate_to_datetime(value)
-        except ValueError:
+        except (ValueError, OverflowError):
             return None
         if moment.tzinfo is None:
             moment = moment.replace(tzinfo=UTC)
