@@ -7,7 +7,8 @@ from decimal import Decimal
 from typing import Any
 
 import pytest
-from langchain_core.messages import HumanMessage
+from langchain_core.language_models import FakeMessagesListChatModel
+from langchain_core.messages import AIMessage, HumanMessage
 
 from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.domain.entities.llm_config import LLMConfig
@@ -15,6 +16,7 @@ from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.errors import ModelRefused, ModelUnavailable
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
+from llm_worker.infrastructure.llm.prepared import PreparedModel, ToolSet
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 from shared.config.settings import LlmSettings
 from tests.integration.llm_worker.conftest import SEARCH, Provider
@@ -223,3 +225,9 @@ async def test_a_refusal_is_paid_for(ask: Asking, provider: Provider, stream: bo
         await ask(provider.config(), stream=ask.text if stream else None)
     [attempt] = ask.attempts
     assert (attempt.outcome, attempt.tokens_in, attempt.tokens_out) == ("model_refused", 19, 10)
+
+
+async def test_a_model_that_cannot_stream_tells_its_text_at_once() -> None:
+    model, text = FakeMessagesListChatModel(responses=[AIMessage(ANSWER)]), Text()
+    message = await PreparedModel(model).ask([*QUESTION], ToolSet(()), text)
+    assert (message.text, text.calls) == (ANSWER, [[ANSWER]])

@@ -9,19 +9,13 @@ from typing import Any, cast
 from weakref import WeakKeyDictionary
 
 from langchain_core.language_models import BaseChatModel
-from langchain_core.messages import (
-    AIMessage,
-    AIMessageChunk,
-    BaseMessage,
-    message_chunk_to_message,
-)
-from langchain_core.outputs import ChatGenerationChunk
+from langchain_core.messages import AIMessage, BaseMessage
 from langchain_core.runnables import RunnableBinding
 from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 
 from llm_worker.application.services.processing_service import TextStream
-from llm_worker.infrastructure.llm.errors import ModelUnavailable
+from llm_worker.infrastructure.llm.streamed_answer import StreamedAnswer
 
 _MOST_SETS = 64
 
@@ -93,13 +87,21 @@ class PreparedModel:
     ) -> AIMessage:
         """One answer, or the error that the provider's SDK raised."""
         model, options = self._with(tools)
-        if stream is not None:
-            return await _streamed(model, messages, options, stream)
+        if stream is not None and _can_stream(model):
+            answer = StreamedAnswer(has_tools=bool(tools.names))
+            stream.begin()
+            async for chunk in model._astream(messages, **options):
+                stream.add(chunk.text)
+                answer.add(chunk)
+            return answer.message()
         result = await model._agenerate(messages, **options)
         [generation] = result.generations
         message = cast(AIMessage, generation.message)
         told = {**(result.llm_output or {}), **(generation.generation_info or {})}
         message.response_metadata = {**told, **message.response_metadata}
+        if stream is not None:
+            stream.begin()
+            stream.add(message.text)
         return message
 
     def _with(self, tools: ToolSet) -> _Bound:
@@ -117,20 +119,5 @@ class PreparedModel:
         return self._offered[tools]
 
 
-async def _streamed(
-    model: BaseChatModel,
-    messages: list[BaseMessage],
-    options: Mapping[str, Any],
-    stream: TextStream,
-) -> AIMessage:
-    """The same answer, told to ``stream`` while it is written."""
-    whole: ChatGenerationChunk | None = None
-    stream.begin()
-    async for chunk in model._astream(messages, **options):
-        stream.add(chunk.text)
-        whole = chunk if whole is None else whole + chunk
-    if whole is None:
-        raise ModelUnavailable("The model's provider sent no answer")
-    message = cast(AIMessage, message_chunk_to_message(cast(AIMessageChunk, whole.message)))
-    message.response_metadata = {**(whole.generation_info or {}), **message.response_metadata}
-    return message
+def _can_stream(model: BaseChatModel) -> bool:
+    return type(model)._astream is not BaseChatModel._astream
