@@ -140,4 +140,25 @@ JOBS = (
         says="assert [waits[job_id] for job_id in line] == "
         "pytest.approx([1.1 + n / 10 for n in range(50)])",
     ),
+    Mutant(
+        name="answers-without-bounds",
+        breaks="a tenant's own server fills the memory of the worker that all share",
+        file="services/llm-worker/src/llm_worker/infrastructure/llm/client_pool.py",
+        old="BoundedTransport(self._transport())",
+        new="self._transport()",
+        tests=(
+            "tests/integration/llm_worker/test_hostile_provider.py"
+            "::test_an_answer_of_megabytes_is_not_read",
+        ),
+        says='assert ask.outcomes == ["model_answer_too_large", "ok"]',
+    ),
+    Mutant(
+        name="answers-unpacked",
+        breaks="a few hundred bytes from a tenant's server stop a process for seconds",
+        file="shared/security/transport.py",
+        old="headers=told",
+        new="headers=answer.raw_headers",
+        tests=("tests/unit/shared/security/test_outbound.py::test_nothing_is_unpacked",),
+        says='assert (await client.get(f"http://127.0.0.1:{port}/")).content == bomb',
+    ),
 )

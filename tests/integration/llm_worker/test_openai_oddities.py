@@ -152,6 +152,6 @@ async def test_fifty_calls_are_read(factory: LLMFactory, provider: Provider) -> 
     assert len({call.id for call in answer.tool_calls}) == 50
 
 
-async def test_ten_megabytes_are_cut(factory: LLMFactory, provider: Provider) -> None:
-    provider.llm.script(Say("kopi " * 2_000_000))
+async def test_half_a_megabyte_is_cut(factory: LLMFactory, provider: Provider) -> None:
+    provider.llm.script(Say("kopi " * 100_000))
     assert len((await ask(factory, provider)).text) <= 100_000

@@ -14,6 +14,8 @@ from weakref import WeakKeyDictionary
 
 import httpx2
 
+from llm_worker.infrastructure.llm.bounded_transport import BoundedTransport
+
 C = TypeVar("C")
 
 Transport = Callable[[], httpx2.AsyncBaseTransport]
@@ -61,7 +63,7 @@ class ClientPool:
         found = clients.open.get(identity)
         if found is None:
             http = httpx2.AsyncClient(
-                transport=self._transport(),
+                transport=BoundedTransport(self._transport()),
                 follow_redirects=False,  # a key must not travel to where an answer points
                 trust_env=False,
                 timeout=None,

@@ -48,6 +48,7 @@ from llm_worker.infrastructure.llm.prepared import (
     ToolSets,
 )
 from llm_worker.infrastructure.llm.response_validator import (
+    AnswerTooLarge,
     InvalidResponse,
     ResponseQuality,
     validate_response,
@@ -64,6 +65,8 @@ log = structlog.get_logger()
 
 _FAIR_WAIT = timedelta(seconds=10)
 """A model that was given this long and said nothing is slow, however short the caller's time."""
+_MOST_TOKENS = 10_000_000
+"""Of one call: no model reads or writes more, and the sums of a turn still fit their columns."""
 _REFUSALS = frozenset({"content_filter", "refusal", "safety"})
 
 
@@ -246,7 +249,10 @@ class _Run:
         model = caller._factory.prepare(config)
 
         async def once() -> tuple[AIMessage, Answer]:
-            message = await self._passed(breaker, config, model, following)
+            try:
+                message = await self._passed(breaker, config, model, following)
+            except AnswerTooLarge:  # as good as none; its attempt tells which it was
+                message = AIMessage("")
             is_form = self._tools.by_schema and not message.tool_calls
             if is_form or not self._tools.names:
                 return message, read_text(message)
@@ -354,13 +360,14 @@ class _Run:
         return timedelta(seconds=self._end - self._caller._monotonic())
 
     def _tokens_of(self, message: AIMessage) -> tuple[int, int]:
+        """As the server says, or estimated: many compatible ones do not say, some that stream only
+        what they wrote, and a tenant's own may say anything."""
         usage = message.usage_metadata
-        if usage is None:  # many compatible servers do not say
-            read = count_tokens_approximately(self._messages)
-            return read, count_tokens_approximately([message])
-        # some that stream say only what they wrote
-        read = usage["input_tokens"] or count_tokens_approximately(self._messages)
-        return read, usage["output_tokens"]
+        read, written = (usage["input_tokens"], usage["output_tokens"]) if usage else (-1, -1)
+        return (
+            read if 0 < read <= _MOST_TOKENS else count_tokens_approximately(self._messages),
+            written if 0 <= written <= _MOST_TOKENS else count_tokens_approximately([message]),
+        )
 
     def _record(self, config: LLMConfig) -> CallRecord:
         return CallRecord(

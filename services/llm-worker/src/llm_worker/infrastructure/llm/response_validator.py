@@ -41,6 +41,12 @@ class AnswerTruncated(InvalidResponse):
     code = "model_answer_truncated"
 
 
+class AnswerTooLarge(InvalidResponse):
+    """The model's provider sent more than any answer needs."""
+
+    code = "model_answer_too_large"
+
+
 class AnswerRefused(InvalidResponse):
     """The model refused to answer."""
 

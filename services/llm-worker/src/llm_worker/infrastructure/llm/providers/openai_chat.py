@@ -67,7 +67,6 @@ class CompatibleChatOpenAI(ChatOpenAI):
         return httpx2.Headers(
             {
                 "accept": "application/json",
-                "accept-encoding": "gzip, deflate",
                 "content-type": "application/json",
                 "user-agent": sdk.user_agent,
                 **sdk.auth_headers,
