@@ -9,15 +9,18 @@ from uuid import UUID
 
 import asyncpg
 import pytest
+from sqlalchemy import text
 
 from gateway.domain.events.job_events import JobCompleted, JobFailed, JobRetrying
 from gateway.domain.value_objects.job_id import JobId
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.ports.jobs import Run, RunningJob
+from llm_worker.infrastructure.persistence.jobs import _TAKE_FREELY
 from llm_worker.infrastructure.persistence.setups import SqlSetups
 from shared.jobs import ENDED
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Claim, ClaimLost, Queue
+from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
 from tests.support import rows
 from tests.support.job_path import JobPath
@@ -396,3 +399,35 @@ async def test_each_tenant_has_its_own(path: JobPath) -> None:
     job = await path.job(job_id)
     assert (job["status"], job["error_code"]) == ("FAILED", "llm_config_not_found")
     assert path.llm.requests == []
+
+
+async def test_a_budget_that_is_not_spent_lets_jobs_begin_in_one_transaction(path: JobPath) -> None:
+    await path.budget(tokens_per_day=1000)
+    for _ in range(3):
+        await path.submit()
+    claims = await path.work.queue.claim(Queue.AI_TASKS, 3, wait=timedelta(0))
+    await asyncio.gather(*(path.worker.desk.start(claim, UUID(claim.key)) for claim in claims))
+    assert await path.count("jobs", "status = 'PROCESSING'") == 3
+    assert await path.db.fetchval("SELECT count(DISTINCT xmin::text) FROM jobs") == 1
+
+
+async def test_taking_a_job_reads_nothing_of_a_backlog(path: JobPath) -> None:
+    """The statistics are of the time before it, when no job waited."""
+    thousands = """
+        INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, deadline_at)
+        SELECT $1, gen_random_uuid(), 'p', 'c', 't', platform_now() + interval '1 hour'
+        FROM generate_series(1, 3000)
+    """
+    read = text(
+        "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'jobs'"
+    )
+    await path.db.execute(thousands, path.tenant)
+    await path.db.execute("UPDATE jobs SET status = 'CANCELLED', finished_at = now(); ANALYZE jobs")
+    await path.db.execute(thousands, path.tenant)
+    job_id, claim = await path.submit(), await path.claim()
+    held = {"jobs": [job_id], "claims": [claim.id], "leases": [claim.lease_id]}
+
+    async with Transaction(path.work.database, path.tenant) as tx:
+        before = await tx.connection.scalar(read)
+        [taken] = await _TAKE_FREELY.fetch(tx.connection, held | {"tenant": path.tenant})
+        assert (taken["id"], await tx.connection.scalar(read) - before) == (job_id, 1)

@@ -17,7 +17,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.ports.jobs import Run, RunningJob
-from llm_worker.infrastructure.persistence.llm_use import IS_SPENT, counted
+from llm_worker.infrastructure.persistence.llm_use import IS_SPENT, ITS_DAY, counted
 from shared.jobs import ENDED, callback_task, run_task
 from shared.kernel.gathered import Gathered
 from shared.kernel.ids import TenantId, new_id, new_id_texts
@@ -63,11 +63,13 @@ _TAKE_FREELY = Prepared(
     )
     {_TAKEN}
     WHERE id = ANY(ARRAY(SELECT job FROM held)) AND ({_WAITS}) IS TRUE
-    AND NOT EXISTS (SELECT FROM llm_budgets b WHERE b.tenant_id = :tenant)
+    AND NOT EXISTS (
+        SELECT FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {ITS_DAY}
+        WHERE b.tenant_id = :tenant AND (b.concurrency IS NOT NULL OR {IS_SPENT}))
     {_GIVEN}, (SELECT place FROM held WHERE job = id LIMIT 1)
     """  # noqa: S608 - constants
 )
-"""The common case in one statement: the jobs wait, and their tenant has no limits.
+"""The common case in one statement: the jobs wait, and no limit of their tenant can hold one back.
 
 ``ANY`` and ``IS TRUE`` have them found by id. By the statistics hardly a job waits, so the planner
 would go by the status, through the whole of a backlog each time.
@@ -81,7 +83,7 @@ _LOOK = text(
            b.concurrency, b.over_budget,
            coalesce({IS_SPENT}, false) AS is_spent,
            {_HELD} AS held,
-           (date_trunc('day', local.now) + interval '1 day') - local.now AS until_tomorrow,
+           day.ends_at - platform_now() AS until_tomorrow,
            (SELECT count(*) FROM jobs p WHERE p.tenant_id = j.tenant_id
             AND p.status = 'PROCESSING' AND p.id <> j.id) AS processing,
            CASE WHEN b.concurrency IS NOT NULL THEN (SELECT count(*) FROM (
@@ -89,10 +91,8 @@ _LOOK = text(
                AND (p.priority, j.created_at) > (j.priority, p.created_at)
                LIMIT {_LONGEST_LINE}) before) END AS before
     FROM jobs j
-    JOIN tenants t ON t.id = j.tenant_id
-    CROSS JOIN LATERAL (SELECT platform_now() AT TIME ZONE t.timezone AS now) local
+    JOIN tenants t ON t.id = j.tenant_id {ITS_DAY}
     LEFT JOIN llm_budgets b ON b.tenant_id = j.tenant_id
-    LEFT JOIN llm_usage u ON u.tenant_id = j.tenant_id AND u.day = CAST(local.now AS date)
     WHERE j.id = :job
     FOR UPDATE OF j
     """  # noqa: S608 - constants

@@ -12,29 +12,22 @@ from llm_worker.domain.entities.llm_budget import (
     LLMUsage,
     OverBudget,
 )
-from llm_worker.infrastructure.persistence.llm_use import IS_SPENT
+from llm_worker.infrastructure.persistence.llm_use import IS_SPENT, ITS_DAY
 from llm_worker.infrastructure.persistence.tables import llm_budgets
 from shared.kernel.ids import TenantId
 from shared.persistence.prepared import Prepared
 
-_DAY = """
-    CROSS JOIN LATERAL (SELECT platform_now() AT TIME ZONE t.timezone AS now) local
-    CROSS JOIN LATERAL (
-        SELECT (date_trunc('day', local.now) + interval '1 day') AT TIME ZONE t.timezone AS ends_at
-    ) day
-    LEFT JOIN llm_usage u ON u.tenant_id = t.id AND u.day = CAST(local.now AS date)
-"""
 _TODAY = text(
     f"""
     SELECT CAST(local.now AS date) AS day, day.ends_at, coalesce(u.tokens, 0) AS tokens,
            coalesce(u.cost_nanos, 0) AS cost_nanos, coalesce(u.calls, 0) AS calls
-    FROM tenants t {_DAY} WHERE t.id = :tenant
+    FROM tenants t {ITS_DAY} WHERE t.id = :tenant
     """  # noqa: S608 - constants
 )
 _PATIENCE = Prepared(
     f"""
     SELECT b.over_budget, day.ends_at - platform_now() AS wait
-    FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {_DAY}
+    FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {ITS_DAY}
     WHERE b.tenant_id = :tenant AND (b.over_budget = 'queue' OR {IS_SPENT})
     """  # noqa: S608 - constants
 )

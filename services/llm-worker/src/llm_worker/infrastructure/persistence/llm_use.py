@@ -1,5 +1,14 @@
 """What counts against a tenant's day, in SQL: jobs and conversations add to one sum."""
 
+ITS_DAY = """
+    CROSS JOIN LATERAL (SELECT platform_now() AT TIME ZONE t.timezone AS now) local
+    CROSS JOIN LATERAL (
+        SELECT (date_trunc('day', local.now) + interval '1 day') AT TIME ZONE t.timezone AS ends_at
+    ) day
+    LEFT JOIN llm_usage u ON u.tenant_id = t.id AND u.day = CAST(local.now AS date)
+"""
+"""Joins to a tenant ``t`` its ``local.now``, its ``day.ends_at``, and that day's use ``u``."""
+
 IS_SPENT = """(
     coalesce(u.tokens, 0) >= b.tokens_per_day OR coalesce(u.cost_nanos, 0) >= b.cost_nanos_per_day
 )"""
