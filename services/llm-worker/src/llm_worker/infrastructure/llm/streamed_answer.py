@@ -35,14 +35,14 @@ class StreamedAnswer:
         if usage := chunk.message.usage_metadata:
             self._usage = _greater(self._usage or usage, usage)
         if self._has_tools and (calls := chunk.message.tool_call_chunks):
-            self._calls.append(AIMessageChunk("", tool_call_chunks=calls))
+            self._calls.append(AIMessageChunk(content="", tool_call_chunks=calls))
 
     def message(self) -> AIMessage:
         """Raises `ModelUnavailable` where not one chunk has come."""
         if not self._has_begun:
             raise ModelUnavailable("The model's provider sent no answer")
         said = AIMessageChunk(
-            self._text, usage_metadata=self._usage, response_metadata=self._metadata
+            content=self._text, usage_metadata=self._usage, response_metadata=self._metadata
         )
         return cast(AIMessage, message_chunk_to_message(said + self._calls))
 
