@@ -558,12 +558,12 @@ async def test_21_of_fifty_calls_at_once_twelve_are_carried_out(path: WholePath)
 
 
 async def test_21_ten_megabytes_are_neither_sent_nor_kept(path: WholePath) -> None:
-    """Asked to be shorter once; then the template."""
+    """So much is no answer: asked once more, then the template."""
     _llm(path).rule = lambda request: Say("kopi enak " * 1_000_000)
     started = asyncio.get_running_loop().time()
     await _asks(path)
 
-    assert path.said() == [CAPS] or path.said() == [safe_answer(Template.INVALID_DRAFT, "id")]
+    assert path.said() == [safe_answer(Template.NO_ANSWER, "id")]
     assert len(_llm(path).requests) == 2
     kept = await path.db.fetchval("SELECT sum(length(body::text)) FROM turn_steps")
     assert isinstance(kept, int)
