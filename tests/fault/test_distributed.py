@@ -7,6 +7,7 @@ import random
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 from uuid import uuid4
 
@@ -224,6 +225,10 @@ async def test_the_same_with_the_times_that_people_run(
         "CONVERSATION_LEASE_SECONDS": "30",
         "MESSAGE_BUFFER_INITIAL_DELAY": "2",
         "MESSAGE_BUFFER_MAX_DELAY": "10",
+        "UNKNOWN_SEND_SECONDS": "60",
     }
     async with open_stack(real) as stack:
+        # a dead messenger's bubble waits out the lease, and then for its echo
+        bounds = stack.auditor.bounds
+        stack.auditor.bounds = replace(bounds, lease=bounds.lease + timedelta(seconds=60))
         await _prove(stack, llm, waha, fault_random, many=500, kills=40)

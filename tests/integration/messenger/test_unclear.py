@@ -10,6 +10,7 @@ import pytest
 from messenger.domain import SendState
 from messenger.infrastructure.sends import SqlSends
 from shared.kernel.ids import SendId
+from shared.waha.send import WahaSender
 from tests.integration.messenger.conftest import Desk
 from tests.support import rows
 from tests.support.fake_waha import Fault, Hang, Reset, Status
@@ -207,6 +208,25 @@ async def test_a_server_that_is_away_is_asked_once_more(desk: Desk) -> None:
     await desk.work()
 
     assert await desk.states(send) == ["sent"]
+
+
+async def test_a_server_that_starts_slowly_after_a_power_cut_is_asked_once_more(desk: Desk) -> None:
+    send = await rows.a_send(desk.db, desk.conversation, kind="notice", body="dibayar")
+    await sending(desk, send, reserved_id="3EBCUT")
+    async with desk.waha.client() as client:
+        await WahaSender(client, "default").send_text(CUSTOMER, "dibayar", id="3EBCUT")
+    desk.waha.history_status = 503
+    for seconds in (600, 661):
+        await desk.db.jump(seconds)
+        await desk.work()
+        assert await desk.states(send) == ["unknown"]
+
+    desk.waha.history_status = 200
+    await desk.db.jump(722)
+    await desk.work()
+
+    assert await desk.states(send) == ["sent"]
+    assert desk.waha.texts() == ["dibayar"]
 
 
 async def test_who_finds_it_sending_makes_it_unknown_and_calls_nothing(desk: Desk) -> None:

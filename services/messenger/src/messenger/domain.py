@@ -45,6 +45,8 @@ class Outgoing:
     claimed_at: datetime | None
     since_claim: timedelta
     """By the database's clock; zero when it was never claimed."""
+    unknown_for: timedelta
+    """Since its call was found unclear, which after an outage is long after its claim."""
     reserved_id: str | None
     echoed_id: str | None
     resent: bool

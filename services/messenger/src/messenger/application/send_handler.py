@@ -204,8 +204,8 @@ class SendHandler:
             return await channel.find(send, send.claimed_at, taken)
         except Unavailable:
             # worth one more window: a server that is just restarting knows the answer soon
-            if send.since_claim < 2 * self.windows.unknown:
-                raise Postpone(2 * self.windows.unknown - send.since_claim) from None
+            if send.unknown_for < 2 * self.windows.unknown:
+                raise Postpone(2 * self.windows.unknown - send.unknown_for) from None
         except DomainError as error:
             log.info("read_back_refused", tenant_id=send.tenant_id, code=error.code)
         return None

@@ -12,6 +12,7 @@ LOAD = text(
     SELECT s.*, c.address, ch.kind AS channel_kind,
            platform_now() - s.created_at AS age,
            coalesce(platform_now() - s.claimed_at, interval '0') AS since_claim,
+           coalesce(platform_now() - s.unknown_since, interval '0') AS unknown_for,
            (s.created_at < platform_now() - interval '1 hour' AND s.released_by IS NULL)
            OR (s.kind IN ('ai', 'holding')
                AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch))

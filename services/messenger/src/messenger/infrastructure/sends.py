@@ -250,6 +250,7 @@ def _outgoing(row: Mapping[Any, Any]) -> Outgoing:
         claim_no=row["claim_no"],
         claimed_at=row["claimed_at"],
         since_claim=row["since_claim"],
+        unknown_for=row["unknown_for"],
         reserved_id=row["reserved_id"],
         echoed_id=row["echoed_id"],
         resent=row["resent"],
