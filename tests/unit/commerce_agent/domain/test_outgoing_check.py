@@ -548,6 +548,12 @@ def test_a_draft_nobody_would_read_is_refused() -> None:
     assert len(check_draft("a" * (LONGEST_DRAFT + 1), [])) == 1
 
 
+def test_a_sign_that_stands_for_many_letters_counts_as_many() -> None:
+    assert check_draft("Maulid Nabi ﷺ", []) == []
+    (problem,) = check_draft("ﷺ" * 1000, [])
+    assert problem.text == "18000 characters are too many"
+
+
 def test_a_problem_is_told_once_and_in_plain_characters() -> None:
     assert check_draft("Rp ５０.000 dan Rp 50.000", []) == [Problem(AMOUNT, "Rp 50.000")]
 

@@ -1,6 +1,7 @@
 """Nothing leaves that code did not supply: the check of every draft before it is sent."""
 
 import re
+import unicodedata
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from functools import lru_cache
@@ -92,8 +93,8 @@ def check_draft(draft: str, facts: Collection[Fact], *, currency: str = "IDR") -
     are disguised, and numbers of eight digits or more always; quantities, times, dates, years and
     sizes are free. A problem's text is a piece of the draft in plain characters.
     """
-    if len(draft) > LONGEST_DRAFT:
-        return [Problem(FactKind.NUMBER, f"{len(draft)} characters are too many")]
+    if (length := _length(draft)) > LONGEST_DRAFT:
+        return [Problem(FactKind.NUMBER, f"{length} characters are too many")]
     known = {(fact.kind, fact.value) for fact in facts}
     names = [fact.value for fact in facts if fact.kind is FactKind.NAME]
     problems: dict[Problem, None] = {}
@@ -150,6 +151,11 @@ def find_claims(text: str, *, currency: str = "IDR") -> Iterator[Claim]:
     yield from orders
     words = _CODE.sub(_masked, _ORDER.sub(_masked, words))
     yield from _numbers(words, currency)
+
+
+def _length(draft: str) -> int:
+    """In the letters that the check would read: one ligature stands for up to eighteen."""
+    return max(len(draft), len(unicodedata.normalize("NFKC", draft[:LONGEST_DRAFT])))
 
 
 def _is_number(claim: Claim) -> bool:
