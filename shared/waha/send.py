@@ -13,12 +13,14 @@ from urllib.parse import quote
 import httpx2
 import orjson
 
+from shared.kernel.clock import utc_now
 from shared.kernel.errors import Forbidden, Invalid, Unavailable
+from shared.kernel.retry_after import read_retry_after
 from shared.waha.answers import native_id_of_answer
 from shared.waha.client import read_at_most
 from shared.waha.errors import WahaRefused
 from shared.waha.identity import native_of
-from shared.waha.reading import dig, name, number
+from shared.waha.reading import dig, name
 
 VOICE_NOTE = "audio/ogg; codecs=opus"
 """What phones record, and play as a voice message."""
@@ -195,10 +197,8 @@ def full_id(chat: str, native_id: str) -> str:
 
 
 def _retry_after(response: httpx2.Response) -> timedelta | None:
-    seconds = number(response.headers.get("retry-after"))
-    if seconds is None:
-        return None
-    return timedelta(seconds=min(max(seconds, 1.0), _LONGEST_RETRY_AFTER.total_seconds()))
+    said = response.headers.get("retry-after")
+    return read_retry_after(said, now=utc_now(), longest=_LONGEST_RETRY_AFTER)
 
 
 def _optional(**fields: Any) -> dict[str, Any]:

@@ -6,12 +6,14 @@ import contextlib
 from collections.abc import AsyncIterator, Iterator
 from datetime import UTC, datetime, timedelta
 from email.utils import format_datetime
+from functools import partial
 
 import pytest
 import pytest_asyncio
 
 from commerce_agent.infrastructure.llm.prompts import moment
-from llm_worker.infrastructure.llm.errors import RETRY_AFTER_CAP, RETRY_AFTER_FLOOR, retry_after
+from llm_worker.infrastructure.llm.errors import RETRY_AFTER_CAP
+from shared.kernel.retry_after import SHORTEST, read_retry_after
 from shared.messaging.port import Queue
 from tests.fault import plants
 from tests.fault.whole_path import WholePath, open_path
@@ -95,14 +97,13 @@ async def _nothing_left(stack: Stack) -> bool:
 @pytest.mark.parametrize("skew", [-600, 0, 600])
 def test_30_a_date_to_wait_for_is_bounded_whatever_our_own_clock_says(skew: int) -> None:
     now = datetime.now(UTC) + timedelta(seconds=skew)
-    asked = retry_after(
-        format_datetime(datetime.now(UTC) + timedelta(seconds=60), usegmt=True), now=now
-    )
+    read = partial(read_retry_after, now=now, longest=RETRY_AFTER_CAP)
+    asked = read(format_datetime(datetime.now(UTC) + timedelta(seconds=60), usegmt=True))
     assert asked is not None
-    assert RETRY_AFTER_FLOOR <= asked <= RETRY_AFTER_CAP
+    assert SHORTEST <= asked <= RETRY_AFTER_CAP
     if skew == 0:
         assert timedelta(seconds=58) <= asked <= timedelta(seconds=60)
-    assert retry_after("Sat, 31 Dec 2016 23:59:60 GMT", now=now) in (None, RETRY_AFTER_FLOOR)
+    assert read("Sat, 31 Dec 2016 23:59:60 GMT") in (None, SHORTEST)
 
 
 # -- phones whose clocks are wrong ----------------------------------------------------------------

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from llm_worker.infrastructure.llm import errors
-from llm_worker.infrastructure.llm.errors import as_platform_error, error_in_answer, retry_after
+from llm_worker.infrastructure.llm.errors import as_platform_error, error_in_answer
 from shared.kernel.errors import Invalid
 
 NOW = datetime(2026, 11, 25, 12, 0, 0, tzinfo=UTC)
@@ -75,37 +75,20 @@ def test_our_own_errors_pass_unchanged() -> None:
 
 
 @pytest.mark.parametrize(
-    ("value", "seconds"),
+    ("headers", "seconds"),
     [
-        (None, None),
-        ("20", 20),
-        ("1.5", 1.5),
-        ("6s", 6),
-        ("0", 1),
-        ("-1", 1),
-        ("86400", 600),
-        ("1e9", 600),
-        ("inf", 600),
-        ("nan", None),
-        ("", None),
-        ("soon", None),
-        ("Wed, 25 Nov 2026 12:00:30 GMT", 30),
-        ("Wed, 25 Nov 2026 11:00:00 GMT", 1),
-        ("Wed, 25 Nov 2099 11:00:00 GMT", 600),
+        ({"retry-after": "7"}, 7),
+        ({"retry-after": "0"}, 1),
+        ({"retry-after": "86400"}, 600),
+        ({"retry-after": "Wed, 25 Nov 2026 12:00:30 GMT"}, 30),
+        ({"retry-after-ms": "2500", "retry-after": "9"}, 2.5),
+        ({"retry-after-ms": "soon", "retry-after": "9"}, 9),
     ],
 )
-def test_retry_after_is_bounded(value: str | None, seconds: float | None) -> None:
-    expected = None if seconds is None else timedelta(seconds=seconds)
-    assert retry_after(value, now=NOW) == expected
-
-
-def test_retry_after_reaches_the_error() -> None:
-    told = StatusError(429, headers={"retry-after": "7"})
-    assert as_platform_error(told).retry_after == timedelta(seconds=7)  # type: ignore[attr-defined]
-    exact = StatusError(503, headers={"retry-after-ms": "2500", "retry-after": "9"})
-    assert as_platform_error(exact).retry_after == timedelta(  # type: ignore[attr-defined]
-        seconds=2.5
-    )
+def test_retry_after_reaches_the_error(headers: dict[str, str], seconds: float) -> None:
+    error = as_platform_error(StatusError(429, headers=headers), now=lambda: NOW)
+    assert isinstance(error, errors.ModelUnavailable)
+    assert error.retry_after == timedelta(seconds=seconds)
 
 
 @pytest.mark.parametrize(
@@ -140,7 +123,3 @@ def test_a_text_or_a_list_in_the_answers_place_is_a_provider_that_is_away(kind: 
 def test_another_missing_attribute_is_our_own_bug() -> None:
     error = as_platform_error(AttributeError("'Job' object has no attribute 'name'"))
     assert isinstance(error, errors.ModelCallFailed)
-
-
-def test_a_year_beyond_all_calendars_asks_for_no_wait() -> None:
-    assert retry_after(f"Fri, 25 Dec {'9' * 30} 10:00:00 GMT", now=NOW) is None

@@ -16,12 +16,14 @@ import httpx2
 
 from commerce_agent.application.ports.payment_gateway import AccountRefused, ProviderUnavailable
 from commerce_agent.infrastructure.payment.wire import read_object
+from shared.kernel.clock import utc_now
+from shared.kernel.retry_after import read_retry_after
 from shared.security.outbound import open_client
 
 TIMEOUT: Final = timedelta(seconds=15)
 """For a whole call, however slowly the provider speaks."""
 _LONGEST_ANSWER: Final = 1_000_000
-_LONGEST_WAIT: Final = 3600
+_LONGEST_WAIT: Final = timedelta(hours=1)
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +113,5 @@ def judge(code: int, headers: Mapping[str, str] | None = None) -> None:
 
 def _retry_after(headers: Mapping[str, str]) -> timedelta | None:
     """Midtrans and others say ``Retry-After``, Xendit the seconds until its window ends."""
-    said = headers.get("retry-after") or headers.get("rate-limit-reset") or ""
-    if not (said.isascii() and said.isdecimal()):
-        return None
-    return timedelta(seconds=min(int(said[:9]), _LONGEST_WAIT))
+    said = headers.get("retry-after") or headers.get("rate-limit-reset")
+    return read_retry_after(said, now=utc_now(), longest=_LONGEST_WAIT)

@@ -4,8 +4,7 @@ import asyncio
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
-from email.utils import parsedate_to_datetime
+from datetime import timedelta
 from functools import cached_property
 from http.cookiejar import CookieJar, DefaultCookiePolicy
 from typing import Final
@@ -13,7 +12,9 @@ from typing import Final
 import httpx2
 
 from commerce_agent.application.ports.callbacks import GONE, Answered
+from commerce_agent.domain.services.callback_rules import LONGEST_WAIT
 from shared.kernel.clock import Clock, utc_now
+from shared.kernel.retry_after import read_retry_after
 from shared.security.addresses import AddressRefused
 from shared.security.outbound import open_client
 
@@ -68,7 +69,7 @@ class HttpCallbackSender:
             return Answered(status=status)
         if status == GONE:
             return Answered(status=status, error="The receiver wants no more (410)", final=True)
-        wait = retry_after(told, now=self._now())
+        wait = read_retry_after(told, now=self._now(), longest=LONGEST_WAIT)
         return Answered(status=status, error=f"The receiver answered {status}", retry_after=wait)
 
     async def _post(
@@ -77,17 +78,3 @@ class HttpCallbackSender:
         """Status and Retry-After; what else the receiver says is not read."""
         async with self._client.stream("POST", url, headers=dict(headers), content=body) as answer:
             return answer.status_code, answer.headers.get("retry-after")
-
-
-def retry_after(value: str | None, *, now: datetime) -> timedelta | None:
-    """Seconds or a date; what is neither, or has passed, asks for nothing."""
-    if value is None:
-        return None
-    if value.strip().isdecimal() and value.isascii():
-        return timedelta(seconds=min(float(value), 10**8))
-    try:
-        at = parsedate_to_datetime(value)
-    except (ValueError, OverflowError):
-        return None
-    wait = (at if at.tzinfo else at.replace(tzinfo=UTC)) - now
-    return wait if wait > timedelta(0) else None

@@ -7,14 +7,14 @@ they share, so a process that uses one provider never loads the other's.
 import json
 import re
 from collections.abc import Callable, Mapping
-from datetime import UTC, datetime, timedelta
-from email.utils import parsedate_to_datetime
+from contextlib import suppress
+from datetime import datetime, timedelta
 from typing import Any, ClassVar
 
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import DomainError, Invalid, Unavailable
+from shared.kernel.retry_after import read_retry_after
 
-RETRY_AFTER_FLOOR = timedelta(seconds=1)
 RETRY_AFTER_CAP = timedelta(minutes=10)
 
 
@@ -147,31 +147,6 @@ def error_in_answer(error: Any) -> DomainError:
     return _by_text(told)
 
 
-def retry_after(value: str | None, *, now: datetime) -> timedelta | None:
-    """Read a Retry-After header: whole or broken seconds, or a date.
-
-    Bounded to 1 s … 10 min, because servers have been seen to say 0, -1 and 86400;
-    ``None`` for what is neither.
-    """
-    if value is None:
-        return None
-    value = value.strip()
-    try:
-        seconds = float(value.removesuffix("s"))
-    except ValueError:
-        try:
-            moment = parsedate_to_datetime(value)
-        except (ValueError, OverflowError):
-            return None
-        if moment.tzinfo is None:
-            moment = moment.replace(tzinfo=UTC)
-        seconds = (moment - now).total_seconds()
-    if seconds != seconds:  # NaN
-        return None
-    floor, cap = RETRY_AFTER_FLOOR.total_seconds(), RETRY_AFTER_CAP.total_seconds()
-    return timedelta(seconds=min(max(seconds, floor), cap))
-
-
 def _by_status(status: int, text: str, wait: timedelta | None) -> DomainError:
     if status in (402, 429) and _QUOTA.search(text):
         return ModelQuotaSpent()
@@ -246,10 +221,7 @@ def _retry_after(exc: BaseException, now: Callable[[], datetime]) -> timedelta |
     headers: Any = getattr(getattr(exc, "response", None), "headers", None)
     if headers is None:
         return None
-    milliseconds = headers.get("retry-after-ms")
-    if milliseconds is not None:
-        try:
-            return retry_after(str(float(milliseconds) / 1000), now=now())
-        except ValueError:
-            pass
-    return retry_after(headers.get("retry-after"), now=now())
+    said = headers.get("retry-after")
+    with suppress(ValueError):  # OpenAI's own header is the more exact one, where it is there
+        said = str(float(headers.get("retry-after-ms", "")) / 1000)
+    return read_retry_after(said, now=now(), longest=RETRY_AFTER_CAP)

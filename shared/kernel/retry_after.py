@@ -1,0 +1,32 @@
+"""How long another server asks us to wait."""
+
+from datetime import UTC, datetime, timedelta
+from email.utils import parsedate_to_datetime
+from math import isnan
+
+SHORTEST = timedelta(seconds=1)
+
+
+def read_retry_after(value: str | None, *, now: datetime, longest: timedelta) -> timedelta | None:
+    """Read a Retry-After header: seconds or a date (RFC 9110, 10.2.3), also "1.5" and "6s".
+
+    At least a second and at most ``longest``, because servers have been seen to say 0, -1 and
+    86400; ``None`` for what cannot be read.
+    """
+    if value is None or not value.isascii():
+        return None
+    try:
+        seconds = _seconds(value.strip(), now)
+    except (ValueError, OverflowError):
+        return None
+    if isnan(seconds):
+        return None
+    return timedelta(seconds=min(max(seconds, SHORTEST.total_seconds()), longest.total_seconds()))
+
+
+def _seconds(value: str, now: datetime) -> float:
+    try:
+        return float(value.removesuffix("s"))
+    except ValueError:
+        moment = parsedate_to_datetime(value)
+        return (moment.replace(tzinfo=moment.tzinfo or UTC) - now).total_seconds()
