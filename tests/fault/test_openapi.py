@@ -44,7 +44,6 @@ STREAMS = (
 )
 """Last for minutes; test_serve.py, test_job_events.py and test_stream.py listen to them."""
 CHECKS = [
-    not_a_server_error,
     status_code_conformance,
     content_type_conformance,
     response_headers_conformance,
@@ -246,7 +245,9 @@ def cases(world: World, method: str, path: str) -> st.SearchStrategy[Any]:
 
 async def conforms(world: World, case: Any) -> None:
     answer = await world.send(case)
-    case.validate_response(answer, checks=CHECKS)
+    # no worker runs here, and to say so is the documented answer of a probe
+    unanswered = answer.status_code == 503 and answer.json()["code"] == "llm_probe_unanswered"
+    case.validate_response(answer, checks=CHECKS if unanswered else [not_a_server_error, *CHECKS])
     if answer.status_code >= 400:
         assert answer.headers["content-type"] == "application/problem+json"
 
