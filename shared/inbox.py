@@ -1,7 +1,7 @@
 """The inbox: what the outside told us is committed, byte for byte, before it is acknowledged.
 
-Group commit: while one statement is in flight, new events wait; the next statement takes them all.
-There is no timer, so a lone event waits for nobody and a burst costs one round trip.
+Group commit: while one statement is in flight, new events wait; the next statement takes them.
+There is no timer, so a lone event waits for nobody and a burst costs two round trips.
 """
 
 import asyncio
@@ -9,6 +9,7 @@ from collections import Counter as Counts
 from collections import deque
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from datetime import timedelta
 from hashlib import sha256
 from types import MappingProxyType, TracebackType
 from typing import NamedTuple, Self, TypeAlias
@@ -27,9 +28,11 @@ from shared.persistence.database import Database, SystemRole
 
 log = structlog.get_logger()
 
+_FEW_ROWS = 16
 _MAX_ROWS = 500
 _MAX_BYTES = 4_000_000
 _STATEMENT_SECONDS = 5.0
+_PATIENCE = timedelta(seconds=10)
 _WAKE_SECONDS = 0.05
 """Workers are told of a lone event at once, and of a stream no more often than this: each
 notification is a transaction of its own, and so is the claim that follows it."""
@@ -89,8 +92,8 @@ class InboxEvent(NamedTuple):
     headers: Mapping[str, str] = MappingProxyType({})
 
 
-_Waiting: TypeAlias = tuple[InboxEvent, "asyncio.Future[None]"]
-"""An event and who waits for it to be stored."""
+_Waiting: TypeAlias = tuple[InboxEvent, "asyncio.Future[None]", float]
+"""An event, who waits for it to be stored, and until when by the loop's clock."""
 
 
 class InboxWriter:
@@ -99,8 +102,9 @@ class InboxWriter:
     ``async with InboxWriter(database) as inbox``: leaving it stores what is still waiting.
     """
 
-    def __init__(self, database: Database) -> None:
+    def __init__(self, database: Database, *, patience: timedelta = _PATIENCE) -> None:
         self._database = database
+        self._patience = patience.total_seconds()
         self._waiting: deque[_Waiting] = deque()
         self._arrived = asyncio.Event()
         self._closing = False
@@ -127,40 +131,59 @@ class InboxWriter:
             self._wake()
         await self._disconnect()
 
-    async def accept(self, event: InboxEvent) -> None:
-        """Store an event and make its work; returns after the commit.
+    def accept(self, event: InboxEvent) -> "asyncio.Future[None]":
+        """Store an event and make its work; to be awaited, which ends after the commit.
 
         The same body at the same endpoint again is stored already, which is just as good.
 
         Raises:
-            InboxUnavailable: it is not stored, or nobody can tell.
+            InboxUnavailable: it is not stored, or nobody can tell within ``patience``.
         """
-        if self._closing:
-            raise InboxUnavailable
         stored = self._loop.create_future()
+        if self._closing:
+            stored.set_exception(InboxUnavailable())
+            return stored
         if not self._waiting:
             self._arrived.set()
-        self._waiting.append((event, stored))
-        await stored
+        self._waiting.append((event, stored, self._loop.time() + self._patience))
+        return stored
 
     async def _flush(self) -> None:
         while True:
             await self._arrived.wait()
             self._arrived.clear()
-            while batch := self._next_batch():
-                await self._store_batch(batch)
+            batch: list[_Waiting] = []
+            while batch := self._next_batch(answered=len(batch)):
+                await self._store_in_time(batch)
             if self._closing:
                 return
 
-    def _next_batch(self) -> list[_Waiting]:
+    def _next_batch(self, *, answered: int) -> list[_Waiting]:
+        """Those that wait; of a crowd, half of all who are about.
+
+        Who was just ``answered`` is back while this batch is stored. With two halves, gateway and
+        database work side by side; a large batch and a small one would take turns for ever, and one
+        of the two be idle.
+        """
+        half = (len(self._waiting) + answered + 1) // 2
         batch: list[_Waiting] = []
         size = 0
-        while self._waiting and len(batch) < _MAX_ROWS:
+        for _ in range(min(len(self._waiting), max(half, _FEW_ROWS), _MAX_ROWS)):
             size += len(self._waiting[0][0].body)
             if batch and size > _MAX_BYTES:
                 break
             batch.append(self._waiting.popleft())
         return batch
+
+    async def _store_in_time(self, batch: list[_Waiting]) -> None:
+        """Or let it go: behind a database that hangs, events would fill the memory."""
+        _, _, deadline = batch[0]
+        try:
+            async with asyncio.timeout_at(deadline):
+                await self._store_batch(batch)
+        except TimeoutError as error:
+            self._settle([waiting for waiting in batch if not waiting[1].done()], error)
+            await self._disconnect()
 
     async def _store_batch(self, batch: list[_Waiting]) -> None:
         BATCH_ROWS.observe(len(batch))
@@ -200,9 +223,9 @@ class InboxWriter:
         if failure is not None:
             log.warning("inbox_not_stored", events=len(batch), error=type(failure).__name__)
         counter = ACCEPTED if failure is None else REFUSED
-        for source, count in Counts(event.source for event, _ in batch).items():
+        for source, count in Counts(event.source for event, _, _ in batch).items():
             counter.labels(source).inc(count)
-        for _, stored in batch:
+        for _, stored, _ in batch:
             if stored.done():  # its request was cancelled; the row may be there all the same
                 continue
             if failure is None:
@@ -230,7 +253,7 @@ class InboxWriter:
 
 
 def _columns(batch: list[_Waiting]) -> tuple[object, ...]:
-    events = [event for event, _ in batch]
+    events = [event for event, _, _ in batch]
     tenants, sources, endpoints, bodies, headers = zip(*events, strict=True)
     return (  # ids as text: of any other object in an array the driver asks whether it is one too
         new_id_texts(len(events)),

@@ -6,7 +6,7 @@ from typing import Any
 from tests.support.postgres import TestDatabase
 
 
-async def until_blocked(db: TestDatabase, other: "asyncio.Task[Any]") -> None:
+async def until_blocked(db: TestDatabase, other: "asyncio.Future[Any]") -> None:
     """Return when a session of this database waits for a lock, or the other side has ended."""
     async with asyncio.timeout(10), db.admin() as connection:
         while not other.done() and not await connection.fetchval(

@@ -4,10 +4,11 @@ import asyncio
 import hashlib
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from datetime import timedelta
 
 import pytest_asyncio
 
-from shared.inbox import InboxEvent, InboxWriter
+from shared.inbox import InboxEvent, InboxUnavailable, InboxWriter
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.persistence.database import Database
 from tests.support.locks import until_blocked
@@ -48,7 +49,7 @@ async def test_an_event_that_another_gateway_is_storing_is_accepted_and_makes_no
     inbox: InboxWriter, test_database: TestDatabase
 ) -> None:
     async with stored_elsewhere(test_database):
-        accepting = asyncio.create_task(inbox.accept(EVENT))
+        accepting = inbox.accept(EVENT)
         await until_blocked(test_database, accepting)
 
     assert await asyncio.gather(accepting, return_exceptions=True) == [None]
@@ -60,8 +61,25 @@ async def test_nobody_is_told_yes_before_the_commit(
     inbox: InboxWriter, test_database: TestDatabase
 ) -> None:
     async with stored_elsewhere(test_database):
-        accepting = asyncio.create_task(inbox.accept(EVENT))
+        accepting = inbox.accept(EVENT)
         await until_blocked(test_database, accepting)
         assert not accepting.done()
 
     await accepting
+
+
+async def test_behind_a_statement_that_hangs_events_are_refused_and_let_go(
+    database: Database, test_database: TestDatabase
+) -> None:
+    async with InboxWriter(database, patience=timedelta(seconds=2)) as inbox:
+        async with test_database.admin() as other, other.transaction():
+            await other.execute("LOCK inbox_events")
+            waiting = [inbox.accept(EVENT._replace(body=b"%d" % n)) for n in range(2000)]
+            outcomes = await asyncio.gather(*waiting, return_exceptions=True)
+        assert {type(each) for each in outcomes} == {InboxUnavailable}
+        assert {type(each and each.__cause__) for each in outcomes} == {TimeoutError}
+
+        await inbox.accept(EVENT)
+    assert (
+        await test_database.fetchval("SELECT count(*) FROM inbox_events WHERE body = '1999'") == 0
+    )

@@ -1,6 +1,6 @@
 """How the gateway gives work to the commerce agent."""
 
-from collections.abc import Awaitable
+from asyncio import Future
 from dataclasses import dataclass
 from typing import cast
 
@@ -10,13 +10,13 @@ from gateway.bootstrap import Container
 from shared.inbox import InboxEvent, InboxWriter
 
 
-@dataclass(slots=True)  # not frozen: one is made for each webhook
+@dataclass(frozen=True, slots=True)
 class CRMTaskPublisher:
     """The inbox under the guide's name: no broker is needed to accept an event."""
 
     inbox: InboxWriter
 
-    def publish_webhook_task(self, event: InboxEvent) -> Awaitable[None]:
+    def publish_webhook_task(self, event: InboxEvent) -> Future[None]:
         """Store the event with its work; to be awaited, which ends after the commit.
 
         Raises:
