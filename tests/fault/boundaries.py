@@ -115,6 +115,7 @@ def install(plan: BoundaryPlan) -> None:
     _wrap_asyncpg(crossings)
     _wrap_aiohttp(crossings)
     _wrap_uvicorn(crossings)
+    _wrap_shortcut(crossings)
     _wrap_aiormq(crossings)
 
 
@@ -223,7 +224,7 @@ class _Crossings:
         self,
         operation: Operation,
         what: str,
-        work: tuple[str, asyncio.Task[Any]] | None,
+        work: tuple[str, asyncio.Task[Any] | None] | None,
         *,
         late: bool = False,
     ) -> bool:
@@ -248,6 +249,7 @@ class _Crossings:
             case Mode.HANG:
                 os.kill(os.getpid(), signal.SIGSTOP)
             case Mode.CANCEL:
+                assert work[1] is not None
                 work[1].cancel()
             case Mode.DIE_AFTER:
                 return True
@@ -257,7 +259,9 @@ class _Crossings:
         if hit:
             _die()
 
-    def _stage(self, name: str, task: asyncio.Task[Any]) -> str:
+    def _stage(self, name: str, task: asyncio.Task[Any] | None) -> str:
+        if task is None:
+            return name
         if task not in self._stages:
             self._instances[name] += 1
             number = self._instances[name]
@@ -393,6 +397,25 @@ def _wrap_uvicorn(crossings: _Crossings) -> None:
 
     for module in (h11_impl, httptools_impl):
         wrap(module.RequestResponseCycle)
+
+
+def _wrap_shortcut(crossings: _Crossings) -> None:
+    """Its requests have no tasks: all of them are one stage, which nobody can cancel."""
+    from gateway.interface.http.shortcut import ShortcutHttp
+
+    def wrap(method: str, operation: Operation, what: str) -> None:
+        do = getattr(ShortcutHttp, method)
+
+        def crossing(self: Any, data: bytes) -> Any:
+            hit = crossings.enter(operation, what, ("shortcut", None))
+            answer = do(self, data)
+            crossings.leave(hit)
+            return answer
+
+        setattr(ShortcutHttp, method, crossing)
+
+    wrap("_offer", Operation.RECEIVE, "request")
+    wrap("_write", Operation.SEND, "answer")
 
 
 # -- RabbitMQ -------------------------------------------------------------------------------------

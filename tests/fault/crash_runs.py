@@ -26,6 +26,7 @@ import asyncpg
 import httpx2
 
 from ai_platform.audit.rules import Bounds
+from shared.security.outbound import safe_transport
 from tests.fault.boundaries import Boundary, BoundaryPlan, Mode
 from tests.support.auditor import Auditor
 from tests.support.fake_llm import FakeLlm
@@ -277,7 +278,11 @@ class Run:
                 "UPDATE llm_configs SET base_url = $1 WHERE name LIKE 'fake-%'", self.llm.openai_url
             )
             self._http = await entered.enter_async_context(
-                httpx2.AsyncClient(base_url=f"http://127.0.0.1:{self._port}", trust_env=False)
+                httpx2.AsyncClient(
+                    base_url=f"http://127.0.0.1:{self._port}",
+                    transport=safe_transport(["127.0.0.1"]),  # each request in one piece, always
+                    trust_env=False,
+                )
             )
             entered.callback(self._kill_all)
             for service in self._services:

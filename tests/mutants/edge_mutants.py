@@ -8,6 +8,8 @@ WALL = "tests/integration/shared/persistence/test_row_level_security.py"
 UNIQUE = "tests/integration/shared/persistence/test_unique_walls.py"
 FILTERS = "tests/integration/commerce_agent/test_tenant_filters.py"
 RACES = "tests/integration/shared/test_inbox_races.py"
+SHORTCUT = "tests/integration/gateway/test_webhook_shortcut.py"
+WEBHOOK = "services/gateway/src/gateway/interface/controllers/crm/webhook_controller.py"
 UNIQUE_VIOLATION = "DID NOT RAISE UniqueViolationError"
 
 TENANCY = (
@@ -102,10 +104,39 @@ DOORS = (
         name="acknowledged-before-the-commit",
         breaks="WAHA hears 200 for an event that may still be lost",
         file="shared/inbox.py",
-        old="        await stored\n",
-        new="        await asyncio.sleep(0)\n",
+        old="        if not self._waiting:\n",
+        new="        stored.set_result(None)\n        if not self._waiting:\n",
         tests=(f"{RACES}::test_nobody_is_told_yes_before_the_commit",),
         says="assert not accepting.done()",
+    ),
+    Mutant(
+        name="shortcut-takes-forgeries",
+        breaks="an event that comes in one piece needs no signature",
+        file=WEBHOOK,
+        old="            if signed_by is None:\n                return False\n",
+        new="            signed_by = signed_by or to.tenant_id\n",
+        tests=(f"{SHORTCUT}::test_a_forged_event_changes_nothing",),
+        says="assert forged.status_code == 401",
+    ),
+    Mutant(
+        name="shortcut-always-says-yes",
+        breaks="WAHA hears 200 for an event that the database refused",
+        file=WEBHOOK,
+        old="reply(error)",
+        new='reply(to.body["body"])',
+        tests=(f"{SHORTCUT}::test_what_is_not_stored_is_refused",),
+        says="assert answer.status_code == 503",
+    ),
+    Mutant(
+        name="shortcut-amid-a-request",
+        breaks="a request is smuggled in the body of another",
+        file="services/gateway/src/gateway/interface/http/shortcut.py",
+        old="self._amid = True",
+        new="self._amid = False",
+        tests=(
+            "tests/unit/gateway/test_shortcut.py::test_the_body_of_an_answered_request_is_no_request",
+        ),
+        says="assert line.taken == []",
     ),
     Mutant(
         name="inbox-looks-before-it-inserts",

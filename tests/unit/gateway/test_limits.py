@@ -16,7 +16,6 @@ from gateway.interface.http.limits import (
     BODY_BYTES,
     CHAT_FILE_BODY_BYTES,
     CHAT_FILE_BYTES,
-    Patience,
     RequestLimits,
 )
 
@@ -132,31 +131,3 @@ async def test_what_one_request_learns_is_no_others_to_see() -> None:
     for _ in range(2):
         assert (await ask(with_state))[0] == 200
     assert shared == {}
-
-
-async def within(patience: Patience, waiting: asyncio.Event) -> str:
-    try:
-        with patience:
-            await waiting.wait()
-    except TimeoutError:
-        return "over"
-    return "done"
-
-
-async def test_patience_ends_for_each_who_is_still_inside() -> None:
-    patience, said, never = Patience(0.01), asyncio.Event(), asyncio.Event()
-    early = asyncio.create_task(within(patience, said))
-    late = [asyncio.create_task(within(patience, never)) for _ in range(3)]
-    await asyncio.sleep(0)
-    said.set()
-    assert await early == "done"
-    assert await asyncio.gather(*late) == ["over"] * 3
-    assert await within(patience, never) == "over"  # who comes after all have gone
-
-
-async def test_who_is_ended_by_others_has_not_run_out_of_time() -> None:
-    waiting = asyncio.create_task(within(Patience(60), asyncio.Event()))
-    await asyncio.sleep(0)
-    waiting.cancel()
-    with pytest.raises(asyncio.CancelledError):
-        await waiting

@@ -17,6 +17,7 @@ from gateway.interface.controllers.job_door import JobDoor
 from gateway.interface.http.context import RequestContext
 from gateway.interface.http.limits import RequestLimits
 from gateway.interface.http.protocol import BoundedHttp, most_connections
+from gateway.interface.http.shortcut import ShortcutHttp
 from gateway.interface.pages import VendoredFiles
 from gateway.interface.routes.api import include_routes
 from shared.config.settings import PlatformSettings
@@ -37,15 +38,22 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
 
     webhook = webhook_controller.WhatsAppWebhook()
     payment_webhook = payment_webhook_controller.PaymentWebhook()
-    doors: dict[str, object] = {"webhook": webhook, "payment_webhook": payment_webhook}
+
+    def state(container: Container) -> dict[str, object]:
+        return {
+            "container": container,
+            "webhook": webhook,
+            "payment_webhook": payment_webhook,
+            "shortcut": webhook_controller.WhatsAppShortcut(webhook, container),
+        }
 
     @contextlib.asynccontextmanager
     async def lifespan(_: FastAPI) -> AsyncIterator[dict[str, object]]:
         if container is not None:
-            yield {"container": container, **doors}
+            yield state(container)
             return
         async with build(settings, asyncio.Event()) as own:
-            yield {"container": own, **doors}
+            yield state(own)
 
     api = FastAPI(
         title="AI Platform",
@@ -117,7 +125,7 @@ async def serve(settings: PlatformSettings, stop: asyncio.Event) -> None:
                 access_log=False,
                 server_header=False,
                 proxy_headers=False,
-                http=BoundedHttp,
+                http=ShortcutHttp,
                 ws="none",
                 timeout_graceful_shutdown=_GRACE_SECONDS,
             )

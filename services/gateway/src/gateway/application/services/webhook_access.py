@@ -74,6 +74,12 @@ class WebhookAccess:
             raise BadSignature
         return signed_by
 
+    def recognise(
+        self, tenant_id: TenantId, channel_id: ChannelId | None, body: bytes, signature: str | None
+    ) -> ChannelId | None:
+        """As `verify`, by the secrets of the last ten seconds alone; ``None`` refuses nothing."""
+        return _signed_by(_choose(self._endpoints.peek(tenant_id), channel_id), body, signature)
+
     async def endpoint(self, tenant_id: TenantId, channel_id: ChannelId) -> Endpoint:
         """A channel's webhook, for one who signs in its name (the simulator).
 

@@ -3,7 +3,6 @@
 import asyncio
 import re
 from datetime import timedelta
-from types import TracebackType
 
 from starlette.exceptions import HTTPException
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
@@ -37,58 +36,6 @@ class ContentTooLarge(HTTPException):
 class BodyTooSlow(HTTPException):
     def __init__(self) -> None:
         super().__init__(408, "the body did not arrive in time", {"connection": "close"})
-
-
-class Patience:
-    """Bounds how long each of many tasks may stay in a block, for the hot route: ``with patience:``
-    is ``async with asyncio.timeout(seconds):`` with one timer for all of them instead of one each.
-
-    Only for tasks that nobody was cancelling when they came in, and one block at a time of each.
-    """
-
-    def __init__(self, seconds: float) -> None:
-        self._seconds = seconds
-        self._until: dict[asyncio.Task[object], float] = {}
-        """Who is inside, in the order in which their time ends: all get the same."""
-        self._over: set[asyncio.Task[object]] = set()
-        self._timer: asyncio.TimerHandle | None = None
-
-    def __enter__(self) -> None:
-        if not self._until:  # to ask for it is a system call until Python 3.12
-            self._loop = asyncio.get_running_loop()
-        loop = self._loop
-        task = asyncio.current_task(loop)
-        assert task is not None
-        self._until[task] = loop.time() + self._seconds
-        if self._timer is None:
-            self._timer = loop.call_later(self._seconds, self._end, loop)
-
-    def _end(self, loop: asyncio.AbstractEventLoop) -> None:
-        self._timer = None
-        now = loop.time()
-        while self._until:
-            task, until = next(iter(self._until.items()))
-            if until > now:
-                self._timer = loop.call_at(until, self._end, loop)
-                return
-            del self._until[task]
-            self._over.add(task)
-            task.cancel()
-
-    def __exit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Raises TimeoutError when the time was over before the block was."""
-        task = asyncio.current_task(self._loop)
-        assert task is not None
-        if self._until.pop(task, None) is not None:
-            return
-        self._over.remove(task)
-        if task.uncancel() == 0 and isinstance(error, asyncio.CancelledError):
-            raise TimeoutError from error
 
 
 class RequestLimits:

@@ -78,10 +78,7 @@ class BoundedHttp(HttpToolsProtocol):
         self._other = 0
 
     def on_headers_complete(self) -> None:
-        self._begins = False
-        if self._timer is not None:
-            self._relax()
-        self._waiting.pop(self, None)
+        self._in_hand()
         super().on_headers_complete()
 
     def on_response_complete(self) -> None:
@@ -92,6 +89,13 @@ class BoundedHttp(HttpToolsProtocol):
     def on_body(self, body: bytes) -> None:
         self._other -= len(body)
         super().on_body(body)
+
+    def _in_hand(self) -> None:
+        """A request is there: from now on it is the other side that waits."""
+        self._begins = False
+        if self._timer is not None:
+            self._relax()
+        self._waiting.pop(self, None)
 
     def _be_patient(self) -> None:
         seconds = self.patience.total_seconds()

@@ -2,6 +2,7 @@
 Plain ASGI, because these are the hot routes and a framework would cost more than the work itself.
 """
 
+import asyncio
 from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Mapping, Sequence
 from datetime import timedelta
@@ -17,7 +18,7 @@ from gateway.bootstrap import Container
 from gateway.crm.publishers import CRMTaskPublisher
 from gateway.interface import errors
 from gateway.interface.http.context import REQUESTS, SECONDS, RequestContext
-from gateway.interface.http.limits import BODY_BYTES, BodyTooSlow, ContentTooLarge, Patience
+from gateway.interface.http.limits import BODY_BYTES, BodyTooSlow, ContentTooLarge
 from shared.inbox import InboxEvent
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId
@@ -103,8 +104,8 @@ class WebhookDoor(ABC):
     route: ClassVar[str]
 
     def __init__(self, room: Room | None = None, *, patience: timedelta = _PATIENCE) -> None:
-        self._room = room or Room()
-        self._patience = Patience(patience.total_seconds())
+        self.room = room or Room()
+        self._patience = patience.total_seconds()
         self._refuse = RequestContext(_refuse)
         self._stored = REQUESTS.labels("POST", self.route, 200)
         self._seconds = SECONDS.labels(self.route)
@@ -132,22 +133,28 @@ class WebhookDoor(ABC):
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         began = perf_counter()
         try:
+            if "refusal" in scope["state"]:  # a shortcut has tried
+                raise scope["state"]["refusal"]
             address = self.address(scope["path"])
             if scope["method"] != "POST":
                 raise HTTPException(405, "webhooks are posted", {"allow": "POST"})
-            self._room.enter(address.tenant_id)
+            self.room.enter(address.tenant_id)
             try:
                 await self._accept(scope, receive, address)
             finally:
-                self._room.leave(address.tenant_id)
+                self.room.leave(address.tenant_id)
         except Exception as error:  # noqa: BLE001 - the context tells those expected from others
             scope["state"] = {**scope["state"], "route": self.route, "refusal": error}
             await self._refuse(scope, receive, send)
         else:
             await send(address.start)
             await send(address.body)
-            self._stored.inc()
-            self._seconds.observe(perf_counter() - began)
+            self.count_stored(began)
+
+    def count_stored(self, began: float) -> None:
+        """Count a 200 whose request came at ``began``, by `perf_counter`."""
+        self._stored.inc()
+        self._seconds.observe(perf_counter() - began)
 
     async def _accept(self, scope: Scope, receive: Receive, address: Address) -> None:
         container: Container = scope["state"]["container"]
@@ -156,7 +163,7 @@ class WebhookDoor(ABC):
         await self.admit(container, address, headers)
         body: bytes | None = None
         try:
-            with self._patience:
+            async with asyncio.timeout(self._patience):
                 body = await _body(announced, receive)
                 event = await self.event(container, address, headers, body)
                 await CRMTaskPublisher(container.inbox).publish_webhook_task(event)

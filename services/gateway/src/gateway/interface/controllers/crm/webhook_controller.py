@@ -4,16 +4,21 @@ Nothing here looks into the body, so nothing in it can go wrong here.
 """
 
 import re
-from collections.abc import Awaitable, Mapping, Sequence
-from functools import lru_cache
+from asyncio import Future
+from collections.abc import Awaitable, Mapping, Reversible
+from functools import lru_cache, partial
+from time import perf_counter
 
 from gateway.application.services.webhook_access import UnknownEndpoint
 from gateway.bootstrap import Container
+from gateway.crm.publishers import CRMTaskPublisher
+from gateway.interface.http.shortcut import Reply
 from gateway.interface.http.webhook_door import (
     HEADER_LENGTH,
     LENGTH,
     UUID_PATTERN,
     Address,
+    TooBusy,
     WebhookDoor,
 )
 from shared.inbox import InboxEvent
@@ -35,12 +40,12 @@ class WhatsAppWebhook(WebhookDoor):
     def address(self, path: str) -> Address:
         return _address(path)
 
-    def headers(self, given: Sequence[tuple[bytes, bytes]]) -> dict[str, str]:
+    def headers(self, given: Reversible[tuple[bytes, bytes]]) -> dict[str, str]:
         """The first of each name counts."""
         return {
-            _READ_HEADERS[name]: value[:HEADER_LENGTH].decode("latin-1")  # which reads any bytes
+            read: value[:HEADER_LENGTH].decode("latin-1")  # which reads any bytes
             for name, value in reversed(given)
-            if name in _READ_HEADERS
+            if (read := _READ_HEADERS.get(name.lower()))
         }
 
     def admit(
@@ -55,6 +60,45 @@ class WhatsAppWebhook(WebhookDoor):
         signature, channel_id = headers.pop(_SIGNATURE, None), _channel(to)
         signed_by = await container.webhook_access.verify(to.tenant_id, channel_id, body, signature)
         return InboxEvent(to.tenant_id, to.source, signed_by, body, headers)
+
+
+class WhatsAppShortcut:
+    """A `Shortcut` for events that a secret in memory has signed and that find a place."""
+
+    begins = f"POST {PREFIX}".encode()
+
+    def __init__(self, door: WhatsAppWebhook, container: Container) -> None:
+        self._door = door
+        self._access = container.webhook_access
+        self._publisher = CRMTaskPublisher(container.inbox)
+
+    def take(
+        self, target: bytes, headers: Reversible[tuple[bytes, bytes]], body: bytes, reply: Reply
+    ) -> bool:
+        began, kept = perf_counter(), self._door.headers(headers)
+        signature = kept.pop(_SIGNATURE, None)
+        if kept.pop(LENGTH, None) is None:  # in chunks, behind which more headers may stand
+            return False
+        try:
+            to = _address(target.decode("latin-1"))
+            signed_by = self._access.recognise(to.tenant_id, _channel(to), body, signature)
+            if signed_by is None:
+                return False
+            self._door.room.enter(to.tenant_id)
+        except (UnknownEndpoint, TooBusy):  # the door will say so
+            return False
+        event = InboxEvent(to.tenant_id, to.source, signed_by, body, kept)
+        stored = self._publisher.publish_webhook_task(event)
+        stored.add_done_callback(partial(self._answer, to, began, reply))
+        return True
+
+    def _answer(self, to: Address, began: float, reply: Reply, stored: Future[None]) -> None:
+        self._door.room.leave(to.tenant_id)
+        if (error := stored.exception()) is not None:
+            reply(error)
+        else:
+            reply(to.body["body"])
+            self._door.count_stored(began)
 
 
 def _channel(to: Address) -> ChannelId | None:

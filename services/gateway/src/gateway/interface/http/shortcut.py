@@ -1,0 +1,155 @@
+"""A way past ASGI for one route, whose own work costs less than a scope, a task and its messages.
+
+The shortcut is offered a request that has come whole and alone, and can only ever answer it 200.
+In every other case uvicorn gets the same bytes, as if there were no shortcut.
+"""
+
+from collections.abc import Callable, Reversible
+from typing import Any, Protocol, TypeAlias
+
+import httptools
+
+from gateway.interface.http.protocol import OTHER_BYTES, BoundedHttp
+
+Reply: TypeAlias = Callable[[bytes | BaseException], None]
+"""Is given the JSON of a 200, or an error, which the route finds as ``state["refusal"]``."""
+
+_OK = b"HTTP/1.1 200 OK\r\n%bcontent-type: application/json\r\ncontent-length: %d\r\n%b\r\n%b"
+
+
+class Shortcut(Protocol):
+    """What the application's state holds as ``shortcut``."""
+
+    begins: bytes
+    """The first bytes of the requests that it is offered: the method and a part of the path."""
+
+    def take(
+        self, target: bytes, headers: Reversible[tuple[bytes, bytes]], body: bytes, reply: Reply
+    ) -> bool:
+        """Take a request and ``reply`` later, once; or do nothing. Names are as they were sent."""
+        ...
+
+
+class _Request:
+    """The latest one that was read, by uvicorn's kind of parser: both end it at the same byte."""
+
+    def __init__(self) -> None:
+        self.headers: dict[bytes, bytes] = {}
+        self.on_header = self.headers.setdefault
+        self._parser = httptools.HttpRequestParser(self)
+
+    def read(self, data: bytes) -> bool:
+        """Whether ``data`` is one whole request and no more; if not, this object is spent."""
+        self.headers.clear()
+        self.body, self._begun, self._ended = b"", 0, 0
+        try:
+            self._parser.feed_data(data)
+        except (httptools.HttpParserError, httptools.HttpParserUpgrade):
+            return False
+        return self._begun == self._ended == 1
+
+    def on_message_begin(self) -> None:
+        self._begun += 1
+
+    def on_url(self, target: bytes) -> None:
+        self.target = target
+
+    def on_body(self, body: bytes) -> None:
+        self.body += body
+
+    def on_message_complete(self) -> None:
+        self._ended += 1
+        parser = self._parser
+        self.keep_alive = parser.should_keep_alive() and parser.get_http_version() != "1.0"
+
+
+class ShortcutHttp(BoundedHttp):
+    """Leans on uvicorn's internals, like `BoundedHttp`."""
+
+    def __init__(self, *args: Any, **more: Any) -> None:
+        super().__init__(*args, **more)
+        self._shortcut: Shortcut = self.app_state["shortcut"]
+        self._request = _Request()
+        self._amid = False
+        """Uvicorn has read a part of a request: what comes next is its rest, however it looks."""
+        self._taken = b""
+        """The request that the shortcut has in hand."""
+        self._ahead = b""
+        """What has come since, and waits for its turn."""
+        self._answered = False
+        """By the shortcut, since the keep-alive's timer was set."""
+
+    def data_received(self, data: bytes) -> None:
+        if self._taken:
+            self._ahead += data
+            self.flow.pause_reading()
+        elif self._may_offer(data) and self._offer(data):
+            self._taken = data
+            self._in_hand()
+        else:
+            super().data_received(data)
+
+    def on_message_begin(self) -> None:
+        self._amid = True
+        super().on_message_begin()
+
+    def on_message_complete(self) -> None:
+        self._amid = False
+        super().on_message_complete()
+
+    def shutdown(self) -> None:
+        if self._taken:
+            self._request.keep_alive = False
+        else:
+            super().shutdown()
+
+    def timeout_keep_alive_handler(self) -> None:
+        """Look once a period: to set the timer anew with each request costs a twentieth of it."""
+        if self._taken or self._answered:
+            self._answered = False
+            self.timeout_keep_alive_task = self.loop.call_later(
+                self.timeout_keep_alive, self.timeout_keep_alive_handler
+            )
+        else:
+            super().timeout_keep_alive_handler()
+
+    def _may_offer(self, data: bytes) -> bool:
+        return (
+            data.startswith(self._shortcut.begins)
+            and len(data) <= OTHER_BYTES  # and so within every limit
+            and not (self._amid or self.flow.write_paused)
+            and (self.cycle is None or self.cycle.response_complete)
+        )
+
+    def _offer(self, data: bytes) -> bool:
+        request = self._request
+        if not request.read(data):
+            self._request = _Request()
+            return False
+        headers = request.headers.items()
+        return self._shortcut.take(request.target, headers, request.body, self._reply)
+
+    def _reply(self, answer: bytes | BaseException) -> None:
+        taken, ahead = self._taken, self._ahead
+        self._taken = self._ahead = b""
+        if self.transport.is_closing():
+            return
+        if isinstance(answer, bytes):
+            self._write(answer)
+        else:
+            super().data_received(taken)
+            self.scope["state"]["refusal"] = answer  # its task has not begun yet
+        if not self._request.keep_alive:
+            super().shutdown()
+        elif ahead:
+            self.data_received(ahead)
+
+    def _write(self, json: bytes) -> None:
+        usual = b"".join([b"%b: %b\r\n" % header for header in self.server_state.default_headers])
+        last = b"" if self._request.keep_alive else b"connection: close\r\n"
+        self.transport.write(_OK % (usual, len(json), last, json))
+        if self.timeout_keep_alive_task is None or self.flow.read_paused:
+            self.on_response_complete()
+        else:
+            self._answered = True
+            self._waiting[self] = None
