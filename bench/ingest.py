@@ -1,19 +1,20 @@
 """Ingest: a signed webhook of 1.5 KB, from the request to the answer after its commit."""
 
+import os
 import shutil
 from collections import defaultdict
 from contextlib import AsyncExitStack
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from bench.load import Measured, closed_loop, paced, wrk
 from bench.machine import CpuMeter
-from bench.platform import Platform, Process, answers
+from bench.platform import Platform, Process, serve_peer
 from bench.report import Row, percentile, ratios, row
-from bench.runner import Options
+from bench.runner import Options, in_turn
 from bench.webhooks import SignedWebhooks
 from tests.support.rabbitmq import RabbitForTests
-from tests.support.stack import free_port, until
+from tests.support.stack import until
 
 CONNECTIONS = (32, 128)
 SECONDS = 3.0
@@ -66,10 +67,11 @@ class Ingest:
             rows += await _paced(platform, servers["ours"], options)
         options.notes[self.name] = (
             f"loader: {'wrk' if _has_wrk() else 'own, in Python, which takes a core itself'}. "
-            "What dominates: ours, the HTTP server and its ASGI calls, then both hashes of the "
-            "body and the share of a group's statement; the usual design, FastAPI and the ORM "
-            "session; RabbitMQ, one publish and confirm per request. 'floor' is a signature and "
-            "one grouped row of two columns; 'inbox_alone' is a signature and our two rows."
+            "What dominates: ours, PostgreSQL's two rows with seven index entries and the fsync of "
+            "each group, then the sockets and both hashes of the body; the usual design, FastAPI "
+            "and the ORM session; RabbitMQ, one publish and confirm per request. Ours is answered "
+            "past ASGI, which no peer is; 'ours_by_asgi' is the same gateway without that. 'floor' "
+            "is ASGI, a signature and one grouped row of two columns."
         )
         return rows
 
@@ -78,7 +80,6 @@ async def _servers(entered: AsyncExitStack, folder: Path, platform: Platform) ->
     broker = entered.enter_context(RabbitForTests(private=True))
     events = await platform.postgres.database(migrated=False)
     environment = {
-        "DATABASE_URL": (await platform.postgres.database()).url,
         "BENCH_SECRET": platform.webhook_secret,
         "BENCH_DATABASE_URL": events.owner_url,
         "BENCH_RABBITMQ_URL": broker.url,
@@ -86,52 +87,58 @@ async def _servers(entered: AsyncExitStack, folder: Path, platform: Platform) ->
     }
 
     async def peer(name: str, *, most: int, store: int | None = None) -> Server:
-        port = free_port()
-        argv = ["-m", "bench.peers.server", f"bench.peers.{name}", str(port)]
-        process = Process(argv, folder / f"{name}.log", environment)
-        entered.callback(process.stop)
-        await answers(process, port)
+        process, port = await serve_peer(
+            entered, f"bench.peers.{name}", folder / f"{name}.log", environment
+        )
         path = f"/webhook/{platform.tenant_id}"
         requests = SignedWebhooks(path=path, secret=platform.webhook_secret)
         return Server(
             name=name, process=process, port=port, requests=requests, most=most, store=store
         )
 
-    ours = Server(
+    return {
+        "bare_asgi": await peer("bare_asgi", most=45_000),
+        "floor": await peer("group_commit", most=25_000, store=platform.postgres_pid),
+        "ours": _ours(platform),
+        "ours_by_asgi": await _ours_by_asgi(entered, folder / "by-asgi"),
+        "usual_design": await peer("usual_design", most=3_000, store=platform.postgres_pid),
+        "rabbitmq_publish": await peer("rabbitmq_publish", most=4_000, store=broker.pid),
+    }
+
+
+def _ours(platform: Platform) -> Server:
+    return Server(
         name="ours",
         process=platform.processes["gateway"],
         port=platform.port,
         requests=SignedWebhooks(path=platform.webhook_path, secret=platform.webhook_secret),
-        most=15_000,
+        most=25_000,
         store=platform.postgres_pid,
     )
-    return {
-        "bare_asgi": await peer("bare_asgi", most=45_000),
-        "floor": await peer("group_commit", most=25_000, store=platform.postgres_pid),
-        "inbox_alone": await peer("inbox_alone", most=20_000, store=platform.postgres_pid),
-        "ours": ours,
-        "usual_design": await peer("usual_design", most=3_000, store=platform.postgres_pid),
-        "rabbitmq_publish": await peer("rabbitmq_publish", most=4_000, store=broker.pid),
-    }
+
+
+async def _ours_by_asgi(entered: AsyncExitStack, folder: Path) -> Server:
+    """The gateway's application, served like the peers': without its shortcut."""
+    folder.mkdir()
+    platform = await entered.enter_async_context(Platform(folder))
+    log = folder / "asgi.log"
+    process, port = await serve_peer(entered, "gateway.main", log, platform.environment)
+    return replace(_ours(platform), name="ours_by_asgi", process=process, port=port)
 
 
 Runs = dict[tuple[str, int], list[Run]]
 
 
 async def _closed_loops(servers: dict[str, Server], options: Options) -> Runs:
-    """A B C D, A B C D …, first once for nothing: connections, caches and code get warm."""
+    """Each in every round, first once for nothing: connections, caches and code get warm."""
     runs: Runs = defaultdict(list)
     for server in servers.values():
-        await _load(server, options.folder, connections=8, seconds=1)
+        await _load(server, connections=8, seconds=1)
     for number in range(options.rounds):
         for connections in CONNECTIONS:
-            for name, server in servers.items():
-                run = await _load(
-                    server,
-                    options.folder,
-                    connections=connections,
-                    seconds=options.seconds(SECONDS),
-                )
+            for name in in_turn(servers, number):
+                seconds = options.seconds(SECONDS)
+                run = await _load(servers[name], connections=connections, seconds=seconds)
                 runs[name, connections].append(run)
             rates = ", ".join(
                 f"{name} {runs[name, connections][-1].measured.rate:,.0f}/s" for name in servers
@@ -140,16 +147,17 @@ async def _closed_loops(servers: dict[str, Server], options: Options) -> Runs:
     return runs
 
 
-async def _load(server: Server, folder: Path, *, connections: int, seconds: float) -> Run:
+async def _load(server: Server, *, connections: int, seconds: float) -> Run:
     count = round(server.most * seconds)
     meter = CpuMeter(server=[server.process.pid], store=[server.store] if server.store else [])
     if _has_wrk():
-        file = folder / "requests"
-        size = server.requests.write(file, count)
-        meter.start()
-        measured = await wrk(server.port, file, size, connections=connections, seconds=seconds)
-        used = meter.read()
-        file.unlink()
+        # in memory: on the disk its megabytes would be in the way of the commits
+        with os.fdopen(os.memfd_create("requests")) as memory:
+            file = Path(f"/proc/{os.getpid()}/fd/{memory.fileno()}")
+            size = server.requests.write(file, count)
+            meter.start()
+            measured = await wrk(server.port, file, size, connections=connections, seconds=seconds)
+            used = meter.read()
     else:
         made = iter([next(server.requests) for _ in range(count)])
         meter.start()
@@ -197,8 +205,8 @@ def _closed_rows(runs: Runs) -> list[Row]:
             ),
         ]
         rows += [
-            row(f"{prefix}.{least}_vs_{peer}", ratios(rate[least], rate[peer]))
-            for least in ("floor", "inbox_alone")
+            row(f"{prefix}.{other}_vs_{peer}", ratios(rate[other], rate[peer]))
+            for other in ("floor", "ours_by_asgi")
             for peer in ("bare_asgi", "usual_design", "rabbitmq_publish")
         ]
         for name, each in of.items():

@@ -33,14 +33,13 @@ from bench.load import Connections, Measured, request_bytes
 from bench.machine import CpuMeter, descendants, resident_mib
 from bench.peers.bare_model import MAX_TOKENS, MODEL
 from bench.peers.stubs import ANSWER
-from bench.platform import Platform, Process, answers, python_path
+from bench.platform import Platform, Process, python_path, serve_peer
 from bench.report import Row, ratios, row
-from bench.runner import Options
+from bench.runner import Options, in_turn
 from shared.kernel.ids import new_id
 from tests.support.postgres import PostgresForTests, TestDatabase
 from tests.support.rabbitmq import RabbitForTests
 from tests.support.redis import RedisForTests
-from tests.support.stack import free_port
 
 CLIENTS = 100
 SECONDS = 8.0
@@ -344,7 +343,7 @@ def _figures(name: str, runs: Runs, client: Mapping[str, float], memory: Memory)
 async def _alternate(
     engines: Mapping[str, Engine], stubs: Mapping[str, Stubs], options: Options
 ) -> tuple[Runs, Mapping[str, Sequence[float]]]:
-    """A B C, A B C …, first once for nothing: connections, caches and code get warm.
+    """Each in every round, first once for nothing: connections, caches and code get warm.
 
     The bare client has its turn in each round: what is taken off must be of the same minutes.
     """
@@ -357,9 +356,9 @@ async def _alternate(
         for way, spent in (await _model_calls(stubs["llm_0ms"].model_url, options)).items():
             calls[way] += spent
         for model in MODELS:
-            for name, engine in engines.items():
+            for name in in_turn(engines, number):
                 runs[name, model].append(
-                    await _load(engine, model, stubs[model], options.seconds(SECONDS))
+                    await _load(engines[name], model, stubs[model], options.seconds(SECONDS))
                 )
             rates = ", ".join(
                 f"{name} {runs[name, model][-1].measured.rate:,.0f}" for name in engines
@@ -521,7 +520,7 @@ async def _floor(
     argv = ["-m", "bench.peers.least_jobs.worker"]
     worker = Process(argv, folder / "floor-worker.log", environment)
     entered.callback(worker.stop)
-    api, port = await _api(
+    api, port = await serve_peer(
         entered, "bench.peers.least_jobs.api", folder / "floor-api.log", environment
     )
     return Engine(
@@ -558,7 +557,7 @@ async def _celery(
         environment,
     )  # fmt: skip
     entered.callback(worker.stop)
-    api, port = await _api(
+    api, port = await serve_peer(
         entered, "bench.peers.celery_jobs_api", folder / "celery-api.log", environment
     )
     return Engine(
@@ -570,14 +569,3 @@ async def _celery(
         services=[api, worker],
         stores=[redis.pid, broker.pid],
     )
-
-
-async def _api(
-    entered: AsyncExitStack, module: str, log: Path, environment: Mapping[str, str]
-) -> tuple[Process, int]:
-    """A peer's HTTP server once it answers, and its port."""
-    port = free_port()
-    api = Process(["-m", "bench.peers.server", module, str(port)], log, environment)
-    entered.callback(api.stop)
-    await answers(api, port)
-    return api, port

@@ -80,6 +80,17 @@ async def answers(process: Process, port: int, path: str = "/health") -> None:
     await until(asked)
 
 
+async def serve_peer(
+    entered: AsyncExitStack, module: str, log: Path, environment: Mapping[str, str]
+) -> tuple[Process, int]:
+    """A peer's HTTP server once it answers, and its port."""
+    port = free_port()
+    api = Process(["-m", "bench.peers.server", module, str(port)], log, environment)
+    entered.callback(api.stop)
+    await answers(api, port)
+    return api, port
+
+
 class Platform:
     """The database and, from `start` on, our services. The shop is made on entry."""
 

@@ -1,8 +1,9 @@
 """How scenarios are run, one after the other."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
+from random import Random
 from typing import Protocol
 
 from bench.report import Row
@@ -29,6 +30,13 @@ class Options:
     def count(self, whole: int) -> int:
         """How many operations a run makes: ``whole``, or a tenth of it."""
         return max(1, whole // 10) if self.quick else whole
+
+
+def in_turn(rivals: Iterable[str], round_number: int) -> list[str]:
+    """In another order each round, the same in every run: what one leaves to do (a vacuum, pages to
+    write) must not always fall to the same other."""
+    names = list(rivals)
+    return Random(round_number).sample(names, len(names))
 
 
 class Scenario(Protocol):

@@ -41,8 +41,7 @@ class Producer(ABC):
             sending = set()
             for number in numbers:
                 due = began + number / rate
-                while (early := due - time.monotonic()) > 0:  # noqa: ASYNC110 - libuv rounds down too
-                    await asyncio.sleep(early)
+                await _until(due)
                 sending.add(asyncio.create_task(self.send(number, due)))
             await asyncio.gather(*sending)
         else:
@@ -51,6 +50,13 @@ class Producer(ABC):
     async def _one_after_another(self, numbers: Any) -> None:
         for number in numbers:
             await self.send(number, time.monotonic())
+
+
+async def _until(due: float) -> None:
+    """libuv's timers know whole milliseconds, and half of one would count as the queue's delay: so
+    the last one is slept past the loop. Whatever that holds up, and all lateness, still counts."""
+    await asyncio.sleep(max(0, due - time.monotonic() - 0.0015))
+    time.sleep(max(0, due - time.monotonic()))  # noqa: ASYNC251 - see above
 
 
 class Handled:
