@@ -18,7 +18,7 @@ from bench.machine import CpuMeter
 from bench.peers.hop import IN_FLIGHT
 from bench.platform import Process, python_path
 from bench.report import Row, percentile, ratios, row
-from bench.runner import Options
+from bench.runner import Options, in_turn
 from shared.kernel.ids import new_id
 from tests.support.postgres import PostgresForTests, plain
 from tests.support.rabbitmq import RabbitForTests
@@ -124,15 +124,14 @@ class QueueHop:
         loads: dict[str, list[Load]] = defaultdict(list)
         paced: dict[str, list[list[float]]] = defaultdict(list)
         async with _engines(options.folder) as engines:
-            for engine in engines:  # once for nothing: connections, caches and plans get warm
+            for engine in engines.values():  # once for nothing: connections and plans get warm
                 await engine.hop(options.count(500))
             for number in range(options.rounds):
-                for engine in engines:
-                    loads[engine.name].append(
-                        await _full_load(engine, options.count(MESSAGES[engine.name]))
-                    )
+                for name in in_turn(engines, number):
+                    engine = engines[name]
+                    loads[name].append(await _full_load(engine, options.count(MESSAGES[name])))
                     seconds = await engine.hop(round(RATE * options.seconds(PACED_SECONDS)), RATE)
-                    paced[engine.name].append(sorted(seconds))
+                    paced[name].append(sorted(seconds))
                 rates = ", ".join(f"{name} {each[-1].rate:,.0f}/s" for name, each in loads.items())
                 options.say(f"round {number + 1}: {rates}")
         options.notes[self.name] = (
@@ -207,7 +206,7 @@ async def _full_load(engine: Engine, count: int) -> Load:
 
 
 @asynccontextmanager
-async def _engines(folder: Path) -> AsyncIterator[list[Engine]]:
+async def _engines(folder: Path) -> AsyncIterator[Mapping[str, Engine]]:
     """All at once: who has nothing to do costs next to nothing."""
     async with AsyncExitStack() as entered:
         postgres = await entered.enter_async_context(PostgresForTests(private=True, embedded=True))
@@ -247,7 +246,7 @@ async def _engines(folder: Path) -> AsyncIterator[list[Engine]]:
                 worker = await _end(entered, folder, environment, name, "worker")
             producer = await _end(entered, folder, environment, name, "producer")
             engines.append(Engine(name=name, producer=producer, worker=worker, stores=stores[name]))
-        yield engines
+        yield {engine.name: engine for engine in engines}
 
 
 async def _end(
