@@ -73,7 +73,7 @@ class RabbitTaskQueue(PostgresTaskQueue):
             picked = await self._follow(queue, consumer, hints, attempts_below)
             if picked.claims or picked.contended:
                 return picked
-        return Picked((), contended=False, next_due=None)
+        return Picked((), seen=0, next_due=None)
 
     async def _follow(
         self,

@@ -40,7 +40,7 @@ _ANSWER = f"""
            (SELECT now FROM clock) - c.created_at AS age,
            (SELECT count(*) FROM candidates) AS seen, {NEXT_DUE} AS next_due
     FROM (VALUES (1)) one LEFT JOIN claimed c ON true
-    ORDER BY c.tenant_rank, c.turn
+    ORDER BY c.tenant_rank, c.turn, c.id
 """  # noqa: S608 - constants
 
 _FEWER = """
@@ -60,24 +60,42 @@ _HAS_TIME = f"""
     AND {UNHELD} AND {_FEWER}
 """  # noqa: S608 - constants
 
-CLAIM_NAMED = Prepared(
+
+def _claiming(candidates: str, *, only_if: str = "true") -> Prepared:
+    """Leases the ``candidates (place, turn, tenant_rank)`` that nobody else is writing to."""
+    return Prepared(
+        f"""
+        WITH {CLOCK}, candidates AS MATERIALIZED ({candidates}),
+        locked AS MATERIALIZED (
+            SELECT c.place, c.turn, c.tenant_rank FROM candidates c
+            JOIN queue_messages q ON q.ctid = c.place
+            WHERE {_HAS_TIME} AND {only_if}
+            FOR UPDATE OF q SKIP LOCKED
+        ), claimed AS ({_LEASE}) {_ANSWER}
+        """  # noqa: S608 - constants
+    )
+
+
+CLAIM_NAMED = _claiming(
     f"""
-    WITH {CLOCK},
-    candidates AS MATERIALIZED (
-        SELECT q.ctid AS place, named.turn, 1 AS tenant_rank
-        FROM unnest(CAST(:ids AS uuid[])) WITH ORDINALITY AS named (id, turn)
-        JOIN queue_messages q ON q.id = named.id
-        WHERE {_HAS_TIME} AND {DUE}
-    ),
-    locked AS MATERIALIZED (
-        SELECT c.place, c.turn, c.tenant_rank FROM candidates c
-        JOIN queue_messages q ON q.ctid = c.place
-        WHERE {_HAS_TIME}
-        FOR UPDATE OF q SKIP LOCKED
-    ), claimed AS ({_LEASE}) {_ANSWER}
+    SELECT q.ctid AS place, named.turn, 1 AS tenant_rank
+    FROM unnest(CAST(:ids AS uuid[])) WITH ORDINALITY AS named (id, turn)
+    JOIN queue_messages q ON q.id = named.id
+    WHERE {_HAS_TIME} AND {DUE}
     """  # noqa: S608 - constants
 )
 """By hints."""
+
+CLAIM_ALL = _claiming(
+    f"""
+    SELECT q.ctid AS place, q.available_at AS turn, -q.priority AS tenant_rank
+    FROM queue_messages q WHERE {_HAS_TIME} AND {DUE}
+    ORDER BY q.available_at LIMIT CAST(:limit AS integer) + 1
+    """,  # noqa: S608 - constants
+    only_if="(SELECT count(*) FROM candidates) <= :limit",
+)
+"""All that is due, or nothing. Where all fits there is nothing to be fair about, and the walk over
+the tenants is spared."""
 
 _RENEW = Prepared(
     """
@@ -124,12 +142,17 @@ class Picked:
     """What one look at the queue brought."""
 
     claims: Sequence[Claim]
-    contended: bool
-    """Due rows were seen that we did not get: another look may bring more."""
+    seen: int
+    """How many due rows were looked at."""
     next_due: timedelta | None
     """How long until the next row falls due; ``None``: nothing is planned."""
     emptied: bool = False
     """The claims are all that was due: another look would bring nothing before a wake-up."""
+
+    @property
+    def contended(self) -> bool:
+        """Due rows were seen that we did not get: another look may bring more."""
+        return self.seen > len(self.claims)
 
 
 class QueueRows:
@@ -140,6 +163,8 @@ class QueueRows:
         self._lane = Lane(database)
         self._lease = lease
         self._served: dict[Queue, UUID] = {}
+        self._behind: set[Queue] = set()
+        """Queues that had more due rows than we had places, and that we have not emptied since."""
 
     async def claim_due(
         self,
@@ -150,6 +175,19 @@ class QueueRows:
     ) -> Picked:
         """Lease the due rows whose turn it is, but none of the tenants ``besides`` whom it looks;
         the lease is committed when this returns."""
+        if queue not in self._behind and attempts_below is None and not besides:
+            picked = await self._claim(CLAIM_ALL, queue, limit=limit, below=None)
+            if picked.seen <= limit:
+                return replace(picked, emptied=not picked.contended)
+            self._behind.add(queue)
+        picked = await self._claim_fairly(queue, limit, attempts_below, besides)
+        if picked.emptied:
+            self._behind.discard(queue)
+        return picked
+
+    async def _claim_fairly(
+        self, queue: Queue, limit: int, attempts_below: int | None, besides: Collection[TenantId]
+    ) -> Picked:
         picked = await self._claim(
             CLAIM_DUE,
             queue,
@@ -181,7 +219,7 @@ class QueueRows:
         if leased:
             self._served[queue] = leased[-1]["tenant_id"]
         claims = [_claim(row) for row in leased if row["tenant_known"]]
-        return Picked(claims, rows[0]["seen"] > len(claims), rows[0]["next_due"])
+        return Picked(claims, rows[0]["seen"], rows[0]["next_due"])
 
     async def _park(self, row: Record) -> None:
         detail = "The tenant of this work no longer exists."

@@ -7,6 +7,18 @@ RULES = "tests/fault/test_model_rules.py"
 
 QUEUE = (
     Mutant(
+        name="backlog-claimed-by-age",
+        breaks="a backlog's oldest rows are leased past the fair pick",
+        file="shared/messaging/rows.py",
+        old='only_if="(SELECT count(*) FROM candidates) <= :limit"',
+        new='only_if="true"',
+        tests=(
+            "tests/integration/shared/messaging/test_plans.py"
+            "::test_a_claim_says_that_it_emptied_the_queue_only_when_nothing_is_left",
+        ),
+        says="assert (len(picked.claims), picked.emptied) == (claimed, emptied)",
+    ),
+    Mutant(
         name="generation-ignored",
         breaks="work that came meanwhile is deleted with the work that was done",
         file=MIGRATION,

@@ -24,10 +24,14 @@ _LANE_IS_CLOSED = """
     SELECT count(*) = 0 FROM pg_stat_activity
     WHERE datname = current_database() AND application_name = 'queue'
 """
+_PROBES = "SELECT idx_scan FROM pg_stat_user_tables WHERE relname = 'queue_messages'"
+
+by_either_statement = pytest.mark.parametrize("below", [None, 3], ids=["all that is due", "fair"])
 
 
+@by_either_statement
 async def test_plans_made_while_the_queue_is_empty_never_read_all_of_it(
-    test_database: TestDatabase,
+    test_database: TestDatabase, below: int | None
 ) -> None:
     tenant = TenantId(new_id())
     await test_database.execute(
@@ -40,14 +44,15 @@ async def test_plans_made_while_the_queue_is_empty_never_read_all_of_it(
     )
     async with open_database(settings) as database:
         for _ in range(8):  # from the sixth on a connection keeps its plan
-            await _hop(database, tenant)
+            await _hop(database, tenant, below)
         async with database.engine.connect() as connection:
             await connection.execute(text("SELECT pg_stat_force_next_flush()"))
     assert await test_database.fetchval(_SCANS) == before
 
 
+@by_either_statement
 async def test_claims_after_a_burst_do_not_read_its_finished_rows_again_and_again(
-    test_database: TestDatabase,
+    test_database: TestDatabase, below: int | None
 ) -> None:
     burst, claims = 5000, 20
     await test_database.execute("ALTER TABLE queue_messages SET (autovacuum_enabled = off)")
@@ -67,7 +72,7 @@ async def test_claims_after_a_burst_do_not_read_its_finished_rows_again_and_agai
     async with open_database(test_database.settings) as database:
         rows = QueueRows(database, LEASE)
         for _ in range(claims):
-            await rows.claim_due(Queue.CRM_TASKS, 10)
+            await rows.claim_due(Queue.CRM_TASKS, 10, below)
 
     # a connection has told its figures when it is gone
     await until(lambda: test_database.fetchval(_LANE_IS_CLOSED))
@@ -76,9 +81,40 @@ async def test_claims_after_a_burst_do_not_read_its_finished_rows_again_and_agai
     assert 0 < read < burst * claims / 2
 
 
+async def test_a_worker_that_has_caught_up_does_not_walk_over_all_tenants(
+    test_database: TestDatabase,
+) -> None:
+    tenants = 500
+    await test_database.execute(
+        "INSERT INTO queue_messages (id, tenant_id, queue, kind, key, available_at)"
+        " SELECT gen_random_uuid(), gen_random_uuid(), 'crm_tasks', 'hop', n, now() + '1 day'"
+        " FROM generate_series(1, $1) n",
+        tenants,
+    )
+    async with open_database(test_database.settings) as database:
+        async with Transaction(database, await add_tenant(test_database)) as tx:
+            for key in "abc":
+                await tx.enqueue(Task(queue=Queue.CRM_TASKS, kind="hop", key=key))
+            await tx.commit()
+        rows = QueueRows(database, LEASE)
+        claimed = [len((await rows.claim_due(Queue.CRM_TASKS, 2)).claims) for _ in range(20)]
+
+    assert claimed == [2, 1] + [0] * 18
+    await until(lambda: test_database.fetchval(_LANE_IS_CLOSED))
+    probes = await test_database.fetchval(_PROBES)
+    assert isinstance(probes, int)
+    assert round(probes / (2 * tenants)) == 2  # walks, of two probes a tenant
+
+
 @pytest.mark.parametrize(
     ("due", "claimed", "emptied"),
-    [((1,), 1, True), ((2, 2), 4, True), ((9,), 8, False), ((9, 1, 1, 1), 7, False)],
+    [
+        ((1,), 1, True),
+        ((2, 2), 4, True),
+        ((8,), 8, True),
+        ((9,), 8, False),
+        ((9, 1, 1, 1), 7, False),
+    ],
 )
 async def test_a_claim_says_that_it_emptied_the_queue_only_when_nothing_is_left(
     postgres_bench: SqlBench, due: tuple[int, ...], claimed: int, emptied: bool
@@ -92,11 +128,11 @@ async def test_a_claim_says_that_it_emptied_the_queue_only_when_nothing_is_left(
     assert (len(picked.claims), picked.emptied) == (claimed, emptied)
 
 
-async def _hop(database: Database, tenant: TenantId) -> None:
+async def _hop(database: Database, tenant: TenantId, below: int | None) -> None:
     async with Transaction(database, tenant) as tx:
         await tx.enqueue(Task(queue=Queue.CRM_TASKS, kind="hop", key=str(UUID(int=1))))
         await tx.commit()
-    picked = await QueueRows(database, timedelta(seconds=30)).claim_due(Queue.CRM_TASKS, 10)
+    picked = await QueueRows(database, timedelta(seconds=30)).claim_due(Queue.CRM_TASKS, 10, below)
     async with Transaction(database, tenant) as tx:
         assert await tx.finish(picked.claims[0]) is Finish.DELETED
         await tx.commit()
