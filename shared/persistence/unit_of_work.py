@@ -1,5 +1,6 @@
 """One tenant, one transaction: what all contexts' units of work are made of."""
 
+import asyncio
 from collections.abc import Sequence
 from types import TracebackType
 from typing import Any, Self
@@ -138,9 +139,11 @@ class Transaction:
         if self._events or self._tasks or self._claim is not None:
             await self._close()
         await commit(self.connection)
-        for queue in self._queues:
-            self._database.waker.wake(queue)
-        self._queues.clear()
+        if self._queues:
+            for queue in self._queues:
+                self._database.waker.wake(queue)
+            self._queues.clear()
+            await asyncio.sleep(0)  # the wake-up leaves before whatever the caller does next
 
     async def _close(self) -> None:
         claim, self._claim = self._claim, None
