@@ -164,7 +164,7 @@ class Jobs:
             f"{CLIENTS} clients; load average at the end {load}. What dominates: ours, the model's "
             "client, which is half of the worker; after it no single part of gateway or worker has "
             "more than a tenth of them. The added delay is the queue for the CPU, in which each of "
-            "a job's round trips to PostgreSQL waits anew: fourteen, where the floor has three. "
+            "a job's round trips to PostgreSQL waits anew. "
             "Celery's: threads that take turns, and the round trips of its broker and its results."
         )
         return [

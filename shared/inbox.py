@@ -1,7 +1,7 @@
 """The inbox: what the outside told us is committed, byte for byte, before it is acknowledged.
 
 Group commit: while one statement is in flight, new events wait; the next statement takes them.
-There is no timer, so a lone event waits for nobody and a burst costs two round trips.
+There is no timer, so a lone event waits for nobody; a burst goes in two halves.
 """
 
 import asyncio

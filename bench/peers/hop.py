@@ -53,7 +53,7 @@ class Producer(ABC):
 
 
 async def _until(due: float) -> None:
-    """libuv's timers know whole milliseconds, and half of one would count as the queue's delay: so
+    """libuv's timers know whole milliseconds, and their error would count as the queue's delay: so
     the last one is slept past the loop. Whatever that holds up, and all lateness, still counts."""
     await asyncio.sleep(max(0, due - time.monotonic() - 0.0015))
     time.sleep(max(0, due - time.monotonic()))  # noqa: ASYNC251 - see above

@@ -5,7 +5,7 @@ protocol, aiormq's channel, aiohttp's requests, uvicorn's request. No product co
 
 A boundary is (stage, ordinal, operation). The stage is the work that the asyncio task does, as the
 product names its tasks (``conversation.turn #1``, ``send #2``, ``inbox-flusher``), or the request
-that uvicorn answers; the ordinal counts its boundaries from 1. Not counted is
+that uvicorn answers, or ``shortcut``; the ordinal counts its boundaries from 1. Not counted is
 
 - what runs by the clock alone: heartbeats, wake-ups, renewals, sweeps, the look at channels that a
   start begins with;
