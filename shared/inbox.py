@@ -181,7 +181,7 @@ class InboxWriter:
         try:
             async with asyncio.timeout_at(deadline):
                 await self._store_batch(batch)
-        except TimeoutError as error:
+        except Exception as error:  # noqa: BLE001 - logged, and whoever waits is told
             self._settle([waiting for waiting in batch if not waiting[1].done()], error)
             await self._disconnect()
 

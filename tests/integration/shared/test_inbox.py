@@ -189,3 +189,13 @@ async def test_a_lost_connection_is_made_anew_and_a_lost_server_is_said() -> Non
             await inbox.accept(an_event(b"3"))
             assert await made.fetchval("SELECT count(*) FROM inbox_events") == 3
             assert await made.fetchval("SELECT count(*) FROM queue_messages") == 3
+
+
+async def test_an_error_that_nobody_expected_does_not_end_the_inbox(
+    inbox: InboxWriter, test_database: TestDatabase
+) -> None:
+    async with asyncio.timeout(10):
+        with pytest.raises(InboxUnavailable):
+            await inbox.accept(an_event(tenant_id=None))
+        await inbox.accept(an_event())
+    assert await test_database.fetchval("SELECT count(*) FROM inbox_events") == 1
