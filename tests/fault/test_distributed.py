@@ -15,6 +15,8 @@ import httpx2
 import pytest
 
 from commerce_agent.domain.services.customer_notices import hand_over_line
+from shared.waha.events import MessageEvent
+from shared.waha.parsing import parse_event
 from tests.fault.crash_scenarios import posts_once
 from tests.support.fake_llm import FakeLlm, Say
 from tests.support.fake_waha import FakeWaha
@@ -146,15 +148,19 @@ async def _prove(
     jobs = await stack.database.fetch("SELECT status, result FROM jobs")
     assert [tuple(job) for job in jobs] == [("COMPLETED", ANSWER)] * many
     # What nobody can do better: a messenger that died between its claim and its call has perhaps
-    # sent, so nobody sends again; a turn that three died over is given to people, who are told.
+    # sent, so nobody sends again; a turn that three died over is given to people, who are told;
+    # an event that three died over is parked, to be redriven.
     unknown = await _chats(stack, "SELECT conversation_id FROM sends WHERE state = 'failed'")
     given_up = await _chats(
         stack, "SELECT key::uuid FROM dead_letters WHERE kind = 'conversation.turn'"
     )
-    assert len(unknown | given_up) < many / 2
+    parked = await _parked_chats(stack)
+    assert len(unknown | given_up | parked) < many / 2
     for chat in chats:
         if chat in given_up:
             assert waha.texts(chat) in ([], [hand_over_line("id")])
+        elif chat in parked:
+            assert waha.texts(chat) == []
         else:
             assert waha.texts(chat) == ([] if chat in unknown else [ANSWER])
 
@@ -178,6 +184,15 @@ async def _chats(stack: Stack, conversations: str) -> set[str]:
         f"SELECT address FROM conversations WHERE id IN ({conversations})"
     )
     return {row["address"] for row in rows}
+
+
+async def _parked_chats(stack: Stack) -> set[str]:
+    rows = await stack.database.fetch(
+        "SELECT e.body FROM inbox_events e JOIN dead_letters d ON d.key = e.id::text"
+        " WHERE e.state = 'parked' AND d.code = 'attempts_spent'"
+    )
+    events = [parse_event(row["body"]) for row in rows]
+    return {event.chat for event in events if isinstance(event, MessageEvent) and not event.from_me}
 
 
 @pytest.fixture
