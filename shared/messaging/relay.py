@@ -166,7 +166,9 @@ class Relay:
             await self.sweep(channel)
             works = [
                 self.keep_relaying(channel),
-                _every(self._sweep.total_seconds(), lambda: self.sweep(channel)),
+                # A deleted queue is left to the next session. Were it back at once, RabbitMQ 3.10
+                # would tell its consumers nothing, and count them, though no work reaches them.
+                _every(self._sweep.total_seconds(), lambda: self.sweep(channel, passive=True)),
             ]
             if not self._after:  # else it would come before anybody needs it
                 works.append(_every(_AHEAD_SECONDS, lambda: self.hint_ahead(channel)))
@@ -245,13 +247,13 @@ class Relay:
         self._served = found[-1].tenant_id
         return _Reserved([_hint(row) for row in found], found[0].lease_until)
 
-    async def sweep(self, channel: AbstractChannel) -> None:
+    async def sweep(self, channel: AbstractChannel, *, passive: bool = False) -> None:
         """Give the broker again what it should hold and does not, the oldest first.
 
-        Queues that are missing are declared. The broker's count leaves out what consumers have in
+        Queues are declared as by `declare`. The broker's count leaves out what consumers have in
         hand, so some hints are doubled; no more than fill up its count, hence not more each time.
         """
-        declared = (await declare(channel, self._name)).declaration_result
+        declared = (await declare(channel, self._name, passive=passive)).declaration_result
         ready = declared.message_count or 0
         async with system_transaction(self._database, SystemRole.RELAY) as connection:
             parameters: dict[str, Any] = {"queue": self._queue.value, "settled": _SETTLED}

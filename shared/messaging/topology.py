@@ -52,13 +52,18 @@ def all_names(settings: QueueSettings) -> Sequence[str]:
     return [*names, *(dead_name(name) for name in names), *delays]
 
 
-async def declare(channel: AbstractChannel, name: str) -> AbstractQueue:
-    """Make the work queue and those around it, or find them as they should be."""
+async def declare(channel: AbstractChannel, name: str, *, passive: bool = False) -> AbstractQueue:
+    """Make the work queue and those around it, or find them as they should be.
+
+    ``passive``: a work queue that is missing is not made, but closes the channel.
+    """
     bounded: HeadersType = {"x-max-length": _DEAD_LETTERS_KEPT, "x-overflow": "drop-head"}
     await _quorum(channel, dead_name(name), bounded)
     for step in RUNGS:
         held: HeadersType = {"x-message-ttl": int(step.total_seconds() * 1000)}
         await _quorum(channel, delay_name(name, step), held | _then(name))
+    if passive:
+        return await channel.declare_queue(name, passive=True, timeout=PATIENCE_SECONDS)
     limited: HeadersType = {"x-delivery-limit": DELIVERY_LIMIT}
     return await _quorum(channel, name, limited | _then(dead_name(name)))
 

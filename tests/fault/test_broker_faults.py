@@ -250,6 +250,27 @@ async def test_row_07_consumers_that_the_broker_threw_out_attach_again_in_10_s(
         await bus.live.rest()
 
 
+async def test_row_07_a_sweep_does_not_hide_a_deletion_from_the_consumers(
+    broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+) -> None:
+    """A race, which a relay that sweeps without a pause would win every few times."""
+    async with wired(broker, test_database, waha, queue_sweep_seconds=0.02) as bus:
+        customers = Customers(bus.live)
+        for times in range(2, 14):
+            await customers.one()  # relays are at work again, too
+            await customers.all_answered()
+            async with broker.channel() as channel:
+                for name in bus.names:
+                    await channel.queue_delete(name)
+            await until(
+                lambda n=2 * times: len(bus.live.logged("consumer_attached")) >= n, seconds=BACK
+            )
+
+        await customers.one()
+        await customers.all_answered()
+        await bus.live.rest()
+
+
 # -- 8: memory and disk alarm ---------------------------------------------------------------------
 
 ALARMS = {
