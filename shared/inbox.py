@@ -221,7 +221,8 @@ class InboxWriter:
 
     def _settle(self, batch: list[_Waiting], failure: Exception | None) -> None:
         if failure is not None:
-            log.warning("inbox_not_stored", events=len(batch), error=type(failure).__name__)
+            name = type(failure).__name__
+            log.warning("inbox_not_stored", events=len(batch), error=name, exc_info=failure)
         counter = ACCEPTED if failure is None else REFUSED
         for source, count in Counts(event.source for event, _, _ in batch).items():
             counter.labels(source).inc(count)
