@@ -1,4 +1,4 @@
-"""A way past ASGI for one route, whose own work costs less than a scope, a task and its messages.
+"""A way past ASGI for one route, of which scope, task and messages took a third and more.
 
 The shortcut is offered a request that has come whole and alone, and can only ever answer it 200.
 In every other case uvicorn gets the same bytes, as if there were no shortcut.
