@@ -10,7 +10,6 @@ numbers. The server starts with the first child of a test process and ends with 
 children with the server, however it dies.
 """
 
-import asyncio
 import atexit
 import contextlib
 import ctypes
@@ -272,8 +271,6 @@ def main() -> None:
     gc.disable()
     for module in sys.argv[2:]:
         importlib.import_module(module)
-    if SERVICES["gateway"] in sys.modules:
-        _build_routes()
     gc.collect()
     gc.freeze()  # children would copy every page that a collection touches
     gc.enable()
@@ -289,41 +286,6 @@ def main() -> None:
         finally:
             for pid in _children:
                 os.kill(pid, signal.SIGKILL)
-
-
-class _Later:
-    """Stands for the container that a gateway has when it has started."""
-
-    container: Any = None
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self.container, name)
-
-
-def _build_routes() -> None:
-    """Make the gateway's application once: its hundred routes are most of the gateway's start.
-    What it holds of a process is its container alone, which each child puts in."""
-    import httpx2
-
-    from gateway import main as gateway
-    from shared.config.settings import PlatformSettings
-
-    later = _Later()
-    app = gateway.create_app(PlatformSettings.model_construct(), later)  # type: ignore[arg-type]
-
-    async def ask_for_nothing() -> None:
-        """The framework finishes a router when a request is first held against it."""
-        transport = httpx2.ASGITransport(app)
-        async with httpx2.AsyncClient(transport=transport, base_url="http://gateway") as client:
-            assert (await client.get("/no-such-page")).status_code == 404
-
-    asyncio.run(ask_for_nothing())
-
-    def ready_made(_: Any, container: Any = None) -> Any:
-        later.container = container
-        return app
-
-    gateway.create_app = ready_made
 
 
 _children: set[int] = set()

@@ -26,8 +26,9 @@ from gateway.interface.simulator import api, events, page
 def include_routes(app: FastAPI) -> None:
     """All routes but the webhooks, which stand before the framework.
 
-    A request is held against one router after the other, so those that are asked most come first;
-    and none stands in another, because the framework then looks through all of them each time."""
+    A request is held against one route after the other, so those that are asked most come first.
+    They are taken as they are: ``include_router`` would build each a second time, during the first
+    request, only to add a prefix or dependencies, of which the application has none."""
     for router in (
         job_controller.router,
         *CRM_ROUTERS,
@@ -53,4 +54,4 @@ def include_routes(app: FastAPI) -> None:
         page.router,
         sandbox_page.router,
     ):
-        app.include_router(router)
+        app.router.routes.extend(router.routes)
