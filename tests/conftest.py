@@ -10,6 +10,7 @@ import pytest
 import pytest_asyncio
 import structlog
 
+from shared.observability.process import spare_the_collector
 from shared.persistence.database import Database, open_database
 from tests.support.postgres import PostgresForTests, TestDatabase
 from tests.support.rabbitmq import RabbitForTests, installed_broker
@@ -54,9 +55,7 @@ def pytest_collection() -> Generator[None, object, object]:
     try:
         return (yield)
     finally:
-        gc.collect()
-        gc.freeze()
-        gc.enable()
+        spare_the_collector()
 
 
 def pytest_report_header(config: pytest.Config) -> str:
