@@ -14,7 +14,7 @@ from tests.support.postgres import PostgresForTests
 from tests.support.stack import Stack
 
 
-@pytest_asyncio.fixture(scope="session", loop_scope="session")
+@pytest_asyncio.fixture(scope="package", loop_scope="session")
 async def shared_stack(
     tmp_path_factory: pytest.TempPathFactory, embedded_postgres: PostgresForTests
 ) -> AsyncIterator[Stack]:

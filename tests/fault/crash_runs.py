@@ -32,10 +32,11 @@ from tests.support.auditor import Auditor
 from tests.support.fake_llm import FakeLlm
 from tests.support.fake_waha import FakeWaha
 from tests.support.fork_server import ForkedService, spawn
+from tests.support.ports import free_port
 from tests.support.postgres import PostgresForTests, TestDatabase, plain
 from tests.support.rabbitmq import RabbitForTests
 from tests.support.receiver import Receiver
-from tests.support.stack import Shop, Stack, free_port, until
+from tests.support.stack import Shop, Stack, until
 from tests.support.waha_webhooks import CUSTOMER, Webhook
 
 SERVICES = ("gateway", "commerce-agent", "messenger")

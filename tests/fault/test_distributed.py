@@ -21,9 +21,10 @@ from tests.fault.crash_scenarios import posts_once
 from tests.support.fake_llm import FakeLlm, Say
 from tests.support.fake_waha import FakeWaha
 from tests.support.fork_server import SERVICES, ForkedService, spawn
+from tests.support.ports import free_port
 from tests.support.postgres import PostgresForTests
 from tests.support.rabbitmq import RabbitForTests
-from tests.support.stack import Shop, Stack, free_port, until
+from tests.support.stack import Shop, Stack, until
 
 pytestmark = pytest.mark.rabbitmq
 

@@ -28,8 +28,8 @@ from tests.support.fake_llm import (
 )
 from tests.support.fault_proxy import FaultProxy
 from tests.support.job_path import PROMPT, JobPath, open_job_path
+from tests.support.ports import free_port
 from tests.support.postgres import PostgresForTests
-from tests.support.stack import free_port
 
 ANSWER = "Kopi dari biji yang pernah dimakan luwak."
 FIRST_AND_RETRIES = 4

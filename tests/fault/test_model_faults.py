@@ -38,8 +38,8 @@ from tests.support.fake_llm import (
     Step,
 )
 from tests.support.fake_waha import FakeWaha
+from tests.support.ports import free_port
 from tests.support.postgres import PostgresForTests
-from tests.support.stack import free_port
 from tests.support.waha_webhooks import CUSTOMER
 
 HOLDING = holding_line("id")

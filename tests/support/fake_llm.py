@@ -17,6 +17,8 @@ from dataclasses import dataclass, field
 from types import TracebackType
 from typing import Any, Self
 
+from tests.support.ports import free_port
+
 Json = dict[str, Any]
 
 
@@ -144,7 +146,9 @@ class FakeLlm:
         self._open: set[asyncio.Task[None]] = set()
 
     async def __aenter__(self) -> Self:
-        self._server = await asyncio.start_server(self._serve, "127.0.0.1", 0, backlog=1024)
+        self._server = await asyncio.start_server(
+            self._serve, "127.0.0.1", free_port(), backlog=1024
+        )
         self.port: int = self._server.sockets[0].getsockname()[1]
         return self
 

@@ -16,6 +16,7 @@ from typing import Any, Literal, Self
 from urllib.parse import parse_qs, unquote, urlsplit
 
 from tests.support.fake_waha import Delay, Fault, Hang, Reset, Status
+from tests.support.ports import free_port
 
 Json = dict[str, Any]
 
@@ -64,7 +65,7 @@ class FakeProvider:
         self._open: set[asyncio.Task[None]] = set()
 
     async def __aenter__(self) -> Self:
-        self._server = await asyncio.start_server(self._serve, "127.0.0.1", 0)
+        self._server = await asyncio.start_server(self._serve, "127.0.0.1", free_port())
         self.port: int = self._server.sockets[0].getsockname()[1]
         return self
 

@@ -22,6 +22,7 @@ from urllib.parse import parse_qs, unquote, urlsplit
 
 import httpx2
 
+from tests.support.ports import free_port
 from tests.support.waha_webhooks import (
     SECRET,
     SHOP,
@@ -188,8 +189,8 @@ class FakeWaha:
         self._changed = asyncio.Condition()
 
     async def __aenter__(self) -> Self:
+        self.port = self.port or free_port()
         self._server = await asyncio.start_server(self._serve, "127.0.0.1", self.port, backlog=1024)
-        self.port = self._server.sockets[0].getsockname()[1]
         return self
 
     async def __aexit__(

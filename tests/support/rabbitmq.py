@@ -26,6 +26,7 @@ from pydantic import SecretStr
 from ai_platform.embedded.child import spawn, stop
 from shared.config.settings import QueueSettings
 from shared.messaging.topology import all_names
+from tests.support.ports import free_port
 
 _BINARIES = ("/usr/lib/rabbitmq/bin", "/usr/lib/rabbitmq/lib/*/sbin", "/opt/rabbitmq/sbin")
 _START_SECONDS = 90.0
@@ -62,8 +63,8 @@ class RabbitForTests:
         assert binary is not None, "no rabbitmq-server is installed"
         self._binary = binary
         self._folder = Path(tempfile.mkdtemp(prefix="aip-rabbit-"))
-        free, self._distribution_port, self._names_port = _free_ports(3)
-        self._port = port or free
+        self._distribution_port, self._names_port = free_port(), free_port()
+        self._port = port or free_port()
         self._config = config
         self._name = f"aip{uuid4().hex[:8]}@localhost"
         self.url = f"amqp://guest:guest@127.0.0.1:{self._port}/"
@@ -210,15 +211,6 @@ class RabbitForTests:
                 return 0, 0
             result = queue.declaration_result
             return result.message_count or 0, result.consumer_count or 0
-
-
-def _free_ports(count: int) -> list[int]:
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
-    try:
-        return [opened.getsockname()[1] for opened in sockets]
-    finally:
-        for opened in sockets:
-            opened.close()
 
 
 def _wait_for_port(port: int, process: subprocess.Popen[bytes]) -> None:

@@ -17,6 +17,8 @@ from typing import Any, Self
 
 import orjson
 
+from tests.support.ports import free_port
+
 
 @dataclass(frozen=True)
 class Reply:
@@ -68,7 +70,7 @@ class Receiver:
         self._open: set[asyncio.Task[None]] = set()
 
     async def __aenter__(self) -> Self:
-        self._server = await asyncio.start_server(self._serve, "127.0.0.1", 0)
+        self._server = await asyncio.start_server(self._serve, "127.0.0.1", free_port())
         self.port: int = self._server.sockets[0].getsockname()[1]
         return self
 

@@ -12,10 +12,7 @@ user runs.
 """
 
 import asyncio
-import itertools
 import os
-import random
-import socket
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
@@ -44,6 +41,7 @@ from tests.support.auditor import Auditor
 from tests.support.fake_llm import FakeLlm
 from tests.support.fake_waha import FakeWaha
 from tests.support.fork_server import SERVICES, ForkedService, spawn
+from tests.support.ports import free_port
 from tests.support.postgres import PostgresForTests, TestDatabase
 from tests.support.redis import RedisForTests
 from tests.support.waha_webhooks import Engine, Webhook, Webhooks
@@ -69,22 +67,6 @@ QUICK = {
 PATIENCE = 40.0
 PASSWORD = "kopi susu gula aren"
 """Of everybody who is hired."""
-
-
-_ports = itertools.cycle(random.SystemRandom().sample(range(10_000, 32_000), 22_000))
-
-
-def free_port() -> int:
-    """A port below those that the kernel gives away by itself: it is still free when the service
-    that was killed on it starts again."""
-    for port in _ports:
-        with socket.socket() as probe:
-            try:
-                probe.bind(("127.0.0.1", port))
-            except OSError:
-                continue
-            return port
-    raise AssertionError("unreachable: the ports go round for ever")
 
 
 async def until(holds: Callable[[], Any], *, seconds: float = PATIENCE) -> Any:

@@ -25,14 +25,9 @@ from shared.config.settings import (
 )
 from shared.observability.heartbeat import is_alive
 from tests.integration.gateway.conftest import Shop, settings_for
+from tests.support.ports import free_port
 from tests.support.postgres import TestDatabase
 from tests.support.redis import RedisForTests
-
-
-def a_free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
 
 
 @asynccontextmanager
@@ -84,7 +79,7 @@ async def a_phone(http: httpx2.AsyncClient, shop: Shop) -> str:
 async def test_it_beats_while_it_serves_and_ends_when_told_also_with_a_stream_open(
     gateway_db: TestDatabase, shop: Shop, tmp_path: Path
 ) -> None:
-    settings = settings_for(gateway_db, http_port=a_free_port()).model_copy(
+    settings = settings_for(gateway_db, http_port=free_port()).model_copy(
         update={"observability": ObservabilitySettings(run_dir=tmp_path)}
     )
     async with serving(settings) as (http, stop):
@@ -103,7 +98,7 @@ async def test_a_chat_tells_of_typing_and_of_changes(
     gateway_db: TestDatabase, shop: Shop, redis_server: RedisForTests
 ) -> None:
     cache_settings = CacheSettings(redis_url=SecretStr(redis_server.url))
-    settings = settings_for(gateway_db, http_port=a_free_port()).model_copy(
+    settings = settings_for(gateway_db, http_port=free_port()).model_copy(
         update={"cache": cache_settings}
     )
     async with serving(settings) as (http, _), open_cache(cache_settings) as cache:

@@ -8,8 +8,9 @@ import pytest_asyncio
 from playwright.async_api import Browser, Route
 
 from tests.integration.gateway.conftest import Shop, a_key, settings_for
-from tests.integration.gateway.test_serve import a_free_port, serving
+from tests.integration.gateway.test_serve import serving
 from tests.support.browser import looking, open_browser
+from tests.support.ports import free_port
 from tests.support.postgres import TestDatabase
 
 pytestmark = pytest.mark.browser
@@ -63,7 +64,7 @@ async def a_person_takes_over(database: TestDatabase, shop: Shop) -> None:
 async def test_a_chat_is_written_answered_and_safe(
     browser: Browser, gateway_db: TestDatabase, shop: Shop
 ) -> None:
-    settings = settings_for(gateway_db, http_port=a_free_port())
+    settings = settings_for(gateway_db, http_port=free_port())
     async with serving(settings) as (http, _):
         url = f"{http.base_url}/simulator/{shop.slug}"
         async with looking(browser, url, viewport={"width": 1280, "height": 800}) as (page, bad):
@@ -101,7 +102,7 @@ async def test_a_chat_is_written_answered_and_safe(
 async def test_what_was_typed_is_shown_once_also_when_the_news_is_quicker_than_the_answer(
     browser: Browser, gateway_db: TestDatabase, shop: Shop
 ) -> None:
-    settings = settings_for(gateway_db, http_port=a_free_port())
+    settings = settings_for(gateway_db, http_port=free_port())
     async with (
         serving(settings) as (http, _),
         looking(browser, f"{http.base_url}/simulator/{shop.slug}") as (page, bad),
@@ -130,7 +131,7 @@ async def test_what_was_typed_is_shown_once_also_when_the_news_is_quicker_than_t
 
 
 async def test_it_fits_a_phone(browser: Browser, gateway_db: TestDatabase, shop: Shop) -> None:
-    settings = settings_for(gateway_db, http_port=a_free_port())
+    settings = settings_for(gateway_db, http_port=free_port())
     async with serving(settings) as (http, _):
         url = f"{http.base_url}/simulator/{shop.slug}"
         phone = {"width": 390, "height": 844}
@@ -156,7 +157,7 @@ async def test_elsewhere_it_asks_for_a_key(
     browser: Browser, gateway_db: TestDatabase, shop: Shop
 ) -> None:
     key = (await a_key(gateway_db, shop, "simulator"))["authorization"].removeprefix("Bearer ")
-    settings = settings_for(gateway_db, http_port=a_free_port(), http_host="0.0.0.0")
+    settings = settings_for(gateway_db, http_port=free_port(), http_host="0.0.0.0")
     async with (
         serving(settings) as (http, _),
         looking(browser, f"{http.base_url}/simulator") as (page, bad),
@@ -177,7 +178,7 @@ async def test_elsewhere_it_asks_for_a_key(
 async def test_the_documentation_page_works_without_breaking_its_policy(
     browser: Browser, gateway_db: TestDatabase
 ) -> None:
-    settings = settings_for(gateway_db, http_port=a_free_port())
+    settings = settings_for(gateway_db, http_port=free_port())
     async with (
         serving(settings) as (http, _),
         looking(browser, f"{http.base_url}/docs") as (page, bad),

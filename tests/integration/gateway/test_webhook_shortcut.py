@@ -14,9 +14,10 @@ from gateway.interface.http.webhook_door import MAX_IN_FLIGHT
 from shared.kernel.ids import new_id
 from shared.security.outbound import safe_transport
 from tests.integration.gateway.conftest import Shop, a_shop, is_problem, settings_for
-from tests.integration.gateway.test_serve import a_free_port, serving
+from tests.integration.gateway.test_serve import serving
 from tests.integration.gateway.test_webhook import FORGED, stored, work
 from tests.support.locks import until_blocked
+from tests.support.ports import free_port
 from tests.support.postgres import TestDatabase
 
 
@@ -38,7 +39,7 @@ async def served(gateway_db: TestDatabase) -> AsyncIterator[httpx2.AsyncClient]:
     """Unlike httpx2's own transport this one writes headers and body together."""
     transport = safe_transport(["127.0.0.1"], max_connections=None)
     async with (
-        serving(settings_for(gateway_db, http_port=a_free_port())) as (plain, _),
+        serving(settings_for(gateway_db, http_port=free_port())) as (plain, _),
         httpx2.AsyncClient(base_url=plain.base_url, transport=transport, timeout=30) as http,
     ):
         yield http

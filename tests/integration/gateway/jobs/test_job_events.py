@@ -35,7 +35,8 @@ from shared.jobs import ENDED, delta_news, progress_topic, reset_news, status_ne
 from shared.kernel.ids import TenantId
 from tests.integration.gateway.conftest import Shop, a_key, settings_for
 from tests.integration.gateway.jobs.test_job_routes import ASKED, move, submit
-from tests.integration.gateway.test_serve import a_free_port, serving
+from tests.integration.gateway.test_serve import serving
+from tests.support.ports import free_port
 from tests.support.postgres import TestDatabase
 from tests.support.redis import RedisForTests
 from tests.support.stack import until
@@ -331,7 +332,7 @@ async def test_a_job_is_watched_over_http(
     """Without a cache that others share, the poll finds what nobody tells."""
     url = redis_server.url if shared_cache else None
     cache_settings = CacheSettings(redis_url=url)
-    settings = settings_for(gateway_db, http_port=a_free_port()).model_copy(
+    settings = settings_for(gateway_db, http_port=free_port()).model_copy(
         update={"cache": cache_settings}
     )
     key = await a_key(gateway_db, shop)
@@ -369,7 +370,7 @@ async def test_who_hangs_up_while_waiting_is_waited_for_no_longer(
     gateway_db: TestDatabase, shop: Shop
 ) -> None:
     """The connection goes away, and the key is free for whoever asks again."""
-    settings = settings_for(gateway_db, http_port=a_free_port())
+    settings = settings_for(gateway_db, http_port=free_port())
     key = await a_key(gateway_db, shop) | {"idempotency-key": "once"}
     async with serving(settings) as (http, _), asyncio.timeout(30):
         with pytest.raises(httpx2.ReadTimeout):
@@ -385,7 +386,7 @@ async def test_who_hangs_up_while_waiting_is_waited_for_no_longer(
 async def test_a_stop_does_not_wait_for_those_who_wait(
     gateway_db: TestDatabase, shop: Shop
 ) -> None:
-    settings = settings_for(gateway_db, http_port=a_free_port())
+    settings = settings_for(gateway_db, http_port=free_port())
     key = await a_key(gateway_db, shop)
     async with serving(settings) as (http, stop), asyncio.timeout(15):
         waiting = asyncio.create_task(http.post("/v1/jobs?wait=60", json=ASKED, headers=key))
