@@ -12,6 +12,7 @@ from collections.abc import Callable, Mapping, MutableMapping
 from contextvars import ContextVar
 from functools import lru_cache
 from typing import Any
+from uuid import UUID
 
 import orjson
 import structlog
@@ -99,6 +100,8 @@ def _is_private(key: str) -> bool:
 def _clean(value: Any) -> Any:
     if isinstance(value, str):
         return _without_private_shapes(value)
+    if isinstance(value, UUID):  # asyncpg's own kind would be written as "UUID('…')"
+        return str(value)
     if isinstance(value, Mapping):
         return {k: _MASK if _PRIVATE_KEYS.search(str(k)) else _clean(v) for k, v in value.items()}
     if isinstance(value, list | tuple):

@@ -6,6 +6,7 @@ import sys
 from typing import Any
 
 import pytest
+from asyncpg.pgproto.pgproto import UUID as DriversUUID
 
 from shared.observability.logging import redact
 
@@ -72,3 +73,9 @@ logging.getLogger("sqlalchemy").warning("INSERT ('kopi susu')")
     assert second["logger"] == "sqlalchemy"
     assert "kopi susu" not in lines
     assert KEY not in lines
+
+
+def test_an_id_from_the_database_is_written_like_any_other() -> None:
+    send_id = "01a2ad37-8337-7679-9914-b7c1a426cfa8"
+    line = redact(None, "info", {"event": "send_ended", "send_id": DriversUUID(send_id)})
+    assert line["send_id"] == send_id
