@@ -1,15 +1,16 @@
 """Debian's Chromium, driven by Playwright, and what went wrong on a page."""
 
 import os
+import shutil
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from pathlib import Path
 from typing import Any
 
 import pytest
 from playwright.async_api import Browser, FilePayload, Page, async_playwright
 
-CHROMIUM = Path("/usr/bin/chromium")
+CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium")
+"""The same engine; the whole browser also draws its own toolbar for each window."""
 PATIENCE = 30_000
 """Milliseconds for what the whole platform has to do first."""
 _ARGUMENTS = (
@@ -24,7 +25,7 @@ _ARGUMENTS = (
 @asynccontextmanager
 async def open_browser() -> AsyncIterator[Browser]:
     """One browser; skips where none is installed."""
-    if not CHROMIUM.exists():
+    if CHROMIUM is None:
         pytest.skip("chromium is not installed")
     sandbox = ["--no-sandbox"] if os.geteuid() == 0 else []
     async with async_playwright() as playwright:
