@@ -270,9 +270,9 @@ class HostileShop:
 
     async def audit(self) -> None:
         """What the auditor sees of this shop; nobody hurries to finish its work."""
-        broken = await audit_database(
-            self.connection, tenants=[self.desk.tenant], bounds=Bounds(lease=timedelta(days=99))
-        )
+        bounds = Bounds(lease=timedelta(days=99))
+        async with self.desk.db.admin() as connection:  # which has the rules' plans already
+            broken = await audit_database(connection, tenants=[self.desk.tenant], bounds=bounds)
         assert not broken, "\n".join(map(str, broken))
 
     async def _check_stock(self) -> None:

@@ -10,14 +10,16 @@ import asyncpg
 from ai_platform.audit.rules import Violation
 
 _COLUMNS = """
-    SELECT c.table_name, c.column_name, c.data_type FROM information_schema.columns c
-    JOIN information_schema.tables t USING (table_schema, table_name)
-    WHERE c.table_schema = 'public' AND t.table_type = 'BASE TABLE'
-      AND (c.table_name = 'tenants' OR EXISTS (
-          SELECT FROM information_schema.columns o WHERE o.table_schema = c.table_schema
-          AND o.table_name = c.table_name AND o.column_name = 'tenant_id'))
-    ORDER BY c.table_name, c.ordinal_position
+    SELECT t.relname AS table_name, c.attname AS column_name,
+           CASE WHEN c.attndims > 0 THEN 'ARRAY' ELSE format_type(c.atttypid, NULL) END AS data_type
+    FROM pg_class t JOIN pg_attribute c ON c.attrelid = t.oid
+    WHERE t.relnamespace = 'public'::regnamespace AND t.relkind IN ('r', 'p')
+      AND c.attnum > 0 AND NOT c.attisdropped
+      AND (t.relname = 'tenants' OR EXISTS (
+          SELECT FROM pg_attribute o WHERE o.attrelid = t.oid AND o.attname = 'tenant_id'))
+    ORDER BY t.relname, c.attnum
     """
+"""Not by ``information_schema``, which takes longer for this than all the rules together."""
 _TEXTS = frozenset({"text", "jsonb", "ARRAY", "character varying"})
 _PRIVATE = """
     SELECT body FROM messages WHERE tenant_id = ANY($1) AND body IS NOT NULL

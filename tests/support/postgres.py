@@ -28,6 +28,11 @@ _PASSWORD = "platform-tests"
 _MEMORY = Path("/dev/shm")
 _ROOM = 4 << 30
 """Bytes that must be free there."""
+_AS_NEW = """
+    CLOSE ALL; SET SESSION AUTHORIZATION DEFAULT; RESET ALL; UNLISTEN *;
+    SELECT pg_advisory_unlock_all(); DISCARD TEMP
+"""
+"""``DISCARD ALL`` but for statements and their plans, which are most of what an audit costs."""
 
 _idle: dict[str, list[asyncpg.Connection]] = {}
 """By address, connections that wait for the next look into a database: opening one costs ten times
@@ -88,9 +93,14 @@ class TestDatabase:
 
     async def jump(self, seconds: float) -> None:
         """Move this database's clock, as seen by every due time and lease."""
+        clock = f"SELECT clock_timestamp() + interval '{seconds} seconds'"
+        if clock == await self.fetchval(
+            "SELECT prosrc FROM pg_proc WHERE proname = 'platform_now'"
+        ):
+            return  # a new function costs every connection its plans
         await self.execute(
             "CREATE OR REPLACE FUNCTION platform_now() RETURNS timestamptz LANGUAGE sql STABLE AS "
-            f"$$SELECT clock_timestamp() + interval '{seconds} seconds'$$"
+            f"$${clock}$$"
         )
 
 
@@ -102,11 +112,11 @@ async def _connection(url: str) -> AsyncIterator[asyncpg.Connection]:
     while kept and (connection is None or connection.is_closed()):
         connection = kept.pop()
     if connection is None or connection.is_closed():
-        connection = await asyncpg.connect(plain(url), statement_cache_size=0)
+        connection = await asyncpg.connect(plain(url), statement_cache_size=500)
     try:
         yield connection
         if url in _idle and not connection.is_in_transaction():
-            await connection.execute("DISCARD ALL")
+            await connection.execute(_AS_NEW)
             _idle[url].append(connection)
             return
     except BaseException:
