@@ -313,7 +313,7 @@ class Bench:
     def cpu(self) -> float:
         """Seconds that our services and the database have used so far."""
         pids = [process.pid for process in self.platform.processes.values()]
-        return cpu_seconds([*pids, self.platform.postgres_pid])
+        return cpu_seconds([*pids, self.platform.postgres.pid])
 
     def watch_memory(self) -> "Memory":
         return Memory([self.platform.processes[name].pid for name in WORKERS])

@@ -75,9 +75,7 @@ class InFlight:
             server = await entered.enter_async_context(
                 PostgresForTests(private=True, embedded=True)
             )
-            assert server.server is not None
-            assert server.server.process is not None
-            postmaster = server.server.process.pid
+            postmaster = server.pid
             quick = await entered.enter_async_context(model_and_waha(0))
             for http in (False, True):
                 options.say(f"memory of {load.turns} waiting turns, {_client(http)}")

@@ -9,10 +9,12 @@ from pathlib import Path
 
 from bench.load import Measured, closed_loop, paced, wrk
 from bench.machine import CpuMeter
-from bench.platform import Platform, Process, serve_peer
+from bench.platform import Platform, Process, answers, serve_peer
 from bench.report import Row, percentile, ratios, row
 from bench.runner import Options, in_turn
 from bench.webhooks import SignedWebhooks
+from tests.support.ports import free_port
+from tests.support.postgres import PostgresForTests
 from tests.support.rabbitmq import RabbitForTests
 from tests.support.stack import until
 
@@ -71,7 +73,8 @@ class Ingest:
             "each group, then the sockets and both hashes of the body; the usual design, FastAPI "
             "and the ORM session; RabbitMQ, one publish and confirm per request. Ours is answered "
             "past ASGI, which no peer is; 'ours_by_asgi' is the same gateway without that. 'floor' "
-            "is ASGI, a signature and one grouped row of two columns."
+            "is ASGI, a signature and one grouped row of two columns; 'inbox_alone' our two rows "
+            "and a signature without any HTTP server."
         )
         return rows
 
@@ -98,10 +101,11 @@ async def _servers(entered: AsyncExitStack, folder: Path, platform: Platform) ->
 
     return {
         "bare_asgi": await peer("bare_asgi", most=45_000),
-        "floor": await peer("group_commit", most=25_000, store=platform.postgres_pid),
+        "floor": await peer("group_commit", most=25_000, store=platform.postgres.pid),
+        "inbox_alone": await _inbox_alone(entered, folder, platform.webhook_secret),
         "ours": _ours(platform),
         "ours_by_asgi": await _ours_by_asgi(entered, folder / "by-asgi"),
-        "usual_design": await peer("usual_design", most=3_000, store=platform.postgres_pid),
+        "usual_design": await peer("usual_design", most=3_000, store=platform.postgres.pid),
         "rabbitmq_publish": await peer("rabbitmq_publish", most=4_000, store=broker.pid),
     }
 
@@ -113,7 +117,7 @@ def _ours(platform: Platform) -> Server:
         port=platform.port,
         requests=SignedWebhooks(path=platform.webhook_path, secret=platform.webhook_secret),
         most=25_000,
-        store=platform.postgres_pid,
+        store=platform.postgres.pid,
     )
 
 
@@ -124,6 +128,26 @@ async def _ours_by_asgi(entered: AsyncExitStack, folder: Path) -> Server:
     log = folder / "asgi.log"
     process, port = await serve_peer(entered, "gateway.main", log, platform.environment)
     return replace(_ours(platform), name="ours_by_asgi", process=process, port=port)
+
+
+async def _inbox_alone(entered: AsyncExitStack, folder: Path, secret: str) -> Server:
+    postgres = await entered.enter_async_context(PostgresForTests(private=True, embedded=True))
+    port, database = free_port(), await postgres.database()
+    process = Process(
+        ["-m", "bench.peers.inbox_alone", str(port)],
+        folder / "inbox_alone.log",
+        {"BENCH_SECRET": secret, "DATABASE_URL": database.url},
+    )
+    entered.callback(process.stop)
+    await answers(process, port)
+    return Server(
+        name="inbox_alone",
+        process=process,
+        port=port,
+        requests=SignedWebhooks(path="/", secret=secret),
+        most=30_000,
+        store=postgres.pid,
+    )
 
 
 Runs = dict[tuple[str, int], list[Run]]
@@ -196,6 +220,7 @@ def _closed_rows(runs: Runs) -> list[Row]:
                 ratios(cpu["floor"], cpu["bare_asgi"]),
                 better="lower",
             ),
+            row(f"{prefix}.vs_inbox_alone", ratios(rate["ours"], rate["inbox_alone"])),
             row(f"{prefix}.vs_floor", ratios(rate["ours"], rate["floor"])),
             row(f"{prefix}.vs_usual_design", ratios(rate["ours"], rate["usual_design"]), goal=12),
             row(
@@ -206,7 +231,7 @@ def _closed_rows(runs: Runs) -> list[Row]:
         ]
         rows += [
             row(f"{prefix}.{other}_vs_{peer}", ratios(rate[other], rate[peer]))
-            for other in ("floor", "ours_by_asgi")
+            for other in ("floor", "inbox_alone", "ours_by_asgi")
             for peer in ("bare_asgi", "usual_design", "rabbitmq_publish")
         ]
         for name, each in of.items():

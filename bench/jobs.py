@@ -499,7 +499,7 @@ async def _ours(
         headers=[("Authorization", f"Bearer {platform.api_key}")],
         client="same_call",
         services=[platform.processes["gateway"], worker],
-        stores=[platform.postgres_pid, redis.pid, *([broker.pid] if broker else [])],
+        stores=[platform.postgres.pid, redis.pid, *([broker.pid] if broker else [])],
         database=platform.database,
     )
 
@@ -508,8 +508,6 @@ async def _floor(
     entered: AsyncExitStack, folder: Path, urls: Mapping[str, str], system_prompt: str
 ) -> Engine:
     postgres = await entered.enter_async_context(PostgresForTests(private=True, embedded=True))
-    assert postgres.server is not None
-    assert postgres.server.process is not None
     database = await postgres.database()
     environment = {
         "DATABASE_URL": database.url,
@@ -530,7 +528,7 @@ async def _floor(
         headers=[],
         client="same_call",
         services=[api, worker],
-        stores=[postgres.server.process.pid],
+        stores=[postgres.pid],
         database=database,
     )
 

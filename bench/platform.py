@@ -160,14 +160,6 @@ class Platform:
     def stop(self, name: str) -> None:
         self.processes.pop(name).stop()
 
-    @property
-    def postgres_pid(self) -> int:
-        """The postmaster, whose children are the backends."""
-        server = self.postgres.server
-        assert server is not None
-        assert server.process is not None
-        return server.process.pid
-
     def _stop_all(self) -> None:
         for service in list(self.processes):
             self.stop(service)

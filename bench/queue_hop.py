@@ -211,9 +211,7 @@ async def _engines(folder: Path) -> AsyncIterator[Mapping[str, Engine]]:
     async with AsyncExitStack() as entered:
         postgres = await entered.enter_async_context(PostgresForTests(private=True, embedded=True))
         broker = entered.enter_context(RabbitForTests(private=True))
-        assert postgres.server is not None
-        assert postgres.server.process is not None
-        server = postgres.server.process.pid
+        server = postgres.pid
         stores = {
             "postgresql": (server,),
             "rabbitmq": (server, broker.pid),

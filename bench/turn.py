@@ -104,14 +104,12 @@ class Turn:
         with ExitStack() as entered:
             redis = entered.enter_context(RedisForTests(private=True))
             async with PostgresForTests(private=True, embedded=True) as server:
-                assert server.server is not None
-                assert server.server.process is not None
                 db = await server.database()
                 settings = settings_for(db, redis)
                 async with open_worker(settings, FakeChatModel()) as worker:
                     shop = await a_shop(db)
                     await fill_catalogue(worker, shop)
-                    bench = _Bench(db, worker, shop, server.server.process.pid)
+                    bench = _Bench(db, worker, shop, server.pid)
                     measured = await bench.measure(options)
         measured += await _against_langgraph(options)
         options.notes[self.name] = (

@@ -187,6 +187,13 @@ class PostgresForTests:
         assert self._folder is not None, "a given server is not ours"
         return self._folder
 
+    @property
+    def pid(self) -> int:
+        """The postmaster, whose children are the backends."""
+        assert self.server is not None, "a given server is not our child"
+        assert self.server.process is not None
+        return self.server.process.pid
+
     async def __aenter__(self) -> Self:
         self._prefix = f"aip_{uuid4().hex[:10]}"
         self._made: dict[str, TestDatabase] = {}
