@@ -20,7 +20,7 @@ from shared.config.settings import DatabaseSettings
 from shared.kernel.errors import Unavailable
 from shared.messaging.port import Queue, Waker
 from shared.persistence.begun import DRIVER_ERRORS, BeginningConnection, driver_of
-from shared.persistence.pool import FairPool
+from shared.persistence.pool import FairPool, check_in, check_out
 
 _GOODBYE_SECONDS = 2.0
 _STATEMENTS_KEPT = 300
@@ -210,7 +210,7 @@ async def connection(engine: AsyncEngine, settings: str = "") -> AsyncIterator[A
 async def _begin(engine: AsyncEngine, settings: str) -> AsyncConnection:
     """A connection with a transaction begun; those of the pool that died are thrown away."""
     while True:
-        opened = await engine.connect()
+        opened = await check_out(engine)
         driver = driver_of(opened)
         had_worked = driver.was_used
         try:
@@ -250,7 +250,7 @@ async def _tidy(opened: AsyncConnection) -> None:
 
 async def _close(opened: AsyncConnection) -> None:
     try:
-        await opened.close()
+        await check_in(opened)
     except DBAPIError as error:
         if not is_disconnect(error):
             raise

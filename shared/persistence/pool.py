@@ -6,9 +6,11 @@ wait until they give up while others are served again and again.
 """
 
 import asyncio
+import time
 from collections import deque
-from typing import TypeVar
+from typing import Any, TypeVar
 
+from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine
 from sqlalchemy.pool import AsyncAdaptedQueuePool
 from sqlalchemy.util import await_only
 from sqlalchemy.util.queue import AsyncAdaptedQueue, Empty, Full
@@ -32,6 +34,10 @@ class FairQueue(AsyncAdaptedQueue[T]):
 
     def qsize(self) -> int:
         return len(self._items)
+
+    def peek(self) -> T:
+        """What `get` would give. Raises `IndexError`."""
+        return self._items[-1 if self.use_lifo else 0]
 
     def put(self, item: T, block: bool = True, timeout: float | None = None) -> None:
         self.put_nowait(item)
@@ -74,3 +80,40 @@ class FairPool(AsyncAdaptedQueuePool):
     """Connections in the order in which they were asked for."""
 
     _queue_class = FairQueue  # type: ignore[assignment]  # it is generic over its items
+    _pool: FairQueue[Any]
+
+    def has_one_ready(self) -> bool:
+        """Whether the next connection is there, and need not be opened anew within a second."""
+        if self._pool.empty():
+            return False
+        entry = self._pool.peek()
+        is_old = 0 <= self._recycle < time.time() + 1 - entry.starttime
+        return not (is_old or entry._is_hard_or_soft_invalidated())
+
+    def has_room(self) -> bool:
+        """Whether a connection that comes back now is kept, and not closed."""
+        return not self._pool.full()
+
+
+async def check_out(engine: AsyncEngine) -> AsyncConnection:
+    """``engine.connect()``, without its greenlet where nothing is waited for: those of this and of
+    `check_in` were a twentieth of a message's way through the queue."""
+    if _pool_of(engine).has_one_ready():
+        return AsyncConnection(engine, engine.sync_engine.connect())
+    return await engine.connect()
+
+
+async def check_in(opened: AsyncConnection) -> None:
+    """``opened.close()``, likewise."""
+    plain = opened.sync_connection
+    assert plain is not None
+    if plain.get_transaction() is None and _pool_of(opened.engine).has_room():
+        plain.close()
+    else:
+        await opened.close()
+
+
+def _pool_of(engine: AsyncEngine) -> FairPool:
+    pool = engine.pool
+    assert isinstance(pool, FairPool)
+    return pool
