@@ -97,10 +97,9 @@ class PostgresWaker:
         self._wanted.clear()
         queues = list(self._pending)
         self._pending.clear()
+        notify = "".join(f"NOTIFY {_CHANNEL}, '{queue.value}';" for queue in queues)
         try:
-            await connection.execute(
-                "SELECT pg_notify($1, name) FROM unnest($2::text[]) AS name", _CHANNEL, queues
-            )
+            await connection.execute(notify or "SELECT")  # woken for nothing: has it ended?
         except BaseException:
             self._pending.update(queues)
             self._wanted.set()

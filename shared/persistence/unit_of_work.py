@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Sequence
+from functools import partial
 from types import TracebackType
 from typing import Any, Self
 from uuid import UUID
@@ -25,15 +26,17 @@ _FINISH_ALL = Prepared(
     ORDER BY c.place
     """
 )
-_CLOSE = Prepared(
-    """
-    WITH told AS (
+_EVENTS = """
+    told AS (
         INSERT INTO domain_events (id, tenant_id, name, version, body, occurred_at)
         SELECT e.id, e.tenant_id, e.name, e.version, e.body, e.occurred_at
         FROM jsonb_to_recordset(:events) AS e (
             id uuid, tenant_id uuid, name text, version smallint, body jsonb,
             occurred_at timestamptz)
-    ), wanted AS MATERIALIZED (
+    )
+"""
+_WORK_AND_CLAIM = """
+    wanted AS MATERIALIZED (
         SELECT enqueue_task(
             t.id, :tenant, t.queue, t.kind, t.key, t.payload, t.available_at,
             make_interval(secs => t.delay), t.priority, t.ordering_key, t.position) AS id
@@ -44,15 +47,14 @@ _CLOSE = Prepared(
     SELECT count(wanted.id) AS wanted,
            CASE WHEN :claim IS NOT NULL THEN finish_task(:claim, :generation, :lease) END AS finish
     FROM wanted
-    """,
-    events=JSONB,
-    tasks=JSONB,
-    tenant=PG_UUID,
-    claim=PG_UUID,
-    generation=BigInteger,
-    lease=PG_UUID,
+"""
+_closing = partial(
+    Prepared, tasks=JSONB, tenant=PG_UUID, claim=PG_UUID, generation=BigInteger, lease=PG_UUID
 )
+_CLOSE = _closing(f"WITH {_EVENTS}, {_WORK_AND_CLAIM}", events=JSONB)
 """What a transaction ends with, in one statement: its events, its work, and its claim."""
+_CLOSE_WITHOUT_EVENTS = _closing(f"WITH {_WORK_AND_CLAIM}")
+"""An insert opens its table and its policy also for no row."""
 
 
 class Transaction:
@@ -153,7 +155,8 @@ class Transaction:
             "tasks": [_task_row(task, next(ids)) for task in self._tasks],
             "tenant": self.tenant_id,
         }
-        [closed] = await _CLOSE.fetch(self.connection, values | _claim_values(claim))
+        statement = _CLOSE if self._events else _CLOSE_WITHOUT_EVENTS
+        [closed] = await statement.fetch(self.connection, values | _claim_values(claim))
         self._events.clear()
         self._tasks.clear()
         if claim is not None:
