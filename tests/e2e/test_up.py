@@ -34,6 +34,11 @@ _FACTS = {
     "webhook_secret",
     "channel_id",
 }
+_NO_PAUSES = {
+    "MESSAGE_BUFFER_INITIAL_DELAY": "0.3",
+    "SEND_PACE_SECONDS": "0",
+    "TYPING_SECONDS_PER_CHARACTER": "0",
+}
 
 
 def _status(url: str, key: str | None = None) -> int:
@@ -123,7 +128,7 @@ def used(first_run: FirstRun, folder: Path) -> Path:
 @pytest.fixture(scope="module")
 def platform(first_run: FirstRun, folder: Path) -> Iterator[Up]:
     """A run that tests may look at and may not stop; after them it has kept every promise."""
-    with Up(_copy(first_run, folder)) as up:
+    with Up(_copy(first_run, folder), env=_NO_PAUSES) as up:
         yield up.ready()
         _assert_audited(up.data_dir)
 
