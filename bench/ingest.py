@@ -58,12 +58,11 @@ class Ingest:
     title = "Ingest: signed webhook of 1.5 KB, answered after its commit (fsync on)"
 
     async def run(self, options: Options) -> list[Row]:
-        async with AsyncExitStack() as entered:
-            platform = await entered.enter_async_context(
-                Platform(options.folder, settings={"SEND_PACE_SECONDS": "0"})
-            )
-            servers = await _servers(entered, options.folder, platform)
-            runs = await _closed_loops(servers, options)
+        async with Platform(options.folder, settings={"SEND_PACE_SECONDS": "0"}) as platform:
+            async with AsyncExitStack() as entered:
+                servers = await _servers(entered, options.folder, platform)
+                runs = await _closed_loops(servers, options)
+            os.sync()  # the peers' gigabytes shall not be written in our time; our backlog stays
             rows = _closed_rows(runs)
             rows.append(await _unaccounted(platform, runs))
             rows += await _paced(platform, servers["ours"], options)
