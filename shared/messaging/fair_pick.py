@@ -79,7 +79,7 @@ def fair_pick(
             SELECT b.place, row_number() OVER () AS tenant_rank FROM (
                 SELECT q.ctid AS place FROM queue_messages q
                 WHERE q.queue = :queue AND q.tenant_id = t.tenant_id AND {wanted}
-                ORDER BY q.priority DESC, q.available_at, q.id
+                ORDER BY q.priority DESC, q.available_at, uuid_send(q.id)
                 LIMIT (SELECT 2 * (({limit} - 1) / count(*) + 1) FROM tenants_due)
             ) b
         ) d

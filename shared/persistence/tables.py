@@ -134,7 +134,7 @@ queue_messages = Table(
         "tenant_id",
         text("priority DESC"),
         "available_at",
-        "id",
+        text("uuid_send(id)"),  # in the id's order, and of no use for finding a row by its id
     ),
     Index(
         "ix_queue_messages_ordering",

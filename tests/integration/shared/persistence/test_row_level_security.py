@@ -219,7 +219,13 @@ async def test_every_table_of_tenants_has_the_wall(test_database: TestDatabase) 
 
 
 async def test_every_tenants_policy_compares_the_tenant(test_database: TestDatabase) -> None:
-    own = "= (NULLIF(current_setting('app.tenant'::text, true), ''::text))::uuid)"
+    tenant = "(NULLIF(current_setting('app.tenant'::text, true), ''::text))::uuid"
+    own, asked_once = f"= {tenant})", f'(tenant_id = ( SELECT {tenant} AS "nullif"))'
+    seen = {
+        "jobs": asked_once,
+        "job_attempts": asked_once,
+        "queue_messages": f"({asked_once} IS TRUE)",
+    }
     rows = await test_database.fetch(
         "SELECT tablename, roles::text[], qual, with_check FROM pg_policies"
         " WHERE policyname = 'tenant'"
@@ -229,7 +235,7 @@ async def test_every_tenants_policy_compares_the_tenant(test_database: TestDatab
         column = "id" if row["tablename"] == "tenants" else "tenant_id"
         assert row["roles"] == [RUNTIME]
         assert row["with_check"] == f"({column} {own}", row["tablename"]
-        assert row["qual"] == f"({column} {own}", row["tablename"]
+        assert row["qual"] == seen.get(row["tablename"], f"({column} {own}"), row["tablename"]
 
 
 async def test_every_foreign_key_leads_with_the_tenant(test_database: TestDatabase) -> None:
