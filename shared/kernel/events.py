@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field, fields
 from datetime import datetime
+from functools import cache
 from typing import Any, ClassVar
 from uuid import UUID
 
@@ -20,8 +21,13 @@ class DomainEvent:
 
     def body(self) -> dict[str, Any]:
         """The event's own plain values, as JSON knows them."""
-        common = {"tenant_id", "occurred_at"}
-        return {f.name: _plain(getattr(self, f.name)) for f in fields(self) if f.name not in common}
+        kind: type = type(self)
+        return {name: _plain(getattr(self, name)) for name in _own_fields(kind)}
+
+
+@cache
+def _own_fields(kind: type) -> list[str]:
+    return [each.name for each in fields(kind) if each.name not in ("tenant_id", "occurred_at")]
 
 
 def _plain(value: Any) -> Any:

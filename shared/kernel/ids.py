@@ -14,9 +14,16 @@ SendId = NewType("SendId", UUID)
 InboxId = NewType("InboxId", UUID)
 
 _62_BITS = (1 << 62) - 1
+_VERSION_7 = 0x7 << 76 | 0b10 << 62
+"""With the variant."""
 
 _lock = threading.Lock()
 _last = 0
+_chance: list[int] = []
+"""Random bits in store: the kernel is asked for many ids at once. No child gets its parent's."""
+_IN_STORE = 256
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_chance.clear)
 
 
 def new_id() -> UUID:
@@ -42,10 +49,10 @@ def new_id_numbers(count: int) -> list[int]:
         milliseconds, rest = divmod(time.time_ns(), 1_000_000)
         stamp = max((milliseconds << 12) | (rest * 4096 // 1_000_000), _last + 1)
         _last = stamp + count - 1
-    random = struct.unpack(f"={count}Q", os.urandom(8 * count))
-    return [_uuid7(stamp + number, bits) for number, bits in enumerate(random)]
-
-
-def _uuid7(stamp: int, bits: int) -> int:
-    value = ((stamp >> 12) << 80) | (0x7 << 76) | ((stamp & 0xFFF) << 64) | (0b10 << 62)
-    return value | (bits & _62_BITS)
+        if len(_chance) < count:
+            more = max(count, _IN_STORE)
+            _chance.extend(struct.unpack(f"={more}Q", os.urandom(8 * more)))
+        return [
+            (each >> 12) << 80 | (each & 0xFFF) << 64 | _VERSION_7 | _chance.pop() & _62_BITS
+            for each in range(stamp, stamp + count)
+        ]

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 from uuid import UUID
 
 from shared.kernel.ids import TenantId
+from shared.kernel.record import record
 
 if TYPE_CHECKING:
     from shared.persistence.unit_of_work import Transaction
@@ -25,7 +26,7 @@ class Queue(StrEnum):
     WA_MESSAGES = "wa_messages"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@record
 class Task:
     """Work to enqueue in a unit of work.
 
@@ -47,7 +48,7 @@ class Task:
     position: int = 0
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@record
 class Claim:
     """A row that a worker has leased. ``generation`` is the one it saw."""
 

@@ -10,7 +10,8 @@ import re
 import sys
 from collections.abc import Callable, Mapping, MutableMapping
 from contextvars import ContextVar
-from functools import lru_cache
+from datetime import UTC, datetime
+from functools import lru_cache, partial
 from typing import Any
 from uuid import UUID
 
@@ -37,6 +38,7 @@ _PRIVATE_SHAPES = (
     re.compile(r"(?<![\w-])\+?\d[\d\s().-]{7,}\d(?![\w-])"),
 )
 _SAFE_NAMES = frozenset({"event", "level", "timestamp", "logger", "service", "exc_type"})
+_HARMLESS = frozenset({int, float, bool, type(None)})
 _ID_KEYS = re.compile(r"(^|_)id$|^(queue|kind|key|state|outcome|code|error|tenant|route)$")
 
 
@@ -44,10 +46,8 @@ def configure(service: str, settings: ObservabilitySettings) -> None:
     """Set up structlog and the standard library's logging for this process, once."""
     shared: list[structlog.typing.Processor] = [
         structlog.contextvars.merge_contextvars,
-        _with_request_id,
         structlog.processors.add_log_level,
-        structlog.processors.TimeStamper(fmt="iso", utc=True),
-        _with_service(service),
+        partial(_stamp, service),
         _exception_type,
         redact,
     ]
@@ -87,7 +87,9 @@ def redact(_: Any, __: str, event: MutableMapping[str, Any]) -> MutableMapping[s
             continue
         if _is_private(key):
             event[key] = _MASK
-        else:
+        elif type(value) is str:
+            event[key] = _without_private_shapes(value)
+        elif type(value) not in _HARMLESS:
             event[key] = _clean(value)
     return event
 
@@ -111,24 +113,22 @@ def _clean(value: Any) -> Any:
 
 @lru_cache(maxsize=1000)  # methods, routes, tenants: most of a line has been seen a moment ago
 def _without_private_shapes(value: str) -> str:
+    if value.isalnum() and not value.isdigit():  # as ids are: every shape has a sign, or no letter
+        return value
     for shape in _PRIVATE_SHAPES:
         value = shape.sub(_MASK, value)
     return value
 
 
-def _with_request_id(_: Any, __: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
-    request_id = REQUEST_ID.get()
-    if request_id is not None:
+def _stamp(
+    service: str, _: Any, __: str, event: MutableMapping[str, Any]
+) -> MutableMapping[str, Any]:
+    """When it was said, by which service, and in which request."""
+    event["timestamp"] = datetime.now(UTC).isoformat(timespec="microseconds")[:-6] + "Z"
+    event.setdefault("service", service)
+    if (request_id := REQUEST_ID.get()) is not None:
         event.setdefault("request_id", request_id)
     return event
-
-
-def _with_service(service: str) -> Callable[..., MutableMapping[str, Any]]:
-    def processor(_: Any, __: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
-        event.setdefault("service", service)
-        return event
-
-    return processor
 
 
 def _exception_type(_: Any, __: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
