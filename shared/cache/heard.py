@@ -13,7 +13,7 @@ class Heard:
 
     def __init__(self) -> None:
         self._messages: deque[bytes] = deque(maxlen=_BACKLOG)
-        self._woken = asyncio.Event()
+        self._woken: asyncio.Future[None] | None = None
         self.missed = False
         """Messages came quicker than they were taken, and the oldest are lost."""
 
@@ -21,15 +21,16 @@ class Heard:
         if len(self._messages) == _BACKLOG:
             self.missed = True
         self._messages.append(message)
-        self._woken.set()
+        self._wake()
 
     async def next(self, within: timedelta) -> bytes | None:
         """The next message; ``None`` after so much silence."""
         if not self._messages:
-            self._woken.clear()
-            timer = asyncio.get_running_loop().call_later(within.total_seconds(), self._woken.set)
+            loop = asyncio.get_running_loop()
+            timer = loop.call_later(within.total_seconds(), self._wake)
+            self._woken = loop.create_future()
             try:
-                await self._woken.wait()
+                await self._woken
             finally:
                 timer.cancel()
         return self._messages.popleft() if self._messages else None
@@ -39,6 +40,10 @@ class Heard:
 
     async def __anext__(self) -> bytes:
         while not self._messages:
-            self._woken.clear()
-            await self._woken.wait()
+            self._woken = asyncio.get_running_loop().create_future()
+            await self._woken
         return self._messages.popleft()
+
+    def _wake(self) -> None:
+        if self._woken is not None and not self._woken.done():
+            self._woken.set_result(None)

@@ -2,12 +2,12 @@
 
 import asyncio
 from collections import defaultdict
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping, Sequence
-from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from contextlib import AbstractAsyncContextManager
 from datetime import timedelta
 from functools import partial
 from time import monotonic
-from typing import TypeVar
+from typing import Any, TypeVar
 
 import structlog
 from redis.asyncio import BlockingConnectionPool, Redis
@@ -31,6 +31,8 @@ _REST = 1.0
 """Seconds during which a server that failed is not asked again."""
 _RECONNECT = 0.5
 _FAILURES = (RedisError, OSError, asyncio.TimeoutError)
+_PUBLISH = b"*3\r\n$7\r\nPUBLISH\r\n$%d\r\n%b\r\n$%d\r\n%b\r\n"
+"""The command on the wire: redis-py's pipeline writes it word by word, in Python."""
 
 
 class RedisCache:
@@ -59,7 +61,7 @@ class RedisCache:
         self._redis = Redis(connection_pool=pool)
         self._prefix = prefix
         self._now = now
-        self._untold: list[tuple[str, bytes]] = []
+        self._untold: list[bytes] = []
         self._telling: asyncio.Task[None] | None = None
         self._away_until = 0.0
         self._is_away = False
@@ -89,7 +91,8 @@ class RedisCache:
         }
 
     async def publish(self, topic: str, message: bytes) -> None:
-        self._untold.append((self._prefix + topic, message))
+        name = (self._prefix + topic).encode()
+        self._untold.append(_PUBLISH % (len(name), name, len(message), message))
         if self._telling is None or self._telling.done():
             self._telling = asyncio.create_task(self._tell(), name="cache messages")
 
@@ -99,18 +102,25 @@ class RedisCache:
             told, self._untold = self._untold, []
             await self._ask(partial(self._send, told), None)
 
-    async def _send(self, told: Sequence[tuple[str, bytes]]) -> None:
-        async with self._redis.pipeline(transaction=False) as pipeline:
-            for topic, message in told:
-                pipeline.publish(topic, message)
-            await pipeline.execute()
+    async def _send(self, commands: Sequence[bytes]) -> None:
+        pool = self._redis.connection_pool
+        connection = await pool.get_connection()  # type: ignore[no-untyped-call] # redis-py's
+        try:
+            await connection.send_packed_command(b"".join(commands))
+            for _ in commands:
+                await connection.read_response()
+        except BaseException:  # the answers that are left would be the next user's
+            await connection.disconnect(nowait=True)
+            raise
+        finally:
+            await pool.release(connection)
 
     async def healthy(self) -> bool:
         self._away_until = 0.0
         return await self._ask(lambda: self._redis.ping(), False) is not False
 
     def subscribe(self, *topics: str) -> AbstractAsyncContextManager[Heard]:
-        return self._topics.heard([self._prefix + topic for topic in topics])
+        return _Subscription(self._topics, [self._prefix + topic for topic in topics])
 
     async def aclose(self) -> None:
         if self._telling is not None:
@@ -155,6 +165,7 @@ class _Topics:
         self, redis: Redis, note_away: Callable[[BaseException], None], always: str | None
     ) -> None:
         self._always = always
+        self._begin, _, self._end = (always or "").partition("*")
         self._redis = redis
         self._note_away = note_away
         self._listeners: defaultdict[str, set[Heard]] = defaultdict(set)
@@ -164,35 +175,32 @@ class _Topics:
         self._reading: asyncio.Task[None] | None = None
         self._changes: Gathered[None, None, None] = Gathered(self._change)
 
-    @asynccontextmanager
-    async def heard(self, names: Sequence[str]) -> AsyncIterator[Heard]:
-        """The messages of these topics from now on."""
-        heard = Heard()
+    async def join(self, heard: Heard, names: Sequence[str]) -> None:
+        """Give it the messages of these topics from now on."""
         for name in names:
             self._listeners[name].add(heard)
-        try:
-            await self._agree(names)
-            yield heard
-        finally:
-            for name in names:
-                self._listeners[name].discard(heard)
-                if not self._listeners[name]:
-                    del self._listeners[name]
-            await self._agree(names)
+        if self._must_tell(names):
+            await self._changes.one(None, None)
+
+    async def leave(self, heard: Heard, names: Sequence[str]) -> None:
+        for name in names:
+            self._listeners[name].discard(heard)
+            if not self._listeners[name]:
+                del self._listeners[name]
+        if self._must_tell(names):
+            await self._changes.one(None, None)
 
     async def aclose(self) -> None:
         if self._reading is not None:
             await end([self._reading])
         await self._drop(self._pubsub)
 
-    async def _agree(self, names: Iterable[str]) -> None:
-        """Let the server know who listens to these now, unless it tells us of them anyway."""
-        if self._pubsub is None or not all(map(self._is_always_heard, names)):
-            await self._changes.one(None, None)
+    def _must_tell(self, names: Sequence[str]) -> bool:
+        """Whether the server has to know who listens to these: of some it tells us anyway."""
+        return self._pubsub is None or not all(map(self._is_always_heard, names))
 
     def _is_always_heard(self, name: str) -> bool:
-        begin, _, end = (self._always or "").partition("*")
-        return self._always is not None and name.startswith(begin) and name.endswith(end)
+        return bool(self._always) and name.startswith(self._begin) and name.endswith(self._end)
 
     async def _change(self, _: None, wishes: Sequence[None]) -> Sequence[None]:
         wanted = {name for name in self._listeners if not self._is_always_heard(name)}
@@ -236,14 +244,38 @@ class _Topics:
                 await self._changes.one(None, None)
                 continue
             try:
-                # bounded, because a connection can die without a word
-                message = await pubsub.get_message(timeout=5.0)
+                await self._hand_out(pubsub)
             except _FAILURES:
                 await self._drop(pubsub)
-                continue
-            if message is not None:
-                for heard in self._listeners.get(message["channel"].decode(), ()):
-                    heard.put(message["data"])
+
+    async def _hand_out(self, pubsub: PubSub) -> None:
+        """Read from the connection itself: `PubSub.get_message` sets a timer for each message."""
+        connection: Any = pubsub.connection
+        while pubsub is self._pubsub:
+            told = await connection.read_response(push_request=True)
+            if told[0] in (b"message", b"pmessage"):
+                for heard in self._listeners.get(told[-2].decode(), ()):
+                    heard.put(told[-1])
+            else:
+                await pubsub.handle_message(told)  # type: ignore[no-untyped-call] # redis-py's
+
+
+class _Subscription:
+    def __init__(self, topics: _Topics, names: Sequence[str]) -> None:
+        self._topics = topics
+        self._names = names
+        self._heard = Heard()
+
+    async def __aenter__(self) -> Heard:
+        try:
+            await self._topics.join(self._heard, self._names)
+        except BaseException:
+            await self.__aexit__()
+            raise
+        return self._heard
+
+    async def __aexit__(self, *_: object) -> None:
+        await self._topics.leave(self._heard, self._names)
 
 
 async def _as_it_is(pushed: T) -> T:
