@@ -7,17 +7,21 @@ redirects, no proxies from the environment, and plain http only to hosts the ope
 
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
+from typing import TYPE_CHECKING
 
 import httpx2
 
 from shared.security.addresses import AddressRefused, AllowedHosts
+
+if TYPE_CHECKING:
+    from shared.security.transport import CheckedTransport
 
 _MOST_CONNECTIONS = 200
 
 
 def safe_transport(
     allow_hosts: Sequence[str], *, max_connections: int | None = _MOST_CONNECTIONS
-) -> httpx2.AsyncBaseTransport:
+) -> "CheckedTransport":
     """A transport that reaches public https addresses, and what ``allow_hosts`` lists.
 
     Requests raise `AddressRefused` for everything else, and wait for one another when there are

@@ -7,8 +7,7 @@ compiled, and a connection that the other side has ended tells so by itself.
 
 import asyncio
 import socket
-from collections.abc import AsyncIterator, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import AsyncIterator, Sequence
 from functools import lru_cache
 
 import aiohttp
@@ -56,25 +55,56 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         self._checked = lru_cache(maxsize=16)(self._check)
 
     async def handle_async_request(self, request: httpx2.Request) -> httpx2.Response:
-        url = self._checked(str(request.url))
         if self._session is not None:
             await _listened()
         limits = request.extensions.get("timeout", {})
-        with _as_httpx2():
+        answer = await self.send(
+            request.method,
+            str(request.url),
+            [
+                (name.decode(), value.decode())
+                for name, value in request.headers.raw
+                if name.lower() not in _NOT_PASSED_ON
+            ],
+            await request.aread(),
+            connect=limits.get("connect"),
+            read=limits.get("read"),
+        )
+        return httpx2.Response(
+            answer.status, headers=answer.headers, stream=answer, request=request
+        )
+
+    async def send(
+        self,
+        method: str,
+        address: str,
+        headers: Sequence[tuple[str, str]],
+        body: bytes,
+        *,
+        connect: float | None = None,
+        read: float | None = None,
+    ) -> "Answer":
+        """The same without httpx2's objects, which nearly double its cost; limits in seconds.
+
+        For callers that try again: a kept connection that has just ended may be taken for open.
+
+        Raises:
+            AddressRefused: the address is not allowed.
+            httpx2.TransportError: no answer came.
+        """
+        url = self._checked(address)
+        try:
             answer = await self._open_session().request(
-                request.method,
+                method,
                 url,
-                headers=[
-                    (name.decode(), value.decode())
-                    for name, value in request.headers.raw
-                    if name.lower() not in _NOT_PASSED_ON
-                ],
-                data=await request.aread() or None,
+                headers=headers,
+                data=body or None,
                 allow_redirects=False,
-                timeout=_timeout(limits.get("connect"), limits.get("read")),
+                timeout=_timeout(connect, read),
             )
-        told = [each for each in answer.raw_headers if each[0].lower() != b"content-encoding"]
-        return httpx2.Response(answer.status, headers=told, stream=_Body(answer), request=request)
+        except aiohttp.ClientError as error:
+            raise _as_httpx2(error) from error
+        return Answer(answer)
 
     async def aclose(self) -> None:
         if self._session is not None:
@@ -112,14 +142,36 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         return self._session
 
 
-class _Body(httpx2.AsyncByteStream):
+class Answer(httpx2.AsyncByteStream):
+    """One whose body is still to be read, which may raise `httpx2.TransportError`."""
+
     def __init__(self, answer: aiohttp.ClientResponse) -> None:
+        self.status = answer.status
         self._answer = answer
 
+    @property
+    def headers(self) -> list[tuple[bytes, bytes]]:
+        return [each for each in self._answer.raw_headers if each[0].lower() != b"content-encoding"]
+
+    async def read(self, most: int) -> bytes:
+        """The body, or its first ``most`` bytes; the answer is closed."""
+        body, content = bytearray(), self._answer.content
+        try:
+            while len(body) < most and not content.at_eof():
+                body += await content.readany()
+        except aiohttp.ClientError as error:
+            raise _as_httpx2(error) from error
+        finally:
+            if not self._answer.closed:
+                self._answer.close()
+        return bytes(body[:most])
+
     async def __aiter__(self) -> AsyncIterator[bytes]:
-        with _as_httpx2():
+        try:
             async for chunk in self._answer.content.iter_any():
                 yield chunk
+        except aiohttp.ClientError as error:
+            raise _as_httpx2(error) from error
 
     async def aclose(self) -> None:
         self._answer.close()  # a connection whose answer was read to its end is kept all the same
@@ -170,10 +222,6 @@ def _is_address(host: str) -> bool:
     return ":" in host or host.replace(".", "").isdigit()
 
 
-@contextmanager
-def _as_httpx2() -> Iterator[None]:
-    try:
-        yield
-    except aiohttp.ClientError as error:
-        kind = next(theirs for ours, theirs in _ERRORS if isinstance(error, ours))
-        raise kind(str(error) or type(error).__name__) from error
+def _as_httpx2(error: aiohttp.ClientError) -> httpx2.TransportError:
+    kind = next(theirs for ours, theirs in _ERRORS if isinstance(error, ours))
+    return kind(str(error) or type(error).__name__)

@@ -7,8 +7,6 @@ from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
 
-import httpx2
-
 import shared.jobs
 from llm_worker.application.services.processing_service import ProcessingService
 from llm_worker.domain.value_objects.provider import ProviderType
@@ -36,6 +34,7 @@ from shared.messaging.platform import Work, open_work
 from shared.messaging.port import Route
 from shared.security.crypto import KeyRing, WeakKey
 from shared.security.outbound import safe_transport
+from shared.security.transport import CheckedTransport
 
 _MARGIN = timedelta(minutes=1)
 """For what a job does before and after its models are asked."""
@@ -86,7 +85,7 @@ async def open_models(
         await factory.aclose()
 
 
-def model_transport(allow_hosts: Sequence[str]) -> httpx2.AsyncBaseTransport:
+def model_transport(allow_hosts: Sequence[str]) -> CheckedTransport:
     """The way to one provider: as many connections as there are calls, which
     LLM_PROVIDER_CONCURRENCY bounds. A call that waited for a connection here would be taken for a
     slow model, and enough of them would open its circuit."""

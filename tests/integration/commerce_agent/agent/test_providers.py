@@ -7,11 +7,11 @@ from datetime import timedelta
 from itertools import pairwise
 from typing import Any
 
-import httpx2
 import orjson
 import pytest
 import pytest_asyncio
 from pydantic import SecretStr
+from yarl import URL
 
 from commerce_agent.application.ports.shop_agent import (
     AgentUnavailable,
@@ -23,7 +23,9 @@ from commerce_agent.application.ports.shop_agent import (
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
+from shared.security.addresses import AllowedHosts
 from shared.security.outbound import safe_transport
+from shared.security.transport import CheckedTransport
 from tests.integration.llm_worker.conftest import KEY, Provider
 from tests.support.fake_llm import CallTools, FakeLlm, Fault, Say
 from tests.support.scripted_model import ScriptedModel
@@ -117,16 +119,15 @@ async def test_a_refused_key_defers_the_turn_and_is_told_to_nobody(
     assert KEY not in str(raised.value)
 
 
-class _OwnHosts(httpx2.AsyncHTTPTransport):
+class _OwnHosts(CheckedTransport):
     """Leads every provider's own address to the fake."""
 
     def __init__(self, llm: FakeLlm) -> None:
-        super().__init__()
+        super().__init__(AllowedHosts(["127.0.0.1"]), max_connections=None)
         self._port = llm.port
 
-    async def handle_async_request(self, request: httpx2.Request) -> httpx2.Response:
-        request.url = request.url.copy_with(scheme="http", host="127.0.0.1", port=self._port)
-        return await super().handle_async_request(request)
+    def _check(self, address: str) -> URL:
+        return URL(address).with_scheme("http").with_host("127.0.0.1").with_port(self._port)
 
 
 def _beginning(api: str, body: dict[str, Any]) -> bytes:

@@ -3,12 +3,14 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from operator import attrgetter
 from typing import Any
 
 from shared.kernel.ids import TenantId
+from shared.kernel.record import record
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@record
 class Attempt:
     """One call to a model that was begun, and which agent made it; the router counts as one."""
 
@@ -39,11 +41,11 @@ class RunRecord:
 
     @property
     def tokens_in(self) -> int:
-        return sum(attempt.tokens_in for attempt in self.attempts)
+        return sum(map(attrgetter("tokens_in"), self.attempts))
 
     @property
     def tokens_out(self) -> int:
-        return sum(attempt.tokens_out for attempt in self.attempts)
+        return sum(map(attrgetter("tokens_out"), self.attempts))
 
     @property
     def tokens(self) -> int:
@@ -51,10 +53,10 @@ class RunRecord:
 
     @property
     def cost_nanos(self) -> int:
-        return sum(attempt.cost_nanos for attempt in self.attempts)
+        return sum(map(attrgetter("cost_nanos"), self.attempts))
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@record
 class ProcessingRequest:
     """A prompt and how it is to be answered."""
 
@@ -68,7 +70,7 @@ class ProcessingRequest:
     """Time that is left for all of it."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@record
 class ProcessingResult:
     text: str = field(repr=False)
     tokens: int

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from operator import attrgetter
 from typing import Protocol
 
 from llm_worker.domain.entities.agent_config import DEFAULT_AGENTS, AgentConfig, AgentType
@@ -35,7 +36,7 @@ class Setup:
 
     def has(self, config_name: str, template_name: str | None) -> bool:
         """Whether there is a model and a template by these names."""
-        named = any(model.name == config_name for model in self.models)
+        named = config_name in map(attrgetter("name"), self.models)
         return (named or config_name in self.unusable) and (
             template_name is None or template_name in self.templates
         )

@@ -1,7 +1,7 @@
 """From a prompt to a checked answer: which models, which prompt, which agents."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import timedelta
 from typing import Any, Protocol
 
@@ -14,12 +14,13 @@ from llm_worker.application.ports.setups import Setup, Setups, setup_with
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.llm_selector import estimated_tokens
+from shared.kernel.record import record
 
 HISTORY = 50
 """How many of the last messages of a job's history an agent is shown."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@record
 class Agent:
     """One agent as it answers a run: its prompt, and the models to ask in their order."""
 

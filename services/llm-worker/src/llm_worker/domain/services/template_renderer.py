@@ -68,6 +68,8 @@ def render(body: str, variables: Mapping[str, Any]) -> str:
         TemplateValueInvalid: a value is no plain JSON.
         RenderedTooLong: the result would be.
     """
+    if _OPENING not in body and len(body) <= LONGEST_RENDERED:
+        return body
     parts = list(_parts(body))
     texts: dict[str, str | None] = {}
     for part in parts:

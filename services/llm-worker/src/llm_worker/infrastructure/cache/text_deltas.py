@@ -3,7 +3,7 @@
 import asyncio
 import re
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 
 from llm_worker.application.ports.jobs import RunningJob
 from llm_worker.infrastructure.llm.answers import MAX_ANSWER_CHARACTERS, strip_reasoning
@@ -55,12 +55,13 @@ class TextDeltas:
             await asyncio.sleep(_PAUSE)
 
 
-@asynccontextmanager
-async def text_deltas(cache: Cache, job: RunningJob) -> AsyncIterator[TextDeltas | None]:
+def text_deltas(cache: Cache, job: RunningJob) -> AbstractAsyncContextManager[TextDeltas | None]:
     """The stream of a job that wants one, told in the background."""
-    if not job.stream:
-        yield None
-        return
+    return _told(cache, job) if job.stream else nullcontext()
+
+
+@asynccontextmanager
+async def _told(cache: Cache, job: RunningJob) -> AsyncIterator[TextDeltas]:
     deltas = TextDeltas(cache, job)
     telling = asyncio.create_task(deltas.tell())
     try:

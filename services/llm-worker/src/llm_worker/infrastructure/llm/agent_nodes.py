@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import lru_cache
 from typing import Any, Literal, cast
 
 from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, SystemMessage
@@ -30,6 +31,8 @@ Monotonic = Callable[[], float]
 
 _NOT_SHOWN = frozenset({"history", "is_followup"})
 """What a job's context holds for the pipeline itself."""
+_system_message = lru_cache(maxsize=32)(SystemMessage)
+"""Most jobs have the same one as the last."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -80,9 +83,9 @@ class PipelineRun:
             ModelUnavailable: no model of its chain answers for the moment.
         """
         agent = self.agents[speaker]
-        told = [SystemMessage(agent.system_prompt + prompt), *messages]
+        told = [_system_message(agent.system_prompt + prompt), *messages]
         reply = await self.ask(speaker.value, agent, told, stream=self.stream)
-        shortest = min(config.min_answer_length for config in agent.models)
+        shortest = min([config.min_answer_length for config in agent.models])
         return checked_response(
             reply.answer.text,
             shortest,

@@ -7,13 +7,14 @@ So each *document*, a whole answer or one event of a stream, is judged before th
 
 import asyncio
 import re
-from collections.abc import AsyncIterable, AsyncIterator, Callable
+from collections.abc import AsyncIterable, AsyncIterator, Callable, Sequence
 from typing import Final, TypeAlias
 
 import httpx2
 import orjson
 
 from llm_worker.infrastructure.llm.response_validator import AnswerTooLarge
+from shared.security.transport import CheckedTransport
 
 DOCUMENT_BYTES: Final = 1 << 20
 """The longest answer that is kept fits, with six bytes for each character."""
@@ -33,13 +34,13 @@ _Reading: TypeAlias = Callable[[AsyncIterable[bytes]], AsyncIterator[bytes]]
 
 class BoundedTransport(httpx2.AsyncBaseTransport):
     """Passes on answers that are within the bounds, and of an error's page the beginning. ``inner``
-    announces no compression, like `shared.security.outbound.safe_transport`: bytes count as sent.
+    announces no compression: bytes count as sent.
 
     Raises:
         AnswerTooLarge: while the answer is read.
     """
 
-    def __init__(self, inner: httpx2.AsyncBaseTransport) -> None:
+    def __init__(self, inner: CheckedTransport) -> None:
         self._inner = inner
 
     async def handle_async_request(self, request: httpx2.Request) -> httpx2.Response:
@@ -47,6 +48,19 @@ class BoundedTransport(httpx2.AsyncBaseTransport):
         assert isinstance(response.stream, httpx2.AsyncByteStream)
         response.stream = _Body(response.stream, _reading(request, response))
         return response
+
+    async def post(self, address: str, headers: Sequence[tuple[str, str]], body: bytes) -> bytes:
+        """One whole answer, for a caller that keeps the time itself.
+
+        Raises:
+            httpx2.HTTPStatusError: the server's status is no success.
+        """
+        answer = await self._inner.send("POST", address, headers, body)
+        if 200 <= answer.status < 300:
+            return _judged(await answer.read(DOCUMENT_BYTES + 1))
+        request, page = httpx2.Request("POST", address), await answer.read(ERROR_BYTES)
+        told = httpx2.Response(answer.status, headers=answer.headers, content=page, request=request)
+        raise httpx2.HTTPStatusError(str(answer.status), request=request, response=told)
 
     async def aclose(self) -> None:
         await self._inner.aclose()
@@ -106,7 +120,7 @@ async def _events(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
     yield _judged(unfinished)
 
 
-def _judged(document: bytearray) -> bytes:
+def _judged(document: bytes | bytearray) -> bytes:
     if len(document) > DOCUMENT_PARTS:  # a shorter one cannot have too many
         frame = _JSON_TEXT.sub(b"", document)
         if len(document) > DOCUMENT_BYTES or sum(map(frame.count, b",\r\n")) > DOCUMENT_PARTS:

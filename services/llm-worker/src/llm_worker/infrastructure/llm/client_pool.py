@@ -15,10 +15,11 @@ from weakref import WeakKeyDictionary
 import httpx2
 
 from llm_worker.infrastructure.llm.bounded_transport import BoundedTransport
+from shared.security.transport import CheckedTransport
 
 C = TypeVar("C")
 
-Transport = Callable[[], httpx2.AsyncBaseTransport]
+Transport = Callable[[], CheckedTransport]
 """Makes the transport of one client; it decides which addresses may be reached."""
 
 

@@ -4,8 +4,7 @@ Counted in this process only, as its circuit breakers are, and for the same dest
 """
 
 import asyncio
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, nullcontext
+from contextlib import AbstractAsyncContextManager, nullcontext
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -42,34 +41,53 @@ class ConcurrencyLimiter:
         """For destinations that nobody calls at the moment."""
         self._places: dict[str, _Places] = {}
 
-    @asynccontextmanager
-    async def place(
+    def place(
         self, name: str, *, within: timedelta, waiting: Gauge | None = None
-    ) -> AsyncIterator[None]:
+    ) -> AbstractAsyncContextManager[None]:
         """Hold one of the destination's places while the block runs; ``waiting`` counts those who
         wait for one. Who is cancelled while waiting leaves nothing behind.
 
         Raises:
             ModelAtCapacity: none became free ``within`` that time.
         """
+        return _Place(self, name, within, waiting)
+
+    def _join(self, name: str) -> asyncio.Semaphore:
         places = self._places.get(name)
         if places is None:
             places = self._places[name] = _Places(asyncio.Semaphore(self.limit))
         places.users += 1
+        return places.free
+
+    def _leave(self, name: str) -> None:
+        places = self._places[name]
+        places.users -= 1
+        if not places.users:
+            del self._places[name]
+
+
+@dataclass(slots=True)
+class _Place:
+    limiter: ConcurrencyLimiter
+    name: str
+    within: timedelta
+    waiting: Gauge | None
+
+    async def __aenter__(self) -> None:
+        free = self.limiter._join(self.name)
+        if not free.locked():
+            await free.acquire()  # does not wait
+            return
         try:
-            if places.free.locked():
-                with nullcontext() if waiting is None else waiting.track_inprogress():
-                    await _freed(places.free, name, within)
-            else:
-                await places.free.acquire()  # does not wait
-            try:
-                yield
-            finally:
-                places.free.release()
-        finally:
-            places.users -= 1
-            if not places.users:
-                del self._places[name]
+            with nullcontext() if self.waiting is None else self.waiting.track_inprogress():
+                await _freed(free, self.name, self.within)
+        except BaseException:
+            self.limiter._leave(self.name)
+            raise
+
+    async def __aexit__(self, *_: object) -> None:
+        self.limiter._places[self.name].free.release()
+        self.limiter._leave(self.name)
 
 
 async def _freed(free: asyncio.Semaphore, name: str, within: timedelta) -> None:

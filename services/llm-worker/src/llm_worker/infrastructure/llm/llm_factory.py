@@ -6,11 +6,12 @@ its first model is made, because they cost seconds and most processes use one of
 
 import asyncio
 import os
+import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from hashlib import sha256
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, Protocol, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, cast
 
 import httpx2
 
@@ -61,6 +62,13 @@ class _Account:
     prepared: "dict[tuple[Any, ...], PreparedModel]" = field(default_factory=dict)
 
 
+class Ready(NamedTuple):
+    """What `LLMFactory.prepare` and `LLMFactory.account_digest` answer."""
+
+    model: "PreparedModel"
+    account: str
+
+
 class LLMFactory:
     """Makes models. One factory lives as long as its process; `aclose` ends its connections.
 
@@ -85,6 +93,9 @@ class LLMFactory:
         self._clients = ClientPool(transport)
         self._offline_model: BaseChatModel | None = None
         self._local: PreparedModel | None = None
+        self._ready: dict[int, tuple[LLMConfig, str, Ready]] = {}
+        """By the configuration's identity, with the key that it had."""
+        self._ready_until = 0.0
 
     def create(self, config: LLMConfig) -> "BaseChatModel":
         """Make the model that ``config`` describes. Needs a running event loop.
@@ -126,6 +137,21 @@ class LLMFactory:
             prepared[as_set] = PreparedModel(self.create(config))
         return prepared[as_set]
 
+    def ready(self, config: LLMConfig) -> Ready:
+        """Both at once, and for a second without working them out again; a new key counts at once.
+
+        Raises: as `create`.
+        """
+        if not config.provider.is_remote:
+            return Ready(self.prepare(config), "")
+        if (now := time.monotonic()) > self._ready_until:  # the pool must see who is in use
+            self._ready, self._ready_until = {}, now + 1
+        key, known = self._key(config), self._ready.get(id(config))
+        if known is None or known[1] != key:
+            made = Ready(self.prepare(config), self.account_digest(config))
+            known = self._ready[id(config)] = (config, key, made)
+        return known[2]
+
     async def load(self, provider: ProviderType) -> None:
         """Import what ``provider`` needs, in a thread: an SDK takes seconds the loop cannot spare.
 
@@ -150,6 +176,7 @@ class LLMFactory:
 
     async def aclose(self) -> None:
         """Close the connections of the running event loop."""
+        self._ready.clear()
         await self._clients.aclose()
 
     def _offline(self) -> "BaseChatModel":

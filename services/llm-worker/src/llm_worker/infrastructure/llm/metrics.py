@@ -1,30 +1,22 @@
 """What this process counts about its model calls. Labels name models and codes, never a key."""
 
-from dataclasses import dataclass
+from collections import defaultdict
+from collections.abc import Iterator
 from functools import cache
-from typing import Self
 
-from prometheus_client import Counter, Gauge, Histogram
+from prometheus_client import REGISTRY, Gauge, Histogram
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
+from prometheus_client.registry import Collector
 
 CIRCUIT_STATE = Gauge(
     "llm_circuit_state",
     "0 closed, 1 half open, 2 open; a circuit is provider, model and a digest of address and key",
     ["circuit"],
 )
-IN_FLIGHT = Gauge(
-    "llm_calls_in_flight",
-    "Calls under way; LLM_PROVIDER_CONCURRENCY bounds them for each provider, model and key",
-    ["provider", "model"],
-)
 WAITING = Gauge(
     "llm_calls_waiting",
     "Calls that wait until one of those in flight ends",
     ["provider", "model"],
-)
-CALLS = Counter(
-    "llm_calls_total",
-    "Attempts to call a model; the outcome is ok or the error's code",
-    ["provider", "model", "outcome"],
 )
 SECONDS = Histogram(
     "llm_call_seconds",
@@ -32,34 +24,61 @@ SECONDS = Histogram(
     ["provider", "model"],
     buckets=(0.1, 0.25, 0.5, 1, 2, 4, 8, 15, 30, 60, 120),
 )
-TOKENS = Counter(
-    "llm_tokens_total",
-    "Tokens read (in) and written (out)",
-    ["provider", "model", "direction"],
-)
 
 
-@dataclass(frozen=True, slots=True)
 class ModelMeters:
-    """What is counted for one model: finding the places costs a call more than counting there."""
+    """What is counted for one model, in plain numbers that are read when somebody asks: each of
+    the library's counters takes a lock and four calls."""
 
-    provider: str
-    model: str
-    in_flight: Gauge
-    waiting: Gauge
-    seconds: Histogram
-    tokens_in: Counter
-    tokens_out: Counter
+    def __init__(self, provider: str, model: str) -> None:
+        self.labels = [provider, model]
+        self.in_flight = self.tokens_in = self.tokens_out = 0
+        self.calls: defaultdict[str, int] = defaultdict(int)
+        self.waiting = WAITING.labels(provider, model)
+        self._seconds = SECONDS.labels(provider, model)
 
-    @classmethod
-    @cache  # as many as the metrics' registry keeps itself
-    def of(cls, provider: str, model: str) -> Self:
-        return cls(
-            provider=provider,
-            model=model,
-            in_flight=IN_FLIGHT.labels(provider, model),
-            waiting=WAITING.labels(provider, model),
-            seconds=SECONDS.labels(provider, model),
-            tokens_in=TOKENS.labels(provider, model, "in"),
-            tokens_out=TOKENS.labels(provider, model, "out"),
+    def count(self, outcome: str, seconds: float, tokens_in: int, tokens_out: int) -> None:
+        """One attempt that has ended."""
+        self.calls[outcome] += 1
+        self.tokens_in += tokens_in
+        self.tokens_out += tokens_out
+        self._seconds.observe(seconds)
+
+
+class _Models(Collector):
+    def __init__(self) -> None:
+        self.meters: list[ModelMeters] = []
+
+    def collect(self) -> Iterator[Metric]:
+        in_flight = GaugeMetricFamily(
+            "llm_calls_in_flight",
+            "Calls under way; LLM_PROVIDER_CONCURRENCY bounds those of a provider, model and key",
+            labels=["provider", "model"],
         )
+        calls = CounterMetricFamily(
+            "llm_calls_total",
+            "Attempts to call a model; the outcome is ok or the error's code",
+            labels=["provider", "model", "outcome"],
+        )
+        tokens = CounterMetricFamily(
+            "llm_tokens_total",
+            "Tokens read (in) and written (out)",
+            labels=["provider", "model", "direction"],
+        )
+        for each in self.meters:
+            in_flight.add_metric(each.labels, each.in_flight)
+            tokens.add_metric([*each.labels, "in"], each.tokens_in)
+            tokens.add_metric([*each.labels, "out"], each.tokens_out)
+            for outcome, count in list(each.calls.items()):
+                calls.add_metric([*each.labels, outcome], count)
+        yield from (in_flight, calls, tokens)
+
+
+_MODELS = _Models()
+REGISTRY.register(_MODELS)
+
+
+@cache  # as many as the metrics' registry keeps itself
+def meters_of(provider: str, model: str) -> ModelMeters:
+    _MODELS.meters.append(meters := ModelMeters(str(provider), model))
+    return meters

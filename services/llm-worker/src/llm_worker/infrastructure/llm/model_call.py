@@ -8,9 +8,10 @@ Conversations and jobs call models through here and in no other way; the SDKs' o
 import asyncio
 import random
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 from itertools import zip_longest
 from typing import TYPE_CHECKING, Any
 
@@ -40,7 +41,7 @@ from llm_worker.infrastructure.llm.circuit_breaker import (
 from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
 from llm_worker.infrastructure.llm.errors import ModelRefused, as_platform_error
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
-from llm_worker.infrastructure.llm.metrics import CALLS, ModelMeters
+from llm_worker.infrastructure.llm.metrics import meters_of
 from llm_worker.infrastructure.llm.pictures import seen_by
 from llm_worker.infrastructure.llm.prepared import (
     PreparedModel,
@@ -57,20 +58,21 @@ from llm_worker.infrastructure.llm.timeout import DeadlinePassed, LLMTimeoutErro
 from shared.config.settings import LlmSettings
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import DomainError, Unavailable
+from shared.kernel.record import record
 
 if TYPE_CHECKING:
     from langchain_core.tools import BaseTool
 
 log = structlog.get_logger()
 
-_FAIR_WAIT = timedelta(seconds=10)
+_FAIR_SECONDS = 10
 """A model that was given this long and said nothing is slow, however short the caller's time."""
 _MOST_TOKENS = 10_000_000
 """Of one call: no model reads or writes more, and the sums of a turn still fit their columns."""
 _REFUSALS = frozenset({"content_filter", "refusal", "safety"})
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@record
 class CallRecord:
     """What an answer cost and who gave it."""
 
@@ -195,7 +197,7 @@ class ModelCaller:
         tool_set = self._tool_sets.of(tools, must_call=must_call, by_schema=by_schema)
         retries = self._settings.llm_max_retries if max_retries is None else max_retries
         kept = [] if attempts is None else attempts
-        run = _Run(self, messages, tool_set, deadline, chat, retries, kept, speaker, stream)
+        run = _Run(self, list(messages), tool_set, deadline, chat, retries, kept, speaker, stream)
         failures: list[DomainError] = []
         for config, following in zip_longest(configs, configs[1:]):
             try:
@@ -206,8 +208,7 @@ class ModelCaller:
                 failures.append(error)
         raise _worst(failures)
 
-    def _circuit(self, config: LLMConfig) -> tuple[CircuitBreaker, RetryBudget]:
-        account = self._factory.account_digest(config)
+    def _circuit(self, config: LLMConfig, account: str) -> tuple[CircuitBreaker, RetryBudget]:
         breaker = self._registry.get_or_create(f"{config.provider}:{config.model}:{account}")
         return breaker, self._budgets.of(f"{config.provider}:{account}")
 
@@ -218,7 +219,7 @@ class _Run:
     def __init__(
         self,
         caller: ModelCaller,
-        messages: Sequence[BaseMessage],
+        messages: list[BaseMessage],
         tools: ToolSet,
         deadline: timedelta,
         chat: bool,
@@ -232,80 +233,65 @@ class _Run:
         self._all_attempts = attempts
         self._speaker = speaker
         self._stream = stream
-        self._messages = list(messages)
+        self._messages = messages
         self._tools = tools
         self._started = caller._monotonic()
         self._end = self._started + deadline.total_seconds()
         self._chat = chat
         self._attempts = 0
-        self._tokens = [0, 0]
+        self._tokens_in = self._tokens_out = 0
 
     async def ask(self, config: LLMConfig, following: LLMConfig | None) -> ModelReply:
         """Ask one configuration; its retries end in time for a call to ``following``."""
         caller = self._caller
-        self._tokens = [0, 0]
-        breaker, budget = caller._circuit(config)
+        self._tokens_in = self._tokens_out = 0
         await caller._factory.load(config.provider)
-        model = caller._factory.prepare(config)
-
-        async def once() -> tuple[AIMessage, Answer]:
-            try:
-                message = await self._passed(breaker, config, model, following)
-            except AnswerTooLarge:  # as good as none; its attempt tells which it was
-                message = AIMessage("")
-            is_form = self._tools.by_schema and not message.tool_calls
-            if is_form or not self._tools.names:
-                return message, read_text(message)
-            return message, read_answer(message, self._tools.names)
-
-        async def readable() -> tuple[AIMessage, Answer]:
-            message, answer = await once()
-            if _is_no_answer(answer, config):
-                if budget.take():
-                    message, answer = await once()
-                if _is_no_answer(answer, config):
-                    raise InvalidResponse(f"{config.name} sent no usable answer")
-            return message, answer
-
-        message, answer = await retry_with_backoff(
-            readable,
+        model, account = caller._factory.ready(config)
+        breaker, budget = caller._circuit(config, account)
+        end = self._end if following is None else self._end - self._longest(following)
+        once = partial(self._once, config, model, breaker, end)
+        return await retry_with_backoff(
+            partial(_readable, once, config, budget),
             self._max_retries,
             caller._backoff,
-            deadline=self._rest() - self._longest(following),
+            deadline=self._until(end),
             budget=budget,
             sleep=caller._sleep,
             dice=caller._dice,
             monotonic=caller._monotonic,
         )
+
+    async def _once(
+        self, config: LLMConfig, model: PreparedModel, breaker: CircuitBreaker, end: float
+    ) -> ModelReply:
+        """One attempt, if the circuit lets it pass, from a place that is free by ``end``."""
+        attempt = partial(self._attempt, config, model)
+        try:
+            if breaker.state is CircuitState.OPEN:  # who is refused anyway waits for nothing
+                message = await breaker.call(attempt)
+            else:
+                waiting = meters_of(config.provider, str(config.model)).waiting
+                limiter = self._caller._limiter
+                async with limiter.place(breaker.name, within=self._until(end), waiting=waiting):
+                    message = await breaker.call(attempt)
+        except AnswerTooLarge:  # as good as none; its attempt tells which it was
+            message = AIMessage("")
+        is_form = self._tools.by_schema and not message.tool_calls
+        is_text = is_form or not self._tools.names
+        answer = read_text(message) if is_text else read_answer(message, self._tools.names)
         return ModelReply(answer, self._record(config), message)
 
-    async def _passed(
-        self,
-        breaker: CircuitBreaker,
-        config: LLMConfig,
-        model: PreparedModel,
-        following: LLMConfig | None,
-    ) -> AIMessage:
-        """One attempt, if the circuit lets it pass, from a place among those in flight."""
-        if breaker.state is CircuitState.OPEN:  # who is refused anyway waits for nothing
-            return await breaker.call(lambda: self._attempt(config, model))
-        async with self._caller._limiter.place(
-            breaker.name,
-            within=self._rest() - self._longest(following),
-            waiting=_meters(config).waiting,
-        ):
-            return await breaker.call(lambda: self._attempt(config, model))
-
     async def _attempt(self, config: LLMConfig, model: PreparedModel) -> AIMessage:
-        limit, fair = self._limit(config)
-        meters = _meters(config)
-        self._attempts += 1
         began, started_at = self._caller._monotonic(), utc_now()
+        limit, fair = self._limit(config, self._end - began)
+        name = str(config.model)
+        meters = meters_of(config.provider, name)
+        self._attempts += 1
+        meters.in_flight += 1
         outcome, detail, tokens = "cancelled", None, (0, 0)
         try:
             asked = model.ask(seen_by(config, self._messages), self._tools, self._stream)
-            with meters.in_flight.track_inprogress():
-                message = await with_timeout(asked, limit, f"The model {config.name}")
+            message = await with_timeout(asked, limit, f"The model {config.name}")
             tokens = self._tokens_of(message)  # a refusal is paid for too
             if _ended_with(message) in _REFUSALS or message.additional_kwargs.get("refusal"):
                 raise ModelRefused()
@@ -315,17 +301,17 @@ class _Run:
             if isinstance(error, LLMTimeoutError) and not fair:
                 error = DeadlinePassed(error.timeout_seconds, error.operation)
             outcome, detail = error.code, error.detail
-            log.warning("model_call_failed", config=config.name, model=meters.model, code=outcome)
+            log.warning("model_call_failed", config=config.name, model=name, code=outcome)
             raise error from exc
         finally:
-            CALLS.labels(meters.provider, meters.model, outcome).inc()
             seconds = self._caller._monotonic() - began
-            meters.seconds.observe(seconds)
+            meters.in_flight -= 1
+            meters.count(outcome, seconds, *tokens)
             self._all_attempts.append(
                 Attempt(
                     agent=self._speaker,
                     config_name=config.name,
-                    model=str(config.model),
+                    model=name,
                     started_at=started_at,
                     milliseconds=round(seconds * 1000),
                     tokens_in=tokens[0],
@@ -335,29 +321,25 @@ class _Run:
                     error=detail,
                 )
             )
-        for position, counted in enumerate((meters.tokens_in, meters.tokens_out)):
-            self._tokens[position] += tokens[position]
-            counted.inc(tokens[position])
+        self._tokens_in += tokens[0]
+        self._tokens_out += tokens[1]
         return message
 
-    def _limit(self, config: LLMConfig) -> tuple[timedelta, bool]:
-        """How long this attempt may take, and whether that is long enough to judge the model."""
-        own = self._longest(config)
-        rest = self._rest()
-        if rest <= timedelta(0):
+    def _limit(self, config: LLMConfig, rest: float) -> tuple[float, bool]:
+        """Seconds that this attempt may take, and whether they are enough to judge the model."""
+        if rest <= 0:
             raise DeadlinePassed(0, f"The model {config.name}")
-        return min(own, rest), rest >= min(own, _FAIR_WAIT)
+        own = self._longest(config)
+        return min(own, rest), rest >= min(own, _FAIR_SECONDS)
 
-    def _longest(self, config: LLMConfig | None) -> timedelta:
-        """What one attempt may take at most; nothing where there is no configuration."""
-        if config is None:
-            return timedelta(0)
+    def _longest(self, config: LLMConfig) -> float:
+        """Seconds that one attempt may take at most."""
         settings = self._caller._settings
         own = config.timeout or settings.llm_default_timeout_seconds
-        return min(own, settings.llm_chat_timeout_seconds) if self._chat else own
+        return (min(own, settings.llm_chat_timeout_seconds) if self._chat else own).total_seconds()
 
-    def _rest(self) -> timedelta:
-        return timedelta(seconds=self._end - self._caller._monotonic())
+    def _until(self, end: float) -> timedelta:
+        return timedelta(seconds=end - self._caller._monotonic())
 
     def _tokens_of(self, message: AIMessage) -> tuple[int, int]:
         """As the server says, or estimated: many compatible ones do not say, some that stream only
@@ -374,9 +356,9 @@ class _Run:
             config_name=config.name,
             model=str(config.model),
             attempts=self._attempts,
-            tokens_in=self._tokens[0],
-            tokens_out=self._tokens[1],
-            cost_nanos=config.cost_nanos(*self._tokens),
+            tokens_in=self._tokens_in,
+            tokens_out=self._tokens_out,
+            cost_nanos=config.cost_nanos(self._tokens_in, self._tokens_out),
             milliseconds=round((self._caller._monotonic() - self._started) * 1000),
         )
 
@@ -392,8 +374,17 @@ _NO_ANSWER = frozenset(
 """A refusal and a cut-off answer are answers; what they are worth, the caller decides."""
 
 
-def _meters(config: LLMConfig) -> ModelMeters:
-    return ModelMeters.of(str(config.provider), str(config.model))
+async def _readable(
+    once: Callable[[], Awaitable[ModelReply]], config: LLMConfig, budget: RetryBudget
+) -> ModelReply:
+    """Ask once more after what is no answer, if the budget of retries has room."""
+    reply = await once()
+    if _is_no_answer(reply.answer, config):
+        if budget.take():
+            reply = await once()
+        if _is_no_answer(reply.answer, config):
+            raise InvalidResponse(f"{config.name} sent no usable answer")
+    return reply
 
 
 def _is_no_answer(answer: Answer, config: LLMConfig) -> bool:

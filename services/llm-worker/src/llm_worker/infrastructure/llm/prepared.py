@@ -4,7 +4,7 @@ A model is asked directly, past LangChain's callbacks, cache and tracing: they a
 process, and passing them by costs a call more than everything else that we do around it.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any, cast
 from weakref import WeakKeyDictionary
 
@@ -20,6 +20,7 @@ from llm_worker.infrastructure.llm.streamed_answer import StreamedAnswer
 _MOST_SETS = 64
 
 _Bound = tuple[BaseChatModel, Mapping[str, Any]]
+_Answer = Callable[..., Awaitable[AIMessage]]
 
 
 class ToolSet:
@@ -80,6 +81,8 @@ class PreparedModel:
 
     def __init__(self, model: BaseChatModel) -> None:
         self.model = model
+        # a model of ours may have a way to its message that is shorter than LangChain's
+        self._answer: _Answer = getattr(type(model), "answer", _generated)
         self._offered: WeakKeyDictionary[ToolSet, _Bound] = WeakKeyDictionary()
 
     async def ask(
@@ -94,11 +97,7 @@ class PreparedModel:
                 stream.add(chunk.text)
                 answer.add(chunk)
             return answer.message()
-        result = await model._agenerate(messages, **options)
-        [generation] = result.generations
-        message = cast(AIMessage, generation.message)
-        told = {**(result.llm_output or {}), **(generation.generation_info or {})}
-        message.response_metadata = {**told, **message.response_metadata}
+        message = await self._answer(model, messages, **options)
         if stream is not None:
             stream.begin()
             stream.add(message.text)
@@ -117,6 +116,17 @@ class PreparedModel:
             else:
                 self._offered[tools] = (bound, {})
         return self._offered[tools]
+
+
+async def _generated(
+    model: BaseChatModel, messages: list[BaseMessage], **options: Any
+) -> AIMessage:
+    result = await model._agenerate(messages, **options)
+    [generation] = result.generations
+    message = cast(AIMessage, generation.message)
+    told = {**(result.llm_output or {}), **(generation.generation_info or {})}
+    message.response_metadata = {**told, **message.response_metadata}
+    return message
 
 
 def _can_stream(model: BaseChatModel) -> bool:

@@ -29,6 +29,9 @@ class ValidationResult:
         return self.quality is ResponseQuality.VALID
 
 
+_VALID = ValidationResult(ResponseQuality.VALID)
+
+
 class InvalidResponse(Invalid):
     """The model answered with something that is no answer."""
 
@@ -126,7 +129,7 @@ def validate_response(
         return ValidationResult(ResponseQuality.REFUSAL, "the model refused to answer")
     if ended in _CUT_OFF:
         return ValidationResult(ResponseQuality.TRUNCATED, "the answer is cut off")
-    return ValidationResult(ResponseQuality.VALID)
+    return _VALID
 
 
 def checked_response(

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
-from functools import partial
+from functools import cache, partial
 from typing import Any, TypeAlias
 from uuid import UUID
 
@@ -39,6 +39,7 @@ _STOPPED = "STOPPED"
 """No status of a job: somebody else has given it its own."""
 
 JOBS = Counter("llm_jobs", "Runs of jobs by how they ended", ["outcome"])
+_jobs_that_are = cache(JOBS.labels)
 
 Ended: TypeAlias = Mapping[str, Any] | None
 End = Callable[[], Awaitable[Ended]]
@@ -127,7 +128,7 @@ class MessageHandler:
             with suppress(DatabaseUnavailable, Contended):
                 await self.desk.release(job, record)
             raise
-        JOBS.labels(status.lower()).inc()
+        _jobs_that_are(status.lower()).inc()
         if status != _STOPPED:
             await self.news.status(job.tenant_id, job.id, status, job.run, ended)
 

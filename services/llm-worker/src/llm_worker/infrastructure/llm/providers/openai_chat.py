@@ -3,7 +3,9 @@
 Loading this module loads the OpenAI SDK; only `LLMFactory` imports it, when a model needs it.
 """
 
+import asyncio
 import json
+from collections.abc import Mapping
 from functools import cached_property
 from typing import Any, ClassVar
 
@@ -11,14 +13,24 @@ import httpx2
 import openai
 import orjson
 from langchain_core.callbacks import AsyncCallbackManagerForLLMRun
-from langchain_core.messages import BaseMessage, BaseMessageChunk
-from langchain_core.outputs import ChatGenerationChunk, ChatResult
+from langchain_core.messages import (
+    AIMessage,
+    BaseMessage,
+    BaseMessageChunk,
+    HumanMessage,
+    SystemMessage,
+)
+from langchain_core.outputs import ChatGeneration, ChatGenerationChunk, ChatResult
 from langchain_openai import ChatOpenAI
+from langchain_openai.chat_models.base import _convert_dict_to_message, _create_usage_metadata
 from pydantic import SecretStr
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.infrastructure.llm.answers import mend_arguments
+from llm_worker.infrastructure.llm.bounded_transport import BoundedTransport
 from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_answer
+
+_PLAIN = (SystemMessage, HumanMessage)
 
 
 class CompatibleChatOpenAI(ChatOpenAI):
@@ -27,6 +39,19 @@ class CompatibleChatOpenAI(ChatOpenAI):
     holds_to_schemas: ClassVar[bool] = True
     """``response_format`` may be a JSON schema, which the server enforces."""
 
+    async def answer(self, messages: list[BaseMessage], **options: Any) -> AIMessage:
+        """What `ainvoke` would answer, for a caller that keeps the time itself.
+
+        The way through the SDK and its HTTP client, which here has nothing to add, costs more than
+        all the rest. Streams still take it.
+        """
+        request = orjson.dumps(self._request(messages, options))
+        try:
+            body = await self._transport.post(self._address, self._headers, request)
+        except httpx2.HTTPStatusError as error:
+            raise self.root_async_client._make_status_error_from_response(error.response) from None
+        return self._message(json.loads(body))
+
     async def _agenerate(
         self,
         messages: list[BaseMessage],
@@ -34,58 +59,62 @@ class CompatibleChatOpenAI(ChatOpenAI):
         run_manager: AsyncCallbackManagerForLLMRun | None = None,
         **kwargs: Any,
     ) -> ChatResult:
-        """The request goes out as LangChain wrote it, and the answer is read from its JSON: the way
-        through the SDK and its HTTP client, which here has nothing to add, costs more than all the
-        rest. Streams still take it."""
-        payload = self._get_request_payload(messages, stop=stop, **kwargs)
+        async with asyncio.timeout(self.root_async_client.timeout):
+            message = await self.answer(messages, stop=stop, **kwargs)
+        return ChatResult(generations=[ChatGeneration(message=message)])
+
+    def _request(self, messages: list[BaseMessage], options: Mapping[str, Any]) -> dict[str, Any]:
+        """As LangChain writes it. Of a plain question it has to write only the first."""
+        if options or not all(map(_is_plain, messages)):
+            return self._written(messages, options)
+        settings, roles = self._plain
+        said = [{"content": each.content, "role": roles[type(each)]} for each in messages]
+        return {**settings, "messages": said}
+
+    def _written(self, messages: list[BaseMessage], options: Mapping[str, Any]) -> dict[str, Any]:
+        payload = self._get_request_payload(messages, **options)
         more = payload.pop("extra_body", None) or {}
-        sdk: openai.AsyncOpenAI = self.root_async_client
-        request = httpx2.Request(
-            "POST",
-            self._address,
-            content=orjson.dumps({**payload, **more}),
-            headers=self._headers,
-            extensions=self._limits,
+        return {**payload, **more}
+
+    @cached_property
+    def _plain(self) -> tuple[Mapping[str, Any], Mapping[type[BaseMessage], str]]:
+        """What every request says, and the roles of `_PLAIN`, which some models name otherwise."""
+        request = self._written([kind("") for kind in _PLAIN], {})
+        roles = (each["role"] for each in request["messages"])
+        return request, dict(zip(_PLAIN, roles, strict=True))
+
+    def _message(self, answer: Any) -> AIMessage:
+        choice = _first_choice(answer)
+        message = _convert_dict_to_message(choice["message"])
+        assert isinstance(message, AIMessage)
+        if usage := answer.get("usage"):
+            message.usage_metadata = _create_usage_metadata(usage, answer.get("service_tier"))
+        message.response_metadata.update(
+            model_provider="openai",
+            model_name=answer.get("model", self.model_name),
+            finish_reason=choice.get("finish_reason"),
         )
-        response = await sdk._client._transport.handle_async_request(request)
-        try:
-            body = await response.aread()
-        finally:
-            await response.aclose()
-        if not response.is_success:
-            raise sdk._make_status_error_from_response(response)
-        return self._create_chat_result(json.loads(body))
+        return message
 
     @cached_property
-    def _address(self) -> httpx2.URL:
-        sdk: openai.AsyncOpenAI = self.root_async_client
-        return sdk._prepare_url("/chat/completions")
+    def _transport(self) -> BoundedTransport:
+        transport = self.root_async_client._client._transport
+        assert isinstance(transport, BoundedTransport)
+        return transport
 
     @cached_property
-    def _headers(self) -> httpx2.Headers:
-        sdk: openai.AsyncOpenAI = self.root_async_client
-        return httpx2.Headers(
-            {
-                "accept": "application/json",
-                "content-type": "application/json",
-                "user-agent": sdk.user_agent,
-                **sdk.auth_headers,
-            }
-        )
+    def _address(self) -> str:
+        return str(self.root_async_client._prepare_url("/chat/completions"))
 
     @cached_property
-    def _limits(self) -> dict[str, Any]:
+    def _headers(self) -> list[tuple[str, str]]:
         sdk: openai.AsyncOpenAI = self.root_async_client
-        return {"timeout": httpx2.Timeout(sdk.timeout).as_dict()}
-
-    def _create_chat_result(
-        self,
-        response: dict[str, Any] | openai.BaseModel,
-        generation_info: dict[str, Any] | None = None,
-    ) -> ChatResult:
-        if isinstance(response, dict):
-            _mend(response)
-        return super()._create_chat_result(response, generation_info)
+        return [
+            ("accept", "application/json"),
+            ("content-type", "application/json"),
+            ("user-agent", sdk.user_agent),
+            *sdk.auth_headers.items(),
+        ]
 
     def _convert_chunk_to_generation_chunk(
         self,
@@ -156,18 +185,27 @@ def _without_environment(client: openai.AsyncOpenAI) -> openai.AsyncOpenAI:
     return client
 
 
-def _mend(answer: dict[str, Any]) -> None:
+def _is_plain(message: BaseMessage) -> bool:
+    is_text = type(message) in _PLAIN and isinstance(message.content, str)
+    return is_text and message.name is None and not message.additional_kwargs
+
+
+def _first_choice(answer: Any) -> dict[str, Any]:
+    """Mended, so that LangChain can read its message."""
+    if not isinstance(answer, dict):
+        raise ModelUnavailable("The model's provider answered without choices")
     if answer.get("error"):
         raise error_in_answer(answer["error"])
     choices = answer.get("choices")
     if not isinstance(choices, list) or not choices:
         raise ModelUnavailable("The model's provider answered without choices")
-    for choice in choices:
-        message = choice.get("message") if isinstance(choice, dict) else None
-        if not isinstance(message, dict):
-            raise ModelUnavailable("The model's provider answered without a message")
-        message["role"] = message.get("role") or "assistant"
-        for call in message.get("tool_calls") or ():
-            function = call.get("function") if isinstance(call, dict) else None
-            if isinstance(function, dict):
-                function["arguments"] = mend_arguments(function.get("arguments"))
+    choice: dict[str, Any] = choices[0] if isinstance(choices[0], dict) else {}
+    message = choice.get("message")
+    if not isinstance(message, dict):
+        raise ModelUnavailable("The model's provider answered without a message")
+    message["role"] = "assistant"
+    for call in message.get("tool_calls") or ():
+        function = call.get("function") if isinstance(call, dict) else None
+        if isinstance(function, dict):
+            function["arguments"] = mend_arguments(function.get("arguments"))
+    return choice
