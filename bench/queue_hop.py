@@ -136,10 +136,10 @@ class QueueHop:
                 options.say(f"round {number + 1}: {rates}")
         options.notes[self.name] = (
             "What dominates: round trips, that is system calls and wake-ups of the database's "
-            "processes. What comes or ends at the same moment shares a transaction; 'alone' is "
-            "each in its own: twice three round trips and a share of a claim. With RabbitMQ only "
-            "work that finds no free worker passes the broker. 'thinnest' is the least that a row "
-            "per message can cost in a transaction of its own, one statement to insert and one to "
+            "processes. What comes or ends at the same moment shares one statement; 'alone' is "
+            "each in a unit of work: twice three round trips and a share of a claim. With RabbitMQ "
+            "only work that finds no free worker passes the broker. 'thinnest' is a row per "
+            "message in a transaction of its own, one statement to insert and one to "
             "delete; aio-pika keeps no row and cannot commit work and message together."
         )
         return _rows(loads, paced)

@@ -27,6 +27,12 @@ BODY = "x" * 1400
 """With what surrounds it a message has about 1.5 KB."""
 IN_FLIGHT = 100
 QUEUE = "bench.hop"
+_FINISHED = """
+    finished AS (
+        SELECT finish_task(c.id, c.generation, c.lease)
+        FROM jsonb_to_recordset(:claims) AS c (id uuid, generation bigint, lease uuid)
+    )
+"""
 
 
 class Producer(ABC):
@@ -81,52 +87,58 @@ class Handled:
         return taken
 
 
-class _Transactions:
-    """Messages in and ends of work, as the product commits them.
+class _Together:
+    """Messages in and ends of work as jobs and webhooks commit them: those of the same moment share
+    a transaction, which is one statement."""
 
-    ``alone``: each in a transaction of its own, as a turn does, which has more to commit. Else
-    those of the same moment share one, as jobs and webhooks do.
-    """
+    def __init__(self, database: Any) -> None:
+        from sqlalchemy.dialects.postgresql import JSONB
 
-    def __init__(self, database: Any, alone: bool) -> None:
         from shared.kernel.gathered import Gathered
+        from shared.persistence.one_statement import OneStatement
+        from shared.persistence.outbox import enqueuing
 
         self._database = database
-        self._sent: Any = Gathered(self._send)
-        self._ended: Any = Gathered(self._end)
-        self._alone = alone
-
-    async def send(self, tenant_id: Any, task: Any) -> None:
-        if self._alone:
-            await self._send(tenant_id, [task])
-        else:
-            await self._sent.one(tenant_id, task)
-
-    async def end(self, claim: Any) -> None:
-        if self._alone:
-            [lost] = await self._end(claim.tenant_id, [claim])
-            if lost:
-                raise lost
-        else:
-            await self._ended.one(claim.tenant_id, claim)
+        self._enqueue = OneStatement(enqueuing(), "SELECT count(id) FROM renewed", tasks=JSONB)
+        self._finish = OneStatement(_FINISHED, "SELECT * FROM finished", claims=JSONB)
+        self.send: Any = Gathered(self._send).one
+        self.end: Any = Gathered(self._end).one
 
     async def _send(self, tenant_id: Any, tasks: Any) -> list[None]:
-        from shared.persistence.unit_of_work import Transaction
+        from shared.persistence.outbox import task_rows
 
-        async with Transaction(self._database, tenant_id) as tx:
-            for task in tasks:
-                await tx.enqueue(task)
-            await tx.commit()
+        await self._enqueue.commit(self._database, tenant_id, {"tasks": task_rows(tasks)})
+        self._database.waker.wake(tasks[0].queue)
         return [None] * len(tasks)
 
     async def _end(self, tenant_id: Any, claims: Any) -> list[Exception | None]:
         from shared.messaging.port import ClaimLost, Finish
+
+        mine = [{"id": c.id, "generation": c.generation, "lease": c.lease_id} for c in claims]
+        ends = await self._finish.commit(self._database, tenant_id, {"claims": mine})
+        return [ClaimLost() if each == Finish.LOST else None for (each,) in ends]
+
+
+class _Alone:
+    """The same as a turn commits them, which has more to do: each in a unit of work of its own."""
+
+    def __init__(self, database: Any) -> None:
         from shared.persistence.unit_of_work import Transaction
 
-        async with Transaction(self._database, tenant_id) as tx:
-            ends = await tx.finish_all(claims)
+        self._open = partial(Transaction, database)
+
+    async def send(self, tenant_id: Any, task: Any) -> None:
+        async with self._open(tenant_id) as tx:
+            await tx.enqueue(task)
             await tx.commit()
-        return [ClaimLost() if each is Finish.LOST else None for each in ends]
+
+    async def end(self, tenant_id: Any, claim: Any) -> None:
+        from shared.messaging.port import ClaimLost, Finish
+
+        async with self._open(tenant_id) as tx:
+            if await tx.finish(claim) is Finish.LOST:
+                raise ClaimLost
+            await tx.commit()
 
 
 @asynccontextmanager
@@ -141,7 +153,7 @@ async def our_producer(*, alone: bool = False) -> AsyncIterator[Producer]:
     settings = DatabaseSettings()
     tenant_id = TenantId(UUID(os.environ["BENCH_TENANT"]))
     async with open_waker(settings) as waker, open_database(settings, waker) as database:
-        transactions = _Transactions(database, alone)
+        transactions = (_Alone if alone else _Together)(database)
 
         class Ours(Producer):
             async def send(self, number: int, due: float) -> None:
@@ -163,10 +175,10 @@ async def our_worker(*, alone: bool = False) -> AsyncIterator[Handled]:
     settings = PlatformSettings.from_environment()
     handled, stop = Handled(), asyncio.Event()
     async with open_work(settings) as work:
-        transactions = _Transactions(work.database, alone)
+        transactions = (_Alone if alone else _Together)(work.database)
 
         async def handle(claim: Claim) -> None:
-            await transactions.end(claim)
+            await transactions.end(claim.tenant_id, claim)
             handled.note(claim.payload["due"])
 
         consuming = asyncio.create_task(

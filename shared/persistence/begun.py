@@ -5,6 +5,7 @@ before: a pooled connection that died is found before anything was done on it.
 """
 
 import asyncio
+import time
 from collections.abc import Awaitable, Sequence
 from typing import Any, Final, Literal, TypeVar
 
@@ -17,6 +18,9 @@ T = TypeVar("T")
 IDLE_SECONDS: Final = 10
 """The server ends a transaction in which nobody has said anything for so long. Nothing slow happens
 inside one, so its holder stands still, and others wait for its locks."""
+
+_FRESH_SECONDS: Final = 1
+_SETTINGS: Final = f"SET idle_in_transaction_session_timeout = '{IDLE_SECONDS}s'"
 
 DRIVER_ERRORS: Final = (
     OSError,
@@ -38,11 +42,19 @@ class BeginningConnection(asyncpg.Connection):  # type: ignore[misc]  # it has n
     """One has begun, and SQLAlchemy does not know of it."""
     is_spoiled = False
     """A command was cancelled or cut off: what became of it nobody knows."""
+    _answered_at = float("-inf")
+
+    async def make_sure(self) -> None:
+        """Find out whether the server is there, unless it has just answered: of a statement that
+        commits by itself and gets no answer, nobody knows what became."""
+        if self.is_closed() or time.monotonic() - self._answered_at > _FRESH_SECONDS:
+            await self.execute(_SETTINGS)
+            self.was_used = True
 
     async def begin(self, settings: str) -> None:
         """Begin the transaction of the next statement, with ``SET LOCAL …`` commands."""
         if not self.was_used:  # by itself: what a transaction sets goes with its rollback
-            await self.execute(f"SET idle_in_transaction_session_timeout = '{IDLE_SECONDS}s'")
+            await self.execute(_SETTINGS)
         await self.execute(f"BEGIN; {settings}")
         self.owns_transaction = self.was_used = True
 
@@ -62,7 +74,7 @@ class BeginningConnection(asyncpg.Connection):  # type: ignore[misc]  # it has n
 
     async def _answer(self, sql: str, asked: Awaitable[T]) -> T:
         try:
-            return await asked
+            answer = await asked
         except asyncio.CancelledError:
             self.is_spoiled = True
             raise
@@ -72,6 +84,8 @@ class BeginningConnection(asyncpg.Connection):  # type: ignore[misc]  # it has n
             if self.is_closed() or isinstance(error, OSError | asyncpg.InternalClientError):
                 self.is_spoiled = True
             raise DBAPIError(sql, None, error, connection_invalidated=self.is_spoiled) from error
+        self._answered_at = time.monotonic()
+        return answer
 
 
 def driver_of(opened: AsyncConnection) -> BeginningConnection:

@@ -1,7 +1,7 @@
 """The connection to PostgreSQL as the runtime role, and short transactions across tenants."""
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 from enum import StrEnum
 from typing import Any, Final
@@ -25,6 +25,10 @@ from shared.persistence.pool import FairPool, check_in, check_out
 _GOODBYE_SECONDS = 2.0
 _STATEMENTS_KEPT = 300
 """Prepared per connection: more than a process has, catalogue searches of any length included."""
+_READ_ONLY = "25006"
+"""A standby, or an operator's switch."""
+
+_Greeting = Callable[[BeginningConnection], Awaitable[None]]
 
 
 class DatabaseUnavailable(Unavailable):
@@ -143,6 +147,7 @@ def make_engine(url: str, **pool: Any) -> AsyncEngine:
         json_deserializer=orjson.loads,
         hide_parameters=True,
         poolclass=FairPool,
+        pool_use_lifo=True,  # a server process that has just worked has its caches warm
         **pool,
     )
 
@@ -189,10 +194,7 @@ async def connection(engine: AsyncEngine, settings: str = "") -> AsyncIterator[A
     reach the next user of the pool. Raises `DatabaseUnavailable` when the server is away and
     `Contended` when another transaction was in the way.
     """
-    try:
-        opened = await _begin(engine, settings)
-    except (OSError, DBAPIError, PoolTimeout) as error:
-        raise DatabaseUnavailable from error
+    opened = await _take(engine, lambda driver: driver.begin(settings))
     try:
         yield opened
     except BaseException as error:
@@ -207,14 +209,45 @@ async def connection(engine: AsyncEngine, settings: str = "") -> AsyncIterator[A
         await _give_back(opened)
 
 
-async def _begin(engine: AsyncEngine, settings: str) -> AsyncConnection:
-    """A connection with a transaction begun; those of the pool that died are thrown away."""
+async def committed(
+    engine: AsyncEngine, sql: str, arguments: Sequence[Any]
+) -> Sequence[asyncpg.Record]:
+    """The rows of a statement that is a transaction of its own.
+
+    Raises:
+        CommitUnclear: the answer never came.
+        DatabaseUnavailable: the server is away, or has refused; nothing is committed.
+        Contended: another transaction was in the way.
+    """
+    opened = await _take(engine, BeginningConnection.make_sure)
+    try:
+        return await driver_of(opened).run(sql, arguments)
+    except DBAPIError as error:
+        if is_contention(error):
+            raise Contended from error
+        if is_disconnect(error):
+            was_refused = getattr(error.orig, "sqlstate", None) == _READ_ONLY
+            raise (DatabaseUnavailable if was_refused else CommitUnclear) from error
+        raise
+    finally:
+        await _give_back(opened)
+
+
+async def _take(engine: AsyncEngine, greet: _Greeting) -> AsyncConnection:
+    try:
+        return await _greeted(engine, greet)
+    except (OSError, DBAPIError, PoolTimeout) as error:
+        raise DatabaseUnavailable from error
+
+
+async def _greeted(engine: AsyncEngine, greet: _Greeting) -> AsyncConnection:
+    """A connection that has answered; those of the pool that died are thrown away."""
     while True:
         opened = await check_out(engine)
         driver = driver_of(opened)
         had_worked = driver.was_used
         try:
-            await driver.begin(settings)
+            await greet(driver)
         except BaseException as error:
             await opened.invalidate()
             await opened.close()
@@ -283,7 +316,7 @@ def is_disconnect(error: BaseException) -> bool:
             error.connection_invalidated
             or (isinstance(error, InterfaceError | OperationalError) and not sqlstate)
             or sqlstate[:2] in ("08", "57")
-            or sqlstate == "25006"  # a standby, or an operator's read-only switch
+            or sqlstate == _READ_ONLY
             or sqlstate == "25P03"  # we stood still in the middle of it
             or isinstance(error.orig, AsyncAdapt_asyncpg_dbapi.InternalClientError)
         )

@@ -106,6 +106,7 @@ async def line(opened_line: Line) -> Line:
     return opened_line
 
 
+_EXECUTE_AND_SYNC = b"E\0\0\0\x09\0\0\0\0\0S\0\0\0\x04"
 BREAKS = ("before COMMIT", "in COMMIT", "after COMMIT")
 ENDINGS: dict[str, tuple[Step, str]] = {
     "COMPLETED": (Say(ANSWER), "ok"),
@@ -129,9 +130,9 @@ async def test_11_a_connection_that_breaks_as_the_end_is_stored_leaves_one_end_o
     before = proxy.cuts
     if when == "before COMMIT":
         proxy.cut_when(ending, direction="up", forward=False)
-    else:
-        forward = when == "after COMMIT"
-        proxy.cut_when(b"COMMIT", after=ending, direction="up", forward=forward)
+    else:  # a completion is one statement, which commits with the Sync behind its Execute
+        commits = _EXECUTE_AND_SYNC if status == "COMPLETED" else b"COMMIT"
+        proxy.cut_when(commits, after=ending, direction="up", forward=when == "after COMMIT")
     await jobs.settle()
 
     assert proxy.cuts == before + 1
@@ -203,7 +204,11 @@ def _always_500(request: LlmRequest) -> Step:
     ],
 )
 @pytest.mark.parametrize(
-    "down", [_always_429, _always_500], ids=["429 to everybody", "500 to everybody"]
+    "down",
+    [
+        pytest.param(_always_429, id="429 to everybody"),
+        pytest.param(_always_500, id="500 to everybody", marks=pytest.mark.whole),
+    ],
 )
 async def test_17_ten_minutes_of_outage_lose_no_job_and_cost_hardly_a_call_each(
     opened_job_path: JobPath, down: Callable[[LlmRequest], Step], speaks: str, stream: bool

@@ -100,8 +100,8 @@ CALLBACKS = (
         name="end-told-to-nobody",
         breaks="a job ends and the work that tells of it is not made",
         file=STATEMENTS,
-        old='                if row["callback_url"] is not None:',
-        new="                if False:",
+        old="in completions if job.has_callback]",
+        new="in completions if False]",
         tests=(f"{DESK}::test_whoever_asked_to_be_called_back_is_called_when_it_has_ended",),
         says='assert [(row["kind"], row["key"], json.loads(row["payload"])) for row in planned]'
         " == wanted",

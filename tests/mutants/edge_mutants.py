@@ -24,6 +24,18 @@ TENANCY = (
         ".scalar_one() == 0",
     ),
     Mutant(
+        name="tenant-outlives-its-statement",
+        breaks="the tenant of a job stays on the pooled connection",
+        file="shared/persistence/one_statement.py",
+        old="CAST(:tenant AS text), true)",
+        new="CAST(:tenant AS text), false)",
+        tests=(
+            "tests/integration/shared/persistence/test_one_statement.py"
+            "::test_the_tenant_ends_with_the_statement",
+        ),
+        says='assert await Prepared("SELECT key FROM queue_messages").fetch(nobodys, {}) == []',
+    ),
+    Mutant(
         name="system-role-kept",
         breaks="the next user of the pooled connection sees across tenants",
         file="shared/persistence/database.py",

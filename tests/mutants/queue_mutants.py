@@ -31,10 +31,9 @@ QUEUE = (
     Mutant(
         name="row-id-used-again",
         breaks="an old claim finishes a new row of the same key",
-        file=MIGRATION,
-        old="VALUES (p_id, p_tenant, p_queue, p_kind, p_key, p_payload,",
-        new="VALUES (md5(p_queue || p_kind || p_key)::uuid, p_tenant, p_queue, p_kind, p_key,"
-        " p_payload,",
+        file="shared/persistence/outbox.py",
+        old="SELECT id, :tenant, queue, kind, key, payload,",
+        new="SELECT md5(queue || kind || key)::uuid, :tenant, queue, kind, key, payload,",
         tests=(f"{RULES}::test_rowid_an_old_claim_never_finishes_a_new_entry_of_the_same_key",),
         says='assert await desk.do(stale) == "lost"',
         rule="ROWID",

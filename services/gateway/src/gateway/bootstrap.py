@@ -105,6 +105,7 @@ from gateway.infrastructure.cache.job_cache import JobCache
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from gateway.infrastructure.persistence.idempotency import SqlIdempotencyStore
+from gateway.infrastructure.persistence.job_repository import accept_freely
 from gateway.infrastructure.persistence.job_work import BEGUN_ANEW, JobWork
 from gateway.infrastructure.persistence.llm_work import SqlLLMWork, open_setup_work
 from gateway.infrastructure.persistence.message_files import SqlMessageFiles
@@ -330,7 +331,12 @@ def _assemble(
         dead_letters=DeadLetterService(database, BEGUN_ANEW),
         sessions=WhatsAppSessions(uow, keys, _open_waha(settings), addresses),
         open_jobs=open_jobs,
-        job_submissions=JobSubmissions(open_jobs, JobNames(partial(names_of, database))),
+        job_submissions=JobSubmissions(
+            open_jobs,
+            JobNames(partial(names_of, database)),
+            partial(accept_freely, database),
+            default_max_retries=settings.llm.job_default_max_retries,
+        ),
         job_looks=looks,
         job_watch=JobWatch(looks, cache, stopping),
         webhook_deliveries=SqlWebhookDeliveries(database),

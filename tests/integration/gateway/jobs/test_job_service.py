@@ -35,7 +35,7 @@ from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.plain_json import InvalidData
 from gateway.domain.value_objects.prompt import InvalidPrompt
 from gateway.infrastructure.cache.job_cache import JobCache
-from gateway.infrastructure.persistence.job_repository import SqlJobRepository
+from gateway.infrastructure.persistence.job_repository import SqlJobRepository, accept_freely
 from gateway.infrastructure.persistence.job_work import JobWork
 from llm_worker.infrastructure.persistence.setups import names_of
 from shared.cache.memory import MemoryCache
@@ -135,7 +135,7 @@ async def test_a_job_its_work_and_its_event_are_there_together(
 
 
 async def test_who_submits_at_once_shares_a_transaction_and_is_judged_alone(
-    work: OPEN, names: JobNames, test_database: TestDatabase, tenant: TenantId
+    work: OPEN, database: Database, names: JobNames, test_database: TestDatabase, tenant: TenantId
 ) -> None:
     opened = []
 
@@ -143,7 +143,7 @@ async def test_who_submits_at_once_shares_a_transaction_and_is_judged_alone(
         opened.append(tenant_id)
         return work()
 
-    submissions = JobSubmissions(open_jobs, names)
+    submissions = JobSubmissions(open_jobs, names, partial(accept_freely, database))
     await names.check(tenant, ASKED)  # who waits for that together does not go on together
     prompts = ["satu", "", "tiga"]
     answers = await asyncio.gather(
@@ -165,10 +165,10 @@ async def test_who_submits_at_once_shares_a_transaction_and_is_judged_alone(
 
 
 async def test_a_job_that_the_database_refuses_takes_no_other_along(
-    work: OPEN, names: JobNames, test_database: TestDatabase, tenant: TenantId
+    work: OPEN, database: Database, names: JobNames, test_database: TestDatabase, tenant: TenantId
 ) -> None:
     """Half a surrogate pair is a text to Python and nothing to a database."""
-    submissions = JobSubmissions(lambda _: work(), names)
+    submissions = JobSubmissions(lambda _: work(), names, partial(accept_freely, database))
     answers = await asyncio.gather(
         submissions.submit(
             tenant, replace(ASKED, template_name="x\ud800", pipeline=Pipeline.MULTI)

@@ -9,18 +9,18 @@ from uuid import UUID
 
 import asyncpg
 import pytest
-from sqlalchemy import text
 
 from gateway.domain.events.job_events import JobCompleted, JobFailed, JobRetrying
 from gateway.domain.value_objects.job_id import JobId
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.ports.jobs import Run, RunningJob
-from llm_worker.infrastructure.persistence.jobs import _TAKE_FREELY
+from llm_worker.infrastructure.persistence.jobs import _COMPLETE, _TAKE_FREELY
 from llm_worker.infrastructure.persistence.setups import SqlSetups
 from shared.jobs import ENDED
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Claim, ClaimLost, Queue
-from shared.persistence.unit_of_work import Transaction
+from shared.persistence.database import connection
+from shared.persistence.prepared import Prepared
 from shared.security.crypto import KeyRing
 from tests.support import rows
 from tests.support.job_path import JobPath
@@ -411,23 +411,50 @@ async def test_a_budget_that_is_not_spent_lets_jobs_begin_in_one_transaction(pat
     assert await path.db.fetchval("SELECT count(DISTINCT xmin::text) FROM jobs") == 1
 
 
-async def test_taking_a_job_reads_nothing_of_a_backlog(path: JobPath) -> None:
-    """The statistics are of the time before it, when no job waited."""
+@pytest.mark.parametrize(
+    "statement", [_TAKE_FREELY.prepared, _COMPLETE.prepared], ids=["taken", "completed"]
+)
+async def test_a_job_and_its_work_are_found_by_id_whatever_the_planner_has_seen(
+    path: JobPath, statement: Prepared
+) -> None:
+    """It knows no tenant, and its statistics are of a time when nothing waited."""
     thousands = """
-        INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, deadline_at)
-        SELECT $1, gen_random_uuid(), 'p', 'c', 't', platform_now() + interval '1 hour'
-        FROM generate_series(1, 3000)
+        WITH made AS (
+            INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, deadline_at)
+            SELECT $1, gen_random_uuid(), 'p', 'c', 't', platform_now() + interval '1 hour'
+            FROM generate_series(1, 3000) RETURNING id
+        )
+        INSERT INTO queue_messages (id, tenant_id, queue, kind, key, available_at)
+        SELECT id, $1, 'ai_tasks', 'job.run', id, platform_now() + interval '1 day' FROM made
     """
-    read = text(
-        "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'jobs'"
+    read = Prepared(
+        """
+        SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class
+        WHERE relname ~ '^(pk_|ix_|uq_|)(jobs|queue_messages)'
+        """
     )
     await path.db.execute(thousands, path.tenant)
-    await path.db.execute("UPDATE jobs SET status = 'CANCELLED', finished_at = now(); ANALYZE jobs")
+    await path.db.execute("UPDATE jobs SET status = 'CANCELLED', finished_at = now()")
+    await path.db.execute("DELETE FROM queue_messages; ANALYZE jobs, queue_messages")
     await path.db.execute(thousands, path.tenant)
     job_id, claim = await path.submit(), await path.claim()
-    held = {"jobs": [job_id], "claims": [claim.id], "leases": [claim.lease_id]}
+    if statement is _COMPLETE.prepared:
+        await path.worker.desk.start(claim, job_id)
+    held = {"claim": claim.id, "generation": claim.generation, "lease": claim.lease_id}
+    used = {"tokens_in": 0, "tokens_out": 0, "cost_nanos": 0}
+    values = {
+        "tenant": path.tenant,
+        "jobs": [job_id],
+        "claims": [claim.id],
+        "leases": [claim.lease_id],
+        "tasks": [],
+        "endings": [{"job": job_id, "run": 1, "result": "Ya"} | held | used],
+    }
 
-    async with Transaction(path.work.database, path.tenant) as tx:
-        before = await tx.connection.scalar(read)
-        [taken] = await _TAKE_FREELY.fetch(tx.connection, held | {"tenant": path.tenant})
-        assert (taken["id"], await tx.connection.scalar(read) - before) == (job_id, 1)
+    async with connection(path.work.database.engine) as opened:
+        [(before,)] = await read.fetch(opened, {})
+        [found] = await statement.fetch(opened, values)
+        [(after,)] = await read.fetch(opened, {})
+
+    assert found["id"] == job_id
+    assert after - before < 10

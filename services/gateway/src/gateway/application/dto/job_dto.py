@@ -1,23 +1,28 @@
 """Jobs as they come in and as they are told of."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
 from gateway.domain.entities.job import (
+    DEFAULT_DEADLINE,
     Answerer,
+    InvalidJob,
     Job,
     Pipeline,
 )
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
+from gateway.domain.value_objects.prompt import Prompt
+from shared.kernel.ids import TenantId
+from shared.kernel.record import record
 
 _MOMENTS = ("started_at", "finished_at", "updated_at")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@record
 class JobDTO:
     """A job to do, as it was asked for; `Job.create` judges it."""
 
@@ -39,10 +44,48 @@ class JobDTO:
     job_id: JobId | None = None
     """A new one that the caller has chosen, to hear of the job from its beginning."""
 
+    def job(
+        self,
+        tenant_id: TenantId,
+        *,
+        at: datetime,
+        default_max_retries: int,
+        patience: timedelta = timedelta(0),
+        batch_id: UUID | None = None,
+    ) -> Job:
+        """The job that it asks for; ``patience`` is how long the tenant's jobs wait for a budget.
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+        Raises:
+            InvalidPrompt, InvalidJob, InvalidData: it cannot be accepted as it stands.
+        """
+        return Job.create(
+            tenant_id=tenant_id,
+            prompt=Prompt(self.prompt),
+            config_name=self.config_name,
+            template_name=self.template_name,
+            at=at,
+            pipeline=self.pipeline,
+            context=self.context,
+            variables=self.variables,
+            needs_moderation=self.needs_moderation,
+            priority=self.priority,
+            metadata=self.metadata,
+            stream=self.stream,
+            callback_url=self.callback_url,
+            max_retries=default_max_retries if self.max_retries is None else self.max_retries,
+            deadline=(
+                DEFAULT_DEADLINE + patience
+                if self.deadline_seconds is None
+                else _deadline(self.deadline_seconds)
+            ),
+            batch_id=batch_id,
+            job_id=self.job_id,
+        )
+
+
+@dataclass(kw_only=True)  # not frozen, which costs several times as much a field
 class JobStatusDTO:
-    """How a job stands. Its prompt is not repeated."""
+    """How a job stands; never changed. Its prompt is not repeated."""
 
     job_id: JobId
     status: JobStatus
@@ -108,15 +151,9 @@ class JobStatusDTO:
 
     def completed(self, run: int, ended: Mapping[str, Any]) -> "JobStatusDTO":
         """The same job when it has completed; ``ended`` as `shared.jobs` tells it."""
-        moments = {name: _moment(ended[name]) for name in _MOMENTS}
-        return replace(
-            self,
-            **{**ended, **moments},
-            status=JobStatus.COMPLETED,
-            run=run,
-            error=None,
-            next_retry_at=None,
-        )
+        moments = {name: datetime.fromisoformat(ended[name]).astimezone(UTC) for name in _MOMENTS}
+        cleared = {"status": JobStatus.COMPLETED, "run": run, "error": None, "next_retry_at": None}
+        return JobStatusDTO(**{**vars(self), **ended, **moments, **cleared})
 
     @property
     def tokens(self) -> int:
@@ -138,5 +175,10 @@ class BatchDTO:
     """In the order in which they were submitted; only the answer to that names them."""
 
 
-def _moment(written: str) -> datetime:
-    return datetime.fromisoformat(written).astimezone(UTC)
+def _deadline(seconds: float) -> timedelta:
+    try:
+        return timedelta(seconds=seconds)
+    except (OverflowError, ValueError) as error:  # beyond what a clock can count, or no number
+        raise InvalidJob(
+            "deadline_seconds is no length of time", field="deadline_seconds"
+        ) from error

@@ -17,12 +17,11 @@ from commerce_agent.application.queries.page import (
 from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
 from gateway.application.ports.cache_client import CacheClient
 from gateway.application.ports.message_publisher import MessagePublisher
-from gateway.domain.entities.job import DEFAULT_DEADLINE, DEFAULT_MAX_RETRIES, InvalidJob, Job
+from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, Job
 from gateway.domain.repositories.job_repository import JobAttempt, JobFilter, JobRepository
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.plain_json import checked_object
-from gateway.domain.value_objects.prompt import Prompt
 from llm_worker.domain.repositories.llm_budget_repository import LLMBudgetRepository
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.errors import Invalid
@@ -218,28 +217,12 @@ class JobService:
             raise InvalidBatch.by(error, index) from error
 
     def _job(self, dto: JobDTO, patience: timedelta, batch_id: UUID | None = None) -> Job:
-        return Job.create(
-            tenant_id=self._job_repository.tenant_id,
-            prompt=Prompt(dto.prompt),
-            config_name=dto.config_name,
-            template_name=dto.template_name,
+        return dto.job(
+            self._job_repository.tenant_id,
             at=self._now(),
-            pipeline=dto.pipeline,
-            context=dto.context,
-            variables=dto.variables,
-            needs_moderation=dto.needs_moderation,
-            priority=dto.priority,
-            metadata=dto.metadata,
-            stream=dto.stream,
-            callback_url=dto.callback_url,
-            max_retries=(self._default_max_retries if dto.max_retries is None else dto.max_retries),
-            deadline=(
-                DEFAULT_DEADLINE + patience
-                if dto.deadline_seconds is None
-                else _deadline(dto.deadline_seconds)
-            ),
+            default_max_retries=self._default_max_retries,
+            patience=patience,
             batch_id=batch_id,
-            job_id=dto.job_id,
         )
 
 
@@ -253,15 +236,6 @@ class JobWork(Protocol):
 
 
 OpenJobWork: TypeAlias = Callable[[TenantId], AbstractAsyncContextManager[JobWork]]
-
-
-def _deadline(seconds: float) -> timedelta:
-    try:
-        return timedelta(seconds=seconds)
-    except (OverflowError, ValueError) as error:  # beyond what a clock can count, or no number
-        raise InvalidJob(
-            "deadline_seconds is no length of time", field="deadline_seconds"
-        ) from error
 
 
 def _number(written: str) -> int:

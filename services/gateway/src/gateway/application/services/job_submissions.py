@@ -1,20 +1,37 @@
 """Accepting jobs for many who submit at once: they share a transaction."""
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from typing import Any, TypeAlias
 
 from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
 from gateway.application.services.job_names import JobNames
 from gateway.application.services.job_service import InvalidBatch, OpenJobWork
+from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, Job
+from shared.kernel.clock import Clock, utc_now
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.gathered import Gathered
 from shared.kernel.ids import TenantId
+
+AcceptFreely: TypeAlias = Callable[[TenantId, Sequence[Job]], Awaitable[bool]]
+"""Commits new jobs with their events and their work, without a unit of work's round trips. False:
+their tenant's budget has a say, and nothing is written."""
 
 
 class JobSubmissions:
     """One for the process. Each job is accepted or refused for itself, whoever it came with."""
 
-    def __init__(self, open_work: OpenJobWork, names: JobNames) -> None:
+    def __init__(
+        self,
+        open_work: OpenJobWork,
+        names: JobNames,
+        accept_freely: AcceptFreely,
+        *,
+        default_max_retries: int = DEFAULT_MAX_RETRIES,
+        now: Clock = utc_now,
+    ) -> None:
+        self._accept_freely = accept_freely
+        self._default_max_retries = default_max_retries
+        self._now = now
         self._open_work = open_work
         self._names = names
         self._gathered: Gathered[TenantId, JobDTO, JobStatusDTO] = Gathered(self._submit)
@@ -48,13 +65,23 @@ class JobSubmissions:
         self, tenant_id: TenantId, dtos: Sequence[JobDTO]
     ) -> Sequence[JobStatusDTO | Exception]:
         try:
-            return await self._together(tenant_id, dtos)
+            return await self._freely(tenant_id, dtos) or await self._together(tenant_id, dtos)
         except DomainError:  # the tenant's budget, or the database: nobody's own
             raise
         except Exception:
             if len(dtos) == 1:
                 raise
         return [await self._alone(tenant_id, dto) for dto in dtos]  # one of them is at fault
+
+    async def _freely(self, tenant_id: TenantId, dtos: Sequence[JobDTO]) -> Sequence[JobStatusDTO]:
+        """The common case: all are in order, and no budget is in the way. Else none."""
+        at, retries = self._now(), self._default_max_retries
+        try:
+            jobs = [dto.job(tenant_id, at=at, default_max_retries=retries) for dto in dtos]
+        except Invalid:
+            return ()
+        accepted = await self._accept_freely(tenant_id, jobs)
+        return [JobStatusDTO.of(job) for job in jobs] if accepted else ()
 
     async def _together(
         self, tenant_id: TenantId, dtos: Sequence[JobDTO]

@@ -31,16 +31,21 @@ from gateway.domain.repositories.job_repository import (
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import Prompt
+from llm_worker.infrastructure.persistence.llm_budget_repository import IN_THE_WAY
+from shared.jobs import run_task
 from shared.kernel.ids import TenantId
+from shared.messaging.fair_pick import CLOCK
+from shared.messaging.port import Queue
+from shared.persistence.database import Database
 from shared.persistence.metadata import NOW
+from shared.persistence.one_statement import OneStatement
+from shared.persistence.outbox import enqueuing, event_rows, task_rows, telling
 from shared.persistence.prepared import Prepared
 from shared.persistence.tables import job_attempts, job_batches, jobs
 from shared.persistence.unit_of_work import Transaction
 
 # One statement for one job and for a thousand; the moments are the database's, once for all.
-_CREATE = Prepared(
-    """
-    WITH clock AS MATERIALIZED (SELECT platform_now() AS now)
+_INSERT = """
     INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, pipeline, context,
                       variables, needs_moderation, stream, priority, metadata, callback_url,
                       retry_of, batch_id, max_retries, created_at, updated_at, deadline_at)
@@ -54,9 +59,18 @@ _CREATE = Prepared(
         metadata jsonb, callback_url text, retry_of uuid, batch_id uuid, max_retries integer,
         deadline double precision)
     RETURNING created_at
+"""
+_CREATE = Prepared(f"WITH {CLOCK} {_INSERT}", jobs=JSONB, tenant=PG_UUID)
+_IF_MADE = "EXISTS (SELECT FROM made)"
+_ACCEPT = OneStatement(
+    f"""
+    clock AS MATERIALIZED (SELECT platform_now() AS now WHERE NOT EXISTS ({IN_THE_WAY})),
+    made AS ({_INSERT}), {telling(_IF_MADE)}, {enqueuing(_IF_MADE)}
     """,
+    "SELECT created_at, (SELECT count(id) FROM renewed) FROM made LIMIT 1",
     jobs=JSONB,
-    tenant=PG_UUID,
+    events=JSONB,
+    tasks=JSONB,
 )
 
 # an array, not a list of places: one prepared statement for any number
@@ -82,8 +96,7 @@ class SqlJobRepository:
         values = {"tenant": self.tenant_id, "jobs": [_inserted(job) for job in new]}
         created: datetime = (await _CREATE.fetch(self._tx.connection, values))[0]["created_at"]
         for job in new:
-            job.deadline_at += created - job.created_at
-            job.created_at = job.updated_at = created
+            _stamp(job, created)
             self._keep(job)
             self._tx.record(*job.pull_events())
 
@@ -191,6 +204,27 @@ class SqlJobRepository:
 
     def _keep(self, job: Job) -> None:
         self._stood[job.id] = (job.status, job.run)
+
+
+async def accept_freely(database: Database, tenant_id: TenantId, new: Sequence[Job]) -> bool:
+    """Keeps the promise of `AcceptFreely`."""
+    values = {
+        "jobs": [_inserted(job) for job in new],
+        "events": event_rows([event for job in new for event in job.pull_events()]),
+        "tasks": task_rows([run_task(job.id, priority=job.priority) for job in new]),
+    }
+    made = await _ACCEPT.commit(database, tenant_id, values)
+    if not made:
+        return False
+    database.waker.wake(Queue.AI_TASKS)
+    for job in new:
+        _stamp(job, made[0]["created_at"])
+    return True
+
+
+def _stamp(job: Job, created: datetime) -> None:
+    job.deadline_at += created - job.created_at
+    job.created_at = job.updated_at = created
 
 
 def _there(job: Job | None) -> Job:

@@ -1,17 +1,18 @@
 """Jobs as a worker sees them: taken under a fence, and ended in one transaction."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import timedelta
 from typing import Any, NamedTuple, Protocol
 from uuid import UUID
 
 from llm_worker.application.dto.processing_dto import RunRecord
 from shared.kernel.ids import TenantId
+from shared.kernel.record import record
 from shared.messaging.port import Claim
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@record
 class RunningJob:
     """A job that this worker does; ``run`` is its fence."""
 
@@ -29,6 +30,7 @@ class RunningJob:
     priority: int
     retry_count: int
     max_retries: int
+    has_callback: bool = False
     left: timedelta
     """Until its deadline, when it was taken."""
 

@@ -21,7 +21,7 @@ from llm_worker.infrastructure.persistence.llm_use import IS_SPENT, ITS_DAY, cou
 from shared.jobs import ENDED, callback_task, run_task
 from shared.kernel.gathered import Gathered
 from shared.kernel.ids import TenantId, new_id, new_id_texts
-from shared.messaging.port import Claim, ClaimLost, Finish, Postpone
+from shared.messaging.port import Claim, ClaimLost, Finish, Postpone, Queue
 from shared.persistence.database import (
     Contended,
     Database,
@@ -29,6 +29,8 @@ from shared.persistence.database import (
     SystemRole,
     system_transaction,
 )
+from shared.persistence.one_statement import OneStatement
+from shared.persistence.outbox import enqueuing, task_rows
 from shared.persistence.prepared import Prepared, Record
 from shared.persistence.unit_of_work import Transaction
 
@@ -49,25 +51,27 @@ _WAITS = "status = 'QUEUED' AND deadline_at > platform_now()"
 _GIVEN = """
     RETURNING id, run, prompt, config_name, template_name, pipeline, context, variables,
               needs_moderation, stream, priority, retry_count, max_retries,
-              deadline_at - platform_now() AS remaining
+              callback_url IS NOT NULL AS has_callback, deadline_at - platform_now() AS remaining
 """
 _HELD = "EXISTS (SELECT FROM queue_messages q WHERE q.id = :claim AND q.lease_id = :lease)"
 """A worker that slept past its lease takes no job from the one that has its claim now."""
-_TAKE_FREELY = Prepared(
+_TAKE_FREELY = OneStatement(
     f"""
-    WITH held AS MATERIALIZED (
+    held AS MATERIALIZED (
         SELECT job, place
         FROM unnest(CAST(:jobs AS uuid[]), CAST(:claims AS uuid[]), CAST(:leases AS uuid[]))
             WITH ORDINALITY AS wanted (job, claim, lease, place)
         WHERE lease = (SELECT q.lease_id FROM queue_messages q WHERE q.id = claim)
+    ), taken AS (
+        {_TAKEN}
+        WHERE id = ANY(ARRAY(SELECT job FROM held)) AND ({_WAITS}) IS TRUE
+        AND NOT EXISTS (
+            SELECT FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {ITS_DAY}
+            WHERE b.tenant_id = :tenant AND (b.concurrency IS NOT NULL OR {IS_SPENT}))
+        {_GIVEN}
     )
-    {_TAKEN}
-    WHERE id = ANY(ARRAY(SELECT job FROM held)) AND ({_WAITS}) IS TRUE
-    AND NOT EXISTS (
-        SELECT FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {ITS_DAY}
-        WHERE b.tenant_id = :tenant AND (b.concurrency IS NOT NULL OR {IS_SPENT}))
-    {_GIVEN}, (SELECT place FROM held WHERE job = id LIMIT 1)
-    """  # noqa: S608 - constants
+    """,  # noqa: S608 - constants
+    "SELECT *, (SELECT place FROM held WHERE job = id LIMIT 1) FROM taken",
 )
 """The common case in one statement: the jobs wait, and no limit of their tenant can hold one back.
 
@@ -132,23 +136,31 @@ _RUNS_USE = """
 """
 
 
-_SAID = ", ".join(f"j.{name}" for name in sorted(ENDED))
+_ENDED = sorted(ENDED)
+_SAID = ", ".join(f"j.{name}" for name in _ENDED)
 
 
-def _ending(change: str, where: str = _STILL_OURS) -> Prepared:
-    """A change of jobs together with the attempts and the use of the runs that end with it, of one
-    run or of many. What it returns are the jobs that it has changed."""
-    return Prepared(
-        f"""
-        WITH given AS MATERIALIZED (
-            SELECT * FROM jsonb_to_recordset(:endings) AS g (
-                job uuid, run bigint, event_id uuid, event text, result text, agent_type text,
-                error_code text, error text, delay double precision, counted integer,
-                attempts jsonb, tokens_in bigint, tokens_out bigint, cost_nanos bigint,
-                calls bigint, moderation jsonb, template_name text,
-                template_version integer)
-        ), ended AS (
-            UPDATE jobs j SET {change}{_USED} FROM given g WHERE {where}
+_ENDINGS = """
+    given AS MATERIALIZED (
+        SELECT * FROM jsonb_to_recordset(:endings) AS g (
+            job uuid, run bigint, event_id uuid, event text, result text, agent_type text,
+            error_code text, error text, delay double precision, counted integer,
+            attempts jsonb, tokens_in bigint, tokens_out bigint, cost_nanos bigint,
+            calls bigint, moderation jsonb, template_name text, template_version integer,
+            claim uuid, generation bigint, lease uuid)
+    )
+"""
+_NAMED = "j.id = ANY(ARRAY(SELECT job FROM given))"
+"""With ``IS TRUE`` around the rest, as in `_TAKE_FREELY`."""
+
+
+def _changing(change: str, where: str, endings: str = "given") -> str:
+    """Parts of a ``WITH``: a change of jobs together with the attempts and the use of the runs that
+    end with it, of one run or of many. ``ended`` are the jobs that it has changed."""
+    return f"""
+        ended AS (
+            UPDATE jobs j SET {change}{_USED} FROM {endings} g
+            WHERE {_NAMED} AND ({where}) IS TRUE
             RETURNING j.tenant_id, j.id, j.callback_url, j.next_retry_at, {_SAID},
                       g.run, g.attempts, g.calls, g.event_id, g.event, g.error_code,
                       g.tokens_in + g.tokens_out AS runs_tokens, g.cost_nanos AS runs_cost
@@ -176,18 +188,37 @@ def _ending(change: str, where: str = _STILL_OURS) -> Prepared:
                    )), platform_now()
             FROM ended e WHERE e.event IS NOT NULL
         )
-        SELECT j.id, j.callback_url, {_SAID} FROM ended j
-        """,  # noqa: S608 - constants
-        endings=JSONB,
-    )
+    """  # noqa: S608 - constants
 
 
-_COMPLETE = _ending(
-    """
+def _ending(change: str, where: str = _STILL_OURS) -> Prepared:
+    answer = "SELECT callback_url FROM ended"
+    return Prepared(f"WITH {_ENDINGS}, {_changing(change, where)} {answer}", endings=JSONB)
+
+
+_COMPLETED = """
     status = 'COMPLETED', result = g.result, agent_type = g.agent_type, error = NULL,
     finished_at = platform_now(),
-    """
+"""
+_COMPLETE = OneStatement(
+    f"""
+    {_ENDINGS}, ours AS MATERIALIZED (
+        SELECT g.* FROM given g, jobs j WHERE {_NAMED} AND ({_STILL_OURS}) IS TRUE
+        FOR NO KEY UPDATE OF j
+    ), finished AS MATERIALIZED (
+        SELECT *, finish_task(claim, generation, lease) AS finish FROM ours
+    ), {_changing(_COMPLETED, "j.id = g.job AND g.finish <> 'lost'", "finished")},
+    {enqueuing("CAST(t.payload ->> 'job_id' AS uuid) IN (SELECT id FROM ended)")}
+    """,  # noqa: S608 - constants
+    f"""
+    SELECT {_SAID}, j.id, j.run, (SELECT count(id) FROM renewed),
+           EXISTS (SELECT FROM finished WHERE finish = 'released') AS released
+    FROM ended j
+    """,  # noqa: S608 - constants
+    endings=JSONB,
+    tasks=JSONB,
 )
+"""A job is locked, then its claim finished, and then, unless that was lost, it completes."""
 _FAILED = "status = 'FAILED', error_code = g.error_code, error = g.error, next_retry_at = NULL,"
 _FAIL = _ending(f"{_FAILED} finished_at = platform_now(), ")
 _FAIL_UNSTARTED = _ending(
@@ -230,8 +261,7 @@ class _Wanted(NamedTuple):
 
 
 class _Completion(NamedTuple):
-    claim: Claim
-    job_id: UUID
+    job: RunningJob
     values: Mapping[str, Any]
 
 
@@ -257,15 +287,11 @@ class SqlJobDesk:
     ) -> Sequence[RunningJob | None]:
         """Claims come in batches, and so are their jobs taken; ``None``: not this one."""
         held = {
-            "tenant": tenant_id,
             "jobs": [each.job_id for each in wanted],
             "claims": [each.claim.id for each in wanted],
             "leases": [each.claim.lease_id for each in wanted],
         }
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = await _TAKE_FREELY.fetch(tx.connection, held)
-            if rows:
-                await tx.commit()
+        rows = await _TAKE_FREELY.commit(self._database, tenant_id, held)
         taken = {row["place"]: _running(tenant_id, row) for row in rows}
         return [taken.get(place) for place, _ in enumerate(wanted, start=1)]
 
@@ -303,8 +329,10 @@ class SqlJobDesk:
     async def complete(
         self, claim: Claim, job: RunningJob, record: RunRecord, *, text: str, agent_type: str
     ) -> Mapping[str, Any]:
-        changes = {"result": text, "agent_type": agent_type, "event": "job.completed"}
-        completion = _Completion(claim, job.id, _run_values(job, record) | changes)
+        values = _run_values(job, record)
+        values.update(result=text, agent_type=agent_type, event="job.completed")
+        values.update(claim=claim.id, generation=claim.generation, lease=claim.lease_id)
+        completion = _Completion(job, values)
         return await self._completions.one(job.tenant_id, completion)
 
     async def _complete(
@@ -324,22 +352,15 @@ class SqlJobDesk:
     async def _complete_together(
         self, tenant_id: TenantId, completions: Sequence["_Completion"]
     ) -> Sequence[Mapping[str, Any] | Exception]:
-        """Raises `ClaimLost` when somebody else has one of the claims; nothing is written then."""
-        async with Transaction(self._database, tenant_id) as tx:
-            values = {"endings": [each.values for each in completions]}
-            ended = {row["id"]: row for row in await _COMPLETE.fetch(tx.connection, values)}
-            claims = [each.claim for each in completions if each.job_id in ended]
-            if Finish.LOST in await tx.finish_all(claims):
-                raise ClaimLost
-            for row in ended.values():
-                if row["callback_url"] is not None:
-                    await tx.enqueue(callback_task(row["id"]))
-            if ended:
-                await tx.commit()
-        return [
-            _ended(ended[each.job_id]) if each.job_id in ended else ClaimLost()
-            for each in completions
-        ]
+        callbacks = [callback_task(job.id) for job, _ in completions if job.has_callback]
+        values = {"endings": [each.values for each in completions], "tasks": task_rows(callbacks)}
+        rows = await _COMPLETE.commit(self._database, tenant_id, values)
+        if callbacks:
+            self._database.waker.wake(Queue.CRM_TASKS)
+        if rows and rows[0]["released"]:
+            self._database.waker.wake(Queue.AI_TASKS)
+        ended = {(row["id"], row["run"]): _ended(row) for row in rows}
+        return [ended.get((job.id, job.run)) or ClaimLost() for job, _ in completions]
 
     async def _complete_alone(
         self, tenant_id: TenantId, completion: "_Completion"
@@ -474,12 +495,13 @@ def _running(tenant_id: TenantId, row: Record) -> RunningJob:
         priority=row["priority"],
         retry_count=row["retry_count"],
         max_retries=row["max_retries"],
+        has_callback=row["has_callback"],
         left=row["remaining"],
     )
 
 
 def _ended(row: Record) -> Mapping[str, Any]:
-    return {name: row[name] for name in ENDED}
+    return dict(zip(_ENDED, row, strict=False))  # its first columns
 
 
 def _one(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -24,13 +24,13 @@ _TODAY = text(
     FROM tenants t {ITS_DAY} WHERE t.id = :tenant
     """  # noqa: S608 - constants
 )
-_PATIENCE = Prepared(
-    f"""
+IN_THE_WAY = f"""
     SELECT b.over_budget, day.ends_at - platform_now() AS wait
     FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {ITS_DAY}
     WHERE b.tenant_id = :tenant AND (b.over_budget = 'queue' OR {IS_SPENT})
-    """  # noqa: S608 - constants
-)
+"""  # noqa: S608 - constants
+"""The budget of ``:tenant``, if it refuses a new job or gives it more time."""
+_PATIENCE = Prepared(IN_THE_WAY)
 _LOOK_AGAIN = text(
     """
     UPDATE queue_messages q
