@@ -406,9 +406,9 @@ def _wrap_shortcut(crossings: _Crossings) -> None:
     def wrap(method: str, operation: Operation, what: str) -> None:
         do = getattr(ShortcutHttp, method)
 
-        def crossing(self: Any, data: bytes) -> Any:
+        def crossing(self: Any, *data: bytes) -> Any:
             hit = crossings.enter(operation, what, ("shortcut", None))
-            answer = do(self, data)
+            answer = do(self, *data)
             crossings.leave(hit)
             return answer
 

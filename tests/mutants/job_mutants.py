@@ -141,11 +141,23 @@ JOBS = (
         "pytest.approx([1.1 + n / 10 for n in range(50)])",
     ),
     Mutant(
+        name="shortcut-asks-for-no-scope",
+        breaks="a key that may only read submits jobs",
+        file="services/gateway/src/gateway/interface/controllers/job_shortcut.py",
+        old=" or not caller.may(Scope.JOBS_WRITE)",
+        new="",
+        tests=(
+            "tests/integration/gateway/jobs/test_job_shortcut.py"
+            "::test_who_may_not_submit_is_left_to_the_route",
+        ),
+        says="assert await client.answered(JOB, key | PLAIN) == refused",
+    ),
+    Mutant(
         name="answers-without-bounds",
         breaks="a tenant's own server fills the memory of the worker that all share",
-        file="services/llm-worker/src/llm_worker/infrastructure/llm/client_pool.py",
-        old="BoundedTransport(self._transport())",
-        new="self._transport()",
+        file=f"{WORKER}/infrastructure/llm/bounded_transport.py",
+        old="_judged(await answer.read(DOCUMENT_BYTES + 1))",
+        new="await answer.read(2**40)",
         tests=(
             "tests/integration/llm_worker/test_hostile_provider.py"
             "::test_an_answer_of_megabytes_is_not_read",
@@ -156,8 +168,8 @@ JOBS = (
         name="answers-unpacked",
         breaks="a few hundred bytes from a tenant's server stop a process for seconds",
         file="shared/security/transport.py",
-        old="headers=told",
-        new="headers=answer.raw_headers",
+        old=' if each[0].lower() != b"content-encoding"',
+        new="",
         tests=("tests/unit/shared/security/test_outbound.py::test_nothing_is_unpacked",),
         says='assert (await client.get(f"http://127.0.0.1:{port}/")).content == bomb',
     ),

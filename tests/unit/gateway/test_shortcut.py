@@ -29,6 +29,7 @@ class Line:
 
     def __init__(self) -> None:
         self.taken: list[bytes] = []
+        self.abandoned: list[Reply] = []
         self.by_asgi: list[bytes] = []
         self.written = bytearray()
         self.transport = Mock(asyncio.Transport, write=self.written.extend)
@@ -37,7 +38,7 @@ class Line:
         server = ServerState()
         server.default_headers = [(b"date", b"today")]
         config = uvicorn.Config(self._app, interface="asgi3", ws="none", log_config=None)
-        self.http = ShortcutHttp(config, server, {"shortcut": self})
+        self.http = ShortcutHttp(config, server, {"shortcuts": [self]})
         self.http.connection_made(self.transport)
 
     def take(self, target: bytes, headers: Any, body: bytes, reply: Reply) -> bool:
@@ -45,6 +46,9 @@ class Line:
             self.taken.append(body)
             self.headers, self.reply = dict(headers), reply
         return body != b"no"
+
+    def abandon(self, reply: Reply) -> None:
+        self.abandoned.append(reply)
 
     async def _app(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["path"] != "/unread":
@@ -166,7 +170,7 @@ async def test_who_has_hung_up_is_told_nothing(line: Line) -> None:
     line.hears(post(b"a"))
     line.http.connection_lost(None)
     line.reply(OSError())
-    assert await line.statuses() == []
+    assert (await line.statuses(), line.abandoned) == ([], [line.reply])
 
 
 async def test_a_connection_is_kept_until_it_was_idle_for_a_whole_period(line: Line) -> None:

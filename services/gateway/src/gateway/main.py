@@ -13,7 +13,7 @@ from gateway.bootstrap import Container, build
 from gateway.interface import errors, openapi
 from gateway.interface.console.access import SignedOut, send_to_login
 from gateway.interface.controllers.crm import payment_webhook_controller, webhook_controller
-from gateway.interface.controllers.job_door import JobDoor
+from gateway.interface.controllers.job_shortcut import JobShortcut
 from gateway.interface.http.context import RequestContext
 from gateway.interface.http.limits import RequestLimits
 from gateway.interface.http.protocol import BoundedHttp, most_connections
@@ -44,7 +44,10 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
             "container": container,
             "webhook": webhook,
             "payment_webhook": payment_webhook,
-            "shortcut": webhook_controller.WhatsAppShortcut(webhook, container),
+            "shortcuts": (
+                webhook_controller.WhatsAppShortcut(webhook, container),
+                JobShortcut(container),
+            ),
         }
 
     @contextlib.asynccontextmanager
@@ -74,7 +77,7 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
         webhook_controller.PREFIX: webhook,
         payment_webhook_controller.PREFIX: payment_webhook,
     }
-    return _Doors(webhooks, RequestContext(RequestLimits(JobDoor(api))))
+    return _Doors(webhooks, RequestContext(RequestLimits(api)))
 
 
 class _Doors:

@@ -56,7 +56,18 @@ class Authentication:
                 return caller_of(session)
         if plaintext is None or prefix is None:
             raise Unauthorized("send an API key as 'Authorization: Bearer aip_…'")
-        key = await self._keys.get(prefix)
+        return self._holder(await self._keys.get(prefix), plaintext)
+
+    def recognise(self, authorization: str) -> Caller | None:
+        """The same for an API key that is in memory and in force; else ``None``."""
+        plaintext = bearer(authorization) or ""
+        key = self._keys.peek(api_keys.split(plaintext) or "")
+        try:
+            return None if key is None else self._holder(key, plaintext)
+        except (Unauthorized, TenantSuspended):
+            return None
+
+    def _holder(self, key: StoredKey | None, plaintext: str) -> Caller:
         given = api_keys.digest(plaintext, self._pepper)
         if key is None or not hmac.compare_digest(key.digest, given) or not key.usable:
             raise Unauthorized("this API key is not in force")

@@ -19,6 +19,7 @@ from gateway.application.services.job_watch import (
     StatusNews,
     TextReset,
 )
+from gateway.bootstrap import Container
 from gateway.crm.dependencies import (
     KeyFor,
     Looks,
@@ -49,10 +50,9 @@ router = APIRouter(tags=["jobs"], route_class=ApiRoute)
 
 LONGEST_WAIT = 60
 """Seconds."""
-writer = KeyFor(Scope.JOBS_WRITE)
 
 Reader = Annotated[TenantId, Depends(KeyFor(Scope.JOBS_READ))]
-Writer = Annotated[TenantId, Depends(writer)]
+Writer = Annotated[TenantId, Depends(KeyFor(Scope.JOBS_WRITE))]
 Wait = Annotated[
     int,
     BeforeValidator(written_plainly),
@@ -102,10 +102,10 @@ async def submit_job(
     """Accept a prompt for the workers. With `wait` the answer comes when the job has ended, or
     after so many seconds with how it stands then; either way the job goes on. The same request
     again, by its `Idempotency-Key`, tells how its job stands by then."""
+    container = container_of(request)
     if earlier is None:
-        job = await submitted(request, tenant, body, wait)
+        job = await submitted(container, tenant, body, wait, request)
     else:
-        container = container_of(request)
         job = await _made(container.job_looks, tenant, earlier)
         job = await _until_ended(request, container.job_watch, tenant, job, wait)
     response.headers["location"] = location(job)
@@ -225,9 +225,15 @@ async def job_events(
         yield _event(each)
 
 
-async def submitted(request: Request, tenant: TenantId, body: JobCreate, wait: int) -> JobStatusDTO:
-    """A new job when it has ended, or after ``wait`` seconds. Raises as `JobSubmissions.submit`."""
-    container = container_of(request)
+async def submitted(
+    container: Container,
+    tenant: TenantId,
+    body: JobCreate,
+    wait: int,
+    request: Request | None = None,
+) -> JobStatusDTO:
+    """A new job when it has ended, after ``wait`` seconds, or when the sender of ``request`` has
+    hung up. Raises as `JobSubmissions.submit`."""
     submissions, watch = container.job_submissions, container.job_watch
     if wait == 0:
         return await submissions.submit(tenant, body.dto())
@@ -235,7 +241,7 @@ async def submitted(request: Request, tenant: TenantId, body: JobCreate, wait: i
     async with watch.hearing(tenant, new) as heard:  # who listens beforehand misses nothing
         job = await submissions.submit(tenant, body.dto(new))
         end = watch.until_ended(tenant, job, timedelta(seconds=wait), heard)
-        return await while_connected(request, end, otherwise=job)
+        return await (end if request is None else while_connected(request, end, otherwise=job))
 
 
 async def _made(looks: JobLooks, tenant: TenantId, earlier: Answer) -> JobStatusDTO:

@@ -57,7 +57,9 @@ class ApiRoute(APIRoute):
 
         async def enter(request: Request) -> Response:
             container = container_of(request)
-            caller = await let_in(request)
+            caller = await _let_in(request)
+            if "refusal" in request.scope["state"]:  # a shortcut has tried
+                raise request.scope["state"]["refusal"]
             given = request.headers.get("idempotency-key")
             if request.method != "POST" or given is None:
                 return await handle(request)
@@ -75,7 +77,7 @@ class ApiRoute(APIRoute):
         return enter
 
 
-async def let_in(request: Request) -> Caller:
+async def _let_in(request: Request) -> Caller:
     """Whose key came with the request; routes and log lines know it from now on.
 
     Raises: as `Authentication.caller`.

@@ -14,6 +14,7 @@ import structlog
 from prometheus_client import Counter, Histogram
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from gateway.domain.entities.api_key import Caller
 from gateway.interface import errors
 from shared.observability.logging import REQUEST_ID
 
@@ -32,7 +33,7 @@ SECONDS = Histogram(
 _SANE_ID = re.compile(r"[A-Za-z0-9._-]{8,64}\Z")
 _METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
 _QUIET = frozenset({"/health", "/ready", "/metrics", "/static"})
-_SAFE_HEADERS = {
+SAFE_HEADERS = {
     b"x-content-type-options": b"nosniff",
     b"x-frame-options": b"DENY",
     b"referrer-policy": b"no-referrer",
@@ -51,13 +52,12 @@ class RequestContext:
     def __init__(self, app: ASGIApp, *, now: Callable[[], float] = perf_counter) -> None:
         self._app = app
         self._now = now
-        self._ids = _new_ids()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
-        request_id = _given_id(scope) or next(self._ids)
+        request_id = id_of(scope["headers"])
         # a copy of its own: what one request learns (its caller, say) is no other's to see
         scope["state"] = {**scope.get("state", {}), "request_id": request_id}
         began = self._now()
@@ -83,26 +83,27 @@ class RequestContext:
             if not status:
                 await errors.response(errors.internal(), scope)(scope, receive, send_dressed)
         finally:
-            self._note(scope, status, self._now() - began)
+            caller = scope["state"].get("caller")
+            note(scope["method"], _route(scope), status, self._now() - began, caller)
             REQUEST_ID.reset(named)
 
-    def _note(self, scope: Scope, status: int, seconds: float) -> None:
-        method, route = scope["method"], _route(scope)
-        meters = _meters(method if method in _METHODS else "OTHER", route, status)
-        meters.requests.inc()
-        meters.seconds.observe(seconds)
-        if meters.silent:
-            return
-        say = log.debug if meters.routine else log.info
-        caller = scope["state"].get("caller")
-        say(
-            "http_request",
-            method=meters.method,
-            route=route,
-            status=status,
-            milliseconds=round(seconds * 1000, 1),
-            key_id=str(caller.key_id) if caller else None,
-        )
+
+def note(method: str, route: str, status: int, seconds: float, caller: Caller | None) -> None:
+    """Count a request and write its log line; status 0: nothing was answered."""
+    meters = _meters(method if method in _METHODS else "OTHER", route, status)
+    meters.requests.inc()
+    meters.seconds.observe(seconds)
+    if meters.silent:
+        return
+    say = log.debug if meters.routine else log.info
+    say(
+        "http_request",
+        method=meters.method,
+        route=route,
+        status=status,
+        milliseconds=round(seconds * 1000, 1),
+        key_id=str(caller.key_id) if caller else None,
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,22 +132,25 @@ def _meters(method: str, route: str, status: int) -> _Meters:
 def _safe_headers(given: Iterable[Header]) -> Iterable[Header]:
     """Those that the answer leaves open."""
     said = {name for name, _ in given}
-    return [header for header in _SAFE_HEADERS.items() if header[0] not in said]
+    return [header for header in SAFE_HEADERS.items() if header[0] not in said]
 
 
-def _given_id(scope: Scope) -> str | None:
-    for name, value in scope["headers"]:
-        if name == b"x-request-id":
-            given = str(value, "latin-1")
-            if _SANE_ID.match(given):
-                return given
-    return None
+def id_of(headers: Iterable[Header]) -> str:
+    """The id that a request's sender gave it, if that can be repeated; else a new one."""
+    for name, value in headers:
+        if name == b"x-request-id" and _SANE_ID.match(given := str(value, "latin-1")):
+            return given
+    return next(_IDS)
 
 
 def _new_ids() -> Iterator[str]:
-    """Unlike those of any other process, and no secret: the kernel is asked once."""
+    """Unlike those of any other process, and no secret: the kernel is asked once, for the first."""
     ours = os.urandom(10).hex()
-    return (f"{ours}{number:012x}" for number in count(1))
+    for number in count(1):
+        yield f"{ours}{number:012x}"
+
+
+_IDS = _new_ids()
 
 
 def _route(scope: Scope) -> str:

@@ -1,24 +1,29 @@
-"""A way past ASGI for one route, of which scope, task and messages took a third and more.
+"""A way past ASGI for two routes, of which scope, task and messages took a third and more.
 
-The shortcut is offered a request that has come whole and alone, and can only ever answer it 200.
+A shortcut is offered a request that has come whole and alone, and can only ever answer a success.
 In every other case uvicorn gets the same bytes, as if there were no shortcut.
 """
 
-from collections.abc import Callable, Reversible
-from typing import Any, Protocol, TypeAlias
+from collections.abc import Reversible, Sequence
+from typing import Any, Protocol
 
 import httptools
 
 from gateway.interface.http.protocol import OTHER_BYTES, BoundedHttp
 
-Reply: TypeAlias = Callable[[bytes | BaseException], None]
-"""Is given the JSON of a 200, or an error, which the route finds as ``state["refusal"]``."""
+_OK = b"HTTP/1.1 200 OK\r\n"
+_ANSWER = b"%b%bcontent-type: application/json\r\ncontent-length: %d\r\n%b\r\n%b"
 
-_OK = b"HTTP/1.1 200 OK\r\n%bcontent-type: application/json\r\ncontent-length: %d\r\n%b\r\n%b"
+
+class Reply(Protocol):
+    """Is given JSON, or an error, which the route finds as ``state["refusal"]``. ``head`` is the
+    answer's first line, and any lines of headers."""
+
+    def __call__(self, answer: bytes | BaseException, head: bytes = _OK) -> None: ...
 
 
 class Shortcut(Protocol):
-    """What the application's state holds as ``shortcut``."""
+    """What the application's state holds as ``shortcuts``."""
 
     begins: bytes
     """The first bytes of the requests that it is offered: the method and a part of the path."""
@@ -27,6 +32,10 @@ class Shortcut(Protocol):
         self, target: bytes, headers: Reversible[tuple[bytes, bytes]], body: bytes, reply: Reply
     ) -> bool:
         """Take a request and ``reply`` later, once; or do nothing. Names are as they were sent."""
+        ...
+
+    def abandon(self, reply: Reply) -> None:
+        """Whoever sent the request that was taken with this ``reply`` has hung up."""
         ...
 
 
@@ -68,7 +77,9 @@ class ShortcutHttp(BoundedHttp):
 
     def __init__(self, *args: Any, **more: Any) -> None:
         super().__init__(*args, **more)
-        self._shortcut: Shortcut = self.app_state["shortcut"]
+        self._shortcuts: Sequence[Shortcut] = self.app_state["shortcuts"]
+        self._shortcut: Shortcut = self._shortcuts[0]
+        """The one that was offered the latest request."""
         self._request = _Request()
         self._amid = False
         """Uvicorn has read a part of a request: what comes next is its rest, however it looks."""
@@ -88,6 +99,11 @@ class ShortcutHttp(BoundedHttp):
             self._in_hand()
         else:
             super().data_received(data)
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        super().connection_lost(exc)
+        if self._taken:
+            self._shortcut.abandon(self._reply)
 
     def on_message_begin(self) -> None:
         self._amid = True
@@ -114,9 +130,14 @@ class ShortcutHttp(BoundedHttp):
             super().timeout_keep_alive_handler()
 
     def _may_offer(self, data: bytes) -> bool:
+        for shortcut in self._shortcuts:
+            if data.startswith(shortcut.begins):
+                self._shortcut = shortcut
+                break
+        else:
+            return False
         return (
-            data.startswith(self._shortcut.begins)
-            and len(data) <= OTHER_BYTES  # and so within every limit
+            len(data) <= OTHER_BYTES  # and so within every limit
             and not (self._amid or self.flow.write_paused)
             and (self.cycle is None or self.cycle.response_complete)
         )
@@ -129,13 +150,13 @@ class ShortcutHttp(BoundedHttp):
         headers = request.headers.items()
         return self._shortcut.take(request.target, headers, request.body, self._reply)
 
-    def _reply(self, answer: bytes | BaseException) -> None:
+    def _reply(self, answer: bytes | BaseException, head: bytes = _OK) -> None:
         taken, ahead = self._taken, self._ahead
         self._taken = self._ahead = b""
         if self.transport.is_closing():
             return
         if isinstance(answer, bytes):
-            self._write(answer)
+            self._write(head, answer)
         else:
             super().data_received(taken)
             self.scope["state"]["refusal"] = answer  # its task has not begun yet
@@ -144,10 +165,10 @@ class ShortcutHttp(BoundedHttp):
         elif ahead:
             self.data_received(ahead)
 
-    def _write(self, json: bytes) -> None:
+    def _write(self, head: bytes, json: bytes) -> None:
         usual = b"".join([b"%b: %b\r\n" % header for header in self.server_state.default_headers])
         last = b"" if self._request.keep_alive else b"connection: close\r\n"
-        self.transport.write(_OK % (usual, len(json), last, json))
+        self.transport.write(_ANSWER % (head, usual, len(json), last, json))
         if self.timeout_keep_alive_task is None or self.flow.read_paused:
             self.on_response_complete()
         else:

@@ -74,8 +74,12 @@ class Cost(Answer):
     @classmethod
     def of(cls, nanos: int) -> "Cost":
         """From billionths of a US dollar."""
+        return cls.model_validate(cls.fields_of(nanos))
+
+    @staticmethod
+    def fields_of(nanos: int) -> dict[str, str]:
         dollars, rest = divmod(nanos, 10**9)
-        return cls(amount=f"{dollars}.{rest:09}".rstrip("0").rstrip("."))
+        return {"amount": f"{dollars}.{rest:09}".rstrip("0").rstrip("."), "currency": "USD"}
 
 
 class PageOf(BaseModel, Generic[T]):

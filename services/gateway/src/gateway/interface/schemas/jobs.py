@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Annotated, Any, ClassVar
 from uuid import UUID
 
+import orjson
 from pydantic import Field
 
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
@@ -127,12 +128,25 @@ class JobAnswer(Answer):
 
     @classmethod
     def of(cls, job: JobStatusDTO) -> "JobAnswer":
+        return cls.model_validate(cls._fields_of(job))
+
+    @classmethod
+    def json_of(cls, job: JobStatusDTO) -> bytes:
+        """The JSON of `of`, for less: what we made ourselves is not judged again."""
+        return orjson.dumps(cls._fields_of(job), default=str, option=orjson.OPT_UTC_Z)
+
+    @staticmethod
+    def _fields_of(job: JobStatusDTO) -> dict[str, Any]:
         failed = job.error is not None or job.error_code is not None
-        return cls(
-            **read(job, cls, but=("error", "cost")),
-            error=JobError(code=job.error_code, detail=job.error) if failed else None,
-            cost=Cost.of(job.cost_nanos),
-        )
+        known = vars(job) | {
+            "error": {"code": job.error_code, "detail": job.error} if failed else None,
+            "tokens": job.tokens,
+            "cost": Cost.fields_of(job.cost_nanos),
+        }
+        return dict(zip(_JOB_FIELDS, map(known.__getitem__, _JOB_FIELDS), strict=True))
+
+
+_JOB_FIELDS = tuple(JobAnswer.model_fields)
 
 
 class AttemptAnswer(Answer):

@@ -92,6 +92,9 @@ class WhatsAppShortcut:
         stored.add_done_callback(partial(self._answer, to, began, reply))
         return True
 
+    def abandon(self, reply: Reply) -> None:
+        """The event is stored all the same."""
+
     def _answer(self, to: Address, began: float, reply: Reply, stored: Future[None]) -> None:
         self._door.room.leave(to.tenant_id)
         if (error := stored.exception()) is not None:
