@@ -88,9 +88,9 @@ class InFlight:
             f"{load.turns} turns in flight, the model takes {load.delay:g} s, "
             f"{load.per_second:.1f} turns/s arrive for {2 * load.delay:g} s; the second half is "
             "counted. What dominates: the CPU of a turn's statements here and in PostgreSQL; "
-            "leases are renewed together, every 10 s. Compare a waiting turn's memory "
-            "with that of an empty graph of one node (traced_graph_alone). With HTTP, the "
-            "request's body, headers and connection come on top."
+            "leases are renewed together, every 10 s. A waiting turn's memory is its coroutines "
+            "and its prompt; all but 32 wait outside of the graph (traced_graph_alone). With HTTP, "
+            "the request's body, headers and connection come on top."
         )
         return found
 
@@ -162,7 +162,7 @@ async def _kib_per_turn(
 
 
 async def _floors(turns: int) -> list[Row]:
-    """What no turn inside a graph can do without: no claim, lease, journal, tool or call."""
+    """The least that a turn holds inside the graph: no claim, lease, journal, tool or call."""
 
     async def with_prompt(go_on: asyncio.Event) -> object:
         turn = a_turn()

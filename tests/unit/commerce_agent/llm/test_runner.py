@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from langchain_core.messages import AIMessage, BaseMessage, ToolMessage
 from langchain_core.messages.ai import UsageMetadata
+from langchain_core.outputs import ChatGeneration, ChatResult
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.ports.shop_agent import (
@@ -27,7 +28,12 @@ from commerce_agent.application.ports.shop_agent import (
 )
 from commerce_agent.domain.services.safe_templates import Fault, safe_answer
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.infrastructure.llm.crm_langgraph_runner import MAX_MODEL_CALLS, MAX_TOOL_CALLS
+from commerce_agent.infrastructure.llm.crm_langgraph_runner import (
+    CROWD,
+    MAX_MODEL_CALLS,
+    MAX_TOOL_CALLS,
+)
+from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.infrastructure.llm.errors import (
@@ -667,3 +673,41 @@ async def test_turns_at_once_share_nothing() -> None:
         "Halo!",
         "Kopi Susu Rp25.000",
     ]
+
+
+async def test_beyond_a_crowd_turns_wait_outside_the_graph_and_end_alike(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    turns, inside, go_on = CROWD + 3, [], asyncio.Event()
+    all_ask, run = asyncio.Barrier(turns + 1), OneStepGraph.run
+
+    async def counted(graph: Any, given: object) -> Any:
+        inside.append(given)
+        try:
+            return await run(graph, given)
+        finally:
+            inside.remove(given)
+
+    async def slow(model: ScriptedModel, messages: list[BaseMessage], **_: Any) -> ChatResult:
+        has_looked = isinstance(messages[-1], ToolMessage)
+        if not has_looked:
+            await all_ask.wait()
+            await go_on.wait()
+        said = says("Kopi Susu Rp25.000") if has_looked else asks(SEARCH)
+        return ChatResult(generations=[ChatGeneration(message=said)])
+
+    monkeypatch.setattr(OneStepGraph, "run", counted)
+    monkeypatch.setattr(ScriptedModel, "_agenerate", slow)
+    shop = AgentShop(ScriptedModel())
+    journals = [shop.journal("ada kopi?") for _ in range(turns)]
+
+    running = asyncio.gather(*map(shop.run, journals))
+    await all_ask.wait()
+    waited_inside = len(inside)
+    go_on.set()
+
+    assert [outcome.text for outcome in await running] == ["Kopi Susu Rp25.000"] * turns
+    assert waited_inside == CROWD
+    assert {tuple(map(type, journal.steps[1:])) for journal in journals} == {
+        (Spoken, ToolDone, Spoken)
+    }

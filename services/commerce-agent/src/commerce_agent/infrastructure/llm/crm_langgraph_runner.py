@@ -4,12 +4,15 @@ The graph is built once and has one node; the loop inside it is plain Python, be
 several nodes costs four times the CPU and three times the memory and gives us nothing: the journal
 is what makes a turn resumable, and the caps are counted in it. For the same reason there is no
 state: the node is handed its turn and hands back the outcome, in one step.
+
+A run of the graph holds more memory than all the rest of a turn. So in a crowd it ends where the
+model has to be asked, the turn waits outside, and another run goes on from the journal.
 """
 
 import time
 from base64 import b64encode
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import timedelta
 from functools import lru_cache, partial
 
@@ -60,6 +63,9 @@ HISTORY = 12
 """Earlier messages that a model is shown in full; a third of them when it says they are too many.
 Of the others it gets a summary: orders, prices and states come from tools, not from memory."""
 
+CROWD = 32
+"""Turns of one process that may wait for their model inside the graph."""
+
 _MOST_PICTURES = 4
 _LARGEST_PICTURE = 3_500_000
 """Bytes: what every provider takes, in base64."""
@@ -81,15 +87,6 @@ class _NoAnswer(Exception):
         self.fault = fault
 
 
-@dataclass(frozen=True, slots=True)
-class _Run:
-    """What the graph's node is handed."""
-
-    turn: Turn
-    journal: Journal
-    setup: Setup
-
-
 class CRMLangGraphRunner:
     """Answers turns. One per process; it keeps nothing between turns."""
 
@@ -107,6 +104,7 @@ class CRMLangGraphRunner:
         self._tools = ToolRegistry(executors)
         self._monotonic = monotonic
         self._graph = OneStepGraph(self._agent)
+        self._inside = 0
 
     async def run(self, turn: Turn, journal: Journal, setup: Setup) -> AgentOutcome:
         """Go on where the journal stands, until there is something to send or nothing left to say.
@@ -120,11 +118,24 @@ class CRMLangGraphRunner:
             AgentUnavailable: no model can answer at the moment, or the tenant's is set up wrongly.
             Fenced: the conversation is no longer ours.
         """
-        return await self._graph.run(_Run(turn, journal, setup))
+        loop = _TurnLoop(
+            turn, journal, setup, self._caller, self._tools, self._monotonic, self._media
+        )
+        outcome: AgentOutcome | None = None
+        while outcome is None:
+            outcome = await self._graph.run(loop) or await loop.speak()
+        return outcome
 
-    async def _agent(self, run: _Run) -> AgentOutcome:
-        loop = _TurnLoop(run, self._caller, self._tools, self._monotonic, self._media)
-        return await loop.outcome()
+    async def _agent(self, loop: "_TurnLoop") -> AgentOutcome | None:
+        """``None``: the model has to speak, and too many wait for theirs in here."""
+        while (outcome := await loop.advance()) is None and self._inside < CROWD:
+            self._inside += 1
+            try:
+                if (excuse := await loop.speak()) is not None:
+                    return excuse
+            finally:
+                self._inside -= 1
+        return outcome
 
 
 class _TurnLoop:
@@ -132,7 +143,9 @@ class _TurnLoop:
 
     def __init__(
         self,
-        run: _Run,
+        turn: Turn,
+        journal: Journal,
+        setup: Setup,
         caller: ModelCaller,
         tools: ToolRegistry,
         monotonic: Monotonic,
@@ -140,14 +153,15 @@ class _TurnLoop:
     ) -> None:
         self._media = media
         self._seen: dict[str, str | None] = {}
-        self._turn, self._journal, self._setup = run.turn, run.journal, run.setup
+        self._turn, self._journal, self._setup = turn, journal, setup
         self._caller = caller
         self._monotonic = monotonic
         self._began = monotonic()
-        self._language = _language(run.turn, run.journal)
-        self._calls = ToolCalls(run.turn, run.journal, tools, self._language)
+        self._language = _language(turn, journal)
+        self._calls = ToolCalls(turn, journal, tools, self._language)
 
-    async def outcome(self) -> AgentOutcome:
+    async def advance(self) -> AgentOutcome | None:
+        """Do all that needs no model; ``None``: it has to `speak` next."""
         while True:
             exchanges = view.exchanges(self._journal.steps)
             last = exchanges[-1] if exchanges else None
@@ -167,10 +181,15 @@ class _TurnLoop:
             elif self._is_spent():
                 return self._template(Fault.CAPS)
             else:
-                try:
-                    await self._journal.spoken(await self._think())
-                except _NoAnswer as error:
-                    return self._template(error.fault)
+                return None
+
+    async def speak(self) -> Draft | None:
+        """Ask the model and keep what it says; a template where it has nothing to say."""
+        try:
+            await self._journal.spoken(await self._think())
+        except _NoAnswer as error:
+            return self._template(error.fault)
+        return None
 
     async def _carry_out(self, call: int, request: ToolRequest) -> None:
         if view.tool_calls(self._journal.steps) < MAX_TOOL_CALLS:
