@@ -99,14 +99,18 @@ class FirstRun:
 
     data_dir: Path
     facts: dict[str, str]
+    processes: int
+    """While it ran."""
 
 
 @pytest.fixture(scope="module")
 def first_run(folder: Path) -> FirstRun:
     with Up(folder / "first") as up:
         up.ready()
-        left = FirstRun(up.data_dir, _facts(up.data_dir))
+        markers = (str(up.data_dir), str(runtime_dir(up.data_dir)))
+        left = FirstRun(up.data_dir, _facts(up.data_dir), sum(map(len, map(commands, markers))))
         assert up.stop(signal.SIGTERM) == 0
+    assert wait_until_gone(*markers, patience=0) == {}
     return left
 
 
@@ -282,19 +286,26 @@ def test_a_busy_port_is_told_with_a_way_out(folder: Path) -> None:
     assert "--port" in told.stderr
 
 
-@pytest.mark.parametrize("signum", [signal.SIGTERM, signal.SIGINT])
-def test_it_stops_everything_in_order(used: Path, signum: signal.Signals) -> None:
+def _assert_stopped_in_order(data_dir: Path) -> None:
+    assert wait_until_gone(str(data_dir), str(runtime_dir(data_dir)), patience=0) == {}
+    assert not (data_dir / "run.json").exists()
+    assert "database system is shut down" in (data_dir / "logs" / "postgres.log").read_text()
+    assert ai_platform("demo", "info", "--json", "--data-dir", str(data_dir)).returncode == 1
+
+
+def test_it_stops_everything_in_order(first_run: FirstRun) -> None:
+    assert first_run.processes >= 5
+    _assert_stopped_in_order(first_run.data_dir)
+
+
+@pytest.mark.whole
+def test_an_interrupt_does_the_same(used: Path) -> None:
     with Up(used) as up:
-        up.ready()
-        markers = (str(used), str(runtime_dir(used)))
-        assert sum(len(commands(marker)) for marker in markers) >= 5
-        assert up.stop(signum) == 0
-    assert wait_until_gone(*markers, patience=0) == {}
-    assert not (used / "run.json").exists()
-    assert "database system is shut down" in (used / "logs" / "postgres.log").read_text()
-    assert ai_platform("demo", "info", "--json", "--data-dir", str(used)).returncode == 1
+        assert up.ready().stop(signal.SIGINT) == 0
+    _assert_stopped_in_order(used)
 
 
+@pytest.mark.whole
 def test_it_stops_in_order_though_nobody_reads_what_it_says(used: Path) -> None:
     log = used / "logs" / "postgres.log"
     process = subprocess.Popen(
@@ -323,9 +334,11 @@ def test_it_stops_in_order_though_nobody_reads_what_it_says(used: Path) -> None:
     [
         pytest.param(signal.SIGTERM, False, id="make is told to end"),
         pytest.param(signal.SIGINT, True, id="Ctrl-C on the terminal"),
-        pytest.param(signal.SIGHUP, True, id="the terminal is closed"),
+        pytest.param(signal.SIGHUP, True, id="the terminal is closed", marks=pytest.mark.whole),
         pytest.param(signal.SIGKILL, False, id="make is killed"),
-        pytest.param(signal.SIGKILL, True, id="everything in the terminal is killed"),
+        pytest.param(
+            signal.SIGKILL, True, id="everything in the terminal is killed", marks=pytest.mark.whole
+        ),
     ],
 )
 def test_what_ends_make_run_ends_everything(
@@ -354,6 +367,7 @@ def test_a_killed_supervisor_leaves_nothing_behind(used: Path) -> None:
         up.ready()
 
 
+@pytest.mark.whole
 def test_a_supervisor_killed_while_it_starts_leaves_nothing_behind(folder: Path) -> None:
     data_dir = folder / "early"
     for moment in ("credentials.json", "logs/worker.log"):
@@ -388,7 +402,7 @@ def test_what_crashes_is_started_again_and_said_so(used: Path) -> None:
 
 def test_others_who_reach_the_server_get_no_demo_login(first_run: FirstRun, used: Path) -> None:
     private = first_run.facts
-    with Up(used, "--host", "0.0.0.0") as up:
+    with Up(used, "--host", "0.0.0.0", env=_NO_PAUSES) as up:
         up.ready()
         said = "\n".join(up.said)
         assert "no demo login" in said

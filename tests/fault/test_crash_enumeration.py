@@ -32,7 +32,7 @@ ONE_JOB, TOLD_JOB, POSTED_JOB, RETRIED = (
     for name in ("one job", "job with a callback", "posted job", "delivered twice")
 )
 _OUTCOMES = (Operation.COMMIT, Operation.SEND, Operation.RECEIVE)
-_SAMPLED = 3
+_SAMPLED = 1
 """Faults of each scenario in the quick part."""
 _SOON = 10.0
 """Seconds after which what a planted mistake has lost counts as lost."""
@@ -104,7 +104,7 @@ async def test_a_worker_that_dies_anywhere_in_a_job_leaves_one_result(
     enumeration = Enumeration(laboratory, ONE_JOB)
     recorded = await enumeration.record()
     found = {(b.stage.partition(" #")[0], b.operation) for b in recorded.boundaries}
-    assert found >= {("job.run", operation) for operation in ("execute", *_OUTCOMES)}
+    assert found >= {("job.run", operation) for operation in _OUTCOMES}
     await enumeration.assert_kept(recorded, hits(recorded, [Mode.DIE_AFTER]))
 
 

@@ -247,6 +247,7 @@ async def test_24_the_echo_alone_ends_what_no_answer_and_no_history_can(
 # -- 45: media, and answers that stall -------------------------------------------------------------
 
 
+@pytest.mark.whole
 async def test_45_text_goes_on_while_files_are_huge_stalled_or_forged(path: WholePath) -> None:
     """Nobody waits for a file to answer a message: its description is what the agent reads. And
     the server's key goes to no address that a message names."""
