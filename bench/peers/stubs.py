@@ -12,7 +12,9 @@ import itertools
 import json
 import sys
 import time
-from typing import Any
+from typing import Any, cast
+
+from shared.observability.process import run_tuned
 
 ANSWER = "Ada beberapa kopi susu. Mau yang panas atau yang dingin?"
 
@@ -24,8 +26,7 @@ class _Http(asyncio.Protocol):
         self._received = bytearray()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        assert isinstance(transport, asyncio.Transport)
-        self._transport = transport
+        self._transport = cast(asyncio.Transport, transport)
 
     def data_received(self, data: bytes) -> None:
         self._received += data
@@ -90,8 +91,10 @@ class Model(_Http):
                 self.held.pop().answer(self.completion)
         elif self.holds:
             self.held.append(self)
-        else:
+        elif self.delay:
             asyncio.get_running_loop().call_later(self.delay, self.answer, self.completion)
+        else:
+            self.answer(self.completion)
 
 
 class Waha(_Http):
@@ -129,4 +132,4 @@ async def main() -> None:
 
 
 if __name__ == "__main__":
-    asyncio.run(main())
+    run_tuned(main())
