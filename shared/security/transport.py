@@ -84,7 +84,7 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         connect: float | None = None,
         read: float | None = None,
     ) -> "Answer":
-        """The same without httpx2's objects, which nearly double its cost; limits in seconds.
+        """The same without httpx2's objects, for less CPU; limits in seconds.
 
         For callers that try again: a kept connection that has just ended may be taken for open.
 

@@ -1,5 +1,5 @@
 """``POST /v1/jobs`` where it is plainly in order, answered past ASGI and FastAPI, whose way to the
-route and back is the largest part of the gateway's work for a job.
+route and back is a large part of the gateway's work for a job.
 
 The shortcut refuses nobody. A request that is written otherwise, whose key is not in memory, that
 the schema refuses or that has an ``Idempotency-Key`` goes to the route in `job_controller`.
