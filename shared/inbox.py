@@ -18,11 +18,11 @@ from uuid import UUID
 import asyncpg
 import orjson
 import structlog
-from prometheus_client import Counter, Histogram
 
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id_texts
 from shared.messaging.port import Queue
+from shared.observability.meters import Counter, Histogram
 from shared.persistence.begun import DRIVER_ERRORS
 from shared.persistence.database import Database, SystemRole
 

@@ -11,12 +11,12 @@ from time import perf_counter
 from typing import TypeAlias
 
 import structlog
-from prometheus_client import Counter, Histogram
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from gateway.domain.entities.api_key import Caller
 from gateway.interface import errors
 from shared.observability.logging import REQUEST_ID
+from shared.observability.meters import Counter, Histogram
 
 log = structlog.get_logger()
 

@@ -4,9 +4,11 @@ from collections import defaultdict
 from collections.abc import Iterator
 from functools import cache
 
-from prometheus_client import REGISTRY, Gauge, Histogram
+from prometheus_client import REGISTRY, Gauge
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
+
+from shared.observability.meters import Histogram
 
 CIRCUIT_STATE = Gauge(
     "llm_circuit_state",

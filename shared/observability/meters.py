@@ -1,0 +1,23 @@
+"""Counters and histograms for what is counted with every request, job or piece of work.
+
+They are the library's, without its lock and its checks, which take five times what counting does.
+So they are for the event loop's thread alone.
+"""
+
+from bisect import bisect_left
+from typing import Any
+
+import prometheus_client
+
+
+class Counter(prometheus_client.Counter):
+    _value: Any
+
+    def inc(self, amount: float = 1, exemplar: object = None) -> None:
+        self._value._value += amount
+
+
+class Histogram(prometheus_client.Histogram):
+    def observe(self, amount: float, exemplar: object = None) -> None:
+        self._sum._value += amount
+        self._buckets[bisect_left(self._upper_bounds, amount)]._value += 1
