@@ -53,30 +53,31 @@ _GIVEN = """
               needs_moderation, stream, priority, retry_count, max_retries,
               callback_url IS NOT NULL AS has_callback, deadline_at - platform_now() AS remaining
 """
-_HELD = "EXISTS (SELECT FROM queue_messages q WHERE q.id = :claim AND q.lease_id = :lease)"
-"""A worker that slept past its lease takes no job from the one that has its claim now."""
 _TAKE_FREELY = OneStatement(
     f"""
     held AS MATERIALIZED (
-        SELECT job, place
-        FROM unnest(CAST(:jobs AS uuid[]), CAST(:claims AS uuid[]), CAST(:leases AS uuid[]))
+        SELECT array_agg(job) AS jobs, array_agg(place) AS places
+        FROM unnest((SELECT CAST(:jobs AS uuid[])), (SELECT CAST(:claims AS uuid[])),
+                    (SELECT CAST(:leases AS uuid[])))
             WITH ORDINALITY AS wanted (job, claim, lease, place)
-        WHERE lease = (SELECT q.lease_id FROM queue_messages q WHERE q.id = claim)
+        WHERE lease = lease_of_task(claim)
     ), taken AS (
         {_TAKEN}
-        WHERE id = ANY(ARRAY(SELECT job FROM held)) AND ({_WAITS}) IS TRUE
+        WHERE id = ANY(CAST((SELECT jobs FROM held) AS uuid[])) AND ({_WAITS}) IS TRUE
         AND NOT EXISTS (
             SELECT FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {ITS_DAY}
             WHERE b.tenant_id = :tenant AND (b.concurrency IS NOT NULL OR {IS_SPENT}))
         {_GIVEN}
     )
     """,  # noqa: S608 - constants
-    "SELECT *, (SELECT place FROM held WHERE job = id LIMIT 1) FROM taken",
+    "SELECT taken.*, places[array_position(jobs, id)] AS place FROM taken, held",
 )
 """The common case in one statement: the jobs wait, and no limit of their tenant can hold one back.
+A worker that slept past its lease takes no job from the one that has its claim now.
 
 ``ANY`` and ``IS TRUE`` have them found by id. By the statistics hardly a job waits, so the planner
-would go by the status, through the whole of a backlog each time.
+would go by the status, through the whole of a backlog each time. It is not shown the arrays: for
+short ones it would plan anew each time.
 """
 _TAKE = Prepared(f"{_TAKEN} WHERE id = :job AND {_WAITS} {_GIVEN}")
 
@@ -86,7 +87,7 @@ _LOOK = text(
            j.deadline_at - platform_now() AS remaining,
            b.concurrency, b.over_budget,
            coalesce({IS_SPENT}, false) AS is_spent,
-           {_HELD} AS held,
+           lease_of_task(:claim) = :lease AS held,
            day.ends_at - platform_now() AS until_tomorrow,
            (SELECT count(*) FROM jobs p WHERE p.tenant_id = j.tenant_id
             AND p.status = 'PROCESSING' AND p.id <> j.id) AS processing,
@@ -120,7 +121,7 @@ INTERRUPTED = text(
 )
 """What a run that ended without a word leaves behind: nobody knows what it called."""
 
-_STILL_OURS = "j.id = g.job AND j.status = 'PROCESSING' AND j.run = g.run"
+_STILL_OURS = "j.status = 'PROCESSING' AND j.run = g.run"
 _USED = """
     tokens_in = j.tokens_in + g.tokens_in, tokens_out = j.tokens_out + g.tokens_out,
     cost_nanos = j.cost_nanos + g.cost_nanos, updated_at = platform_now(),
@@ -151,7 +152,7 @@ _ENDINGS = """
     )
 """
 _NAMED = "j.id = ANY(ARRAY(SELECT job FROM given))"
-"""With ``IS TRUE`` around the rest, as in `_TAKE_FREELY`."""
+"""With ``IS TRUE`` around what is asked of their status, as in `_TAKE_FREELY`."""
 
 
 def _changing(change: str, where: str, endings: str = "given") -> str:
@@ -160,7 +161,7 @@ def _changing(change: str, where: str, endings: str = "given") -> str:
     return f"""
         ended AS (
             UPDATE jobs j SET {change}{_USED} FROM {endings} g
-            WHERE {_NAMED} AND ({where}) IS TRUE
+            WHERE {_NAMED} AND j.id = g.job AND ({where}) IS TRUE
             RETURNING j.tenant_id, j.id, j.callback_url, j.next_retry_at, {_SAID},
                       g.run, g.attempts, g.calls, g.event_id, g.event, g.error_code,
                       g.tokens_in + g.tokens_out AS runs_tokens, g.cost_nanos AS runs_cost
@@ -200,30 +201,31 @@ _COMPLETED = """
     status = 'COMPLETED', result = g.result, agent_type = g.agent_type, error = NULL,
     finished_at = platform_now(),
 """
-_COMPLETE = OneStatement(
-    f"""
-    {_ENDINGS}, ours AS MATERIALIZED (
-        SELECT g.* FROM given g, jobs j WHERE {_NAMED} AND ({_STILL_OURS}) IS TRUE
-        FOR NO KEY UPDATE OF j
+_COMPLETING = f"""
+    {_ENDINGS}, locked AS MATERIALIZED (
+        SELECT id, status, run FROM jobs j WHERE {_NAMED} FOR NO KEY UPDATE
     ), finished AS MATERIALIZED (
-        SELECT *, finish_task(claim, generation, lease) AS finish FROM ours
-    ), {_changing(_COMPLETED, "j.id = g.job AND g.finish <> 'lost'", "finished")},
-    {enqueuing("CAST(t.payload ->> 'job_id' AS uuid) IN (SELECT id FROM ended)")}
-    """,  # noqa: S608 - constants
-    f"""
-    SELECT {_SAID}, j.id, j.run, (SELECT count(id) FROM renewed),
-           EXISTS (SELECT FROM finished WHERE finish = 'released') AS released
-    FROM ended j
-    """,  # noqa: S608 - constants
+        SELECT *, finish_task(claim, generation, lease) AS finish FROM given g
+        WHERE EXISTS (SELECT FROM locked j WHERE j.id = g.job AND {_STILL_OURS}) IS TRUE
+    ), {_changing(_COMPLETED, "g.finish <> 'lost'", "finished")}
+"""  # noqa: S608 - constants
+"""A job is locked, then its claim finished, and then, unless that was lost, it completes.
+
+``IS TRUE`` keeps the planner from expecting one row, for which it would read all jobs again."""
+_HOW = f"{_SAID}, j.id, j.run, EXISTS (SELECT FROM finished WHERE finish = 'released') AS released"
+_COMPLETE = OneStatement(_COMPLETING, f"SELECT {_HOW} FROM ended j", endings=JSONB)  # noqa: S608
+_OF_THE_ENDED = "CAST(t.payload ->> 'job_id' AS uuid) IN (SELECT id FROM ended)"
+_COMPLETE_AND_CALL_BACK = OneStatement(
+    f"{_COMPLETING}, {enqueuing(_OF_THE_ENDED)}",
+    f"SELECT {_HOW}, (SELECT count(id) FROM renewed) FROM ended j",  # noqa: S608 - constants
     endings=JSONB,
     tasks=JSONB,
 )
-"""A job is locked, then its claim finished, and then, unless that was lost, it completes."""
 _FAILED = "status = 'FAILED', error_code = g.error_code, error = g.error, next_retry_at = NULL,"
 _FAIL = _ending(f"{_FAILED} finished_at = platform_now(), ")
 _FAIL_UNSTARTED = _ending(
     f"{_FAILED} finished_at = platform_now(), ",
-    "j.id = g.job AND j.status IN ('QUEUED', 'PROCESSING', 'RETRYING')",
+    "j.status IN ('QUEUED', 'PROCESSING', 'RETRYING')",
 )
 _RETRY = _ending(
     """
@@ -236,7 +238,7 @@ _RELEASE = _ending("status = 'QUEUED',")
 _STOPPED = _ending(
     "",
     """
-    j.id = g.job AND j.status = 'CANCELLED' AND j.run = g.run
+    j.status = 'CANCELLED' AND j.run = g.run
     AND NOT EXISTS (SELECT FROM job_attempts a WHERE a.job_id = j.id AND a.run = g.run)
     """,
 )
@@ -354,7 +356,8 @@ class SqlJobDesk:
     ) -> Sequence[Mapping[str, Any] | Exception]:
         callbacks = [callback_task(job.id) for job, _ in completions if job.has_callback]
         values = {"endings": [each.values for each in completions], "tasks": task_rows(callbacks)}
-        rows = await _COMPLETE.commit(self._database, tenant_id, values)
+        statement = _COMPLETE_AND_CALL_BACK if callbacks else _COMPLETE
+        rows = await statement.commit(self._database, tenant_id, values)
         if callbacks:
             self._database.waker.wake(Queue.CRM_TASKS)
         if rows and rows[0]["released"]:
