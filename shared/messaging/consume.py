@@ -10,13 +10,15 @@ from functools import cache
 from uuid import UUID
 
 import structlog
-from prometheus_client import Counter, Gauge, Histogram
+from prometheus_client import Gauge
 
 from shared.config.settings import QueueSettings
 from shared.kernel.errors import DomainError, TooMany, Unavailable
+from shared.kernel.waiting import sleep_until
 from shared.messaging.backoff import after_error, while_unavailable
 from shared.messaging.ending import end
 from shared.messaging.port import Claim, ClaimLost, Postpone, Queue, Route, TaskQueue
+from shared.observability.meters import Counter, Histogram
 from shared.persistence.contention import retried
 
 TRIES = 3
@@ -81,9 +83,11 @@ class _Worker:
         self._settings = settings
         self._rng = rng
         self._running: dict[asyncio.Task[None], Claim] = {}
+        self._freed = asyncio.Event()
 
     async def run(self) -> None:
         stopped = asyncio.create_task(self._stop.wait())
+        stopped.add_done_callback(lambda _: self._freed.set())
         renewing = asyncio.create_task(self._renew_leases())
         try:
             while not stopped.done():
@@ -104,14 +108,13 @@ class _Worker:
         places = self._settings.worker_concurrency
         is_full = len(self._running) >= places + max(1, places // _GUESTS)
         longest = None if is_full else self._settings.queue_poll_seconds.total_seconds()
-        ended, _ = await asyncio.wait(
-            {stopped, *self._running}, timeout=longest, return_when="FIRST_COMPLETED"
-        )
-        if ended:
+        self._freed.clear()
+        await sleep_until(self._freed, longest)
+        if ended := self._freed.is_set():
             # a claim costs the database about as much for one row as for ten: where work is short,
             # a moment brings enough places for all of it together
             await asyncio.wait({stopped}, timeout=_GATHERING_SECONDS)
-        return bool(ended)
+        return ended
 
     async def _claim(self, free: int, stopped: asyncio.Task[bool]) -> Sequence[Claim]:
         """Never cancelled: a claim that was committed and forgotten would wait for its lease."""
@@ -153,6 +156,7 @@ class _Worker:
 
     def _ended(self, task: asyncio.Task[None]) -> None:
         claim = self._running.pop(task)
+        self._freed.set()
         _last_tries.discard(claim.id)
         if not task.cancelled() and (error := task.exception()) is not None:
             # the lease runs out and the row is tried again: nothing is lost but time

@@ -16,8 +16,8 @@ from typing import Any
 import structlog
 from aio_pika.abc import AbstractChannel, AbstractIncomingMessage, AbstractQueue
 
+from shared.kernel.waiting import sleep_until
 from shared.messaging.broker import BROKER_ERRORS, SessionLost, connect, keep
-from shared.messaging.postgres import sleep_until
 from shared.messaging.topology import PATIENCE_SECONDS, declare
 
 _CHECK_SECONDS = 3.0

@@ -3,10 +3,10 @@
 import asyncio
 import random
 from collections.abc import Collection, Sequence
-from contextlib import suppress
 from datetime import timedelta
 
 from shared.kernel.ids import TenantId
+from shared.kernel.waiting import sleep_until
 from shared.messaging.port import Claim, GiveUp, Queue
 from shared.messaging.rows import Picked, QueueRows
 from shared.messaging.waker import PostgresWaker
@@ -79,11 +79,3 @@ class PostgresTaskQueue:
         self, claim: Claim, *, code: str, detail: str, give_up: GiveUp | None
     ) -> None:
         await self._rows.dead_letter(claim, code, detail, give_up)
-
-
-async def sleep_until(woken: asyncio.Event, longest: float) -> None:
-    """Sleep ``longest`` seconds, or less when woken."""
-    # not wait_for: until Python 3.12 it forgets a cancellation that meets the event
-    with suppress(TimeoutError):
-        async with asyncio.timeout(longest):
-            await woken.wait()

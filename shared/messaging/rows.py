@@ -218,7 +218,7 @@ class QueueRows:
                 await self._park(row)
         if leased:
             self._served[queue] = leased[-1]["tenant_id"]
-        claims = [_claim(row) for row in leased if row["tenant_known"]]
+        claims = [_claim(queue, row) for row in leased if row["tenant_known"]]
         return Picked(claims, rows[0]["seen"], rows[0]["next_due"])
 
     async def _park(self, row: Record) -> None:
@@ -277,11 +277,11 @@ def _mine(claim: Claim) -> dict[str, UUID]:
     return {"id": claim.id, "lease_id": claim.lease_id}
 
 
-def _claim(row: Record) -> Claim:
+def _claim(queue: Queue, row: Record) -> Claim:
     return Claim(
         id=row["id"],
         tenant_id=TenantId(row["tenant_id"]),
-        queue=Queue(row["queue"]),
+        queue=queue,
         kind=row["kind"],
         key=row["key"],
         payload=orjson.loads(row["payload"]),

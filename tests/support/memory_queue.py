@@ -8,8 +8,8 @@ from typing import Any, cast
 from uuid import UUID
 
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.waiting import sleep_until
 from shared.messaging.port import Claim, ClaimLost, Finish, GiveUp, Queue, Task
-from shared.messaging.postgres import sleep_until
 from shared.persistence.unit_of_work import Transaction
 
 _POLL_SECONDS = 0.01
