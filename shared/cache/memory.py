@@ -46,7 +46,7 @@ class MemoryCache:
             if key.startswith(prefix) and expires > now
         }
 
-    async def publish(self, topic: str, message: bytes) -> None:
+    async def publish(self, topic: str, message: bytes, *, may_wait: bool = False) -> None:
         for heard in self._listeners.get(topic, ()):
             heard.put(message)
 

@@ -26,9 +26,10 @@ class Cache(Protocol):
         all its keys for it."""
         ...
 
-    async def publish(self, topic: str, message: bytes) -> None:
+    async def publish(self, topic: str, message: bytes, *, may_wait: bool = False) -> None:
         """Tell the present subscribers, in the order of the calls and without waiting for a server;
-        the message is lost on everybody else."""
+        the message is lost on everybody else. One that ``may_wait`` travels with the next that may
+        not, or alone after a twentieth of a second."""
         ...
 
     def subscribe(self, *topics: str) -> AbstractAsyncContextManager[Heard]:

@@ -15,7 +15,8 @@ from redis.asyncio.client import PubSub
 from redis.exceptions import RedisError
 
 from shared.cache.heard import Heard
-from shared.kernel.gathered import Gathered
+from shared.kernel.gathered import LARGE, Gathered
+from shared.kernel.waiting import sleep_until
 from shared.messaging.ending import end
 
 T = TypeVar("T")
@@ -31,8 +32,19 @@ _REST = 1.0
 """Seconds during which a server that failed is not asked again."""
 _RECONNECT = 0.5
 _FAILURES = (RedisError, OSError, asyncio.TimeoutError)
-_PUBLISH = b"*3\r\n$7\r\nPUBLISH\r\n$%d\r\n%b\r\n$%d\r\n%b\r\n"
-"""The command on the wire: redis-py's pipeline writes it word by word, in Python."""
+_PUBLISH = b"""
+    local at, topic, message = 1
+    while at <= #ARGV[1] do
+        topic, message, at = struct.unpack('>I4c0I4c0', ARGV[1], at)
+        redis.call('PUBLISH', topic, message)
+    end
+"""
+"""Any number of messages in one argument, each text behind its length: redis-py reads every answer
+in Python."""
+_EVAL = b"*4\r\n$4\r\nEVAL\r\n$%d\r\n%b\r\n$1\r\n0\r\n$%d\r\n%b\r\n"
+"""The command on the wire: redis-py's way there costs as much as twenty messages."""
+_UNHURRIED = 0.05
+"""Seconds that a message which may wait does so for another."""
 
 
 class RedisCache:
@@ -62,6 +74,7 @@ class RedisCache:
         self._prefix = prefix
         self._now = now
         self._untold: list[bytes] = []
+        self._urgent = asyncio.Event()
         self._telling: asyncio.Task[None] | None = None
         self._away_until = 0.0
         self._is_away = False
@@ -90,26 +103,30 @@ class RedisCache:
             if isinstance(value, bytes)
         }
 
-    async def publish(self, topic: str, message: bytes) -> None:
+    async def publish(self, topic: str, message: bytes, *, may_wait: bool = False) -> None:
+        if not may_wait:
+            self._urgent.set()
         name = (self._prefix + topic).encode()
-        self._untold.append(_PUBLISH % (len(name), name, len(message), message))
+        self._untold += len(name).to_bytes(4), name, len(message).to_bytes(4), message
         if self._telling is None or self._telling.done():
             self._telling = asyncio.create_task(self._tell(), name="cache messages")
 
     async def _tell(self) -> None:
         """A hundred jobs that end at once are told in one message and on one connection."""
         while self._untold:
-            told, self._untold = self._untold, []
+            if not self._urgent.is_set():
+                await sleep_until(self._urgent, _UNHURRIED)
+            self._urgent.clear()
+            told, self._untold = b"".join(self._untold), []
             await self._ask(partial(self._send, told), None)
 
-    async def _send(self, commands: Sequence[bytes]) -> None:
+    async def _send(self, told: bytes) -> None:
         pool = self._redis.connection_pool
         connection = await pool.get_connection()  # type: ignore[no-untyped-call] # redis-py's
         try:
-            await connection.send_packed_command(b"".join(commands))
-            for _ in commands:
-                await connection.read_response()
-        except BaseException:  # the answers that are left would be the next user's
+            await connection.send_packed_command(_EVAL % (len(_PUBLISH), _PUBLISH, len(told), told))
+            await connection.read_response()
+        except BaseException:  # its answer would be the next user's
             await connection.disconnect(nowait=True)
             raise
         finally:
@@ -173,7 +190,7 @@ class _Topics:
         """What the server was told that we listen to."""
         self._pubsub: PubSub | None = None
         self._reading: asyncio.Task[None] | None = None
-        self._changes: Gathered[None, None, None] = Gathered(self._change)
+        self._changes: Gathered[None, None, None] = Gathered(self._change, small=LARGE)
 
     async def join(self, heard: Heard, names: Sequence[str]) -> None:
         """Give it the messages of these topics from now on."""

@@ -59,6 +59,16 @@ async def test_subscribers_hear_their_topics_from_now_on(cache: Cache) -> None:
             assert [await anext(messages), await anext(messages)] == [b"1", b"2"]
 
 
+async def test_a_message_that_may_wait_keeps_its_place_and_also_comes_alone(cache: Cache) -> None:
+    any_bytes = bytes(range(256)) * 300
+    async with cache.subscribe("a") as messages, asyncio.timeout(5):
+        await cache.publish("a", b"", may_wait=True)
+        await cache.publish("a", any_bytes)
+        assert [await anext(messages), await anext(messages)] == [b"", any_bytes]
+        await cache.publish("a", b"alone", may_wait=True)
+        assert await anext(messages) == b"alone"
+
+
 async def test_every_subscriber_hears_everything(cache: Cache) -> None:
     async with cache.subscribe("a") as one, cache.subscribe("a") as two:
         await cache.publish("a", b"x")

@@ -24,7 +24,7 @@ class Work:
 
 async def test_while_one_piece_is_under_way_the_next_gathers() -> None:
     work = Work()
-    gathered = Gathered(work, most=3)
+    gathered = Gathered(work, small=3)
     work.gate.clear()
     first = asyncio.create_task(gathered.one("a", 1))
     while not work.pieces:
@@ -35,6 +35,24 @@ async def test_while_one_piece_is_under_way_the_next_gathers() -> None:
     work.gate.set()
     assert await asyncio.gather(first, *rest) == [2, 4, 6, 8, 10, 12]
     assert work.pieces == [("a", [1]), ("a", [2, 3, 4]), ("a", [5, 6])]
+
+
+async def test_pieces_grow_with_the_load_and_are_small_again_after_it() -> None:
+    work, now = Work(), 0.0
+    gathered = Gathered(work, monotonic=lambda: now)
+
+    async def pieces_of(count: int) -> list[int]:
+        work.pieces.clear()
+        await asyncio.gather(*(gathered.one("a", number) for number in range(count)))
+        return [len(wishes) for _, wishes in work.pieces]
+
+    assert await pieces_of(35) == [10, 10, 10, 5]
+    await pieces_of(965)
+    assert await pieces_of(60) == [50, 10]
+    await pieces_of(2000)
+    assert await pieces_of(250) == [100, 100, 50]
+    now += 5
+    assert await pieces_of(25) == [10, 10, 5]
 
 
 async def test_groups_do_not_wait_for_each_other() -> None:

@@ -7,7 +7,7 @@ from gateway.application.ports.cache_client import CacheClient
 from gateway.application.services.job_service import OpenJobWork
 from gateway.domain.entities.job import JobNotFound
 from gateway.domain.value_objects.job_id import JobId
-from shared.kernel.gathered import Gathered
+from shared.kernel.gathered import LARGE, Gathered
 from shared.kernel.ids import TenantId
 
 
@@ -18,7 +18,7 @@ class JobLooks:
         self._open_work = open_work
         self._cache_of = cache_of
         # reading a hundred jobs costs little more than reading one
-        self._gathered: Gathered[TenantId, JobId, JobStatusDTO] = Gathered(self._look, most=100)
+        self._gathered: Gathered[TenantId, JobId, JobStatusDTO] = Gathered(self._look, small=LARGE)
 
     async def get(self, tenant_id: TenantId, job_id: JobId) -> JobStatusDTO:
         """How it stands. Raises `JobNotFound`."""

@@ -29,5 +29,6 @@ class CachedJobNews:
     ) -> None:
         if ended is not None and len(ended["result"]) > _LONGEST_RESULT:
             ended = None
-        where = progress_topic if status == "PROCESSING" else topic
-        await self.cache.publish(where(tenant_id, job_id), status_news(status, run, ended))
+        has_begun = status == "PROCESSING"
+        where = (progress_topic if has_begun else topic)(tenant_id, job_id)
+        await self.cache.publish(where, status_news(status, run, ended), may_wait=has_begun)
