@@ -166,4 +166,4 @@ async def test_what_is_refused_changes_nothing(
 
 
 def _agents_for(config: str, published: list[AgentConfig]) -> Mapping[AgentType, AgentConfig]:
-    return Setup(models=(), unusable={}, templates={}, agents=published).agents_for(config)
+    return Setup(models={}, unusable={}, templates={}, agents=published).agents_for(config)

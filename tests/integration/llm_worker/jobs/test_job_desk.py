@@ -2,7 +2,7 @@
 
 import asyncio
 import json
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID
@@ -20,6 +20,7 @@ from shared.jobs import ENDED
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.persistence.database import connection
+from shared.persistence.one_statement import OneStatement
 from shared.persistence.prepared import Prepared
 from shared.security.crypto import KeyRing
 from tests.support import rows
@@ -386,9 +387,24 @@ async def test_many_jobs_that_find_it_forgotten_share_a_read(
         return await read(self, tenant_id)
 
     monkeypatch.setattr(SqlSetups, "_read", counted)
-    found = await asyncio.gather(*(setups.of(path.tenant) for _ in range(20)))
+    found = await asyncio.gather(*(setups.of(path.tenant) for _ in range(100)))
     assert reads == [path.tenant]
     assert all(setup is found[0] for setup in found)
+
+
+@pytest.mark.parametrize(("age", "goes_on"), [(3.9, True), (4.0, False)])
+async def test_while_one_job_reads_it_anew_the_others_go_on_for_a_second(
+    path: JobPath, age: float, goes_on: bool
+) -> None:
+    now = 0.0
+    setups = SqlSetups(path.work.database, KeyRing(rows.MASTER_KEY), monotonic=lambda: now)
+    old = await setups.of(path.tenant)
+    now = age
+
+    first, second = await asyncio.gather(setups.of(path.tenant), setups.of(path.tenant))
+
+    assert first is not old
+    assert second is (old if goes_on else first)
 
 
 async def test_each_tenant_has_its_own(path: JobPath) -> None:
@@ -411,13 +427,11 @@ async def test_a_budget_that_is_not_spent_lets_jobs_begin_in_one_transaction(pat
     assert await path.db.fetchval("SELECT count(DISTINCT xmin::text) FROM jobs") == 1
 
 
-@pytest.mark.parametrize(
-    "statement", [_TAKE_FREELY.prepared, _COMPLETE.prepared], ids=["taken", "completed"]
-)
-async def test_a_job_and_its_work_are_found_by_id_whatever_the_planner_has_seen(
-    path: JobPath, statement: Prepared
+@pytest.mark.parametrize("statement", [_TAKE_FREELY, _COMPLETE], ids=["taken", "completed"])
+async def test_jobs_and_their_work_are_read_a_few_times_each_whatever_the_planner_has_seen(
+    path: JobPath, statement: OneStatement
 ) -> None:
-    """It knows no tenant, and its statistics are of a time when nothing waited."""
+    """It knows no tenant, and its plan is of a time when nothing waited."""
     thousands = """
         WITH made AS (
             INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, deadline_at)
@@ -435,26 +449,37 @@ async def test_a_job_and_its_work_are_found_by_id_whatever_the_planner_has_seen(
     )
     await path.db.execute(thousands, path.tenant)
     await path.db.execute("UPDATE jobs SET status = 'CANCELLED', finished_at = now()")
-    await path.db.execute("DELETE FROM queue_messages; ANALYZE jobs, queue_messages")
-    await path.db.execute(thousands, path.tenant)
-    job_id, claim = await path.submit(), await path.claim()
-    if statement is _COMPLETE.prepared:
-        await path.worker.desk.start(claim, job_id)
-    held = {"claim": claim.id, "generation": claim.generation, "lease": claim.lease_id}
-    used = {"tokens_in": 0, "tokens_out": 0, "cost_nanos": 0}
-    values = {
-        "tenant": path.tenant,
-        "jobs": [job_id],
-        "claims": [claim.id],
-        "leases": [claim.lease_id],
-        "tasks": [],
-        "endings": [{"job": job_id, "run": 1, "result": "Ya"} | held | used],
-    }
+    await path.db.execute("TRUNCATE queue_messages")
+    await path.db.execute("VACUUM ANALYZE jobs, queue_messages")
+    kept = "SET LOCAL plan_cache_mode = force_generic_plan"
 
-    async with connection(path.work.database.engine) as opened:
+    async with connection(path.work.database.engine, kept) as opened:
+        await statement.prepared.fetch(opened, _about(path, []))
+        await path.db.execute(thousands, path.tenant)
+        job_ids = {await path.submit() for _ in range(20)}
+        claims = await path.work.queue.claim(Queue.AI_TASKS, 20, wait=timedelta(0))
+        if statement is _COMPLETE:
+            await asyncio.gather(*(path.worker.desk.start(each, UUID(each.key)) for each in claims))
         [(before,)] = await read.fetch(opened, {})
-        [found] = await statement.fetch(opened, values)
+        found = await statement.prepared.fetch(opened, _about(path, claims))
         [(after,)] = await read.fetch(opened, {})
 
-    assert found["id"] == job_id
-    assert after - before < 10
+    assert {row["id"] for row in found} == job_ids
+    assert after - before < 10 * len(job_ids)
+
+
+def _about(path: JobPath, claims: Sequence[Claim]) -> dict[str, Any]:
+    """The values that take the jobs of these claims, or complete them."""
+    ended = {"run": 1, "result": "Ya", "tokens_in": 0, "tokens_out": 0, "cost_nanos": 0}
+    return {
+        "tenant": path.tenant,
+        "jobs": [each.key for each in claims],
+        "claims": [each.id for each in claims],
+        "leases": [each.lease_id for each in claims],
+        "tasks": [],
+        "endings": [
+            {"job": it.key, "claim": it.id, "generation": it.generation, "lease": it.lease_id}
+            | ended
+            for it in claims
+        ],
+    }

@@ -185,7 +185,8 @@ class AgentShop:
         )
 
     async def run(self, journal: Journal) -> AgentOutcome:
-        setup = Setup(models=self.models, unusable={}, templates={}, agents=())
+        models = {model.name: model for model in self.models}
+        setup = Setup(models=models, unusable={}, templates={}, agents=())
         return await self.runner.run(self.turn, journal, setup)
 
     def journal(self, *texts: str, dies_after: int | None = None) -> MemoryJournal:

@@ -35,7 +35,9 @@ ALL = [OFFLINE, SMART, FAST, WIDE, CHEAP, CHEAPEST, UNPRICED]
 
 
 def chosen(requested: str, configs: list[LLMConfig], prompt_tokens: int = 0) -> list[str]:
-    models = select_models(requested, configs, prompt_tokens=prompt_tokens)
+    models = select_models(
+        requested, {each.name: each for each in configs}, prompt_tokens=prompt_tokens
+    )
     return [config.name for config in models]
 
 
@@ -89,15 +91,15 @@ def test_the_demo_model_answers_only_who_asks_for_it() -> None:
     assert chosen("offline", ALL) == ["offline"]
     assert chosen("x", [model("x", fallbacks=("offline",), active=False), OFFLINE]) == ["offline"]
     with pytest.raises(NoModelFits):
-        select_models("x", [model("x", active=False), OFFLINE])
+        chosen("x", [model("x", active=False), OFFLINE])
 
 
 def test_a_prompt_that_fits_nobody_is_told_so() -> None:
     with pytest.raises(NoModelFits) as refused:
-        select_models("smart", ALL, prompt_tokens=9001)
+        chosen("smart", ALL, prompt_tokens=9001)
     assert refused.value.data == {"prompt_tokens": 9001}
 
 
 def test_an_unknown_name_is_said() -> None:
     with pytest.raises(LLMConfigNotFound, match="no model named gone"):
-        select_models("gone", ALL)
+        chosen("gone", ALL)

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from operator import attrgetter
 from typing import Protocol
 
 from llm_worker.domain.entities.agent_config import DEFAULT_AGENTS, AgentConfig, AgentType
@@ -28,7 +27,7 @@ class SetupNames:
 class Setup:
     """A tenant's models, templates and agents at one moment, the platform's among them."""
 
-    models: Sequence[LLMConfig]
+    models: Mapping[str, LLMConfig]
     unusable: Mapping[str, DomainError]
     """Models whose row cannot be used, and why."""
     templates: Mapping[str, PromptTemplate]
@@ -36,8 +35,7 @@ class Setup:
 
     def has(self, config_name: str, template_name: str | None) -> bool:
         """Whether there is a model and a template by these names."""
-        named = config_name in map(attrgetter("name"), self.models)
-        return (named or config_name in self.unusable) and (
+        return (config_name in self.models or config_name in self.unusable) and (
             template_name is None or template_name in self.templates
         )
 

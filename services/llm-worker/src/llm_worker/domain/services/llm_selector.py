@@ -1,6 +1,6 @@
 """Which models are asked, and in which order."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
@@ -23,7 +23,7 @@ def estimated_tokens(texts: Iterable[str]) -> int:
 
 
 def select_models(
-    requested: str, configs: Iterable[LLMConfig], *, prompt_tokens: int = 0
+    requested: str, by_name: Mapping[str, LLMConfig], *, prompt_tokens: int = 0
 ) -> tuple[LLMConfig, ...]:
     """The requested model and its fallbacks in their order: those that are active and take a
     prompt of ``prompt_tokens``.
@@ -32,21 +32,19 @@ def select_models(
     need fail because one model was switched off. Models in this process are never taken that way:
     the demo model answers only who asks for it. A fallback that does not exist is passed over.
 
-    ``configs`` are the models of the tenant and the platform, one of each name, the inactive ones
-    too.
+    ``by_name`` are the models of the tenant and the platform, the inactive ones too.
 
     Raises:
         LLMConfigNotFound: there is no model with the requested name.
         NoModelFits: nobody is left.
     """
-    by_name = {config.name: config for config in configs}
     wanted = by_name.get(requested)
     if wanted is None:
         raise LLMConfigNotFound(f"There is no model named {requested}")
     chain = [wanted, *(by_name[name] for name in wanted.fallbacks if name in by_name)]
-    able = tuple(config for config in chain if _is_able(config, prompt_tokens))
+    able = [config for config in chain if _is_able(config, prompt_tokens)]
     if able:
-        return able
+        return tuple(able)
     rest = [
         config
         for config in by_name.values()

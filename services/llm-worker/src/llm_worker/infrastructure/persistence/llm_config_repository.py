@@ -165,15 +165,15 @@ async def config_named(
 
 async def models_of(
     connection: AsyncConnection, tenant_id: TenantId, keys: KeyRing
-) -> tuple[Sequence[LLMConfig], Mapping[str, DomainError]]:
-    """Every model that the tenant may use, one of each name, the inactive ones too; and by name
-    what is wrong with rows that cannot be used: a key that does not open, a rule that is broken."""
+) -> tuple[Mapping[str, LLMConfig], Mapping[str, DomainError]]:
+    """By name every model that the tenant may use, the inactive ones too; and what is wrong with
+    rows that cannot be used: a key that does not open, a rule that is broken."""
     found = (await connection.execute(_EVERY_WITH_KEY, {"tenant": tenant_id})).all()
-    usable: list[LLMConfig] = []
+    usable: dict[str, LLMConfig] = {}
     unusable: dict[str, DomainError] = {}
     for row in found:
         try:
-            usable.append(_entity(row, partial(_cipher_beside, row, tenant_id, keys)))
+            usable[row.name] = _entity(row, partial(_cipher_beside, row, tenant_id, keys))
         except DomainError as error:
             unusable[row.name] = error
             log.warning("llm_config_unusable", config=row.name, code=error.code)

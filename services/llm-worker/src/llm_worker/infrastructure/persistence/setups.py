@@ -13,7 +13,7 @@ from llm_worker.infrastructure.persistence.llm_config_repository import models_o
 from llm_worker.infrastructure.persistence.prompt_template_repository import (
     SqlPromptTemplateRepository,
 )
-from shared.kernel.gathered import Gathered
+from shared.kernel.gathered import LARGE, Gathered
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -30,6 +30,8 @@ _NAMES = text(
 
 REMEMBERED = timedelta(seconds=3)
 """A change is to be seen within 5 s, and reading may take a moment itself."""
+_WHILE_READING = timedelta(seconds=1)
+"""How much longer, while somebody else reads: else all jobs would wait, and go on in a crowd."""
 _MOST = 1024
 
 
@@ -43,16 +45,19 @@ class SqlSetups:
         self._keys = keys
         self._monotonic = monotonic
         self._known: OrderedDict[TenantId, tuple[float, Setup]] = OrderedDict()
-        self._reads: Gathered[TenantId, None, Setup] = Gathered(self._read_once)
+        self._reads: Gathered[TenantId, None, Setup] = Gathered(self._read_once, small=LARGE)
 
     async def of(self, tenant_id: TenantId, *, fresh: bool = False) -> Setup:
         known = None if fresh else self._known.get(tenant_id)
-        if known is not None and self._monotonic() < known[0]:
-            return known[1]
+        if known is not None:
+            until, setup = known
+            if self._reads.is_at_work(tenant_id):
+                until += _WHILE_READING.total_seconds()
+            if self._monotonic() < until:
+                return setup
         return await self._reads.one(tenant_id, None)
 
     async def _read_once(self, tenant_id: TenantId, wishes: Sequence[None]) -> Sequence[Setup]:
-        """For all who ask when it is forgotten, which under load is everybody."""
         began = self._monotonic()
         setup = await self._read(tenant_id)
         self._known[tenant_id] = (began + REMEMBERED.total_seconds(), setup)
