@@ -8,7 +8,7 @@ import json
 import logging
 import re
 import sys
-from collections.abc import Callable, Mapping, MutableMapping
+from collections.abc import Callable, Mapping, MutableMapping, Sequence
 from contextvars import ContextVar
 from datetime import UTC, datetime
 from functools import lru_cache, partial
@@ -82,21 +82,23 @@ def _json(event: Any, *, default: Callable[[Any], Any]) -> str:
 
 def redact(_: Any, __: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
     """Mask what must not be written down; the last processor before the line is rendered."""
-    for key, value in event.items():
-        if key in _SAFE_NAMES:
-            continue
-        if _is_private(key):
-            event[key] = _MASK
-        elif type(value) is str:
+    private, others = _told_apart(*event)
+    for key in private:
+        event[key] = _MASK
+    for key in others:
+        if type(value := event[key]) is str:
             event[key] = _without_private_shapes(value)
         elif type(value) not in _HARMLESS:
             event[key] = _clean(value)
     return event
 
 
-@lru_cache(maxsize=1000)  # there are as many as the code names
-def _is_private(key: str) -> bool:
-    return bool(_PRIVATE_KEYS.search(key) and not _ID_KEYS.search(key))
+@lru_cache(maxsize=1000)  # there are as many as the code has lines that log
+def _told_apart(*keys: str) -> tuple[Sequence[str], Sequence[str]]:
+    """Those that are private by their names, and those whose values have to be looked at."""
+    unsafe = [key for key in keys if key not in _SAFE_NAMES]
+    private = [key for key in unsafe if _PRIVATE_KEYS.search(key) and not _ID_KEYS.search(key)]
+    return private, [key for key in unsafe if key not in private]
 
 
 def _clean(value: Any) -> Any:

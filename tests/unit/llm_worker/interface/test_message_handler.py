@@ -275,6 +275,19 @@ async def test_a_worker_that_ends_gives_the_job_back_with_its_use() -> None:
     await scene.handler.running.look()  # nothing is left in hand
 
 
+async def test_a_worker_that_ends_while_it_stops_a_job_ends_all_the_same() -> None:
+    scene = a_scene(lambda: asyncio.Event().wait())
+    assert scene.desk.job is not None
+    working = asyncio.create_task(scene.handler(CLAIM))
+    await scene.processing.begun.wait()
+    scene.desk.gone = {Run(scene.desk.job.id, scene.desk.job.run)}
+    await scene.handler.running.look()
+    working.cancel()
+    with pytest.raises(asyncio.CancelledError):
+        await working
+    assert scene.desk.told == [("release", 5)]
+
+
 async def test_a_cancelled_job_is_stopped() -> None:
     scene = a_scene(lambda: asyncio.Event().wait())
     assert scene.desk.job is not None

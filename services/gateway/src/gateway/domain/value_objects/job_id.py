@@ -1,6 +1,5 @@
 """The id of a job."""
 
-from functools import cached_property
 from typing import Self
 from uuid import UUID
 
@@ -17,13 +16,11 @@ class InvalidJobId(Invalid):
 class JobId(UUID):
     """A UUIDv7: later jobs have greater ids."""
 
-    def __str__(self) -> str:
-        return self._text
+    _text = ""
 
-    @cached_property
-    def _text(self) -> str:
+    def __str__(self) -> str:
         """Kept: a new job is named so in its row, work, event, topic and address."""
-        return super().__str__()
+        return self._text or vars(self).setdefault("_text", super().__str__())
 
     @classmethod
     def new(cls) -> Self:

@@ -6,10 +6,10 @@ the schema refuses or that has an ``Idempotency-Key`` goes to the route in `job_
 """
 
 import asyncio
-import json
 from collections.abc import Mapping, Reversible
 from time import perf_counter
 
+from pydantic_core import from_json
 from structlog.contextvars import bind_contextvars
 
 from gateway.bootstrap import Container
@@ -49,7 +49,7 @@ class JobShortcut:
         if caller is None or caller.tenant_id is None or not caller.may(Scope.JOBS_WRITE):
             return False
         try:
-            job = JobCreate.model_validate(json.loads(body))
+            job = JobCreate.model_validate(from_json(body))
         except (ValueError, RecursionError):
             return False
         answering = self._answer(caller, job, _WAITS[target], id_of(said.items()), reply)

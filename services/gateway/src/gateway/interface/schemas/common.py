@@ -1,7 +1,7 @@
 """What all requests and answers have in common: money, pages, versions, and text one can keep."""
 
 import re
-from collections.abc import Callable, Container, Iterator
+from collections.abc import Callable, Container
 from typing import Annotated, Any, ClassVar, Generic, Literal, TypeVar
 
 from fastapi import Header, Query, Response
@@ -30,11 +30,15 @@ class RequestBody(BaseModel):
     @model_validator(mode="before")
     @classmethod
     def _can_be_kept(cls, value: Any) -> Any:
-        for count, part in enumerate(_values(value), start=1):
-            if count > cls.most_values:
-                raise ValueError(f"a body holds at most {cls.most_values} values")
-            if isinstance(part, str) and _NOT_TEXT.search(part):
-                raise ValueError("text must hold neither NUL nor half a surrogate pair")
+        parts = [value]
+        for part in parts:  # it grows meanwhile: no recursion, however deep
+            if isinstance(part, str):
+                if _NOT_TEXT.search(part):
+                    raise ValueError("text must hold neither NUL nor half a surrogate pair")
+            elif isinstance(part, dict | list):
+                parts += [*part, *part.values()] if isinstance(part, dict) else part
+                if len(parts) > cls.most_values:
+                    raise ValueError(f"a body holds at most {cls.most_values} values")
         return value
 
     def changes(self) -> dict[str, Any]:
@@ -132,16 +136,3 @@ def expected_version(
     if match is None:
         raise ChangedMeanwhile
     return int(match[1])
-
-
-def _values(value: Any) -> Iterator[Any]:
-    """All values of what JSON became, names of fields too; without recursion, however deep."""
-    waiting = [value]
-    while waiting:
-        part = waiting.pop()
-        yield part
-        if isinstance(part, dict):
-            waiting += part.keys()
-            waiting += part.values()
-        elif isinstance(part, list):
-            waiting += part

@@ -11,8 +11,6 @@ from functools import cache, partial
 from typing import Any, TypeAlias
 from uuid import UUID
 
-from prometheus_client import Counter
-
 from llm_worker.application.dto.processing_dto import (
     ProcessingRequest,
     ProcessingResult,
@@ -24,6 +22,7 @@ from llm_worker.domain.services.job_retry import GiveUp, after_failure
 from shared.kernel.errors import DomainError, Invalid
 from shared.messaging.ending import end
 from shared.messaging.port import Claim, ClaimLost
+from shared.observability.meters import Counter
 from shared.persistence.contention import retried
 from shared.persistence.database import Contended, DatabaseUnavailable
 
@@ -59,24 +58,25 @@ class RunningJobs:
     """The jobs of this process. Those that somebody cancelled or took over are stopped."""
 
     desk: JobDesk
-    _running: dict[asyncio.Timeout, Run] = field(default_factory=dict)
+    _running: dict[asyncio.Task[Any], RunningJob] = field(default_factory=dict)
     """A worker that slept may have two runs of one job: the one that it lost, and its next."""
 
     async def run(
         self, job: RunningJob, work: Awaitable[ProcessingResult]
     ) -> ProcessingResult | None:
         """What the work returns or raises; ``None``: it was stopped."""
-        stop = asyncio.timeout(None)
-        self._running[stop] = Run(job.id, job.run)
+        task = asyncio.current_task()
+        assert task is not None
+        self._running[task] = job
         try:
-            async with stop:
-                return await work
-        except Exception:
-            if stop.expired():  # whatever the work has made of being cancelled
-                return None
-            raise
+            return await work
+        except (Exception, asyncio.CancelledError):  # whatever the work makes of being cancelled
+            if task in self._running or task.cancelling() > 1:  # not by us, or not by us alone
+                raise
+            return None
         finally:
-            del self._running[stop]
+            if self._running.pop(task, None) is None:
+                task.uncancel()
 
     async def watch(self) -> None:
         """Stop what is outdated, until cancelled."""
@@ -88,10 +88,11 @@ class RunningJobs:
 
     async def look(self) -> None:
         """Stop what is outdated now."""
-        outdated = await self.desk.outdated(set(self._running.values()))
-        for stop, run in self._running.items():
-            if run in outdated and not stop.expired():
-                stop.reschedule(0)
+        outdated = await self.desk.outdated({Run(it.id, it.run) for it in self._running.values()})
+        for task, job in list(self._running.items()):
+            if Run(job.id, job.run) in outdated:
+                del self._running[task]
+                task.cancel()
 
     @asynccontextmanager
     async def watched(self) -> AsyncIterator["RunningJobs"]:

@@ -19,11 +19,13 @@ from langchain_core.messages import (
     BaseMessageChunk,
     HumanMessage,
     SystemMessage,
+    UsageMetadata,
 )
 from langchain_core.outputs import ChatGeneration, ChatGenerationChunk, ChatResult
 from langchain_openai import ChatOpenAI
-from langchain_openai.chat_models.base import _convert_dict_to_message, _create_usage_metadata
+from langchain_openai.chat_models.base import _convert_dict_to_message
 from pydantic import SecretStr
+from pydantic_core import from_json
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.infrastructure.llm.answers import mend_arguments
@@ -50,7 +52,7 @@ class CompatibleChatOpenAI(ChatOpenAI):
             body = await self._transport.post(self._address, self._headers, request)
         except httpx2.HTTPStatusError as error:
             raise self.root_async_client._make_status_error_from_response(error.response) from None
-        return self._message(json.loads(body))
+        return self._message(_read(body))
 
     async def _agenerate(
         self,
@@ -88,7 +90,7 @@ class CompatibleChatOpenAI(ChatOpenAI):
         message = _convert_dict_to_message(choice["message"])
         assert isinstance(message, AIMessage)
         if usage := answer.get("usage"):
-            message.usage_metadata = _create_usage_metadata(usage, answer.get("service_tier"))
+            message.usage_metadata = _usage(usage)
         message.response_metadata.update(
             model_provider="openai",
             model_name=answer.get("model", self.model_name),
@@ -188,6 +190,19 @@ def _without_environment(client: openai.AsyncOpenAI) -> openai.AsyncOpenAI:
 def _is_plain(message: BaseMessage) -> bool:
     is_text = type(message) in _PLAIN and isinstance(message.content, str)
     return is_text and message.name is None and not message.additional_kwargs
+
+
+def _read(body: bytes) -> Any:
+    try:
+        return from_json(body)
+    except ValueError:  # half a surrogate pair, say, or UTF-16: the slower reader takes more
+        return json.loads(body)
+
+
+def _usage(told: Mapping[str, Any]) -> UsageMetadata:
+    """The counts that are paid for; LangChain's details of them are read by nobody."""
+    read, written = told.get("prompt_tokens") or 0, told.get("completion_tokens") or 0
+    return {"input_tokens": read, "output_tokens": written, "total_tokens": read + written}
 
 
 def _first_choice(answer: Any) -> dict[str, Any]:
