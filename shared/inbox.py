@@ -5,9 +5,10 @@ There is no timer, so a lone event waits for nobody; a burst goes in two halves.
 """
 
 import asyncio
+import re
 from collections import Counter as Counts
 from collections import deque
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from contextlib import suppress
 from datetime import timedelta
 from hashlib import sha256
@@ -36,6 +37,8 @@ _PATIENCE = timedelta(seconds=10)
 _WAKE_SECONDS = 0.05
 """Workers are told of a lone event at once, and of a stream no more often than this: each
 notification is a transaction of its own, and so is the claim that follows it."""
+_NUL = re.compile(r"(\\\\)|\\u0000")
+"""In JSON, where PostgreSQL takes none; behind a backslash that is written out it is plain text."""
 _LOST = (
     OSError,
     asyncpg.InterfaceError,
@@ -60,10 +63,14 @@ _STORE = """
                                   received_at)
         SELECT id, tenant_id, source, endpoint_id, body, body_sha256, headers,
                (SELECT now FROM clock)
-        FROM ROWS FROM (
-            unnest($1::uuid[], $2::uuid[], $3::text[], $4::uuid[], $5::bytea[], $6::bytea[]),
-            jsonb_array_elements($7::jsonb)
-        ) AS given(id, tenant_id, source, endpoint_id, body, body_sha256, headers)
+        FROM (
+            SELECT *, decode(digest, 'hex') AS body_sha256 FROM ROWS FROM (
+                jsonb_to_recordset($1) AS (
+                    id uuid, tenant_id uuid, source text, endpoint_id uuid, digest text,
+                    headers jsonb),
+                unnest($2::bytea[])
+            ) AS told (id, tenant_id, source, endpoint_id, digest, headers, body)
+        ) AS given
         ORDER BY body_sha256, tenant_id, endpoint_id -- no deadlock between gateways
         ON CONFLICT (tenant_id, source, endpoint_id, body_sha256) DO NOTHING
         RETURNING id, tenant_id, source
@@ -206,7 +213,7 @@ class InboxWriter:
         for _ in range(2):
             try:
                 connection = await self._connect()
-                await connection.execute(_STORE, *_columns(batch), timeout=_STATEMENT_SECONDS)
+                await connection.execute(_STORE, *_arguments(batch), timeout=_STATEMENT_SECONDS)
             except _LOST as error:
                 failure = ConnectionError(str(error))
             except (asyncpg.PostgresError, ValueError, TypeError) as error:
@@ -224,7 +231,7 @@ class InboxWriter:
             name = type(failure).__name__
             log.warning("inbox_not_stored", events=len(batch), error=name, exc_info=failure)
         counter = ACCEPTED if failure is None else REFUSED
-        for source, count in Counts(event.source for event, _, _ in batch).items():
+        for source, count in Counts([event.source for event, _, _ in batch]).items():
             counter.labels(source).inc(count)
         for _, stored, _ in batch:
             if stored.done():  # its request was cancelled; the row may be there all the same
@@ -253,19 +260,20 @@ class InboxWriter:
                 await connection.close(timeout=1)
 
 
-def _columns(batch: list[_Waiting]) -> tuple[object, ...]:
-    events = [event for event, _, _ in batch]
-    tenants, sources, endpoints, bodies, headers = zip(*events, strict=True)
-    return (  # ids as text: of any other object in an array the driver asks whether it is one too
-        new_id_texts(len(events)),
-        [tenant.bytes.hex() for tenant in tenants],
-        sources,
-        [endpoint.bytes.hex() for endpoint in endpoints],
-        bodies,
-        [sha256(body).digest() for body in bodies],
-        _json(headers),
-    )
-
-
-def _json(headers: Sequence[Mapping[str, str]]) -> str:
-    return orjson.dumps(headers, default=dict).decode().replace("\\u0000", "")
+def _arguments(batch: list[_Waiting]) -> tuple[str, list[bytes]]:
+    """All but the bodies as JSON: of each value in an array the driver asks whether it is one."""
+    rows = [
+        {
+            "id": row_id,
+            "tenant_id": event.tenant_id,
+            "source": event.source,
+            "endpoint_id": event.endpoint_id,
+            "digest": sha256(event.body).hexdigest(),
+            "headers": dict(event.headers),
+        }
+        for row_id, (event, _, _) in zip(new_id_texts(len(batch)), batch, strict=True)
+    ]
+    told = orjson.dumps(rows, default=str).decode()
+    if "\\u0000" in told:
+        told = _NUL.sub(r"\1", told)
+    return told, [event.body for event, _, _ in batch]

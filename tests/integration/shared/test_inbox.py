@@ -2,6 +2,7 @@
 
 import asyncio
 import hashlib
+import json
 from collections.abc import AsyncIterator
 from uuid import UUID
 
@@ -43,6 +44,15 @@ async def test_an_accepted_event_is_there_byte_for_byte_with_its_work(
     [work] = await test_database.fetch("SELECT * FROM queue_messages")
     assert (work["tenant_id"], work["queue"], work["kind"]) == (TENANT, "crm_tasks", "inbox.waha")
     assert work["key"] == str(row["id"])
+
+
+async def test_a_header_that_spells_out_a_nul_is_kept_as_it_is(
+    inbox: InboxWriter, test_database: TestDatabase
+) -> None:
+    spelt = {"user-agent": "\\u0000", "x-request-id": "\\\x00\\\\u0000"}
+    await inbox.accept(an_event(b"{}", headers=spelt))
+    [row] = await test_database.fetch("SELECT headers FROM inbox_events")
+    assert json.loads(row["headers"]) == spelt | {"x-request-id": "\\\\\\u0000"}
 
 
 async def test_each_event_of_a_batch_keeps_its_own_headers(
