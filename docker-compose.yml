@@ -88,7 +88,7 @@ services:
   postgres:
     image: postgres:18
     # tables are looked at soon, or plans made while they were empty stay for a minute's work
-    command: [postgres, -c, max_connections=200, -c, autovacuum_naptime=15s]
+    command: [postgres, -c, max_connections=200, -c, autovacuum_naptime=15s, -c, wal_init_zero=off]
     environment:
       POSTGRES_PASSWORD: ${DATABASE_OWNER_PASSWORD}
       DATABASE_OWNER_PASSWORD: ${DATABASE_OWNER_PASSWORD}

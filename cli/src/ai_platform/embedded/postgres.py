@@ -133,6 +133,8 @@ class EmbeddedPostgres:
             # Plans that were made for empty tables, those behind foreign keys too, are kept until
             # the tables are looked at: a minute of a new shop's work would read more each time.
             settings["autovacuum_naptime"] = "15s"
+            # else every commit stands still while a new file of the log is filled with zeros
+            settings["wal_init_zero"] = "off"
         else:
             settings |= {"fsync": "off", "full_page_writes": "off", "synchronous_commit": "off"}
         options = ["-D", str(self._cluster)]
