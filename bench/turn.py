@@ -284,7 +284,7 @@ def _our_agent() -> Any:
     config = LLMConfig(
         name="bench", provider=ProviderType.SCRIPTED, model=ModelName("fake"), max_tokens=1024
     )
-    setup = Setup(models=[config], unusable={}, templates={}, agents=())
+    setup = Setup(models={config.name: config}, unusable={}, templates={}, agents=())
 
     async def run(count: int) -> None:
         for _ in range(count):

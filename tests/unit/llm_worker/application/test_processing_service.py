@@ -50,7 +50,8 @@ def a_setup(**changes: Any) -> Setup:
             for kind in AgentType
         ],
     }
-    return Setup(**(values | changes))
+    values |= changes
+    return Setup(**values | {"models": {model.name: model for model in values["models"]}})
 
 
 class Setups:
