@@ -58,7 +58,7 @@ class Lane:
                 "enable_seqscan": "off",
                 # only a plain index scan marks finished rows, so that the next one passes them by
                 "enable_bitmapscan": "off",
-                # with these there is nothing to choose, and planning costs more than running
+                # these leave little to choose, so nothing is planned anew for its values
                 "plan_cache_mode": "force_generic_plan",
                 # a lease that dies with the server has no holder: its row is claimed again, under
                 # another id, and who held it can no longer end it
