@@ -9,7 +9,7 @@ import asyncio
 from collections.abc import Mapping, Reversible
 from time import perf_counter
 
-from pydantic_core import from_json
+from pydantic import TypeAdapter
 from structlog.contextvars import bind_contextvars
 
 from gateway.bootstrap import Container
@@ -20,6 +20,7 @@ from gateway.interface.http.shortcut import Reply
 from gateway.interface.schemas.jobs import JobAnswer, JobCreate
 from shared.observability.logging import REQUEST_ID
 
+_read_json = TypeAdapter(object).validate_json
 _ROUTE = "/v1/jobs"
 _WAITS = {_ROUTE.encode(): 0} | {
     f"{_ROUTE}?wait={seconds}".encode(): seconds for seconds in range(LONGEST_WAIT + 1)
@@ -49,7 +50,7 @@ class JobShortcut:
         if caller is None or caller.tenant_id is None or not caller.may(Scope.JOBS_WRITE):
             return False
         try:
-            job = JobCreate.model_validate(from_json(body))
+            job = JobCreate.model_validate(_read_json(body))
         except (ValueError, RecursionError):
             return False
         answering = self._answer(caller, job, _WAITS[target], id_of(said.items()), reply)

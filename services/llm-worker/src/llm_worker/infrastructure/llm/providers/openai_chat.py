@@ -24,8 +24,7 @@ from langchain_core.messages import (
 from langchain_core.outputs import ChatGeneration, ChatGenerationChunk, ChatResult
 from langchain_openai import ChatOpenAI
 from langchain_openai.chat_models.base import _convert_dict_to_message
-from pydantic import SecretStr
-from pydantic_core import from_json
+from pydantic import SecretStr, TypeAdapter
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.infrastructure.llm.answers import mend_arguments
@@ -33,6 +32,7 @@ from llm_worker.infrastructure.llm.bounded_transport import BoundedTransport
 from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_answer
 
 _PLAIN = (SystemMessage, HumanMessage)
+_read_json = TypeAdapter(object).validate_json
 
 
 class CompatibleChatOpenAI(ChatOpenAI):
@@ -194,7 +194,7 @@ def _is_plain(message: BaseMessage) -> bool:
 
 def _read(body: bytes) -> Any:
     try:
-        return from_json(body)
+        return _read_json(body)
     except ValueError:  # half a surrogate pair, say, or UTF-16: the slower reader takes more
         return json.loads(body)
 
