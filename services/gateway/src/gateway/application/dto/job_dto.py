@@ -153,9 +153,7 @@ class JobStatusDTO:
         """The same job when it has completed; ``ended`` as `shared.jobs` tells it."""
         moments = {name: datetime.fromisoformat(ended[name]).astimezone(UTC) for name in _MOMENTS}
         cleared = {"status": JobStatus.COMPLETED, "run": run, "error": None, "next_retry_at": None}
-        job = object.__new__(JobStatusDTO)  # as `copy` would, whose way there is long
-        vars(job).update(vars(self) | {**ended, **moments, **cleared})
-        return job
+        return JobStatusDTO(**{**vars(self), **ended, **moments, **cleared})
 
     @property
     def tokens(self) -> int:

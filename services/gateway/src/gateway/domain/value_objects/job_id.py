@@ -1,5 +1,6 @@
 """The id of a job."""
 
+from functools import cached_property
 from typing import Self
 from uuid import UUID
 
@@ -16,11 +17,13 @@ class InvalidJobId(Invalid):
 class JobId(UUID):
     """A UUIDv7: later jobs have greater ids."""
 
-    _text = ""
-
     def __str__(self) -> str:
+        return self._text
+
+    @cached_property
+    def _text(self) -> str:
         """Kept: a new job is named so in its row, work, event, topic and address."""
-        return self._text or vars(self).setdefault("_text", super().__str__())
+        return super().__str__()
 
     @classmethod
     def new(cls) -> Self:

@@ -58,25 +58,24 @@ class RunningJobs:
     """The jobs of this process. Those that somebody cancelled or took over are stopped."""
 
     desk: JobDesk
-    _running: dict[asyncio.Task[Any], RunningJob] = field(default_factory=dict)
+    _running: dict[asyncio.Timeout, Run] = field(default_factory=dict)
     """A worker that slept may have two runs of one job: the one that it lost, and its next."""
 
     async def run(
         self, job: RunningJob, work: Awaitable[ProcessingResult]
     ) -> ProcessingResult | None:
         """What the work returns or raises; ``None``: it was stopped."""
-        task = asyncio.current_task()
-        assert task is not None
-        self._running[task] = job
+        stop = asyncio.timeout(None)
+        self._running[stop] = Run(job.id, job.run)
         try:
-            return await work
-        except (Exception, asyncio.CancelledError):  # whatever the work makes of being cancelled
-            if task in self._running or task.cancelling() > 1:  # not by us, or not by us alone
-                raise
-            return None
+            async with stop:
+                return await work
+        except Exception:
+            if stop.expired():  # whatever the work has made of being cancelled
+                return None
+            raise
         finally:
-            if self._running.pop(task, None) is None:
-                task.uncancel()
+            del self._running[stop]
 
     async def watch(self) -> None:
         """Stop what is outdated, until cancelled."""
@@ -88,11 +87,10 @@ class RunningJobs:
 
     async def look(self) -> None:
         """Stop what is outdated now."""
-        outdated = await self.desk.outdated({Run(it.id, it.run) for it in self._running.values()})
-        for task, job in list(self._running.items()):
-            if Run(job.id, job.run) in outdated:
-                del self._running[task]
-                task.cancel()
+        outdated = await self.desk.outdated(set(self._running.values()))
+        for stop, run in self._running.items():
+            if run in outdated and not stop.expired():
+                stop.reschedule(0)
 
     @asynccontextmanager
     async def watched(self) -> AsyncIterator["RunningJobs"]:
