@@ -87,7 +87,8 @@ services:
   # The truth: back this volume up.
   postgres:
     image: postgres:18
-    # tables are looked at soon, or plans made while they were empty stay for a minute's work
+    # tables are looked at soon, or plans made while they were empty stay for a minute's work;
+    # and no commit waits while a new file of the log is filled with zeros
     command: [postgres, -c, max_connections=200, -c, autovacuum_naptime=15s, -c, wal_init_zero=off]
     environment:
       POSTGRES_PASSWORD: ${DATABASE_OWNER_PASSWORD}

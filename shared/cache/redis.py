@@ -42,7 +42,7 @@ _PUBLISH = b"""
 """Any number of messages in one argument, each text behind its length: redis-py reads every answer
 in Python."""
 _EVAL = b"*4\r\n$4\r\nEVAL\r\n$%d\r\n%b\r\n$1\r\n0\r\n$%d\r\n%b\r\n"
-"""The command on the wire: redis-py's way there costs as much as twenty messages."""
+"""The command on the wire: redis-py's way there is long, and all Python."""
 _UNHURRIED = 0.05
 """Seconds that a message which may wait does so for another."""
 

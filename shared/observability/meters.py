@@ -1,6 +1,6 @@
 """Counters and histograms for what is counted with every request, job or piece of work.
 
-They are the library's, without its lock and its checks, which take five times what counting does.
+They are the library's, without its lock and its checks, which are more code than the counting.
 So they are for the event loop's thread alone.
 """
 

@@ -77,7 +77,7 @@ A worker that slept past its lease takes no job from the one that has its claim 
 
 ``ANY`` and ``IS TRUE`` have them found by id. By the statistics hardly a job waits, so the planner
 would go by the status, through the whole of a backlog each time. It is not shown the arrays: for
-short ones it would plan anew each time.
+short ones it may plan anew each time.
 """
 _TAKE = Prepared(f"{_TAKEN} WHERE id = :job AND {_WAITS} {_GIVEN}")
 
