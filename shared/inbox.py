@@ -6,14 +6,15 @@ There is no timer, so a lone event waits for nobody; a burst goes in two halves.
 
 import asyncio
 import re
-from collections import Counter as Counts
 from collections import deque
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from datetime import timedelta
+from functools import partial
 from hashlib import sha256
+from operator import itemgetter
 from types import MappingProxyType, TracebackType
-from typing import NamedTuple, Self, TypeAlias
+from typing import Any, NamedTuple, Self, TypeAlias
 from uuid import UUID
 
 import asyncpg
@@ -39,6 +40,8 @@ _WAKE_SECONDS = 0.05
 notification is a transaction of its own, and so is the claim that follows it."""
 _NUL = re.compile(r"(\\\\)|\\u0000")
 """In JSON, where PostgreSQL takes none; behind a backslash that is written out it is plain text."""
+_LOCK_ORDER = itemgetter("digest", "tenant_id", "endpoint_id")
+"""Rows are inserted as they are given, and in one order by all: no deadlock between gateways."""
 _LOST = (
     OSError,
     asyncpg.InterfaceError,
@@ -61,17 +64,11 @@ _STORE = """
     ), stored AS (
         INSERT INTO inbox_events (id, tenant_id, source, endpoint_id, body, body_sha256, headers,
                                   received_at)
-        SELECT id, tenant_id, source, endpoint_id, body, body_sha256, headers,
-               (SELECT now FROM clock)
-        FROM (
-            SELECT *, decode(digest, 'hex') AS body_sha256 FROM ROWS FROM (
-                jsonb_to_recordset($1) AS (
-                    id uuid, tenant_id uuid, source text, endpoint_id uuid, digest text,
-                    headers jsonb),
-                unnest($2::bytea[])
-            ) AS told (id, tenant_id, source, endpoint_id, digest, headers, body)
-        ) AS given
-        ORDER BY body_sha256, tenant_id, endpoint_id -- no deadlock between gateways
+        SELECT id, tenant_id, source, endpoint_id, substr($2::bytea, begins, size),
+               decode(digest, 'hex'), headers, (SELECT now FROM clock)
+        FROM jsonb_to_recordset($1) AS given (
+            id uuid, tenant_id uuid, source text, endpoint_id uuid, begins int, size int,
+            digest text, headers jsonb)
         ON CONFLICT (tenant_id, source, endpoint_id, body_sha256) DO NOTHING
         RETURNING id, tenant_id, source
     )
@@ -99,8 +96,10 @@ class InboxEvent(NamedTuple):
     headers: Mapping[str, str] = MappingProxyType({})
 
 
-_Waiting: TypeAlias = tuple[InboxEvent, "asyncio.Future[None]", float]
-"""An event, who waits for it to be stored, and until when by the loop's clock."""
+Outcome: TypeAlias = Callable[[InboxUnavailable | None], None]
+"""Is told once what has become of an event: ``None`` after its commit."""
+_Waiting: TypeAlias = tuple[dict[str, Any], bytes, Outcome, float]
+"""An event's row, its body, who waits for it, and until when by the loop's clock."""
 
 
 class InboxWriter:
@@ -147,13 +146,27 @@ class InboxWriter:
             InboxUnavailable: it is not stored, or nobody can tell within ``patience``.
         """
         stored = self._loop.create_future()
+        self.submit(event, partial(_resolve, stored))
+        return stored
+
+    def submit(self, event: InboxEvent, tell: Outcome) -> None:
+        """`accept` for a caller without a task, who is told later, never within this call."""
         if self._closing:
-            stored.set_exception(InboxUnavailable())
-            return stored
+            self._loop.call_soon(tell, InboxUnavailable())
+            return
         if not self._waiting:
             self._arrived.set()
-        self._waiting.append((event, stored, self._loop.time() + self._patience))
-        return stored
+        tenant_id, source, endpoint_id, body, headers = event
+        # made now, while the database is busy, and not when it waits for the next statement
+        row = {
+            "tenant_id": tenant_id,
+            "source": source,
+            "endpoint_id": endpoint_id,
+            "size": len(body),
+            "digest": sha256(body).hexdigest(),
+            "headers": dict(headers),
+        }
+        self._waiting.append((row, body, tell, self._loop.time() + self._patience))
 
     async def _flush(self) -> None:
         while True:
@@ -161,6 +174,7 @@ class InboxWriter:
             self._arrived.clear()
             batch: list[_Waiting] = []
             while batch := self._next_batch(answered=len(batch)):
+                BATCH_ROWS.observe(len(batch))
                 await self._store_in_time(batch)
             if self._closing:
                 return
@@ -176,7 +190,7 @@ class InboxWriter:
         batch: list[_Waiting] = []
         size = 0
         for _ in range(min(len(self._waiting), max(half, _FEW_ROWS), _MAX_ROWS)):
-            size += len(self._waiting[0][0].body)
+            size += len(self._waiting[0][1])
             if batch and size > _MAX_BYTES:
                 break
             batch.append(self._waiting.popleft())
@@ -184,24 +198,19 @@ class InboxWriter:
 
     async def _store_in_time(self, batch: list[_Waiting]) -> None:
         """Or let it go: behind a database that hangs, events would fill the memory."""
-        _, _, deadline = batch[0]
+        *_, deadline = batch[0]
         try:
             async with asyncio.timeout_at(deadline):
-                await self._store_batch(batch)
+                failure = await self._store(batch)
         except Exception as error:  # noqa: BLE001 - logged, and whoever waits is told
-            self._settle([waiting for waiting in batch if not waiting[1].done()], error)
+            self._settle(batch, error)
             await self._disconnect()
-
-    async def _store_batch(self, batch: list[_Waiting]) -> None:
-        BATCH_ROWS.observe(len(batch))
-        failure = await self._store(batch)
+            return
         if failure is None or len(batch) == 1 or isinstance(failure, OSError):
-            self._settle(batch, failure)
+            self._loop.call_soon(self._settle, batch, failure)  # the next statement goes first
         else:  # one of them is at fault: only that one is refused
             for waiting in batch:
-                self._settle([waiting], await self._store([waiting]))
-        if self._waking is None:
-            self._waking = self._loop.call_at(self._woke + _WAKE_SECONDS, self._wake)
+                await self._store_in_time([waiting])
 
     def _wake(self) -> None:
         self._waking, self._woke = None, self._loop.time()
@@ -231,17 +240,16 @@ class InboxWriter:
             name = type(failure).__name__
             log.warning("inbox_not_stored", events=len(batch), error=name, exc_info=failure)
         counter = ACCEPTED if failure is None else REFUSED
-        for source, count in Counts([event.source for event, _, _ in batch]).items():
-            counter.labels(source).inc(count)
-        for _, stored, _ in batch:
-            if stored.done():  # its request was cancelled; the row may be there all the same
-                continue
-            if failure is None:
-                stored.set_result(None)
-            else:
-                error = InboxUnavailable()
-                error.__cause__ = failure
-                stored.set_exception(error)
+        sources = [row["source"] for row, _, _, _ in batch]
+        for source in set(sources):
+            counter.labels(source).inc(sources.count(source))
+        if self._waking is None:
+            self._waking = self._loop.call_at(self._woke + _WAKE_SECONDS, self._wake)
+        for _, _, tell, _ in batch:
+            try:
+                tell(None if failure is None else _unavailable(failure))
+            except Exception:  # the others are told all the same
+                log.exception("inbox_outcome_not_told")
 
     async def _connect(self) -> asyncpg.Connection:
         if self._connection is None or self._connection.is_closed():
@@ -260,20 +268,29 @@ class InboxWriter:
                 await connection.close(timeout=1)
 
 
-def _arguments(batch: list[_Waiting]) -> tuple[str, list[bytes]]:
-    """All but the bodies as JSON: of each value in an array the driver asks whether it is one."""
-    rows = [
-        {
-            "id": row_id,
-            "tenant_id": event.tenant_id,
-            "source": event.source,
-            "endpoint_id": event.endpoint_id,
-            "digest": sha256(event.body).hexdigest(),
-            "headers": dict(event.headers),
-        }
-        for row_id, (event, _, _) in zip(new_id_texts(len(batch)), batch, strict=True)
-    ]
-    told = orjson.dumps(rows, default=str).decode()
+def _resolve(stored: "asyncio.Future[None]", error: InboxUnavailable | None) -> None:
+    if stored.done():  # its request was cancelled; the row may be there all the same
+        return
+    if error is None:
+        stored.set_result(None)
+    else:
+        stored.set_exception(error)
+
+
+def _unavailable(cause: Exception) -> InboxUnavailable:
+    error = InboxUnavailable()
+    error.__cause__ = cause
+    return error
+
+
+def _arguments(batch: list[_Waiting]) -> tuple[str, bytes]:
+    """The rows as JSON, and the bodies end to end: arrays cost driver and database more."""
+    rows, bodies, _, _ = zip(*batch, strict=True)
+    begins = 1  # as SQL counts
+    for row, row_id in zip(rows, new_id_texts(len(rows)), strict=True):
+        row["id"], row["begins"] = row_id, begins
+        begins += row["size"]
+    told = orjson.dumps(sorted(rows, key=_LOCK_ORDER), default=str).decode()
     if "\\u0000" in told:
         told = _NUL.sub(r"\1", told)
-    return told, [event.body for event, _, _ in batch]
+    return told, b"".join(bodies)

@@ -100,7 +100,7 @@ def _die(word: str, *, after: bool) -> None:
     store = InboxWriter._store
 
     async def store_or_die(self: Any, batch: Any) -> Any:
-        is_meant = any(word.encode() in event.body for event, _, _ in batch)
+        is_meant = any(word.encode() in body for _, body, _, _ in batch)
         if is_meant and not after:
             os.kill(os.getpid(), signal.SIGKILL)
         failure = await store(self, batch)

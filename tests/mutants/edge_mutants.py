@@ -117,7 +117,7 @@ DOORS = (
         breaks="WAHA hears 200 for an event that may still be lost",
         file="shared/inbox.py",
         old="        if not self._waiting:\n",
-        new="        stored.set_result(None)\n        if not self._waiting:\n",
+        new="        tell(None)\n        if not self._waiting:\n",
         tests=(f"{RACES}::test_nobody_is_told_yes_before_the_commit",),
         says="assert not accepting.done()",
     ),
@@ -154,15 +154,23 @@ DOORS = (
         name="inbox-looks-before-it-inserts",
         breaks="of two deliveries at the same moment one is refused",
         file="shared/inbox.py",
-        old="ORDER BY body_sha256, tenant_id, endpoint_id -- no deadlock between gateways\n"
-        "        ON CONFLICT (tenant_id, source, endpoint_id, body_sha256) DO NOTHING",
+        old="ON CONFLICT (tenant_id, source, endpoint_id, body_sha256) DO NOTHING",
         new="WHERE NOT EXISTS (SELECT FROM inbox_events e WHERE\n"
         "            (e.tenant_id, e.source, e.endpoint_id, e.body_sha256) = (given.tenant_id,\n"
-        "            given.source, given.endpoint_id, given.body_sha256)) ORDER BY body_sha256",
+        "            given.source, given.endpoint_id, decode(given.digest, 'hex')))",
         tests=(
             f"{RACES}::test_an_event_that_another_gateway_is_storing_is_accepted_and_makes_no_second_work",
         ),
         says="assert await asyncio.gather(accepting, return_exceptions=True) == [None]",
+    ),
+    Mutant(
+        name="inbox-inserts-as-they-came",
+        breaks="two gateways with the same events wait for each other",
+        file="shared/inbox.py",
+        old="sorted(rows, key=_LOCK_ORDER)",
+        new="rows",
+        tests=(f"{RACES}::test_rows_are_locked_in_one_order_however_they_came",),
+        says="assert inserted == sorted(inserted)",
     ),
     Mutant(
         name="inbox-takes-events-twice",

@@ -9,6 +9,7 @@ from uuid import UUID
 import pytest
 import pytest_asyncio
 from prometheus_client import REGISTRY
+from structlog.testing import capture_logs
 
 from shared.inbox import InboxEvent, InboxUnavailable, InboxWriter
 from shared.kernel.ids import ChannelId, TenantId, new_id
@@ -67,6 +68,28 @@ async def test_each_event_of_a_batch_keeps_its_own_headers(
         **{b"%d" % n: f"{n}" for n in range(50)},
         b"none": None,
     }
+
+
+async def test_the_bodies_of_a_batch_are_cut_where_they_were_joined(
+    inbox: InboxWriter, test_database: TestDatabase
+) -> None:
+    bodies = ["kopi ☕".encode(), b"", b"\x00", b"\xff" * 100_000, b"last"]
+    await asyncio.gather(*(inbox.accept(an_event(body)) for body in bodies))
+    rows = await test_database.fetch("SELECT body, body_sha256 FROM inbox_events ORDER BY id")
+    assert [tuple(row) for row in rows] == [
+        (body, hashlib.sha256(body).digest()) for body in bodies
+    ]
+
+
+async def test_a_caller_that_fails_when_it_is_told_keeps_nobody_waiting(inbox: InboxWriter) -> None:
+    def fail(_: InboxUnavailable | None) -> None:
+        raise RuntimeError("its own mistake")
+
+    with capture_logs() as logged:
+        inbox.submit(an_event(b"first"), fail)
+        async with asyncio.timeout(10):
+            await inbox.accept(an_event(b"second"))
+    assert [line["event"] for line in logged] == ["inbox_outcome_not_told"]
 
 
 async def test_the_same_body_again_is_accepted_and_makes_no_second_work(

@@ -57,6 +57,28 @@ async def test_an_event_that_another_gateway_is_storing_is_accepted_and_makes_no
     assert await test_database.fetchval("SELECT count(*) FROM queue_messages") == 0
 
 
+async def test_rows_are_locked_in_one_order_however_they_came(
+    inbox: InboxWriter, test_database: TestDatabase
+) -> None:
+    """Else two gateways could each hold an event that the other one waits for."""
+    falling = sorted((new_id(), new_id()), reverse=True)
+    await asyncio.gather(
+        *(
+            inbox.accept(InboxEvent(TenantId(tenant_id), "waha", endpoint_id, body))
+            for tenant_id in falling
+            for endpoint_id in falling
+            for body in (b"a", b"b", b"c")
+        )
+    )
+
+    rows = await test_database.fetch(
+        "SELECT body_sha256, tenant_id, endpoint_id FROM inbox_events ORDER BY sequence"
+    )
+    inserted = [tuple(row) for row in rows]
+    assert len(inserted) == 12
+    assert inserted == sorted(inserted)
+
+
 async def test_nobody_is_told_yes_before_the_commit(
     inbox: InboxWriter, test_database: TestDatabase
 ) -> None:

@@ -4,14 +4,12 @@ Nothing here looks into the body, so nothing in it can go wrong here.
 """
 
 import re
-from asyncio import Future
 from collections.abc import Awaitable, Mapping, Reversible
 from functools import lru_cache, partial
 from time import perf_counter
 
 from gateway.application.services.webhook_access import UnknownEndpoint
 from gateway.bootstrap import Container
-from gateway.crm.publishers import CRMTaskPublisher
 from gateway.interface.http.shortcut import Reply
 from gateway.interface.http.webhook_door import (
     HEADER_LENGTH,
@@ -70,7 +68,7 @@ class WhatsAppShortcut:
     def __init__(self, door: WhatsAppWebhook, container: Container) -> None:
         self._door = door
         self._access = container.webhook_access
-        self._publisher = CRMTaskPublisher(container.inbox)
+        self._inbox = container.inbox
 
     def take(
         self, target: bytes, headers: Reversible[tuple[bytes, bytes]], body: bytes, reply: Reply
@@ -88,16 +86,15 @@ class WhatsAppShortcut:
         except (UnknownEndpoint, TooBusy):  # the door will say so
             return False
         event = InboxEvent(to.tenant_id, to.source, signed_by, body, kept)
-        stored = self._publisher.publish_webhook_task(event)
-        stored.add_done_callback(partial(self._answer, to, began, reply))
+        self._inbox.submit(event, partial(self._answer, to, began, reply))
         return True
 
     def abandon(self, reply: Reply) -> None:
         """The event is stored all the same."""
 
-    def _answer(self, to: Address, began: float, reply: Reply, stored: Future[None]) -> None:
+    def _answer(self, to: Address, began: float, reply: Reply, error: Exception | None) -> None:
         self._door.room.leave(to.tenant_id)
-        if (error := stored.exception()) is not None:
+        if error is not None:
             reply(error)
         else:
             reply(to.body["body"])
