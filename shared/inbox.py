@@ -31,6 +31,10 @@ from shared.persistence.database import Database, SystemRole
 log = structlog.get_logger()
 
 _FEW_ROWS = 16
+_CROWD = 8
+"""Rows from which on a batch is first taken for all new. Fewer leave the database time to spare."""
+_WARY_SECONDS = 60.0
+"""But not for so long after one was not: the failure costs a statement and a line in the log."""
 _MAX_ROWS = 500
 _MAX_BYTES = 4_000_000
 _STATEMENT_SECONDS = 5.0
@@ -58,7 +62,7 @@ REFUSED = Counter("inbox_refused_total", "Events that could not be committed", [
 # One statement makes rows and work, which has the event's id: an event that is already there makes
 # no second work, also when it is tried again because nobody knows whether the first commit
 # happened. The clock is asked once, not by three defaults of each row.
-_STORE = """
+_STATEMENT = """
     WITH clock AS MATERIALIZED (
         SELECT platform_now() AS now
     ), stored AS (
@@ -69,7 +73,7 @@ _STORE = """
         FROM jsonb_to_recordset($1) AS given (
             id uuid, tenant_id uuid, source text, endpoint_id uuid, begins int, size int,
             digest text, headers jsonb)
-        ON CONFLICT (tenant_id, source, endpoint_id, body_sha256) DO NOTHING
+        {on_conflict}
         RETURNING id, tenant_id, source
     )
     INSERT INTO queue_messages (id, tenant_id, queue, kind, key, available_at, created_at)
@@ -77,6 +81,11 @@ _STORE = """
            (SELECT now FROM clock), (SELECT now FROM clock)
     FROM stored
 """
+_STORE = _STATEMENT.format(
+    on_conflict="ON CONFLICT (tenant_id, source, endpoint_id, body_sha256) DO NOTHING"
+)
+_STORE_NEW = _STATEMENT.format(on_conflict="")
+"""Fails as a whole if one is there already, and takes a tenth less: it looks each up only once."""
 
 
 class InboxUnavailable(Unavailable):
@@ -114,6 +123,7 @@ class InboxWriter:
         self._waiting: deque[_Waiting] = deque()
         self._arrived = asyncio.Event()
         self._closing = False
+        self._wary_until = 0.0
         self._woke = 0.0
         self._waking: asyncio.TimerHandle | None = None
         self._connection: asyncpg.Connection | None = None
@@ -221,8 +231,7 @@ class InboxWriter:
         failure: Exception | None = None
         for _ in range(2):
             try:
-                connection = await self._connect()
-                await connection.execute(_STORE, *_arguments(batch), timeout=_STATEMENT_SECONDS)
+                await self._insert(await self._connect(), batch)
             except _LOST as error:
                 failure = ConnectionError(str(error))
             except (asyncpg.PostgresError, ValueError, TypeError) as error:
@@ -234,6 +243,17 @@ class InboxWriter:
                 return None
             await self._disconnect()
         return failure
+
+    async def _insert(self, connection: asyncpg.Connection, batch: list[_Waiting]) -> None:
+        arguments = _arguments(batch)
+        if len(batch) >= _CROWD and self._loop.time() >= self._wary_until:
+            try:
+                await connection.execute(_STORE_NEW, *arguments, timeout=_STATEMENT_SECONDS)
+            except asyncpg.UniqueViolationError:
+                self._wary_until = self._loop.time() + _WARY_SECONDS
+            else:
+                return
+        await connection.execute(_STORE, *arguments, timeout=_STATEMENT_SECONDS)
 
     def _settle(self, batch: list[_Waiting], failure: Exception | None) -> None:
         if failure is not None:

@@ -155,9 +155,9 @@ DOORS = (
         breaks="of two deliveries at the same moment one is refused",
         file="shared/inbox.py",
         old="ON CONFLICT (tenant_id, source, endpoint_id, body_sha256) DO NOTHING",
-        new="WHERE NOT EXISTS (SELECT FROM inbox_events e WHERE\n"
-        "            (e.tenant_id, e.source, e.endpoint_id, e.body_sha256) = (given.tenant_id,\n"
-        "            given.source, given.endpoint_id, decode(given.digest, 'hex')))",
+        new="WHERE NOT EXISTS (SELECT FROM inbox_events e WHERE"
+        " (e.tenant_id, e.source, e.endpoint_id, e.body_sha256) ="
+        " (given.tenant_id, given.source, given.endpoint_id, decode(given.digest, 'hex')))",
         tests=(
             f"{RACES}::test_an_event_that_another_gateway_is_storing_is_accepted_and_makes_no_second_work",
         ),

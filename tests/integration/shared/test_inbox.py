@@ -101,6 +101,26 @@ async def test_the_same_body_again_is_accepted_and_makes_no_second_work(
     assert await test_database.fetchval("SELECT count(*) FROM queue_messages") == 1
 
 
+async def test_a_known_event_in_a_crowd_costs_one_statement_more_and_only_once(
+    inbox: InboxWriter, test_database: TestDatabase
+) -> None:
+    async def sequences_used_by(bodies: list[bytes]) -> int:
+        """Each row that a statement tries takes a number, also one that is not kept."""
+        last = "SELECT last_value FROM inbox_events_sequence_seq"
+        [before] = await test_database.fetch(last)
+        await asyncio.gather(*(inbox.accept(an_event(body)) for body in bodies))
+        [after] = await test_database.fetch(last)
+        return int(after[0] - before[0])
+
+    await inbox.accept(an_event(b"known"))
+
+    assert await sequences_used_by([b"known", *(b"a%d" % n for n in range(9))]) > 10
+    assert await sequences_used_by([b"known", *(b"b%d" % n for n in range(9))]) == 10
+    assert await test_database.fetchval("SELECT count(*) FROM inbox_events") == 19
+    assert await test_database.fetchval("SELECT count(*) FROM queue_messages") == 19
+    assert await test_database.fetchval("SELECT count(DISTINCT xmin::text) FROM inbox_events") == 3
+
+
 async def test_the_same_body_for_another_tenant_or_channel_is_another_event(
     inbox: InboxWriter, test_database: TestDatabase
 ) -> None:

@@ -57,6 +57,19 @@ async def test_an_event_that_another_gateway_is_storing_is_accepted_and_makes_no
     assert await test_database.fetchval("SELECT count(*) FROM queue_messages") == 0
 
 
+async def test_so_is_a_crowd_around_that_event(
+    inbox: InboxWriter, test_database: TestDatabase
+) -> None:
+    others = [EVENT._replace(body=b"%d" % n) for n in range(15)]
+    async with stored_elsewhere(test_database):
+        accepting = asyncio.gather(*map(inbox.accept, [EVENT, *others]), return_exceptions=True)
+        await until_blocked(test_database, accepting)
+
+    assert await accepting == [None] * 16
+    assert await test_database.fetchval("SELECT count(*) FROM inbox_events") == 16
+    assert await test_database.fetchval("SELECT count(*) FROM queue_messages") == 15
+
+
 async def test_rows_are_locked_in_one_order_however_they_came(
     inbox: InboxWriter, test_database: TestDatabase
 ) -> None:
