@@ -216,7 +216,8 @@ async def test_a_given_up_bubble_fails_with_the_reason(desk: Desk) -> None:
 
 
 async def test_an_unclear_bubble_is_never_given_up(desk: Desk) -> None:
-    """Its row died three times with its holders; whether it left is found out all the same."""
+    """Its row died three times with its holders; whether it left is found out all the same, and
+    soon: the conversation's other bubbles wait for it."""
     send = await rows.a_send(desk.db, desk.conversation)
     await desk.db.execute(
         "UPDATE sends SET state = 'sending', claim_no = 1, claimed_at = platform_now()"
@@ -228,7 +229,7 @@ async def test_an_unclear_bubble_is_never_given_up(desk: Desk) -> None:
     assert await desk.states(send) == ["sending"]
     (row,) = await desk.queued()
     assert row["attempts"] == 0
-    await desk.db.jump(61)
+    await desk.db.jump(2)
     await desk.work()
     assert await desk.states(send) == ["unknown"]
     await desk.db.jump(200)

@@ -204,7 +204,8 @@ async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
         return
     state = (await tx.connection.execute(sql.STATE, key)).scalar_one_or_none()
     if state in (SendState.SENDING, SendState.UNKNOWN):
-        raise Postpone(timedelta(minutes=1))
+        # an error would come again at once; holders that died have cost three leases already
+        raise Postpone(timedelta(seconds=1 if code == "attempts_spent" else 60))
 
 
 _ENDED = frozenset({ClaimOutcome.GONE, SendState.SENT, SendState.FAILED, SendState.CANCELLED})
