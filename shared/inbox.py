@@ -31,10 +31,10 @@ from shared.persistence.database import Database, SystemRole
 log = structlog.get_logger()
 
 _FEW_ROWS = 16
-_CROWD = 8
-"""Rows from which on a batch is first taken for all new. Fewer leave the database time to spare."""
-_WARY_SECONDS = 60.0
-"""But not for so long after one was not: the failure costs a statement and a line in the log."""
+_OPTIMISTIC_ROWS = 8
+"""A batch of so many tries `_STORE_NEW` first. Fewer leave the database time to spare."""
+_PESSIMISTIC_SECONDS = 60.0
+"""No batch does for so long after that has failed, which costs a statement and a logged error."""
 _MAX_ROWS = 500
 _MAX_BYTES = 4_000_000
 _STATEMENT_SECONDS = 5.0
@@ -123,7 +123,7 @@ class InboxWriter:
         self._waiting: deque[_Waiting] = deque()
         self._arrived = asyncio.Event()
         self._closing = False
-        self._wary_until = 0.0
+        self._pessimistic_until = 0.0
         self._woke = 0.0
         self._waking: asyncio.TimerHandle | None = None
         self._connection: asyncpg.Connection | None = None
@@ -246,11 +246,11 @@ class InboxWriter:
 
     async def _insert(self, connection: asyncpg.Connection, batch: list[_Waiting]) -> None:
         arguments = _arguments(batch)
-        if len(batch) >= _CROWD and self._loop.time() >= self._wary_until:
+        if len(batch) >= _OPTIMISTIC_ROWS and self._loop.time() >= self._pessimistic_until:
             try:
                 await connection.execute(_STORE_NEW, *arguments, timeout=_STATEMENT_SECONDS)
             except asyncpg.UniqueViolationError:
-                self._wary_until = self._loop.time() + _WARY_SECONDS
+                self._pessimistic_until = self._loop.time() + _PESSIMISTIC_SECONDS
             else:
                 return
         await connection.execute(_STORE, *arguments, timeout=_STATEMENT_SECONDS)
