@@ -17,7 +17,15 @@ from shared.kernel.errors import DomainError, TooMany, Unavailable
 from shared.kernel.waiting import sleep_until
 from shared.messaging.backoff import after_error, while_unavailable
 from shared.messaging.ending import end
-from shared.messaging.port import Claim, ClaimLost, Postpone, Queue, Route, TaskQueue
+from shared.messaging.port import (
+    ATTEMPTS_SPENT,
+    Claim,
+    ClaimLost,
+    Postpone,
+    Queue,
+    Route,
+    TaskQueue,
+)
 from shared.observability.meters import Counter, Histogram
 from shared.persistence.contention import retried
 
@@ -201,7 +209,7 @@ class _Worker:
         if claim.v not in route.versions:
             return await self._give_up(claim, None, "unknown_version")
         if claim.attempts >= TRIES:
-            return await self._give_up(claim, route, "attempts_spent")
+            return await self._give_up(claim, route, ATTEMPTS_SPENT)
         try:
             async with asyncio.timeout(route.deadline.total_seconds()):
                 await retried(lambda: route.handle(claim), self._rng)

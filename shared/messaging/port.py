@@ -17,6 +17,9 @@ from shared.kernel.record import record
 if TYPE_CHECKING:
     from shared.persistence.unit_of_work import Transaction
 
+ATTEMPTS_SPENT = "attempts_spent"
+"""The code with which a row is given up unhandled: its last holder died with it."""
+
 
 class Queue(StrEnum):
     """The three queues; what a broker calls them is a setting of its adapter."""

@@ -16,7 +16,7 @@ from messenger.domain import (
 )
 from messenger.infrastructure import send_sql as sql
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
-from shared.messaging.port import Claim, Postpone, Queue, Task
+from shared.messaging.port import ATTEMPTS_SPENT, Claim, Postpone, Queue, Task
 from shared.persistence.contention import retried
 from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
@@ -205,7 +205,7 @@ async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
     state = (await tx.connection.execute(sql.STATE, key)).scalar_one_or_none()
     if state in (SendState.SENDING, SendState.UNKNOWN):
         # an error would come again at once; holders that died have cost three leases already
-        raise Postpone(timedelta(seconds=1 if code == "attempts_spent" else 60))
+        raise Postpone(timedelta(seconds=1 if code == ATTEMPTS_SPENT else 60))
 
 
 _ENDED = frozenset({ClaimOutcome.GONE, SendState.SENT, SendState.FAILED, SendState.CANCELLED})
