@@ -25,15 +25,13 @@ import time
 from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
-from datetime import timedelta
 from pathlib import Path
 from statistics import median
 from typing import Any
 
 import httpx2
 
-from ai_platform.audit.audit import audit_database
-from ai_platform.audit.rules import Bounds
+from bench.audit import audited
 from bench.in_flight import Stubs, model_and_waha
 from bench.load import Connections, request_bytes
 from bench.machine import cpu_seconds, resident_mib
@@ -151,7 +149,7 @@ async def _conversations(bench: "Bench", options: Options, name: str, count: int
         answered,
         row(f"{name}.cpu", [spent], unit="ms", better="lower", note="per conversation, all of it"),
         row(f"{name}.connections", [bench.most_connections], goal=50, better="lower"),
-        await bench.audited(name, drained=drained),
+        await audited(name, bench.platform.database, drained=drained),
     ]
 
 
@@ -186,7 +184,7 @@ async def _backlog(bench: "Bench", options: Options, scale: float) -> list[Row]:
             note="agent and messenger, second half over first, the first third left out",
         ),
         row(f"{name}.connections", [bench.most_connections], goal=50, better="lower"),
-        await bench.audited(name, drained=drained),
+        await audited(name, bench.platform.database, drained=drained),
     ]
 
 
@@ -324,18 +322,6 @@ class Bench:
         while True:
             self.most_connections = max(self.most_connections, await self._number(query))
             await asyncio.sleep(1)
-
-    async def audited(self, name: str, *, drained: bool) -> Row:
-        """Violations that the auditor found; one is one too many.
-
-        What still waited when the time was up is slow and not wrong: it may be as old as the run.
-        """
-        bounds = Bounds() if drained else Bounds(work=timedelta(hours=1))
-        async with self.platform.database.admin() as connection:
-            broken = await audit_database(connection, settled=drained, bounds=bounds)
-        worst = sorted({violation.rule for violation in broken})
-        note = f"FAILED RUN: {', '.join(worst)}" if broken else "the auditor found nothing"
-        return row(f"{name}.violations", [len(broken)], goal=0, better="lower", note=note)
 
 
 class Memory:

@@ -23,6 +23,7 @@ from functools import partial
 
 import httpx2
 
+from bench.audit import audited
 from bench.machine import cpu_seconds
 from bench.report import Row, percentile, row
 from bench.runner import Options
@@ -229,6 +230,7 @@ async def _rate(
             better="lower",
             note=f"per turn; the database's {(theirs - used[1]) / arrived * 1000:.1f} ms",
         ),
+        await audited("in_flight", db, drained=False),  # no messenger runs
     ]
 
 

@@ -28,6 +28,7 @@ from statistics import median
 
 import httpx2
 
+from bench.audit import audited
 from bench.in_flight import Stubs, model_and_waha
 from bench.load import Connections, Measured, request_bytes
 from bench.machine import CpuMeter, descendants, resident_mib
@@ -158,6 +159,11 @@ class Jobs:
                 name: (resident_mib(descendants(*each.pids)), _memory_of(each.stores))
                 for name, each in engines.items()
             }
+            violations = [
+                await audited(f"jobs.{name}", each.database, drained=True)
+                for name, each in engines.items()
+                if each.database is not None
+            ]
         client = {name: median(calls[each.client]) for name, each in engines.items()}
         load = ", ".join(f"{each:.1f}" for each in os.getloadavg())
         options.notes[self.name] = (
@@ -173,6 +179,7 @@ class Jobs:
             *_beside("jobs.floor", "floor", "celery", runs, client),
             *_ceilings(runs, calls),
             _without_result(runs),
+            *violations,
             *_call_rows(calls),
             *(each for name in engines for each in _figures(name, runs, client, memory)),
         ]

@@ -9,6 +9,7 @@ from uuid import UUID
 
 import httpx2
 
+from bench.audit import audited
 from bench.in_flight import model_and_waha
 from bench.platform import Platform
 from bench.report import Row, ratios, row
@@ -52,9 +53,11 @@ class Scaling:
                     measured.append(await _rate(platform, workers, options.count(JOBS)))
                 told = ", ".join(f"{each[-1]:.1f}" for each in rates.values())
                 options.say(f"round {number + 1}: {told} jobs/s")
+            violations = await audited(self.name, platform.database, drained=True)
         return [
             row("scaling.two_workers_vs_one", ratios(rates[2], rates[1]), goal=1.8),
             *(row(f"scaling.{n}.rate", each, unit="jobs/s") for n, each in rates.items()),
+            violations,
         ]
 
 

@@ -74,20 +74,19 @@ async def open_conversations(db: TestDatabase, shop: Shop, count: int, *, text: 
     async with db.admin() as connection:
         await connection.execute(
             """
-            WITH n AS (SELECT g, gen_random_uuid() AS customer, gen_random_uuid() AS conversation
-                       FROM generate_series(1, $3) AS g),
+            WITH n AS (SELECT gen_random_uuid() AS customer, gen_random_uuid() AS conversation,
+                              '62' || (random() * 1e13)::bigint || '@c.us' AS address
+                       FROM generate_series(1, $3)),
             people AS (INSERT INTO customers (tenant_id, id, name)
                        SELECT $1, customer, 'Budi' FROM n),
             chats AS (INSERT INTO conversations (tenant_id, id, channel_id, customer_id, address,
                                                  inbound_seq, first_unanswered_at)
-                      SELECT $1, conversation, $2, customer, conversation || '@c.us', 1, now()
-                      FROM n),
+                      SELECT $1, conversation, $2, customer, address, 1, now() FROM n),
             said AS (INSERT INTO messages (tenant_id, id, channel_id, conversation_id, direction,
                                            kind, native_id, sender, seq, content_type, body,
                                            sent_at)
                      SELECT $1, gen_random_uuid(), $2, conversation, 'in', 'message',
-                            conversation::text, conversation || '@c.us', 1, 'text', $4, now()
-                     FROM n)
+                            conversation::text, address, 1, 'text', $4, now() FROM n)
             INSERT INTO queue_messages (id, tenant_id, queue, kind, key)
             SELECT gen_random_uuid(), $1, 'crm_tasks', $5, conversation::text FROM n
             """,

@@ -20,6 +20,7 @@ import structlog
 from langchain_core.messages import BaseMessage
 from pydantic import SecretStr
 
+from bench.audit import audited
 from bench.machine import cpu_seconds
 from bench.peers.chat_model import ANSWER, TOOL, FakeChatModel
 from bench.peers.langgraph_agent import LangGraphAgent
@@ -111,6 +112,7 @@ class Turn:
                     await fill_catalogue(worker, shop)
                     bench = _Bench(db, worker, shop, server.pid)
                     measured = await bench.measure(options)
+                measured.append(await audited(self.name, db, drained=False))  # no messenger runs
         measured += await _against_langgraph(options)
         options.notes[self.name] = (
             "Counted: from the claim of the conversation.turn row to the commit of the reply, "

@@ -1,0 +1,21 @@
+"""What a run under load ends with: one that broke a promise is a failed run, however fast."""
+
+from datetime import timedelta
+
+from ai_platform.audit.audit import audit_database
+from ai_platform.audit.rules import Bounds
+from bench.report import Row, row
+from tests.support.postgres import TestDatabase
+
+
+async def audited(name: str, database: TestDatabase, *, drained: bool) -> Row:
+    """The row ``<name>.violations``: what the auditor found; one is one too many.
+
+    Unless the run has ``drained``, what still waits is not wrong: it may be as old as the run.
+    """
+    bounds = Bounds() if drained else Bounds(work=timedelta(hours=1))
+    async with database.admin() as connection:
+        broken = await audit_database(connection, settled=drained, bounds=bounds)
+    worst = sorted({violation.rule for violation in broken})
+    note = f"FAILED RUN: {', '.join(worst)}" if broken else "the auditor found nothing"
+    return row(f"{name}.violations", [len(broken)], goal=0, better="lower", note=note)
