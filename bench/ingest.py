@@ -1,5 +1,6 @@
 """Ingest: a signed webhook of 1.5 KB, from the request to the answer after its commit."""
 
+import asyncio
 import os
 import shutil
 from collections import defaultdict
@@ -7,7 +8,8 @@ from contextlib import AsyncExitStack
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from bench.load import Measured, closed_loop, paced, wrk
+from bench.audit import audited
+from bench.load import Measured, closed_loop, paced, paced_flushes, wrk
 from bench.machine import CpuMeter
 from bench.platform import Platform, Process, answers, serve_peer
 from bench.report import Row, percentile, ratios, row
@@ -16,11 +18,13 @@ from bench.webhooks import SignedWebhooks
 from tests.support.ports import free_port
 from tests.support.postgres import PostgresForTests
 from tests.support.rabbitmq import RabbitForTests
-from tests.support.stack import until
 
 CONNECTIONS = (32, 128)
 SECONDS = 3.0
 """Of each run; every round has one of each server and number of connections."""
+_FLUSHES = 20
+"""A second, beside a paced run: enough to meet every stall of the disk that would show in it."""
+_WORKERS = ("commerce-agent", "messenger")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,14 +62,7 @@ class Ingest:
     title = "Ingest: signed webhook of 1.5 KB, answered after its commit (fsync on)"
 
     async def run(self, options: Options) -> list[Row]:
-        async with Platform(options.folder, settings={"SEND_PACE_SECONDS": "0"}) as platform:
-            async with AsyncExitStack() as entered:
-                servers = await _servers(entered, options.folder, platform)
-                runs = await _closed_loops(servers, options)
-            os.sync()  # the peers' gigabytes shall not be written in our time; our backlog stays
-            rows = _closed_rows(runs)
-            rows.append(await _unaccounted(platform, runs))
-            rows += await _paced(platform, servers["ours"], options)
+        rows = [*await _paced(options), *await _flooded(options)]
         options.notes[self.name] = (
             f"loader: {'wrk' if _has_wrk() else 'own, in Python, which takes a core itself'}. "
             "What dominates: ours, PostgreSQL's two rows with seven index entries and the fsync of "
@@ -78,19 +75,36 @@ class Ingest:
         return rows
 
 
+async def _flooded(options: Options) -> list[Row]:
+    """All servers at full load, and then ours at a pace again, amid what that has left to do."""
+    async with Platform(options.folder) as platform:
+        async with AsyncExitStack() as entered:
+            servers = await _servers(entered, options.folder, platform)
+            runs = await _closed_loops(servers, options)
+        os.sync()  # the peers' gigabytes shall not be written in our time; our backlog stays
+        unaccounted = await _unaccounted(platform, runs)
+        after = await _at_pace(
+            servers["ours"], options.folder, rate=300, seconds=options.seconds(30)
+        )
+        return [
+            *_closed_rows(runs),
+            *_latencies("ingest.paced_300_after_flood", after),
+            unaccounted,
+            await audited("ingest", platform.database, drained=False),
+        ]
+
+
 async def _servers(entered: AsyncExitStack, folder: Path, platform: Platform) -> dict[str, Server]:
     broker = entered.enter_context(RabbitForTests(private=True))
-    events = await platform.postgres.database(migrated=False)
     environment = {
         "BENCH_SECRET": platform.webhook_secret,
-        "BENCH_DATABASE_URL": events.owner_url,
         "BENCH_RABBITMQ_URL": broker.url,
         "BENCH_QUEUE": "bench.events",
     }
 
-    async def peer(name: str, *, most: int, store: int | None = None) -> Server:
+    async def peer(name: str, *, most: int, store: int | None = None, **more: str) -> Server:
         process, port = await serve_peer(
-            entered, f"bench.peers.{name}", folder / f"{name}.log", environment
+            entered, f"bench.peers.{name}", folder / f"{name}.log", environment | more
         )
         path = f"/webhook/{platform.tenant_id}"
         requests = SignedWebhooks(path=path, secret=platform.webhook_secret)
@@ -98,13 +112,19 @@ async def _servers(entered: AsyncExitStack, folder: Path, platform: Platform) ->
             name=name, process=process, port=port, requests=requests, most=most, store=store
         )
 
+    async def peer_with_database(name: str, *, most: int) -> Server:
+        """On a server of its own: else one's rows bring on the other's checkpoints."""
+        postgres = await entered.enter_async_context(PostgresForTests(private=True, embedded=True))
+        events = await postgres.database(migrated=False)
+        return await peer(name, most=most, store=postgres.pid, BENCH_DATABASE_URL=events.owner_url)
+
     return {
         "bare_asgi": await peer("bare_asgi", most=45_000),
-        "floor": await peer("group_commit", most=25_000, store=platform.postgres.pid),
+        "floor": await peer_with_database("group_commit", most=25_000),
         "inbox_alone": await _inbox_alone(entered, folder, platform.webhook_secret),
         "ours": _ours(platform),
         "ours_by_asgi": await _ours_by_asgi(entered, folder / "by-asgi"),
-        "usual_design": await peer("usual_design", most=3_000, store=platform.postgres.pid),
+        "usual_design": await peer_with_database("usual_design", most=3_000),
         "rabbitmq_publish": await peer("rabbitmq_publish", most=4_000, store=broker.pid),
     }
 
@@ -189,8 +209,7 @@ async def _load(server: Server, *, connections: int, seconds: float) -> Run:
         )
         used = meter.read()
     server.process.check()
-    if measured.accepted != measured.count or measured.errors:
-        raise RuntimeError(f"{server.name} refused: {measured.statuses}, {measured.errors} errors")
+    _all_accepted(server, measured)
     return Run(measured=measured, server_cpu=used["server"], store_cpu=used["store"])
 
 
@@ -261,64 +280,85 @@ async def _unaccounted(platform: Platform, runs: Runs) -> Row:
     return row("ingest.answers_without_row", [missing], goal=0, better="lower", note=note)
 
 
-async def _paced(platform: Platform, ours: Server, options: Options) -> list[Row]:
-    """At a given rate: first with the workers stopped, then while they drain what came."""
-    before = await _stored(platform)
-    alone = await _at_pace(ours, rate=300, seconds=options.seconds(30))
-    for service in ("commerce-agent", "messenger"):
-        platform.start(service)
-    await until(lambda: all(_beats(platform, name) for name in ("commerce-agent", "messenger")))
-    draining = await _at_pace(ours, rate=150, seconds=options.seconds(60))
-    for process in platform.processes.values():
-        process.check()
-    waiting = await platform.database.fetchval(
-        "SELECT count(*) FROM inbox_events WHERE state = 'received'"
+@dataclass(frozen=True, kw_only=True)
+class Paced:
+    """Webhooks at a given rate, and what a flush took meanwhile on the same disk."""
+
+    webhooks: Measured
+    disk: Measured
+
+
+async def _paced(options: Options) -> list[Row]:
+    """On a new platform: first with the workers stopped, then while they drain what came."""
+    folder = options.folder / "paced"
+    folder.mkdir()
+    async with Platform(folder, settings={"SEND_PACE_SECONDS": "0"}) as platform:
+        ours = _ours(platform)
+        os.sync()  # what was installed or removed before shall not be written in our time
+        alone = await _at_pace(ours, folder, rate=300, seconds=options.seconds(30))
+        for service in _WORKERS:
+            platform.start(service)
+        for service in _WORKERS:
+            await platform.at_work(service)
+        draining = await _at_pace(ours, folder, rate=150, seconds=options.seconds(60))
+        for process in platform.processes.values():
+            process.check()
+        waiting = await platform.database.fetchval(
+            "SELECT count(*) FROM inbox_events WHERE state = 'received'"
+        )
+        accepted = alone.webhooks.accepted + draining.webhooks.accepted
+        stored = await _stored(platform)
+        return [
+            *_latencies("ingest.paced_300", alone, goal=25),
+            *_latencies("ingest.paced_150_draining", draining, goal=100),
+            row(
+                "ingest.paced.answers_minus_rows",
+                [abs(accepted - stored)],
+                goal=0,
+                better="lower",
+                note=f"{accepted} accepted, {stored} rows, {waiting} not yet drained",
+            ),
+            await audited("ingest.paced", platform.database, drained=False),
+        ]
+
+
+async def _at_pace(server: Server, folder: Path, *, rate: float, seconds: float) -> Paced:
+    made = iter([next(server.requests) for _ in range(round(rate * seconds))])
+    webhooks, disk = await asyncio.gather(
+        paced("127.0.0.1", server.port, made, rate=rate, seconds=seconds),
+        asyncio.to_thread(paced_flushes, folder, rate=_FLUSHES, seconds=seconds),
     )
-    accepted, stored = alone.accepted + draining.accepted, await _stored(platform) - before
+    _all_accepted(server, webhooks)
+    return Paced(webhooks=webhooks, disk=disk)
+
+
+def _all_accepted(server: Server, measured: Measured) -> None:
+    if measured.accepted != measured.count or measured.errors:
+        raise RuntimeError(f"{server.name} refused: {measured.statuses}, {measured.errors} errors")
+
+
+def _latencies(prefix: str, run: Paced, *, goal: float | None = None) -> list[Row]:
     return [
-        *_latencies("ingest.paced_300", alone, goal=25),
-        *_latencies("ingest.paced_150_draining", draining, goal=100),
-        row(
-            "ingest.paced.answers_minus_rows",
-            [abs(accepted - stored)],
-            goal=0,
-            better="lower",
-            note=f"{accepted} accepted, {stored} rows, {waiting} not yet drained",
-        ),
+        _latency(f"{prefix}.p50", run.webhooks, 0.5),
+        _latency(f"{prefix}.p99", run.webhooks, 0.99, goal=goal),
+        _latency(f"{prefix}.disk_p99", run.disk, 0.99),
     ]
 
 
-async def _at_pace(server: Server, *, rate: float, seconds: float) -> Measured:
-    made = iter([next(server.requests) for _ in range(round(rate * seconds))])
-    measured = await paced("127.0.0.1", server.port, made, rate=rate, seconds=seconds)
-    if measured.accepted != measured.count or measured.errors:
-        raise RuntimeError(f"{server.name} refused: {measured.statuses}, {measured.errors} errors")
-    return measured
-
-
-def _latencies(prefix: str, measured: Measured, *, goal: float) -> list[Row]:
-    """Percentiles of the whole run; lo and hi are those of its thirds."""
+def _latency(id: str, measured: Measured, share: float, *, goal: float | None = None) -> Row:
+    """A percentile of the whole run; lo and hi are those of its thirds."""
     third = len(measured.latencies) // 3
     parts = [sorted(measured.latencies[start : start + third]) for start in (0, third, 2 * third)]
-
-    def at(share: float, name: str, goal: float | None) -> Row:
-        of_parts = [percentile(part, share) * 1000 for part in parts]
-        return Row(
-            id=f"{prefix}.{name}",
-            value=measured.milliseconds(share),
-            lo=min(of_parts),
-            hi=max(of_parts),
-            unit="ms",
-            goal=goal,
-            better="lower",
-        )
-
-    return [at(0.5, "p50", None), at(0.99, "p99", goal)]
-
-
-def _beats(platform: Platform, service: str) -> bool:
-    platform.processes[service].check()
-    return (platform.folder / "run" / f"{service}.heartbeat").exists()
+    of_parts = [percentile(part, share) * 1000 for part in parts]
+    return Row(
+        id=id,
+        value=measured.milliseconds(share),
+        lo=min(of_parts),
+        hi=max(of_parts),
+        unit="ms",
+        goal=goal,
+        better="lower",
+    )
 
 
 async def _stored(platform: Platform) -> int:

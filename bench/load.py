@@ -6,6 +6,7 @@ Requests are complete bytes, made beforehand: signing and encoding are no part o
 import asyncio
 import json
 import os
+import tempfile
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -14,6 +15,7 @@ from pathlib import Path
 from bench.report import percentile
 
 _SCRIPT = Path(__file__).with_name("wrk.lua")
+_PAGE = bytes(8192)
 
 
 @dataclass(slots=True, kw_only=True)
@@ -196,6 +198,19 @@ async def paced(
     await asyncio.gather(*running)
     measured.seconds = time.perf_counter() - began
     pool.close()
+    return measured
+
+
+def paced_flushes(folder: Path, *, rate: float, seconds: float) -> Measured:
+    """The disk alone, counted as `paced` counts: so often a second, a page of a file in ``folder``
+    is written and flushed. No commit there can be quicker. Blocks its thread."""
+    measured = Measured()
+    with tempfile.TemporaryFile(dir=folder) as file:
+        for due in due_times(time.perf_counter(), rate=rate, seconds=seconds):
+            time.sleep(max(0.0, due - time.perf_counter()))
+            os.pwrite(file.fileno(), _PAGE, 0)
+            os.fsync(file.fileno())
+            measured.latencies.append(time.perf_counter() - due)
     return measured
 
 

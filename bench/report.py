@@ -69,7 +69,7 @@ def show(title: str, rows: Sequence[Row], console: Console) -> None:
     table = Table(title=title, title_justify="left", header_style="bold")
     for name in ("what", "value", "lo..hi", "unit", "goal", "holds", "note"):
         right = name in ("value", "lo..hi", "goal")
-        table.add_column(name, justify="right" if right else "left")
+        table.add_column(name, justify="right" if right else "left", no_wrap=name == "what")
     for each in rows:
         sign = "≥" if each.better == "higher" else "≤"
         table.add_row(
