@@ -23,7 +23,7 @@ CONNECTIONS = (32, 128)
 SECONDS = 3.0
 """Of each run; every round has one of each server and number of connections."""
 _FLUSHES = 20
-"""A second, beside a paced run: enough to meet every stall of the disk that would show in it."""
+"""Per second, beside a paced run: they meet every stall of 50 ms, and add little load."""
 _WORKERS = ("commerce-agent", "messenger")
 
 

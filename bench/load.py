@@ -203,7 +203,7 @@ async def paced(
 
 def paced_flushes(folder: Path, *, rate: float, seconds: float) -> Measured:
     """The disk alone, counted as `paced` counts: so often a second, a page of a file in ``folder``
-    is written and flushed. No commit there can be quicker. Blocks its thread."""
+    is written and flushed. It sleeps between them, so it wants a thread of its own."""
     measured = Measured()
     with tempfile.TemporaryFile(dir=folder) as file:
         for due in due_times(time.perf_counter(), rate=rate, seconds=seconds):
