@@ -9,21 +9,17 @@ FROM ${BASE_IMAGE} AS builder
 RUN --mount=type=secret,id=pip.conf,target=/etc/pip.conf \
     python3 -m venv /opt/uv && /opt/uv/bin/pip install --no-cache-dir uv==0.13.15
 
-# What the service needs, by the lock file: others' packages and ours in two lists.
+# The dependencies of the service's extra, from the lock file.
 FROM builder AS lists
 WORKDIR /source
 COPY . .
 ARG SERVICE
 RUN case "$SERVICE" in \
-      gateway) set -- ai-platform ;; \
-      messenger) set -- messenger ;; \
-      llm-worker | commerce-agent) set -- "$SERVICE" --extra worker ;; \
+      gateway | llm-worker | commerce-agent | messenger) ;; \
       *) echo "SERVICE must be gateway, llm-worker, commerce-agent or messenger" && exit 1 ;; \
     esac \
-    && mkdir /lists && export="/opt/uv/bin/uv export --quiet --frozen --no-dev --no-editable --no-annotate" \
-    && $export --package "$@" --no-emit-workspace --output-file /lists/theirs \
-    && $export --package "$@" --no-hashes --output-file /lists/all \
-    && grep '^\.' /lists/all > /lists/ours
+    && mkdir /lists && /opt/uv/bin/uv export --quiet --frozen --no-dev --no-annotate \
+         --no-emit-project --extra "$SERVICE" --output-file /lists/theirs
 
 # Others' packages are a layer of their own, which a new version of ours leaves as it is.
 FROM builder AS packages
@@ -36,10 +32,9 @@ RUN --mount=type=secret,id=uv.toml,target=/etc/uv/uv.toml \
 FROM packages AS platform
 WORKDIR /source
 COPY . .
-COPY --from=lists /lists/ours /lists/ours
 RUN --mount=type=secret,id=uv.toml,target=/etc/uv/uv.toml \
     /opt/uv/bin/uv pip install --no-cache --compile-bytecode --no-deps \
-      --python /opt/packages --target /opt/platform --requirements /lists/ours
+      --python /opt/packages --target /opt/platform .
 
 FROM ${BASE_IMAGE}
 RUN useradd --uid 10001 --no-create-home --shell /usr/sbin/nologin platform \

@@ -11,24 +11,20 @@ PYTHON ?= $(shell for python in python3 python3.14 python3.13 python3.12 python3
 		&& { echo $$python; break; }; done)
 export UV_PYTHON_DOWNLOADS := never
 
-# one installation for `make setup` and everything after it
+# One .venv serves all targets. Each stamp says how much of it is installed.
+RUN_ENVIRONMENT := .venv/.synced-run
 ENVIRONMENT := .venv/.synced
 BENCH_ENVIRONMENT := .venv/.synced-bench
 BIN := .venv/bin
-SERVICES := $(wildcard services/*)
-MEMBERS := . cli $(SERVICES)
-# members are installed from their folders, where deptry finds no list of their modules
-DEPTRY := $(CURDIR)/$(BIN)/deptry --package-module-name-map \
-	ai-platform-shared=shared,commerce-agent=commerce_agent,llm-worker=llm_worker
 
 .PHONY: help setup run test scenarios fault mutants bench check images-check lock
 
 help: ## Show this
 	@grep -hE '^[.a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-12s %s\n", $$1, $$2}'
 
-setup: $(ENVIRONMENT) ## Install everything into .venv
+setup: $(ENVIRONMENT) ## Install the platform and the developer tools into .venv
 
-run: $(ENVIRONMENT) ## Start the platform here; ARGS="--port 8123 --data-dir DIR" passes arguments on
+run: $(RUN_ENVIRONMENT) ## Start the platform here; ARGS="--port 8123 --data-dir DIR" passes arguments on
 	@exec $(BIN)/ai-platform up --follow-parent $(ARGS)
 
 # in the order of their folders: the long ones come first, and no process waits for the other's last
@@ -52,12 +48,7 @@ check: $(ENVIRONMENT) ## Lint, types, import directions, dependency hygiene, con
 	$(BIN)/ruff format --check
 	$(BIN)/mypy
 	$(BIN)/lint-imports
-	$(DEPTRY) . --known-first-party shared --extend-exclude '(services|cli|tests|bench|\.ci)/'
-	cd cli && $(DEPTRY) src --known-first-party ai_platform
-	@for service in $(SERVICES); do \
-		echo "deptry $$service"; \
-		(cd $$service && $(DEPTRY) src \
-			--known-first-party $$(basename $$service | tr - _)) || exit 1; done
+	$(BIN)/deptry shared cli/src $(wildcard services/*/src)
 	$(BIN)/hadolint Dockerfile
 	$(BIN)/check-jsonschema --builtin-schema vendor.compose-spec docker-compose.yml
 	$(BIN)/check-jsonschema --builtin-schema vendor.github-workflows .github/workflows/*.yml
@@ -79,8 +70,13 @@ lock: $(UV) ## Lock the dependencies anew; the lock file names the public index 
 
 # Where an index variable is set, uv wants that address in the lock file. So the lock is first taken
 # at its word; on a machine that reaches only a mirror the same versions come from there, by hash.
-$(ENVIRONMENT): uv.lock pyproject.toml cli/pyproject.toml $(wildcard services/*/pyproject.toml) | $(UV)
+$(ENVIRONMENT): uv.lock pyproject.toml | $(UV)
 	@$(call install)
+	@touch $@ $(RUN_ENVIRONMENT)
+
+# The platform alone; --inexact leaves developer tools that are already there.
+$(RUN_ENVIRONMENT): uv.lock pyproject.toml | $(UV)
+	@$(call install,--inexact --no-dev --extra embedded)
 	@touch $@
 
 # what only the benchmark needs: the peers that it measures beside us
@@ -93,9 +89,9 @@ env -u UV_DEFAULT_INDEX -u UV_INDEX_URL -u UV_EXTRA_INDEX_URL $(UV) sync --locke
 	test -n "$$UV_DEFAULT_INDEX$$UV_INDEX_URL$$UV_EXTRA_INDEX_URL" || exit 1; \
 	echo "Trying the index that this machine is set up with"; \
 	$(UV) venv --allow-existing .venv \
-	&& $(UV) export --frozen $(1) --no-emit-workspace --quiet --output-file .venv/requirements.txt \
+	&& $(UV) export --frozen $(1) --no-emit-project --quiet --output-file .venv/requirements.txt \
 	&& $(UV) pip install --require-hashes -r .venv/requirements.txt \
-	&& $(UV) pip install --no-deps $(MEMBERS:%=-e ./%); }
+	&& $(UV) pip install --no-deps -e .; }
 endef
 
 .tools/bin/uv:
