@@ -10,6 +10,7 @@ import pytest
 import pytest_asyncio
 import structlog
 
+from shared.config.env_file import PATH_VARIABLE
 from shared.observability.process import spare_the_collector
 from shared.persistence.database import Database, open_database
 from tests.support.postgres import PostgresForTests, TestDatabase
@@ -26,6 +27,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    os.environ[PATH_VARIABLE] = ""  # no test reads the developer's own .env
     # the default one draws every frame's variables, which takes minutes where a container is one
     structlog.configure(
         processors=[

@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 import structlog
 from pydantic import ValidationError
 
+from shared.config.env_file import load_env_file
 from shared.config.settings import PlatformSettings
 from shared.observability import logging
 from shared.observability.metrics import serve_metrics
@@ -35,6 +36,7 @@ def run_services(process: str, services: Mapping[str, Serve]) -> None:
 
     Exits 0 after a signal, 1 when a service failed, 2 when a setting is wrong.
     """
+    load_env_file()
     try:
         settings = PlatformSettings.from_environment()
     except ValidationError as error:

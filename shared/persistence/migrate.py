@@ -17,6 +17,7 @@ from alembic.config import Config
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import create_async_engine
 
+from shared.config.env_file import load_env_file
 from shared.persistence.database import asyncpg_url
 
 _LOCK = 0x41495F504C4154  # "AI_PLAT"
@@ -72,6 +73,7 @@ def main() -> None:
     if revisions is not None:
         write_sql(revisions, sys.stdout)
         return
+    load_env_file()
     url = os.environ.get("DATABASE_MIGRATION_URL")
     if not url:
         sys.exit("DATABASE_MIGRATION_URL is not set: it names the owner role of the database")

@@ -32,6 +32,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from ai_platform.embedded.child import follow_parent
+from shared.config.env_file import PATH_VARIABLE
 
 if TYPE_CHECKING:
     from tests.fault.boundaries import BoundaryPlan
@@ -330,7 +331,7 @@ def _child(server: int, question: dict[str, Any]) -> None:
         os.close(file)
     sys.stdout.reconfigure(line_buffering=True)  # type: ignore[union-attr]
     os.environ.clear()
-    os.environ.update(question["env"])
+    os.environ.update({PATH_VARIABLE: ""} | question["env"])  # never the developer's own .env
     random.seed()
     if "command" in question:
         _run_command(question["command"])

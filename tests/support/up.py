@@ -43,7 +43,15 @@ def ai_platform(
 
 def _make_run(arguments: Sequence[str]) -> list[str]:
     # -o: the installation that runs the tests is not to be synchronised by one of them
-    return ["make", "-C", str(ROOT), "-o", ".venv/.synced", "run", f"ARGS={' '.join(arguments)}"]
+    return [
+        "make",
+        "-C",
+        str(ROOT),
+        "-o",
+        ".venv/.synced-run",
+        "run",
+        f"ARGS={' '.join(arguments)}",
+    ]
 
 
 @contextmanager

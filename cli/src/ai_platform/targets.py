@@ -99,6 +99,8 @@ def find_target(path: Path | None) -> Target:
                 "The running server uses a database of its operator: set DATABASE_URL as it has"
             )
         url, migration_url = server.database_url, server.database_migration_url
+    if known is not None and serves_this_installation(data_dir):
+        stored.ignore_env_file_keys(data_dir, known)
     return Target(
         data_dir=data_dir,
         database_url=url,
@@ -107,6 +109,15 @@ def find_target(path: Path | None) -> Target:
         pepper=os.environ.get("API_KEY_PEPPER") or (known.api_key_pepper if known else None),
         demo_login=demo_login,
     )
+
+
+def serves_this_installation(data_dir: DataDir) -> bool:
+    """Return false if DATABASE_URL is set and the data directory holds an idle database of its own.
+
+    That directory is then a different installation, such as an earlier try of the demo.
+    """
+    is_external = bool(os.environ.get("DATABASE_URL"))
+    return not is_external or not data_dir.cluster.exists() or data_dir.running() is not None
 
 
 def _required(value: str | None, name: str) -> SecretStr:

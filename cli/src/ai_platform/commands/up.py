@@ -7,6 +7,7 @@ import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
+from shared.config.env_file import load_env_file
 
 
 def register(cli: typer.Typer) -> None:
@@ -48,4 +49,10 @@ def up(
         demo=not no_demo,
         verbose=verbose,
     )
-    run(Supervisor(options, Screen()).run())
+    screen = Screen()
+    if env_file := load_env_file():
+        screen.note(f"Settings were read from {env_file.path}")
+        for name, flag in (("HTTP_HOST", "--host"), ("HTTP_PORT", "--port")):
+            if name in env_file.names:
+                screen.note(f"{name} is for a gateway started by itself; `up` takes {flag}")
+    run(Supervisor(options, screen).run())

@@ -10,6 +10,8 @@ from ai_platform.doctor import machine, services
 from ai_platform.doctor.report import Finding, failed, note, ok
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir
+from ai_platform.targets import serves_this_installation
+from shared.config.env_file import load_env_file
 from shared.config.settings import PlatformSettings
 
 
@@ -17,14 +19,21 @@ async def examine(data_dir: DataDir, host: str, port: int) -> AsyncIterator[Find
     """Look at the machine, then at the profile that the environment chooses."""
     yield machine.check_python()
     yield machine.check_uv()
-    yield machine.check_data_dir(data_dir)
-    yield machine.check_port(data_dir, host, port)
+    uses_data_dir = not os.environ.get("DATABASE_URL") or data_dir.running() is not None
+    if uses_data_dir:
+        yield machine.check_data_dir(data_dir)
+        yield machine.check_port(data_dir, host, port)
+    if (known := stored.load(data_dir)) and serves_this_installation(data_dir):
+        stored.ignore_env_file_keys(data_dir, known)
     try:
         settings = PlatformSettings.from_environment()
     except ValidationError as error:
         yield failed("Settings", settings_problem(error))
         return
-    yield ok("Settings", "can be read")
+    env_file = load_env_file()
+    yield ok("Settings", "can be read" + (f", with {env_file.path}" if env_file else ""))
+    if not uses_data_dir:
+        yield await services.check_gateway(settings.http)
     checks = _distributed(settings) if settings.database.database_url else _embedded(data_dir)
     async for finding in checks:
         yield finding

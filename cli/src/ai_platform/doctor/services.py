@@ -12,8 +12,9 @@ from sqlalchemy.engine import make_url
 from sqlalchemy.exc import ArgumentError
 
 from ai_platform.doctor.report import Finding, failed, note, ok
+from ai_platform.embedded.options import local_url
 from ai_platform.errors import root_cause
-from shared.config.settings import DatabaseSettings, WahaSettings
+from shared.config.settings import DatabaseSettings, HttpSettings, WahaSettings
 from shared.kernel.errors import DomainError
 from shared.persistence.database import UnsafeRole, open_database
 from shared.persistence.migrate import alembic_config
@@ -92,6 +93,19 @@ async def check_rabbitmq(url: str | None) -> Finding:
     except (AMQPError, OSError, TimeoutError, ValueError) as error:
         return failed("RabbitMQ", f"RABBITMQ_URL does not connect ({root_cause(error)})")
     return ok("RabbitMQ", "answers")
+
+
+async def check_gateway(http: HttpSettings) -> Finding:
+    """Ask the gateway at HTTP_HOST and HTTP_PORT whether it is ready."""
+    url = local_url(http.http_host, http.http_port)
+    try:
+        async with httpx2.AsyncClient(timeout=_PATIENCE.total_seconds(), trust_env=False) as client:
+            response = await client.get(f"{url}/ready")
+    except httpx2.HTTPError:
+        return note("Gateway", f"does not answer on {url}; start it with: ai-platform gateway")
+    if not response.is_success:
+        return note("Gateway", f"{url}/ready answers {response.status_code}")
+    return ok("Gateway", f"is ready on {url}")
 
 
 async def check_waha(waha: WahaSettings, allow_hosts: Sequence[str]) -> Finding:

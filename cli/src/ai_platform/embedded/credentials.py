@@ -1,13 +1,18 @@
 """The secrets of one installation, made on its first start and readable by its user alone."""
 
 import json
-from dataclasses import asdict, dataclass
+import os
+import sys
+from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Self, TypeVar
 
+from pydantic import SecretStr
+
 from ai_platform.embedded.data_dir import DataDir, write_private
 from ai_platform.errors import CommandFailed
-from shared.security.crypto import new_secret_key
+from shared.config.env_file import load_env_file
+from shared.security.crypto import new_secret_key, read_secret_key
 
 T = TypeVar("T")
 
@@ -59,15 +64,46 @@ def load_or_generate(data_dir: DataDir) -> Credentials:
     known = load(data_dir)
     if known is not None:
         data_dir.credentials.chmod(0o600)
+        ignore_env_file_keys(data_dir, known)
         return known
     if data_dir.cluster.joinpath("PG_VERSION").exists():
         raise CommandFailed(
             f"{data_dir.credentials} is gone, and with it the keys that open the data in "
             f"{data_dir.path}: restore it from a backup, or choose another --data-dir"
         )
-    made = Credentials.generate()
+    # Keys from `.env` are stored too, so the data still opens when that file is replaced.
+    given = _env_file_keys()
+    for name, value in given.items():
+        read_secret_key(SecretStr(value), name)
+    made = replace(Credentials.generate(), **{name.lower(): key for name, key in given.items()})
     _write(data_dir.credentials, made)
     return made
+
+
+def ignore_env_file_keys(data_dir: DataDir, known: Credentials) -> None:
+    """Remove the keys that `.env` set from the environment if they differ from the stored ones.
+
+    `make .env` writes new keys, with which no stored secret or API key would work. A real
+    environment variable still wins.
+    """
+    env_file = load_env_file()
+    differing = [
+        name for name, value in _env_file_keys().items() if value != getattr(known, name.lower())
+    ]
+    if env_file is None or not differing:
+        return
+    for name in differing:
+        del os.environ[name]
+    sys.stderr.write(
+        f"ai-platform: warning: ignoring {' and '.join(differing)} in {env_file.path}: "
+        f"the data in {data_dir.path} has different keys, stored in {data_dir.credentials.name}\n"
+    )
+
+
+def _env_file_keys() -> dict[str, str]:
+    env_file = load_env_file()
+    loaded = env_file.names & os.environ.keys() if env_file else frozenset()
+    return {name: os.environ[name] for name in ("MASTER_KEY", "API_KEY_PEPPER") if name in loaded}
 
 
 def load_demo(data_dir: DataDir) -> DemoCredentials | None:

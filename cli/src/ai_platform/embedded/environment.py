@@ -8,6 +8,7 @@ from ai_platform.demo.shop import kopi_braga
 from ai_platform.embedded.credentials import Credentials
 from ai_platform.embedded.options import UpOptions
 from ai_platform.embedded.postgres import EmbeddedPostgres
+from shared.config.env_file import PATH_VARIABLE
 from shared.persistence.roles import OWNER, RUNTIME
 
 DATABASE = "ai_platform"
@@ -64,6 +65,7 @@ def service_environment(
         "READY_SERVICES": ",".join(SERVICES),
         "LOG_FORMAT": "json",
         "PYTHONUNBUFFERED": "1",
+        PATH_VARIABLE: "",  # `.env` is already part of what is inherited
     }
     if options.demo and any(map(inherited.get, _SEEDING)):
         # the one shop there is gets the number and the accounts, unless the operator names another

@@ -74,7 +74,8 @@ class ServicePart:
 
     async def start(self) -> None:
         self._process = child.spawn(
-            [sys.executable, "-m", self._module],
+            # -P: a folder `shared` in the working directory must not hide our package
+            [sys.executable, "-P", "-m", self._module],
             log=self.log,
             death_signal=signal.SIGKILL,
             env=self._environment,

@@ -76,7 +76,13 @@ class EmbeddedValkey:
 
     def _argv(self) -> list[str]:
         if self._binary is None:
-            return [sys.executable, "-m", "ai_platform.embedded.fake_valkey", str(self._socket)]
+            return [
+                sys.executable,
+                "-P",
+                "-m",
+                "ai_platform.embedded.fake_valkey",
+                str(self._socket),
+            ]
         return [
             str(self._binary), "--port", "0", "--unixsocket", str(self._socket),
             "--unixsocketperm", "700", "--save", "", "--appendonly", "no",

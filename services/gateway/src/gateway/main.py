@@ -20,10 +20,12 @@ from gateway.interface.http.protocol import BoundedHttp, most_connections
 from gateway.interface.http.shortcut import ShortcutHttp
 from gateway.interface.pages import VendoredFiles
 from gateway.interface.routes.api import include_routes
+from shared.config.env_file import load_env_file
 from shared.config.settings import PlatformSettings
 from shared.observability import logging
 from shared.observability.heartbeat import heartbeat
 from shared.observability.process import run_service
+from shared.version import VERSION
 
 SERVICE = "gateway"
 _GRACE_SECONDS = 10
@@ -60,7 +62,7 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
 
     api = FastAPI(
         title="AI Platform",
-        version="0.1.0",
+        version=VERSION,
         lifespan=lifespan,
         docs_url=None,
         redoc_url=None,
@@ -161,6 +163,7 @@ def __getattr__(name: str) -> Any:
     """``app`` is made when uvicorn asks for it, not when this module is imported."""
     if name != "app":
         raise AttributeError(name)
+    load_env_file()
     settings = PlatformSettings.from_environment()
     logging.configure(SERVICE, settings.observability)
     return create_app(settings)
