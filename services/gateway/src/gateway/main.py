@@ -17,6 +17,7 @@ from gateway.interface.controllers.job_shortcut import JobShortcut
 from gateway.interface.http.context import RequestContext
 from gateway.interface.http.limits import RequestLimits
 from gateway.interface.http.protocol import BoundedHttp, most_connections
+from gateway.interface.http.route_access import close_routes
 from gateway.interface.http.shortcut import ShortcutHttp
 from gateway.interface.pages import VendoredFiles
 from gateway.interface.routes.api import include_routes
@@ -75,6 +76,7 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
     openapi.install(api)
     include_routes(api)
     api.mount("/static", VendoredFiles(), name="static")
+    close_routes(api, public_paths=("/openapi.json", "/static"))
     webhooks = {
         webhook_controller.PREFIX: webhook,
         payment_webhook_controller.PREFIX: payment_webhook,

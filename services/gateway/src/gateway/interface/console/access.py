@@ -14,6 +14,7 @@ from gateway.application.services.staff_login import caller_of
 from gateway.crm.dependencies import container_of
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.http.origin import host_of, is_loopback
+from gateway.interface.http.route_access import controls_access
 from shared.kernel.errors import Forbidden
 from shared.kernel.ids import TenantId
 
@@ -85,6 +86,7 @@ def forget_session(request: Request, response: Response) -> None:
     )
 
 
+@controls_access
 async def at_desk(request: Request) -> Desk:
     """Raises `SignedOut`; and `ForeignForm` when something is to change and the page's own token
     is missing."""

@@ -39,6 +39,7 @@ from gateway.interface.console.access import AtDesk, Desk
 from gateway.interface.console.login import HOME, form_of
 from gateway.interface.console.thread import woven
 from gateway.interface.http.files import file_answer
+from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import ConversationId
@@ -233,7 +234,7 @@ class Reading:
 Read = Annotated[Reading, Depends()]
 
 
-@router.get("/console")
+@router.get("/console", dependencies=PUBLIC)
 async def console() -> Response:
     return RedirectResponse(HOME, status_code=303)
 

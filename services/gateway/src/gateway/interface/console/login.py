@@ -16,6 +16,7 @@ from gateway.interface.console.access import (
     keep_session,
     may_sign_in,
 )
+from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from shared.kernel.clock import utc_now
 
@@ -25,13 +26,13 @@ HOME = "/console/inbox"
 _DEMO = "The demo shop's login stands in the terminal where the platform runs."
 
 
-@router.get(LOGIN)
+@router.get(LOGIN, dependencies=PUBLIC)
 async def login_page(request: Request, shop: str = "") -> Response:
     """Where staff enter; beyond this machine only by TLS."""
     return _card(request, shop=shop[:63])
 
 
-@router.post(LOGIN)
+@router.post(LOGIN, dependencies=PUBLIC)
 async def sign_in(request: Request) -> Response:
     """Check the password and give the browser its session."""
     if not may_sign_in(request):

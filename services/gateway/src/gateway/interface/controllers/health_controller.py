@@ -7,6 +7,7 @@ from starlette.responses import Response
 
 from gateway.crm.dependencies import Readiness, container_of
 from gateway.interface import errors
+from gateway.interface.http.route_access import PUBLIC
 from shared.observability import merged_metrics
 
 router = APIRouter(tags=["operations"])
@@ -23,13 +24,13 @@ class Ready(BaseModel):
     checks: dict[str, str]
 
 
-@router.get("/health")
+@router.get("/health", dependencies=PUBLIC)
 async def health() -> Alive:
     """This process answers. Nothing else is asked."""
     return Alive(status="ok")
 
 
-@router.get("/ready", response_model=Ready, responses=errors.errors(503))
+@router.get("/ready", response_model=Ready, responses=errors.errors(503), dependencies=PUBLIC)
 async def ready(request: Request, readiness: Readiness) -> Ready | Response:
     """The database answers and every service that was asked for is at work."""
     checks = await readiness.checks()
@@ -46,7 +47,7 @@ async def ready(request: Request, readiness: Readiness) -> Ready | Response:
     return errors.response(problem, request.scope)
 
 
-@router.get("/metrics", include_in_schema=False)
+@router.get("/metrics", include_in_schema=False, dependencies=PUBLIC)
 async def metrics(request: Request) -> Response:
     """The metrics of this process and of those beside it, in Prometheus' text format."""
     run_dir = container_of(request).settings.observability.run_dir

@@ -3,12 +3,13 @@
 from fastapi import APIRouter, Response
 
 from gateway.crm.dependencies import Pictures
+from gateway.interface.http.route_access import PUBLIC
 from shared.media.kinds import MEDIA_PREFIX
 
 router = APIRouter(include_in_schema=False)
 
 
-@router.get(MEDIA_PREFIX + "{path:path}")
+@router.get(MEDIA_PREFIX + "{path:path}", dependencies=PUBLIC)
 async def get_product_picture(path: str, pictures: Pictures) -> Response:
     """Never anything but a picture, whatever its bytes would say to a browser that guesses."""
     picture = await pictures.get(path)

@@ -9,13 +9,14 @@ from gateway.domain.entities.staff import MembersOnly, TlsNeeded
 from gateway.interface.console.access import may_sign_in
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute, bearer
+from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.schemas.sessions import NewSessionAnswer, SessionAnswer, SessionCreate
 
 router = APIRouter(tags=["members"])
 own = APIRouter(tags=["members"], route_class=ApiRoute)
 
 
-@router.post("/v1/sessions", status_code=201, responses=errors(401, 403, 429))
+@router.post("/v1/sessions", status_code=201, responses=errors(401, 403, 429), dependencies=PUBLIC)
 async def sign_in(body: SessionCreate, request: Request) -> NewSessionAnswer:
     """Sign in with e-mail and password. Beyond this machine that needs TLS."""
     if not may_sign_in(request):

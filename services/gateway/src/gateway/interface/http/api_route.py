@@ -57,7 +57,7 @@ class ApiRoute(APIRoute):
 
         async def enter(request: Request) -> Response:
             container = container_of(request)
-            caller = await _let_in(request)
+            caller = await authenticate(request)
             if "refusal" in request.scope["state"]:  # a shortcut has tried
                 raise request.scope["state"]["refusal"]
             given = request.headers.get("idempotency-key")
@@ -77,8 +77,8 @@ class ApiRoute(APIRoute):
         return enter
 
 
-async def _let_in(request: Request) -> Caller:
-    """Whose key came with the request; routes and log lines know it from now on.
+async def authenticate(request: Request) -> Caller:
+    """Identify the caller by the bearer token, and store it for routes and log lines.
 
     Raises: as `Authentication.caller`.
     """

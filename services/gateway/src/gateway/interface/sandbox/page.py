@@ -15,6 +15,7 @@ from commerce_agent.application.services.sandbox_page import SandboxAction, Sand
 from commerce_agent.domain.services.money_text import format_money
 from gateway.crm.dependencies import container_of
 from gateway.interface.controllers.crm.payment_webhook_controller import PREFIX
+from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from gateway.interface.sandbox.texts import OUTCOMES, TEXTS, language_of
 from gateway.interface.simulator.delivery import post_inside
@@ -40,7 +41,7 @@ async def sandbox_page(request: Request) -> SandboxPage:
 Sandbox = Annotated[SandboxPage, Depends(sandbox_page)]
 
 
-@router.get("/{code}")
+@router.get("/{code}", dependencies=PUBLIC)
 async def show(code: str, request: Request, sandbox: Sandbox) -> HTMLResponse:
     """The page as it stands. `404` unless a shop's sandbox made it."""
     payment = await sandbox.payments.of_code(code)
@@ -59,7 +60,7 @@ async def show(code: str, request: Request, sandbox: Sandbox) -> HTMLResponse:
     )
 
 
-@router.post("/{code}")
+@router.post("/{code}", dependencies=PUBLIC)
 async def act(code: str, request: Request, sandbox: Sandbox) -> Response:
     """What the customer clicked; then the page again."""
     form = parse_qs((await request.body()).decode("latin-1"))

@@ -9,6 +9,7 @@ from gateway.application.services.simulator_service import NoSimulator, Simulato
 from gateway.crm.dependencies import container_of
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.http.origin import host_of, is_loopback
+from gateway.interface.http.route_access import controls_access
 from shared.kernel.errors import NotFound
 
 _FORWARDED = ("forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip")
@@ -47,6 +48,7 @@ async def simulator(request: Request) -> SimulatorService:
 Simulator = Annotated[SimulatorService, Depends(simulator)]
 
 
+@controls_access
 async def caller_unless_open(request: Request, _: Simulator) -> Caller | None:
     """The key's caller; ``None`` when none is needed. Raises Unauthorized, ScopeMissing."""
     if is_open(request):

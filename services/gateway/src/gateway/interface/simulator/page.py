@@ -6,13 +6,14 @@ from starlette.responses import HTMLResponse
 from gateway.application.ports.simulated_phone import SimulatedShop
 from gateway.application.services.simulator_service import NoSimulator
 from gateway.crm.dependencies import container_of
+from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from gateway.interface.simulator.access import Simulator, is_open
 
 router = APIRouter(include_in_schema=False)
 
 
-@router.get("/simulator")
+@router.get("/simulator", dependencies=PUBLIC)
 async def choose(request: Request, simulator: Simulator) -> HTMLResponse:
     """The default tenant's simulator, or the oldest one's. Who needs a key is asked for it first,
     and the key says which shop it is."""
@@ -25,7 +26,7 @@ async def choose(request: Request, simulator: Simulator) -> HTMLResponse:
     return _page(next((shop for shop in shops if shop.slug == default), shops[0]))
 
 
-@router.get("/simulator/{tenant}")
+@router.get("/simulator/{tenant}", dependencies=PUBLIC)
 async def simulate(tenant: str, simulator: Simulator) -> HTMLResponse:
     """A tenant's simulator."""
     return _page(await simulator.shop(tenant))

@@ -1,0 +1,105 @@
+"""Every route is closed unless it is declared public."""
+
+import re
+
+import pytest
+from fastapi import APIRouter, FastAPI, Request
+from fastapi.routing import APIRoute, iter_route_contexts
+from starlette.responses import PlainTextResponse
+
+from gateway.crm.dependencies import CurrentCaller
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.route_access import PUBLIC
+from gateway.interface.routes import api
+from shared.kernel.ids import new_id
+from tests.integration.gateway.conftest import a_key, is_problem, running, settings_for
+
+STRANGER = ("203.0.113.9", 5000)
+PUBLIC_ROUTES = {
+    "GET /",
+    "GET /console",
+    "GET /console/login",
+    "POST /console/login",
+    "GET /docs",
+    "GET /favicon.ico",
+    "GET /favicon.svg",
+    "GET /health",
+    "GET /ready",
+    "GET /metrics",
+    "GET /media/{path:path}",
+    "GET /pay/{code}",
+    "POST /pay/{code}",
+    "GET /simulator",
+    "GET /simulator/{tenant}",
+    "POST /v1/sessions",
+}
+
+
+async def test_only_the_listed_routes_answer_a_stranger(gateway_db):
+    app = FastAPI(openapi_url=None)
+    api.include_routes(app)
+    routes = [
+        (method, route.path)
+        for route in iter_route_contexts(app.routes)
+        for method in route.methods
+    ]
+    answered = set()
+    async with running(settings_for(gateway_db), client=STRANGER) as http:
+        for method, path in routes:
+            answer = await http.request(method, re.sub(r"\{[^}]+\}", str(new_id()), path))
+            if answer.status_code != 401 and answer.headers.get("location") != "/console/login":
+                answered.add(f"{method} {path}")
+    assert len(routes) > 200
+    assert answered == PUBLIC_ROUTES
+
+
+class StampedRoute(APIRoute):
+    def get_route_handler(self):
+        handle = super().get_route_handler()
+
+        async def stamped(request):
+            response = await handle(request)
+            response.headers["x-stamp"] = "yes"
+            return response
+
+        return stamped
+
+
+@pytest.mark.parametrize("route_class", [APIRoute, ApiRoute, StampedRoute])
+async def test_a_new_route_needs_a_key_whatever_its_router(
+    route_class, gateway_db, shop, monkeypatch
+):
+    router, nested = APIRouter(route_class=route_class), APIRouter(route_class=route_class)
+
+    @router.get("/new/caller")
+    async def with_caller(caller: CurrentCaller) -> str:
+        return caller.name
+
+    @router.get("/new/bare")
+    @nested.get("/bare")
+    async def bare() -> str:
+        return "secret"
+
+    @router.get("/new/public", dependencies=PUBLIC)
+    async def public() -> str:
+        return "hello"
+
+    async def plain(_: Request):
+        return PlainTextResponse("secret")
+
+    router.include_router(nested, prefix="/new/nested")
+    router.add_route("/new/starlette", plain)
+    router.mount("/new/mount", PlainTextResponse("secret"))
+    monkeypatch.setattr(api, "CRM_ROUTERS", (router,))
+    key = await a_key(gateway_db, shop)
+
+    async with running(settings_for(gateway_db)) as http:
+        for path in ("caller", "bare", "nested/bare", "starlette", "mount/x"):
+            is_problem(await http.get(f"/new/{path}"), 401, "unauthorized")
+            assert (await http.get(f"/new/{path}", headers=key)).status_code == 200, path
+        assert (await http.get("/new/public")).json() == "hello"
+        stamped = "x-stamp" in (await http.get("/new/bare", headers=key)).headers
+        paths = (await http.get("/openapi.json")).json()["paths"]
+    assert stamped is (route_class is StampedRoute)
+    assert "security" in paths["/new/nested/bare"]["get"]
+    assert "security" not in paths["/new/public"]["get"]
