@@ -43,12 +43,13 @@ mutants: $(ENVIRONMENT) ## Plant faults in scratch copies and see that the tests
 bench: $(BENCH_ENVIRONMENT) ## Measure against limits and peers; ARGS=ingest runs one scenario
 	$(BIN)/python -m bench $(ARGS)
 
-check: $(ENVIRONMENT) ## Lint, types, import directions, dependency hygiene, containers, workflows
+check: $(ENVIRONMENT) ## Lint, types, import directions, dependency hygiene, OpenAPI, containers, workflows
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 	$(BIN)/deptry shared cli/src $(wildcard services/*/src)
+	$(BIN)/python .ci/check_openapi.py
 	$(BIN)/hadolint Dockerfile
 	$(BIN)/check-jsonschema --builtin-schema vendor.compose-spec docker-compose.yml
 	$(BIN)/check-jsonschema --builtin-schema vendor.github-workflows .github/workflows/*.yml

@@ -32,6 +32,7 @@ from gateway.application.services import llm_configs
 from gateway.interface import openapi
 from gateway.interface.routes.api import include_routes
 from shared.kernel.ids import new_id
+from shared.version import VERSION
 from tests.fault.hostile.house import House, Tenant, a_number, open_house
 from tests.integration.gateway.conftest import a_key
 from tests.support import rows
@@ -61,7 +62,7 @@ WHOLE = settings(
 
 def _document() -> dict[str, Any]:
     """The document alone, without a server; that it is the server's is a test of its own."""
-    api = FastAPI(title="AI Platform", version="0.1.0")
+    api = FastAPI(title="AI Platform", version=VERSION)
     openapi.install(api)
     include_routes(api)
     document: dict[str, Any] = api.openapi()

@@ -66,6 +66,34 @@ _IDEMPOTENCY_KEY: dict[str, Any] = {
     "for a day.",
     "schema": {"type": "string", "maxLength": 200},
 }
+_BINARY: Final = {"type": "string", "format": "binary"}
+_OUTGOING_WEBHOOK: dict[str, Any] = {
+    "operationId": "receive_event",
+    "summary": "Receive an event",
+    "description": "Sent to each webhook endpoint of the shop, and to a job's `callback_url`. "
+    "Delivered at least once and signed as Standard Webhooks specifies.",
+    "parameters": [
+        {"name": name, "in": "header", "required": True, "schema": {"type": "string"}}
+        for name in ("webhook-id", "webhook-timestamp", "webhook-signature")
+    ],
+    "requestBody": {
+        "required": True,
+        "content": {
+            "application/json": {
+                "schema": {
+                    "type": "object",
+                    "required": ["type", "timestamp", "data"],
+                    "properties": {
+                        "type": {"type": "string", "examples": ["order.paid"]},
+                        "timestamp": {"type": "string", "format": "date-time"},
+                        "data": {"type": "object"},
+                    },
+                }
+            }
+        },
+    },
+    "responses": {"2XX": {"description": "Accepted. Any other status is retried."}},
+}
 
 
 def install(app: FastAPI) -> None:
@@ -82,9 +110,20 @@ def install(app: FastAPI) -> None:
                 ),
                 _scopes(app),
             )
+            _name_operations(app.openapi_schema, app)
         return app.openapi_schema
 
     app.openapi = document  # type: ignore[method-assign] # FastAPI's documented way
+
+
+def _name_operations(document: dict[str, Any], app: FastAPI) -> None:
+    """Use route names as operation ids: they become the method names of generated clients."""
+    for route in iter_route_contexts(app.routes):
+        path = route.path_format or ""
+        prefix = "simulator_" if path.startswith("/simulator/") else ""
+        for method, operation in document["paths"].get(path, {}).items():
+            if method.upper() in (route.methods or ()):
+                operation["operationId"] = f"{prefix}{route.name}"
 
 
 def _scopes(app: FastAPI) -> Mapping[tuple[str, str], Collection[Scope]]:
@@ -123,7 +162,28 @@ def _completed(
         }
         if _takes_a_key(method, operation):
             operation.setdefault("parameters", []).append(_IDEMPOTENCY_KEY)
+        _describe_file(operation.get("requestBody", {}).get("content", {}))
+        for response in answers.values():
+            _describe_file(response.get("content", {}))
+            _describe_stream(response.get("content", {}))
+    document["webhooks"] = {"event": {"post": _OUTGOING_WEBHOOK}}
     return document
+
+
+def _describe_file(content: dict[str, Any]) -> None:
+    """List `application/octet-stream` for files, the only binary type that some generators know.
+
+    Uploads are recognised by their bytes, so the declared type does not matter to us.
+    """
+    if "*/*" in content or any(media.get("schema") == _BINARY for media in content.values()):
+        content["application/octet-stream"] = {"schema": _BINARY}
+
+
+def _describe_stream(content: dict[str, Any]) -> None:
+    """Replace FastAPI's `itemSchema` of an event stream, which is OpenAPI 3.2, by plain text."""
+    for media in content.values():
+        if media.pop("itemSchema", None):
+            media["schema"] = {"type": "string"}
 
 
 def _refusals(method: str, operation: dict[str, Any]) -> Iterator[int]:

@@ -10,7 +10,7 @@ from gateway.interface.console.access import may_sign_in
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute, bearer
 from gateway.interface.http.route_access import PUBLIC
-from gateway.interface.schemas.sessions import NewSessionAnswer, SessionAnswer, SessionCreate
+from gateway.interface.schemas.sessions import NewSessionAnswer, SessionCreate, StaffSessionAnswer
 
 router = APIRouter(tags=["members"])
 own = APIRouter(tags=["members"], route_class=ApiRoute)
@@ -26,7 +26,7 @@ async def sign_in(body: SessionCreate, request: Request) -> NewSessionAnswer:
     return NewSessionAnswer.of(signed_in.session, signed_in.token)
 
 
-@own.get("/v1/sessions/current", response_model=SessionAnswer)
+@own.get("/v1/sessions/current", response_model=StaffSessionAnswer, name="get_current_session")
 async def get_session(request: Request, caller: CurrentCaller) -> Session:
     """Who has signed in, in which shop."""
     login = container_of(request).login

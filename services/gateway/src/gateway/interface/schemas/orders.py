@@ -222,7 +222,7 @@ class LocationAnswer(Answer):
     longitude: float
 
 
-class DeliveryAnswer(Answer):
+class OrderDeliveryAnswer(Answer):
     method: str
     address: str
     location: LocationAnswer | None
@@ -243,7 +243,7 @@ class OrderAnswer(Answer):
     charges: list[ChargeAnswer]
     subtotal: MoneyAmount
     total: MoneyAmount
-    delivery: DeliveryAnswer | None
+    delivery: OrderDeliveryAnswer | None
     note: str
     tracking: str
     expires_at: datetime | None = Field(description="Until then the stock is held unpaid.")
@@ -286,3 +286,7 @@ class ShownAnswer(Answer):
                 for change in shown.repriced
             ],
         )
+
+
+# Earlier names. OpenAPI needs each schema name to be unique.
+DeliveryAnswer = OrderDeliveryAnswer

@@ -19,7 +19,7 @@ class SessionCreate(RequestBody):
     )
 
 
-class SessionAnswer(Answer):
+class StaffSessionAnswer(Answer):
     user_id: UserId
     name: str
     role: Role
@@ -31,9 +31,13 @@ class SessionAnswer(Answer):
     ends_at: datetime
 
 
-class NewSessionAnswer(SessionAnswer):
+class NewSessionAnswer(StaffSessionAnswer):
     token: str = Field(description="Send it as `Authorization: Bearer …`.")
 
     @classmethod
     def of(cls, session: Session, token: str) -> "NewSessionAnswer":
-        return cls(**SessionAnswer.model_validate(session).model_dump(), token=token)
+        return cls(**StaffSessionAnswer.model_validate(session).model_dump(), token=token)
+
+
+# Earlier names. OpenAPI needs each schema name to be unique.
+SessionAnswer = StaffSessionAnswer

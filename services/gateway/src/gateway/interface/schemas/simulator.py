@@ -48,7 +48,7 @@ class CustomerBody(RequestBody):
     phone: str | None = Field(default=None, max_length=30)
 
 
-class CustomerAnswer(Answer):
+class SimulatorCustomerAnswer(Answer):
     address: str
     name: str
     phone: str
@@ -58,10 +58,10 @@ class CustomerAnswer(Answer):
 
 
 class CustomersAnswer(Answer):
-    data: list[CustomerAnswer]
+    data: list[SimulatorCustomerAnswer]
 
 
-class LocationBody(RequestBody):
+class SimulatorLocationBody(RequestBody):
     latitude: Latitude
     longitude: Longitude
     name: str | None = Field(default=None, max_length=100)
@@ -74,7 +74,7 @@ class ImageBody(RequestBody):
     mimetype: str | None = Field(default=None, description="Not trusted: the bytes are looked at.")
 
 
-class FileBody(RequestBody):
+class SimulatorFileBody(RequestBody):
     data: str = Field(description="Base64, also as a data: URL; at most 5 MB.")
     name: str | None = Field(default=None, max_length=200)
     caption: str = Field(default="", max_length=1024)
@@ -84,9 +84,9 @@ class MessageBody(RequestBody):
     """Exactly one of the four."""
 
     text: str | None = Field(default=None, min_length=1, max_length=4096)
-    location: LocationBody | None = None
+    location: SimulatorLocationBody | None = None
     image: ImageBody | None = None
-    file: FileBody | None = Field(default=None, description="Sound, a film or a document.")
+    file: SimulatorFileBody | None = Field(default=None, description="Sound, a film or a document.")
 
     @model_validator(mode="after")
     def _one_thing(self) -> "MessageBody":
@@ -114,11 +114,11 @@ def _base64(data: str) -> str:
     return data.partition(",")[2] if data.startswith("data:") else data
 
 
-class SentAnswer(Answer):
+class SimulatorSentAnswer(Answer):
     native_id: str
 
 
-class MessageAnswer(Answer):
+class SimulatorMessageAnswer(Answer):
     native_id: str
     from_customer: bool
     text: str
@@ -127,7 +127,7 @@ class MessageAnswer(Answer):
     created_at: datetime
 
     @classmethod
-    def of(cls, message: PhoneMessage, media: Mapping[str, Any]) -> "MessageAnswer":
+    def of(cls, message: PhoneMessage, media: Mapping[str, Any]) -> "SimulatorMessageAnswer":
         status = "sent" if message.from_customer else "unseen"
         if message.seen:
             status = "seen"
@@ -144,7 +144,7 @@ class MessageAnswer(Answer):
 
 
 class ChatAnswer(Answer):
-    data: list[MessageAnswer]
+    data: list[SimulatorMessageAnswer]
     owner: str | None = Field(description="ai, person or paused: who answers in this chat.")
 
 
@@ -163,3 +163,11 @@ class ReplyAnswer(Answer):
 
 class SeenAnswer(Answer):
     seen: int
+
+
+# Earlier names. OpenAPI needs each schema name to be unique.
+CustomerAnswer = SimulatorCustomerAnswer
+FileBody = SimulatorFileBody
+LocationBody = SimulatorLocationBody
+MessageAnswer = SimulatorMessageAnswer
+SentAnswer = SimulatorSentAnswer

@@ -276,6 +276,10 @@ class TemplateAnswer(Answer):
         return cls(**content, **{name: getattr(template, name) for name in own})
 
 
-class AppliedAnswer(Answer):
+class AppliedTemplateAnswer(Answer):
     ticket: TicketAnswer
     missing: list[str] = Field(description="Variables that were empty and left a gap.")
+
+
+# Earlier names. OpenAPI needs each schema name to be unique.
+AppliedAnswer = AppliedTemplateAnswer

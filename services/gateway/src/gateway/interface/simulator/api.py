@@ -16,16 +16,16 @@ from gateway.interface.errors import errors
 from gateway.interface.http.files import file_answer
 from gateway.interface.schemas.simulator import (
     ChatAnswer,
-    CustomerAnswer,
     CustomerBody,
     CustomersAnswer,
     InfoAnswer,
-    MessageAnswer,
     MessageBody,
     ReplyAnswer,
     SeenAnswer,
-    SentAnswer,
     ShopAnswer,
+    SimulatorCustomerAnswer,
+    SimulatorMessageAnswer,
+    SimulatorSentAnswer,
 )
 from gateway.interface.simulator.access import MaybeCaller, Shop, Simulator, is_open
 from gateway.interface.simulator.delivery import Delivery
@@ -67,7 +67,9 @@ async def list_customers(shop: Shop, simulator: Simulator) -> CustomersAnswer:
 
 
 @router.post("/tenants/{tenant}/customers", status_code=201)
-async def add_customer(body: CustomerBody, shop: Shop, simulator: Simulator) -> CustomerAnswer:
+async def add_customer(
+    body: CustomerBody, shop: Shop, simulator: Simulator
+) -> SimulatorCustomerAnswer:
     """A new simulated customer; the same number again is the same one."""
     return _customer(await simulator.add_customer(shop, name=body.name, phone=body.phone))
 
@@ -82,7 +84,10 @@ async def list_messages(
     """What the phone shows, oldest first; at most the latest 200."""
     chat = await simulator.chat(shop, address, after=after)
     return ChatAnswer(
-        data=[MessageAnswer.of(message, _file(shop.slug, message)) for message in chat.messages],
+        data=[
+            SimulatorMessageAnswer.of(message, _file(shop.slug, message))
+            for message in chat.messages
+        ],
         owner=chat.owner,
     )
 
@@ -95,11 +100,11 @@ async def send_message(
     address: Address,
     simulator: Simulator,
     deliver: Delivery,
-) -> SentAnswer:
+) -> SimulatorSentAnswer:
     """Write to the shop as this customer, through the same webhook that WAHA uses."""
     native_id = await simulator.send(shop, address, body.sent(), deliver)
     await container_of(request).cache.publish(topic(shop, address), CHANGED)
-    return SentAnswer(native_id=native_id)
+    return SimulatorSentAnswer(native_id=native_id)
 
 
 @router.get("/tenants/{tenant}/customers/{address}/messages/{native_id}/answer")
@@ -141,8 +146,8 @@ def _file(tenant: str, message: PhoneMessage) -> Mapping[str, str]:
     return {"url": f"/simulator/api/tenants/{tenant}/media/{message.native_id}"}
 
 
-def _customer(customer: SimulatedCustomer) -> CustomerAnswer:
-    return CustomerAnswer(
+def _customer(customer: SimulatedCustomer) -> SimulatorCustomerAnswer:
+    return SimulatorCustomerAnswer(
         address=customer.address,
         name=customer.name,
         phone=phone_of(customer.address) or "",

@@ -25,7 +25,7 @@ from gateway.interface.schemas.common import (
     tagged,
 )
 from gateway.interface.schemas.tickets import (
-    AppliedAnswer,
+    AppliedTemplateAnswer,
     BoardAnswer,
     BoardCreate,
     BoardUpdate,
@@ -168,16 +168,18 @@ async def delete_template(
     await templates.remove(tenant, template_id)
 
 
-@router.post("/ticket-templates/{template_id}/apply", status_code=201, response_model=AppliedAnswer)
+@router.post(
+    "/ticket-templates/{template_id}/apply", status_code=201, response_model=AppliedTemplateAnswer
+)
 async def apply_template(
     template_id: TicketTemplateId,
     body: LinksBody,
     tenant: Opener,
     caller: CurrentCaller,
     templates: TicketTemplates,
-) -> AppliedAnswer:
+) -> AppliedTemplateAnswer:
     """Open a ticket from a template, about a conversation, customer or order."""
     applied = await templates.apply(tenant, template_id, body.links(), actor=caller.name)
-    return AppliedAnswer(
+    return AppliedTemplateAnswer(
         ticket=TicketAnswer.model_validate(applied.ticket), missing=list(applied.missing)
     )
