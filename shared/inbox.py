@@ -26,6 +26,7 @@ from shared.kernel.ids import TenantId, new_id_texts
 from shared.messaging.port import Queue
 from shared.observability.meters import Counter, Histogram
 from shared.persistence.begun import DRIVER_ERRORS
+from shared.persistence.connect import connect
 from shared.persistence.database import Database, SystemRole
 
 log = structlog.get_logger()
@@ -274,10 +275,11 @@ class InboxWriter:
     async def _connect(self) -> asyncpg.Connection:
         if self._connection is None or self._connection.is_closed():
             # never in the pool, so the role can stay for as long as the connection lives
-            self._connection = await asyncpg.connect(
+            self._connection = await connect(
                 self._database.dsn,
                 timeout=_STATEMENT_SECONDS,
-                server_settings={"role": SystemRole.INGEST.value, "application_name": "inbox"},
+                server_settings={"application_name": "inbox"},
+                session={"role": SystemRole.INGEST.value},
             )
         return self._connection
 

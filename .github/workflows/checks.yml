@@ -58,5 +58,5 @@ jobs:
       - run: make setup
       - run: make check
       - run: npx --yes dclint@3.1.0 --config infra/docker/dclint.yml docker-compose.yml
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server chromium-browser fonts-noto-core fonts-noto-color-emoji
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server pgbouncer chromium-browser fonts-noto-core fonts-noto-color-emoji
       - run: make test

@@ -82,7 +82,7 @@ class Group(BaseSettings):
 
 class DatabaseSettings(Group):
     database_url: Secret = None
-    """Runtime role; `postgresql://` or `postgresql+asyncpg://`. Unset means embedded."""
+    """Runtime role; a URL as psql takes it, `?sslmode=` included. Unset means embedded."""
     database_migration_url: Secret = None
     """Owner role, used by migrations only."""
     database_pool_size: int = Field(default=8, ge=1)

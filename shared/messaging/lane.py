@@ -13,6 +13,7 @@ from typing import Any
 import asyncpg
 
 from shared.persistence.begun import DRIVER_ERRORS
+from shared.persistence.connect import connect
 from shared.persistence.database import Database, DatabaseUnavailable, SystemRole
 from shared.persistence.prepared import Prepared
 
@@ -64,10 +65,11 @@ class Lane:
                 # another id, and who held it can no longer end it
                 "synchronous_commit": "off",
             }
-            self._connection = await asyncpg.connect(
+            self._connection = await connect(
                 self._database.dsn,
                 timeout=_PATIENCE_SECONDS,
-                server_settings=settings | {"application_name": "queue"},
+                server_settings={"application_name": "queue"},
+                session=settings,
             )
         return self._connection
 

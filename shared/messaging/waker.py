@@ -12,12 +12,12 @@ from weakref import WeakSet
 
 import asyncpg
 import structlog
-from sqlalchemy.engine import make_url
 
 from shared.config.settings import DatabaseSettings
 from shared.messaging.ending import end
 from shared.messaging.port import Queue
 from shared.persistence.begun import DRIVER_ERRORS
+from shared.persistence.connect import connect
 from shared.persistence.database import DatabaseUnavailable
 
 _CHANNEL = "platform_queue"
@@ -68,12 +68,12 @@ class PostgresWaker:
 
     async def _connected(self) -> None:
         timeout = _PATIENCE.total_seconds()
-        connection = await asyncpg.connect(
+        connection = await connect(
             self._dsn,
             timeout=timeout,
             command_timeout=timeout,
             # a notification is a transaction of its own: nobody needs it on disk
-            server_settings={"synchronous_commit": "off"},
+            session={"synchronous_commit": "off"},
         )
         try:
             connection.add_termination_listener(lambda _: self._wanted.set())
@@ -129,8 +129,7 @@ async def open_waker(settings: DatabaseSettings) -> AsyncIterator[PostgresWaker]
     """
     if settings.database_url is None:
         raise DatabaseUnavailable("DATABASE_URL is not set")
-    url = make_url(settings.database_url.get_secret_value()).set(drivername="postgresql")
-    waker = PostgresWaker(url.render_as_string(hide_password=False))
+    waker = PostgresWaker(settings.database_url.get_secret_value())
     running = asyncio.create_task(waker.run(), name="waker")
     try:
         yield waker

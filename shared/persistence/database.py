@@ -14,12 +14,18 @@ from sqlalchemy.dialects.postgresql.asyncpg import AsyncAdapt_asyncpg_dbapi
 from sqlalchemy.engine import make_url
 from sqlalchemy.exc import DBAPIError, InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
-from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine, create_async_engine
+from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine
 
 from shared.config.settings import DatabaseSettings
 from shared.kernel.errors import Unavailable
 from shared.messaging.port import Queue, Waker
 from shared.persistence.begun import DRIVER_ERRORS, BeginningConnection, driver_of
+from shared.persistence.connect import (
+    UnusableDatabaseUrl,
+    create_engine,
+    is_behind_pooler,
+    require_session_pooling,
+)
 from shared.persistence.pool import FairPool, check_in, check_out
 
 _GOODBYE_SECONDS = 2.0
@@ -83,7 +89,7 @@ class Database:
 
     @property
     def dsn(self) -> str:
-        """The address as asyncpg takes it, for the few raw connections outside the pool."""
+        """The URL, for the few connections that `connect` opens outside the pool."""
         url = self.engine.url.set(drivername="postgresql")
         return url.render_as_string(hide_password=False)
 
@@ -115,6 +121,7 @@ async def open_database(
 
     Raises:
         UnsafeRole: superuser, BYPASSRLS, owner of our tables or member of their owner.
+        UnusableDatabaseUrl: an invalid option, or a pooler in transaction mode.
         DatabaseUnavailable: no answer.
     """
     if settings.database_url is None:
@@ -128,6 +135,7 @@ async def open_database(
     )
     database = Database(engine, waker)
     try:
+        await _refuse_transaction_pooler(database)
         await _refuse_unsafe_role(engine)
         yield database
     finally:
@@ -136,8 +144,8 @@ async def open_database(
 
 def make_engine(url: str, **pool: Any) -> AsyncEngine:
     """An engine whose connections `connection` can begin. Nothing is connected yet."""
-    return create_async_engine(
-        asyncpg_url(url),
+    return create_engine(
+        url,
         connect_args={
             "connection_class": BeginningConnection,
             "prepared_statement_cache_size": _STATEMENTS_KEPT,
@@ -173,6 +181,18 @@ _ROLE = text(
     FROM pg_roles r WHERE r.rolname = current_user
     """
 )
+
+
+async def _refuse_transaction_pooler(database: Database) -> None:
+    try:
+        async with connection(database.engine) as session:
+            is_pooled = await is_behind_pooler(driver_of(session))
+        if is_pooled:
+            await require_session_pooling(database.dsn)
+    except UnusableDatabaseUrl:
+        raise
+    except DRIVER_ERRORS as error:
+        raise DatabaseUnavailable from error
 
 
 async def _refuse_unsafe_role(engine: AsyncEngine) -> None:

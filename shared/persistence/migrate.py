@@ -14,13 +14,15 @@ from typing import TextIO
 
 from alembic import command
 from alembic.config import Config
+from alembic.script import ScriptDirectory
 from sqlalchemy import text
-from sqlalchemy.ext.asyncio import create_async_engine
+from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.config.env_file import load_env_file
-from shared.persistence.database import asyncpg_url
+from shared.persistence.connect import UnusableDatabaseUrl, create_engine
 
-_LOCK = 0x41495F504C4154  # "AI_PLAT"
+MIGRATION_LOCK = 0x41495F504C4154  # "AI_PLAT"
+"""The advisory lock that is held while the schema changes."""
 
 
 def alembic_config() -> Config:
@@ -28,6 +30,12 @@ def alembic_config() -> Config:
     config = Config()
     config.set_main_option("script_location", str(Path(__file__).parent / "migrations"))
     return config
+
+
+def known_revisions() -> list[str]:
+    """List the schema revisions that this version knows, oldest first."""
+    scripts = ScriptDirectory.from_config(alembic_config())
+    return [script.revision for script in scripts.walk_revisions()][::-1]
 
 
 def upgrade(url: str, revision: str = "head") -> None:
@@ -40,20 +48,30 @@ def upgrade(url: str, revision: str = "head") -> None:
 
 async def migrate(url: str, revision: str = "head") -> None:
     """The same inside a running loop."""
-    engine = create_async_engine(asyncpg_url(url))
+    engine = create_engine(url)
     try:
         async with engine.begin() as connection:
-            await connection.execute(text("SET LOCAL lock_timeout = '30s'"))
-            await connection.execute(text(f"SELECT pg_advisory_xact_lock({_LOCK})"))
-            config = alembic_config()
-
-            def run(sync_connection: object) -> None:
-                config.attributes["connection"] = sync_connection
-                command.upgrade(config, revision)
-
-            await connection.run_sync(run)
+            await lock_schema(connection)
+            await apply_migrations(connection, revision)
     finally:
         await engine.dispose()
+
+
+async def lock_schema(connection: AsyncConnection) -> None:
+    """Keep other migrations and backups waiting until the transaction ends."""
+    await connection.execute(text("SET LOCAL lock_timeout = '30s'"))
+    await connection.execute(text(f"SELECT pg_advisory_xact_lock({MIGRATION_LOCK})"))
+
+
+async def apply_migrations(connection: AsyncConnection, revision: str = "head") -> None:
+    """Run the migrations inside the caller's transaction, which has called `lock_schema`."""
+    config = alembic_config()
+
+    def run(sync_connection: object) -> None:
+        config.attributes["connection"] = sync_connection
+        command.upgrade(config, revision)
+
+    await connection.run_sync(run)
 
 
 def write_sql(revisions: str, output: TextIO) -> None:
@@ -77,7 +95,10 @@ def main() -> None:
     url = os.environ.get("DATABASE_MIGRATION_URL")
     if not url:
         sys.exit("DATABASE_MIGRATION_URL is not set: it names the owner role of the database")
-    upgrade(url)
+    try:
+        upgrade(url)
+    except UnusableDatabaseUrl as error:
+        sys.exit(str(error))
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
-"""The database's roles and the database itself, made by a superuser before the first migration.
+"""The database's roles and the database itself, created before the first migration.
 
-For servers that others run, infra/docker/postgres/init.sql makes the same.
+That takes a role with CREATEROLE and CREATEDB. Compose's PostgreSQL has no Python: it runs
+infra/docker/postgres/init.sql, which a test compares with the definitions here.
 
 Roles belong to the whole server, so they are made when absent, never changed and never dropped.
 """
@@ -8,6 +9,8 @@ Roles belong to the whole server, so they are made when absent, never changed an
 from contextlib import suppress
 
 import asyncpg
+
+from shared.persistence.connect import quote_name
 
 OWNER = "platform_owner"
 """Owns the tables and runs the migrations (DATABASE_MIGRATION_URL)."""
@@ -43,10 +46,14 @@ async def create_roles(connection: asyncpg.Connection) -> frozenset[str]:
     return frozenset(made)
 
 
-async def create_database(connection: asyncpg.Connection, name: str) -> bool:
+async def create_database(
+    connection: asyncpg.Connection, name: str, *, locale: str | None = None
+) -> bool:
     """Make the database if it is absent; say whether it was made."""
     if await connection.fetchval("SELECT 1 FROM pg_database WHERE datname = $1", name):
         return False
-    # template0 with C.UTF-8: the same sorting on every server
-    await connection.execute(f'CREATE DATABASE "{name}" OWNER {OWNER} TEMPLATE template0')
+    statement = f"CREATE DATABASE {quote_name(name)} OWNER {OWNER} TEMPLATE template0"
+    if locale is not None:
+        statement += f" ENCODING 'UTF8' LOCALE {quote_name(locale)}"
+    await connection.execute(statement)
     return True

@@ -10,6 +10,7 @@ from ai_platform.commands import (
     audit,
     catalog,
     chat,
+    database,
     dead_letters,
     demo,
     doctor,
@@ -35,7 +36,7 @@ cli = typer.Typer(
     context_settings={"help_option_names": ["-h", "--help"]},
 )
 for command in (
-    *(up, services, migrate, keys, users, demo, catalog, chat),
+    *(up, services, database, migrate, keys, users, demo, catalog, chat),
     *(jobs, queues, dead_letters, audit, doctor, scenarios),
 ):
     command.register(cli)

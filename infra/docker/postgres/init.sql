@@ -1,7 +1,9 @@
--- The roles and the database, made by a superuser before the first migration. Run again, it adds what
--- is missing and sets the passwords that are given:
+-- The roles and the database for Compose's PostgreSQL; elsewhere use `ai-platform database setup`.
+-- It needs CREATEROLE and CREATEDB. Run again, it adds what is missing and sets the given passwords:
 --   DATABASE_OWNER_PASSWORD=… DATABASE_PASSWORD=… psql --file infra/docker/postgres/init.sql
 -- What each role is for stands in shared/persistence/roles.py, which makes the same ones.
+
+\set ON_ERROR_STOP on
 
 SELECT format('CREATE ROLE %I %s', name, options)
 FROM (VALUES
@@ -29,6 +31,11 @@ ALTER ROLE platform_owner PASSWORD :'owner_password';
 \if :{?app_password}
 ALTER ROLE platform_app PASSWORD :'app_password';
 \endif
+
+-- without a superuser, only a member of a role can give a database to it
+SELECT 'GRANT platform_owner TO CURRENT_USER'
+WHERE NOT pg_has_role('platform_owner', 'USAGE')
+\gexec
 
 -- C.UTF-8: the same sorting on every server, and no index that a new system library breaks
 SELECT 'CREATE DATABASE ai_platform OWNER platform_owner TEMPLATE template0 LOCALE ''C.UTF-8'''

@@ -8,11 +8,11 @@ from uuid import UUID
 import asyncpg
 from rich.console import Console
 from rich.table import Table
-from sqlalchemy.engine import make_url
 
 from ai_platform.audit.audit import RULES, audit_database
 from ai_platform.audit.rules import Violation
 from ai_platform.errors import CommandFailed, root_cause
+from shared.persistence.connect import connect
 
 _MOST_SHOWN = 100
 _SEES_ALL = """
@@ -77,9 +77,8 @@ async def look(owner_url: str, tenant: str | None) -> Report:
     Raises:
         CommandFailed: this is not the owner, the tenant is not known, or the database is away.
     """
-    plain = make_url(owner_url).set(drivername="postgresql").render_as_string(hide_password=False)
     try:
-        connection = await asyncpg.connect(plain, timeout=10)
+        connection = await connect(owner_url, timeout=10)
         try:
             return await _look(connection, tenant)
         finally:

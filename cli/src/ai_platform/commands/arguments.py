@@ -42,21 +42,23 @@ def run(work: Coroutine[Any, Any, T]) -> T:
 def _refusal(error: Exception) -> str | None:
     """What to say of an error that is no fault of ours. Only a failure loads what it may come from:
     a command that speaks HTTP alone would wait for SQLAlchemy longer than for its answer."""
+    import asyncpg
     from pydantic import ValidationError
     from sqlalchemy.exc import ArgumentError, SQLAlchemyError
 
     from shared.kernel.errors import DomainError
+    from shared.persistence.connect import UnusableDatabaseUrl
     from shared.persistence.database import UnsafeRole
     from shared.security.crypto import WeakKey
 
     match error:
         case DomainError():
             return error.detail
-        case UnsafeRole() | WeakKey():
+        case UnsafeRole() | WeakKey() | UnusableDatabaseUrl():
             return str(error)
         case ArgumentError():
             return "DATABASE_URL or DATABASE_MIGRATION_URL is no address such as postgresql://user@host/db"
-        case SQLAlchemyError():
+        case SQLAlchemyError() | asyncpg.PostgresError():
             return f"The database refused ({root_cause(error)})"
         case ValidationError():
             return settings_problem(error)

@@ -8,7 +8,6 @@ import asyncpg
 import httpx2
 from alembic.script import ScriptDirectory
 from pydantic import SecretStr
-from sqlalchemy.engine import make_url
 from sqlalchemy.exc import ArgumentError
 
 from ai_platform.doctor.report import Finding, failed, note, ok
@@ -16,6 +15,7 @@ from ai_platform.embedded.options import local_url
 from ai_platform.errors import root_cause
 from shared.config.settings import DatabaseSettings, HttpSettings, WahaSettings
 from shared.kernel.errors import DomainError
+from shared.persistence.connect import UnusableDatabaseUrl, connect
 from shared.persistence.database import UnsafeRole, open_database
 from shared.persistence.migrate import alembic_config
 from shared.persistence.roles import RUNTIME, SYSTEM_ROLES
@@ -37,13 +37,13 @@ async def check_database(url: str) -> Finding:
         async with open_database(DatabaseSettings(database_url=SecretStr(url))):
             pass
         lacks = await _ask(url, _LACKS, list(SYSTEM_ROLES))
-    except UnsafeRole as error:
+    except (UnsafeRole, UnusableDatabaseUrl) as error:
         return failed("Database", str(error))
     except (DomainError, *_REFUSALS) as error:
         return failed("Database", f"DATABASE_URL does not connect ({root_cause(error)})")
     if lacks:
         return failed(
-            "Database", f"{RUNTIME} is not a member of {lacks}: run infra/docker/postgres/init.sql"
+            "Database", f"{RUNTIME} is not a member of {lacks}: run ai-platform database setup"
         )
     return ok("Database", "connects, with the roles that it needs")
 
@@ -57,6 +57,8 @@ async def check_schema(migration_url: str | None) -> Finding:
         present = await _ask(migration_url, "SELECT version_num FROM alembic_version")
     except asyncpg.UndefinedTableError:
         present = None
+    except UnusableDatabaseUrl as error:
+        return failed("Schema", str(error))
     except _REFUSALS as error:
         return failed("Schema", f"DATABASE_MIGRATION_URL does not connect ({root_cause(error)})")
     if present != newest:
@@ -141,9 +143,8 @@ def check_keys(master_key: str | None, pepper: str | None) -> Finding:
 
 
 async def _ask(url: str, sql: str, *arguments: object) -> object:
-    plain = make_url(url).set(drivername="postgresql").render_as_string(hide_password=False)
     async with asyncio.timeout(_PATIENCE.total_seconds()):
-        connection = await asyncpg.connect(plain)
+        connection = await connect(url)
         try:
             return await connection.fetchval(sql, *arguments)
         finally:

@@ -14,7 +14,6 @@ from functools import partial
 
 import asyncpg
 from pydantic import SecretStr
-from sqlalchemy.engine import make_url
 
 import commerce_agent.bootstrap
 import messenger.bootstrap
@@ -46,6 +45,7 @@ from shared.kernel.ids import TenantId
 from shared.media.folder import MediaFolder
 from shared.messaging.platform import Work, open_work
 from shared.messaging.port import Claim, ClaimLost, Postpone, Queue, Route
+from shared.persistence.connect import connect
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, new_secret_key
 from shared.security.outbound import safe_transport
@@ -172,9 +172,7 @@ def _settings(database: DatabaseSettings) -> PlatformSettings:
 @asynccontextmanager
 async def _open_owner(database: DatabaseSettings) -> AsyncIterator[asyncpg.Connection]:
     assert database.database_migration_url is not None, "its owner moves the clock"
-    url = make_url(database.database_migration_url.get_secret_value())
-    plain = url.set(drivername="postgresql").render_as_string(hide_password=False)
-    connection = await asyncpg.connect(plain)
+    connection = await connect(database.database_migration_url.get_secret_value())
     try:
         yield connection
     finally:
