@@ -20,6 +20,7 @@ from ai_platform.commands import (
     queues,
     scenarios,
     services,
+    shops,
     up,
     users,
 )
@@ -36,7 +37,7 @@ cli = typer.Typer(
     context_settings={"help_option_names": ["-h", "--help"]},
 )
 for command in (
-    *(up, services, database, migrate, keys, users, demo, catalog, chat),
+    *(up, services, database, migrate, shops, keys, users, demo, catalog, chat),
     *(jobs, queues, dead_letters, audit, doctor, scenarios),
 ):
     command.register(cli)
