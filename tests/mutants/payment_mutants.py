@@ -27,10 +27,7 @@ MONEY = (
         name="webhook-believed",
         breaks="whoever can sign a webhook has paid",
         file=f"{SERVICES}/payment_checks.py",
-        old="""                answer = await gateway.check_transaction_status(
-                    payment.reference, payment.provider_id
-                )
-""",
+        old="                answer = await find_status(gateway, payment)\n",
         new="""                from commerce_agent.application.ports import payment_gateway as port
 
                 answer = TransactionStatus(

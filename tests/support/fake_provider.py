@@ -122,6 +122,10 @@ class FakeProvider:
         """Status and body. Raises `Refusal`."""
         raise NotImplementedError
 
+    def authorization(self, call: ProviderCall) -> str:
+        """The header that this call must have."""
+        return "Basic " + base64.b64encode(f"{self.key}:".encode()).decode()
+
     def unauthorized(self) -> tuple[int, Any]:
         """What a wrong key is told."""
         raise NotImplementedError
@@ -196,8 +200,7 @@ class FakeProvider:
         return None
 
     async def _judged(self, call: ProviderCall) -> tuple[int, Any]:
-        expected = "Basic " + base64.b64encode(f"{self.key}:".encode()).decode()
-        if call.headers.get("authorization") != expected:
+        if call.headers.get("authorization") != self.authorization(call):
             return self.unauthorized()
         try:
             return await self.answer(call)

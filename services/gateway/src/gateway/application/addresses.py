@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from commerce_agent.application.ports.payment_accounts import webhook_path
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from gateway.application.ports.simulated_phone import SimulatedShop
 from shared.kernel.ids import ChannelId, TenantId
@@ -19,8 +20,7 @@ class PublicAddresses:
 
     def payment_webhook(self, account: PaymentAccount) -> str:
         """Where the provider of this account sends its notifications."""
-        path = f"{account.provider}/{account.tenant_id}/{account.id}"
-        return f"{self.base_url}/v1/crm/webhook/payments/{path}"
+        return self.base_url + webhook_path(account.provider, account.tenant_id, account.id)
 
     def media(self, shop: SimulatedShop, native_id: str) -> str:
         """Where a picture of a simulated chat lies."""

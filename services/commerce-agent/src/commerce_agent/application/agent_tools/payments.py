@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from typing import Final
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
@@ -14,13 +15,18 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.money_text import format_money
 from commerce_agent.domain.services.order_texts import clock_text, pay_text
 from commerce_agent.domain.services.outgoing_check import link_fact
-from commerce_agent.domain.services.payment_texts import payment_text, spare
+from commerce_agent.domain.services.payment_texts import is_being_confirmed, payment_text, spare
 from commerce_agent.domain.services.promises import Promise
 from commerce_agent.domain.value_objects.block import Block
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.facts import Fact, FactKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.money import Money
+
+_UNCONFIRMED_NOTE: Final = (
+    "A payment was reported and staff are confirming it. Do not say that nothing was paid, and do"
+    " not ask the customer to pay."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +57,8 @@ class PaymentTools:
         except ProviderUnavailable as error:
             wait = error.retry_after
             raise AgentUnavailable(error.detail, cause=error.code, retry_after=wait) from error
+        if payment.unconfirmed is not None:  # the link would invite a second payment
+            return await self.check_payment_status(context, order=wanted.number)
         return _link(context, wanted, payment)
 
     async def check_payment_status(
@@ -65,7 +73,8 @@ class PaymentTools:
         is_paid = now.status.is_paid
         is_open = payment is not None and payment.status.is_open and bool(payment.url)
         text = payment_text(now, standing.payments, context.language)
-        if payment is not None and is_open and not is_paid:
+        is_unconfirmed = is_being_confirmed(now, standing.payments)
+        if payment is not None and is_open and not is_paid and not is_unconfirmed:
             text = f"{text}\n\n{_pay_text(context, now, payment)}"
         return _outcome(
             context,
@@ -74,9 +83,10 @@ class PaymentTools:
                 "paid": is_paid,
                 "status": "reversed" if now.is_reversed else now.status.value,
                 "is_fresh": standing.is_fresh,
+                **({"note": _UNCONFIRMED_NOTE} if is_unconfirmed else {}),
                 **_money(context, standing.payments),
             },
-            Block(name=f"payment {now.number}", text=text, is_owed=False),
+            Block(name=f"payment {now.number}", text=text, is_owed=is_unconfirmed),
             state=ConversationState.COMPLETED if is_paid else None,
             more=tuple(_money_facts(standing.payments)),
         )

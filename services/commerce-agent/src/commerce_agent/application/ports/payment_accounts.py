@@ -22,6 +22,13 @@ class AccountKeys:
     webhook_secret: str | None = field(default=None, repr=False)
 
 
+def webhook_path(
+    provider: PaymentProvider, tenant_id: TenantId, account_id: PaymentAccountId
+) -> str:
+    """Return the gateway's path for this account's notifications."""
+    return f"/v1/crm/webhook/payments/{provider}/{tenant_id}/{account_id}"
+
+
 class PaymentGateways(Protocol):
     """Each call reads the account anew, in a short transaction of its own: a changed key works at
     once. Never called inside a unit of work."""

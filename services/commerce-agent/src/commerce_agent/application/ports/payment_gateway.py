@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import Final, Protocol
+from typing import Final, Protocol, runtime_checkable
 
 from shared.kernel.errors import Conflict, Invalid, Unavailable
 from shared.kernel.money import Money
@@ -129,6 +129,8 @@ class Transaction:
     url: str
     provider_id: str = ""
     """The provider's own name for it, where it needs one later."""
+    page_token: str = ""
+    """What `PageCancellation.cancel_page` needs."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -136,17 +138,27 @@ class TransactionStatus:
     """What the provider answered when it was asked."""
 
     reference: str
+    """Equal to ``provider_id`` if the provider does not say which payment this belongs to."""
     state: TransactionState
     amount: Money | None = None
-    """What was paid, or is asked for; ``None`` while it knows of no payment."""
+    """What was paid, or is asked for, less ``customer_fee``; ``None`` while it knows of no
+    payment."""
+    customer_fee: Money | None = None
+    """The provider's fee, if the customer paid it on top of ``amount``. The provider keeps it."""
     refunded: Money | None = None
     """Everything that went back so far."""
+    refunds_unavailable: bool = False
+    """Refunds take a second request, and that one failed: ``refunded`` says nothing."""
     provider_id: str = ""
     """Of the payment itself: two payments under one reference differ here."""
     method: str = ""
     """Such as ``bca_va`` or ``qris``, in the provider's words."""
     is_production: bool = False
     paid_at: datetime | None = None
+    unreadable: str = ""
+    """Describes, for staff, a part of the answer that could not be interpreted."""
+    is_reference_inferred: bool = False
+    """The provider did not name the reference; the platform matched the transaction to it."""
     raw: Mapping[str, object]
     """The answer as it came, for the record."""
 
@@ -156,7 +168,13 @@ class Notification:
     """What a provider's webhook is about. Nothing else in it is believed."""
 
     reference: str
+    """Empty if the webhook names the payment by ``provider_id`` alone."""
     provider_id: str = ""
+    transaction_id: str = ""
+    """Set if the provider may find the payment by this id only. It is stored, and passed as
+    ``provider_id`` in later calls."""
+    reports_settlement: bool = False
+    """The webhook says that money came. Staff get a ticket if the status does not confirm it."""
 
 
 class PaymentGateway(Protocol):
@@ -185,7 +203,7 @@ class PaymentGateway(Protocol):
         self, reference: str, provider_id: str = ""
     ) -> TransactionStatus:
         """Ask what became of it. One that the provider does not know is `TransactionState.UNKNOWN`.
-        ``provider_id`` is that of `Transaction`."""
+        ``provider_id`` is that of `Transaction`, or a `Notification.transaction_id`."""
         ...
 
     async def cancel(self, reference: str, provider_id: str = "") -> TransactionStatus:
@@ -217,4 +235,13 @@ class PaymentGateway(Protocol):
         Raises:
             ProviderRefused: it names no payment.
         """
+        ...
+
+
+@runtime_checkable
+class PageCancellation(Protocol):
+    """An optional part of a `PaymentGateway` whose pages outlive `PaymentGateway.expire`."""
+
+    async def cancel_page(self, page: Transaction) -> bool:
+        """Cancel the page itself. Returns whether it is certain that nobody can use it now."""
         ...

@@ -30,3 +30,17 @@ class PaymentRecord(Protocol):
     ) -> None:
         """Keep an answer, in the transaction that acts on it."""
         ...
+
+    async def belongs_to_another(
+        self, transaction_id: str, payment_id: PaymentId, *, only_inferred: bool = False
+    ) -> bool:
+        """Check whether an earlier answer tied this transaction to a different payment.
+
+        Locks the id until the commit, so two payments cannot both take it. ``only_inferred``
+        ignores answers in which the provider itself named the reference.
+        """
+        ...
+
+    async def find_payment_id(self, provider_id: str) -> PaymentId | None:
+        """Find the payment that an answer tied this transaction or invoice to."""
+        ...

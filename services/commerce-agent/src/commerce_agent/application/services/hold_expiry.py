@@ -32,7 +32,8 @@ class HoldExpiry:
         """Free the stock of an order that nobody paid in time, or that was called off.
 
         With an open payment its provider is told to end it, and asked, first. One that does not
-        answer keeps the goods for up to two hours, and staff are told.
+        answer, or does not confirm a settlement that it reported, keeps the goods for up to two
+        hours, and staff are told.
 
         Raises:
             ClaimLost: somebody else did.
@@ -55,7 +56,9 @@ class HoldExpiry:
                 if wish is not None and is_answered:
                     payment = None  # a page that nobody has begun to pay on stops no cancellation
                 if payment is not None:
-                    await tell_staff(uow, order, payment, Trouble.PROVIDER_SILENT)
+                    silent = payment.unconfirmed is None
+                    trouble = Trouble.PROVIDER_SILENT if silent else Trouble.UNCONFIRMED
+                    await tell_staff(uow, order, payment, trouble)
                 since = wish.at if wish else payment.closes_at if payment else at
                 if payment is not None and at < since + _LONGEST:
                     order.hold_until(at + _AGAIN, at=at)

@@ -20,6 +20,7 @@ from commerce_agent.domain.services.customer_notices import language_of
 from commerce_agent.domain.services.money_text import format_money
 from commerce_agent.domain.services.order_notices import USUAL, Occasion, filled
 from commerce_agent.domain.services.order_texts import clock_text
+from commerce_agent.domain.services.payment_texts import is_being_confirmed
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -103,6 +104,8 @@ def _is_still_true(
     occasion: Occasion, order: Order, payments: Sequence[Payment], at: datetime
 ) -> bool:
     """What waited, or was redriven, may have been overtaken."""
+    if occasion in (Occasion.REMINDER, Occasion.EXPIRED) and is_being_confirmed(order, payments):
+        return False  # both say that nothing was paid
     if occasion is Occasion.REMINDER:
         return order.status.holds_stock and not (order.is_overdue(at) or order.called_off)
     if occasion is Occasion.EXPIRED:

@@ -4,7 +4,7 @@ A webhook, the poller, a customer who says "I have paid" and a hold that ends al
 check looks, asks with no transaction open, and acts on the answer.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
@@ -25,6 +25,7 @@ from commerce_agent.application.ports.payment_gateway import (
 from commerce_agent.application.ports.payment_record import Question
 from commerce_agent.application.ports.shop_agent import EffectKey
 from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.services.payment_lookup import end_payment, find_status, tie_to
 from commerce_agent.application.services.payment_outcomes import PaymentOutcome
 from commerce_agent.application.services.payment_page import payment_page
 from commerce_agent.application.services.payment_tasks import check_task
@@ -46,6 +47,8 @@ log = structlog.get_logger()
 _TRIES: Final = 3
 _IN_TROUBLE: Final = timedelta(minutes=10)
 """A provider whose answers we cannot work with is asked again after this."""
+_OUTAGE_GRACE: Final = timedelta(seconds=10)
+"""A reported settlement opens no ticket during an outage as short as this."""
 
 
 class PaymentContended(Unavailable):
@@ -62,6 +65,7 @@ class Heard:
     page: Transaction | None = None
     answer: TransactionStatus | None = None
     refused: DomainError | None = None
+    is_page_cancelled: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -117,10 +121,8 @@ class PaymentChecks:
             await self.check(claim.tenant_id, PaymentId(UUID(claim.key)), claim=claim)
         except (ProviderUnavailable, ProviderRefused, AccountRefused) as error:
             log.warning("payment_unanswered", payment_id=claim.key, reason=error.code)
-            async with self.uow(claim.tenant_id) as uow:
-                payment = await uow.payments.get(PaymentId(UUID(claim.key)))
-                patience = payment.patience(await uow.now())
-            raise Postpone(patience) from error
+            delay = await self._report_failure(claim.tenant_id, PaymentId(UUID(claim.key)), error)
+            raise Postpone(delay) from error
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Nobody gives up on money: it is asked about again later. Raises `Postpone`."""
@@ -160,12 +162,32 @@ class PaymentChecks:
     async def is_answered(
         self, tenant_id: TenantId, payment_id: PaymentId, *, effect: EffectKey | None = None
     ) -> bool:
-        """`check` for those who go on without an answer. Raises `PaymentContended`, `Fenced`."""
+        """Run `check`, and return whether it is now known if the customer paid.
+
+        Raises `PaymentContended`, `Fenced`.
+        """
         try:
-            await self.check(tenant_id, payment_id, effect=effect)
+            checked = await self.check(tenant_id, payment_id, effect=effect)
         except (ProviderUnavailable, ProviderRefused, AccountRefused):
             return False
-        return True
+        return checked.payment.unconfirmed is None
+
+    async def _report_failure(
+        self, tenant_id: TenantId, payment_id: PaymentId, error: DomainError
+    ) -> timedelta:
+        """Open a ticket if the failed check needs a person. Returns the delay until the next."""
+        async with self.uow(tenant_id) as uow:
+            payment = await uow.payments.get(payment_id)
+            at, reported = await uow.now(), payment.unconfirmed
+            if reported is not None and at < reported.at + _OUTAGE_GRACE:
+                return _OUTAGE_GRACE
+            if reported is not None or isinstance(error, ProviderRefused):
+                order = await uow.orders.get(payment.order_id)
+                trouble = Trouble.UNREADABLE if reported is None else Trouble.UNCONFIRMED
+                detail = f"The status request failed: {_reason(error)}"
+                await tell_staff(uow, order, payment, trouble, detail=detail)
+                await uow.commit()
+        return payment.patience(at)
 
     async def _look(
         self, tenant_id: TenantId, payment_id: PaymentId, effect: EffectKey | None
@@ -194,9 +216,18 @@ class PaymentChecks:
                 return None
             at = await uow.now()
             if heard.page is not None:
-                payment.open(url=heard.page.url, provider_id=heard.page.provider_id, at=at)
+                page = heard.page
+                payment.open(
+                    url=page.url, provider_id=page.provider_id, page_token=page.page_token, at=at
+                )
             elif heard.answer is not None:
                 answer = heard.answer
+                if await _is_taken(uow, payment, answer):
+                    if answer.provider_id in payment.transaction_ids:
+                        payment.remove_transaction(answer.provider_id)
+                        await uow.commit()
+                        return None
+                    answer = replace(answer, reference=answer.provider_id)
                 await uow.evidence.keep(payment.id, heard.question, answer, asked_at=scene.at)
                 outcome = PaymentOutcome(
                     uow=uow,
@@ -205,20 +236,30 @@ class PaymentChecks:
                     answer=answer,
                     at=at,
                     sells_again=sells_again,
+                    is_page_cancelled=heard.is_page_cancelled,
                 )
                 await outcome.follow()
             elif heard.refused is not None:
                 await _keep_refusal(uow, order, payment, heard.refused, at)
             payment.plan_check(at)
+            if heard.answer is not None and heard.answer.refunds_unavailable:
+                payment.check_at = at + payment.patience(at)
             if claim is not None:
                 await _finish(uow, claim, payment)
             await uow.commit()
         return payment
 
 
-def _mark(payment: Payment) -> tuple[datetime, str]:
+def _mark(payment: Payment) -> tuple[object, ...]:
     """Differs where the payment does not stand any more as it stood."""
-    return payment.status_at, payment.refund_key
+    return payment.status_at, payment.refund_key, payment.transaction_ids, payment.unconfirmed
+
+
+async def _is_taken(uow: UnitOfWork, payment: Payment, answer: TransactionStatus) -> bool:
+    """Check whether the answer's transaction is another payment's: one never pays two orders."""
+    return bool(answer.provider_id) and await uow.evidence.belongs_to_another(
+        answer.provider_id, payment.id, only_inferred=not answer.is_reference_inferred
+    )
 
 
 async def _ask(gateway: PaymentGateway, scene: _Scene) -> Heard:
@@ -236,18 +277,18 @@ async def _ask(gateway: PaymentGateway, scene: _Scene) -> Heard:
                     payment.refund_due,
                     key=payment.refund_key,
                     reason=payment.refund_reason,
-                    provider_id=payment.provider_id,
+                    provider_id=payment.paid_transaction_id or payment.provider_id,
                 )
+                answer = tie_to(payment, answer)
             case Question.STATUS:
-                answer = await gateway.check_transaction_status(
-                    payment.reference, payment.provider_id
-                )
+                answer = await find_status(gateway, payment)
             case Question.END:
-                answer = await gateway.expire(payment.reference, payment.provider_id)
+                answer, is_cancelled = await end_payment(gateway, payment)
+                return Heard(question=question, answer=answer, is_page_cancelled=is_cancelled)
     except ReferenceTaken:
         # somebody may be paying on a page whose link we lost: end it, and see what has become of it
         question = Question.END
-        answer = await gateway.expire(payment.reference, payment.provider_id)
+        answer = await find_status(gateway, payment, expire=True)
     except (ProviderRefused, AccountRefused) as error:
         if question in (Question.OPEN, Question.REFUND):
             return Heard(question=question, refused=error)
@@ -255,10 +296,14 @@ async def _ask(gateway: PaymentGateway, scene: _Scene) -> Heard:
     return Heard(question=question, answer=answer)
 
 
+def _reason(error: DomainError) -> str:
+    return str(error.data.get("reason") or error.detail)
+
+
 async def _keep_refusal(
     uow: UnitOfWork, order: Order, payment: Payment, refused: DomainError, at: datetime
 ) -> None:
-    said = str(refused.data.get("reason") or refused.detail)
+    said = _reason(refused)
     if payment.refund_due is not None:
         source = f"payment {payment.refund_key} {Trouble.REFUND_REFUSED}"
         payment.drop_refund()

@@ -1,18 +1,25 @@
 """What payment providers' webhooks lead to: somebody goes and asks."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from uuid import UUID
 
 from commerce_agent.application.ports.inbox import Arrival, InboxState
 from commerce_agent.application.ports.payment_accounts import PaymentGateways
 from commerce_agent.application.ports.payment_gateway import (
+    AccountRefused,
     Notification,
     ProviderRefused,
+    ProviderUnavailable,
     TransactionStatus,
 )
 from commerce_agent.application.services.payment_tasks import check_task
-from commerce_agent.application.services.payment_tickets import tell_of_unknown, tell_staff
+from commerce_agent.application.services.payment_tickets import (
+    tell_of_unknown,
+    tell_of_unknown_report,
+    tell_staff,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.payment_rules import Trouble
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from shared.kernel.ids import InboxId
@@ -47,9 +54,25 @@ class PaymentNews:
         except ProviderRefused as error:
             await self._settle(claim, inbox_id, InboxState.PARKED, error.code)
             return
-        if not await self._pass_on(claim, arrival, news, gateway.is_production):
+        if await self._pass_on(claim, arrival, news, gateway.is_production):
+            return
+        if not news.reference:
+            await self._settle(claim, inbox_id, InboxState.PARKED, Trouble.UNKNOWN_REFERENCE)
+            return
+        try:
             answer = await gateway.check_transaction_status(news.reference, news.provider_id)
-            await self._report(claim, arrival, answer)
+        except (ProviderUnavailable, ProviderRefused, AccountRefused):
+            if news.reports_settlement:  # the retries may end as a dead letter
+                async with self.uow(claim.tenant_id) as uow:
+                    await tell_of_unknown_report(uow, account_id, news)
+                    await uow.commit()
+            raise
+        if answer.reference != news.reference:
+            # the status may know our reference although the notification did not
+            named = replace(news, reference=answer.reference)
+            if await self._pass_on(claim, arrival, named, gateway.is_production):
+                return
+        await self._report(claim, arrival, news, replace(answer, reference=news.reference))
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """What became a dead letter is parked, visible and ready to be redriven."""
@@ -60,28 +83,33 @@ class PaymentNews:
     ) -> bool:
         """Make the check due; ``False``: this shop has no such payment."""
         async with self.uow(claim.tenant_id) as uow:
-            account_id = PaymentAccountId(arrival.endpoint_id)
-            payment = await uow.payments.find_by_reference(
-                news.reference, account_id
-            ) or await uow.payments.find_by_reference(news.reference)
-            if payment is None:
-                return False
+            found = await _find_payment(uow, news, PaymentAccountId(arrival.endpoint_id))
+        if found is None:
+            return False
+        async with self.uow(claim.tenant_id) as uow:
+            order = await uow.orders.get(found.order_id)  # its lock guards the payment
+            payment = await uow.payments.get(found.id)
             if payment.is_production == is_production:  # its own account is asked, whoever told
+                await _note(uow, payment, news)
                 await uow.tx.enqueue(check_task(payment.id))
                 await uow.inbox.settle(arrival.id, InboxState.STORED)
             else:
-                order = await uow.orders.get(payment.order_id)
                 await tell_staff(uow, order, payment, Trouble.WRONG_ENVIRONMENT)
                 await uow.inbox.settle(arrival.id, InboxState.PARKED, Trouble.WRONG_ENVIRONMENT)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         return True
 
-    async def _report(self, claim: Claim, arrival: Arrival, answer: TransactionStatus) -> None:
+    async def _report(
+        self, claim: Claim, arrival: Arrival, news: Notification, answer: TransactionStatus
+    ) -> None:
         """Money that nobody here asked for is shown to staff; the rest is not ours to know."""
+        account_id = PaymentAccountId(arrival.endpoint_id)
         async with self.uow(claim.tenant_id) as uow:
             if answer.state.has_money:
-                await tell_of_unknown(uow, PaymentAccountId(arrival.endpoint_id), answer)
+                await tell_of_unknown(uow, account_id, answer)
+            elif news.reports_settlement:
+                await tell_of_unknown_report(uow, account_id, news)
             await uow.inbox.settle(arrival.id, InboxState.PARKED, Trouble.UNKNOWN_REFERENCE)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
@@ -97,3 +125,27 @@ class PaymentNews:
             await uow.inbox.settle(inbox_id, state, reason)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
+
+
+async def _find_payment(
+    uow: UnitOfWork, news: Notification, account_id: PaymentAccountId
+) -> Payment | None:
+    """Find the payment by its reference, or else by the provider's id of its page or money."""
+    payment = await uow.payments.find_by_reference(
+        news.reference, account_id
+    ) or await uow.payments.find_by_reference(news.reference)
+    if payment is not None or not news.provider_id:
+        return payment
+    payment_id = await uow.evidence.find_payment_id(news.provider_id)
+    if payment_id is not None:
+        return await uow.payments.find(payment_id)
+    return await uow.payments.find_by_provider_id(news.provider_id)
+
+
+async def _note(uow: UnitOfWork, payment: Payment, news: Notification) -> None:
+    """Store what the next check needs: the transaction to ask about, and what it must confirm."""
+    transaction_id = news.transaction_id
+    if transaction_id and not await uow.evidence.belongs_to_another(transaction_id, payment.id):
+        payment.add_transaction(transaction_id)
+    if news.reports_settlement:
+        payment.report_settlement(news.provider_id, at=await uow.now())

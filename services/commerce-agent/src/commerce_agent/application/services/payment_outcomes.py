@@ -10,7 +10,7 @@ from datetime import datetime
 
 from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
 from commerce_agent.application.services.payment_tasks import check_task
-from commerce_agent.application.services.payment_tickets import tell_staff
+from commerce_agent.application.services.payment_tickets import resolve_ticket, tell_staff
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
@@ -32,6 +32,8 @@ class PaymentOutcome:
     at: datetime
     sells_again: bool = True
     """Whether an order that expired may take its units anew."""
+    is_page_cancelled: bool = False
+    """The page was cancelled before this answer: no new transaction can begin on it."""
 
     async def follow(self) -> None:
         """Do everything that the answer leads to.
@@ -40,23 +42,33 @@ class PaymentOutcome:
             OutOfStock: the order had expired and its units are gone; commit nothing, and follow
                 the answer again with ``sells_again=False``.
         """
+        was_unconfirmed = self.payment.unconfirmed is not None
         if self.answer.is_production != self.payment.is_production:
             await self._tell(Trouble.WRONG_ENVIRONMENT)
         elif self.answer.reference != self.payment.reference:
-            return  # an answer about something else says nothing about this
+            other = self.answer.reference or "no reference"
+            await self._tell(Trouble.UNREADABLE, f"The answer is about something else: {other}.")
         elif self.answer.state.has_money:
             await self._count()
         elif self.payment.status.has_money:
             await self._take_back()
-        elif self.payment.status.is_open:
-            self._end()
+        else:
+            await self._end()
+        if self.answer.unreadable:
+            await self._tell(Trouble.UNREADABLE, self.answer.unreadable)
+        if self.payment.unconfirmed is not None:
+            await self._tell_unconfirmed()
+        elif was_unconfirmed and self.answer.state.has_money:
+            await resolve_ticket(self.uow, self.payment, Trouble.UNCONFIRMED, at=self.at)
 
     async def _count(self) -> None:
         state, amount = self.answer.state, self.answer.amount
         if amount is not None and not self.payment.is_counted(self.answer.provider_id):
             await self._receive(amount)
-        if not self.payment.status.has_money:
-            return  # the provider does not say how much
+        if not self.payment.is_counted(self.answer.provider_id):
+            # the provider has money and does not say how much
+            self.payment.report_settlement(self.answer.provider_id, at=self.at)
+            return
         if state is TransactionState.DISPUTED:
             await self._dispute()
         elif self.payment.status is PaymentStatus.DISPUTED and state is TransactionState.PAID:
@@ -73,11 +85,13 @@ class PaymentOutcome:
                 await self.uow.stock.reserve(self.order)
             else:
                 trouble = Trouble.PAID_AFTER_EXPIRY
+        fee = self.answer.customer_fee
         self.payment.receive(
             money,
             paid_id=self.answer.provider_id,
             applied=trouble is None,
             method=self.answer.method,
+            customer_fee=fee.amount if fee else 0,
             at=self.at,
         )
         if trouble is None:
@@ -101,6 +115,10 @@ class PaymentOutcome:
         """Count what the provider has sent back since we last looked."""
         payment, told = self.payment, self.answer.refunded
         total = told.amount if told is not None else 0
+        if self.answer.state is TransactionState.PARTLY_REFUNDED and not total:
+            await self._tell(Trouble.REFUND_WITHOUT_AMOUNT)
+        if payment.customer_fee:  # a refund may include the fee, which was never in our books
+            total = min(total, payment.balance.captured)
         if self.answer.state is TransactionState.REFUNDED:
             total = max(total, payment.balance.captured - payment.by_hand)
         new = total - (payment.balance.refunded - payment.by_hand)
@@ -119,6 +137,8 @@ class PaymentOutcome:
         reversal = self.answer.state in (TransactionState.FAILED, TransactionState.CANCELLED)
         if not reversal or not self.payment.status.can_become(PaymentStatus.REVERSED):
             return
+        if not self.payment.is_counted(self.answer.provider_id):
+            return  # another try on the same page failed, not the one that paid
         applied = self.payment.balance.allocated > 0
         self.payment.reverse(at=self.at)
         if applied:
@@ -131,17 +151,43 @@ class PaymentOutcome:
             self.payment.dispute(at=self.at)
             await self._tell(Trouble.DISPUTED)
 
-    def _end(self) -> None:
+    async def _end(self) -> None:
         """Nobody paid. A try that failed, or a page on which nobody has chosen a method, is over
-        only when its time is; or when nobody was ever given its link."""
-        match self.answer.state:
+        only when its time is, when it was cancelled, or when nobody was ever given its link."""
+        payment, state = self.payment, self.answer.state
+        if payment.unconfirmed and payment.unconfirmed.provider_id == self.answer.provider_id:
+            await self._dismiss_if_failed()
+        if not payment.status.is_open or payment.awaits_confirmation(self.at):
+            return
+        match state:
             case TransactionState.CANCELLED:
-                self.payment.end(PaymentStatus.CANCELLED, at=self.at)
+                payment.end(PaymentStatus.CANCELLED, at=self.at)
             case TransactionState.EXPIRED:
-                self.payment.end(PaymentStatus.EXPIRED, at=self.at)
+                payment.end(PaymentStatus.EXPIRED, at=self.at)
             case TransactionState.UNKNOWN | TransactionState.FAILED:
-                if self.at >= self.payment.closes_at or not self.payment.url:
-                    self.payment.end(PaymentStatus.EXPIRED, at=self.at)
+                if self.at >= payment.closes_at or not payment.url:
+                    payment.end(PaymentStatus.EXPIRED, at=self.at)
+                elif self.is_page_cancelled:
+                    payment.end(PaymentStatus.CANCELLED, at=self.at)
+
+    async def _dismiss_if_failed(self) -> None:
+        """Stop waiting for a reported settlement whose own transaction has ended without money."""
+        if self.answer.state in (TransactionState.UNKNOWN, TransactionState.PENDING):
+            return
+        if self.payment.status is not PaymentStatus.REVERSED:  # that has a ticket of its own
+            await self._tell_unconfirmed()
+        self.payment.dismiss_settlement()
+
+    async def _tell_unconfirmed(self) -> None:
+        assert self.payment.unconfirmed is not None
+        if self.answer.state is TransactionState.UNKNOWN:
+            found = "The provider finds no transaction that belongs to this payment."
+        elif self.answer.state.has_money and self.answer.amount is None:
+            found = "The provider's status names no readable amount."
+        else:
+            found = f"The provider's status is: {self.answer.state.value}."
+        transaction = self.payment.unconfirmed.provider_id or "without an id"
+        await self._tell(Trouble.UNCONFIRMED, f"Reported transaction: {transaction}. {found}")
 
     async def _tell(self, trouble: Trouble, detail: str = "") -> None:
         await tell_staff(self.uow, self.order, self.payment, trouble, detail=detail)

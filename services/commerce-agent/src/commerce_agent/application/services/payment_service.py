@@ -7,7 +7,11 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from commerce_agent.application.ports.payment_accounts import PaymentGateways
-from commerce_agent.application.ports.payment_gateway import AccountRefused, ProviderUnavailable
+from commerce_agent.application.ports.payment_gateway import (
+    AccountRefused,
+    ProviderRefused,
+    ProviderUnavailable,
+)
 from commerce_agent.application.ports.shop_agent import EffectKey
 from commerce_agent.application.services.order_tasks import expiry_task
 from commerce_agent.application.services.payment_checks import PaymentChecks, PaymentContended
@@ -120,7 +124,7 @@ class PaymentService:
             return standing
         try:
             await self.checks.check(tenant_id, standing.payment.id, effect=effect)
-        except (ProviderUnavailable, AccountRefused):
+        except (ProviderUnavailable, ProviderRefused, AccountRefused):
             return standing
         return replace(await self._standing(tenant_id, order_id), is_fresh=True)
 

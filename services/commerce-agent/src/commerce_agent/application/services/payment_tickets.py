@@ -1,9 +1,10 @@
 """What staff are told when money and orders do not go together by themselves."""
 
 from collections.abc import Mapping
+from datetime import datetime
 from typing import Final
 
-from commerce_agent.application.ports.payment_gateway import TransactionStatus
+from commerce_agent.application.ports.payment_gateway import Notification, TransactionStatus
 from commerce_agent.application.services.ticket_opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
@@ -12,7 +13,7 @@ from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
 from commerce_agent.domain.services.money_text import format_money
 from commerce_agent.domain.services.payment_rules import Trouble
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 
 OPENED_BY: Final = "payments"
 
@@ -79,8 +80,26 @@ _SAID: Final[Mapping[Trouble, tuple[str, str]]] = {
         "Order {number}: the provider does not refund this payment",
         "Send the money back yourself, then record it as a refund by hand.",
     ),
+    Trouble.REFUND_WITHOUT_AMOUNT: (
+        "Order {number}: partly refunded at the provider, amount unknown",
+        "The provider says that a part of the money went back, but not how much. Nothing was"
+        " booked. Look the amount up in its dashboard, and check what becomes of the goods.",
+    ),
+    Trouble.UNCONFIRMED: (
+        "Order {number}: a reported payment could not be confirmed",
+        "The provider reported a payment, but its status does not confirm it. Nothing was booked."
+        " Look the transaction up in its dashboard and let the customer know. The provider is"
+        " asked again; this ticket is resolved automatically if it confirms the payment.",
+    ),
+    Trouble.UNREADABLE: (
+        "Order {number}: the payment provider's answer could not be read",
+        "Compare this payment with the provider's dashboard.",
+    ),
 }
-_URGENT: Final = frozenset({Trouble.REVERSED, Trouble.DISPUTED, Trouble.PROVIDER_REFUSES})
+_URGENT: Final = frozenset(
+    {Trouble.REVERSED, Trouble.DISPUTED, Trouble.PROVIDER_REFUSES, Trouble.UNCONFIRMED}
+)
+_MAX_DETAIL_LENGTH: Final = 500
 
 
 async def tell_staff(
@@ -95,14 +114,25 @@ async def tell_staff(
     """Open the one ticket of this trouble, with this payment unless ``source_key`` says of what;
     seen again it stays one."""
     subject, advice = _SAID[trouble]
+    detail = _printable(detail)
     draft = TicketDraft(
         subject=subject.format(number=order.number),
         description="\n".join(part for part in (advice, f"Payment {payment.reference}.", detail)),
         priority=TicketPriority.URGENT if trouble in _URGENT else TicketPriority.HIGH,
         links=TicketLinks(customer_id=order.customer_id, order_id=order.id, payment_id=payment.id),
-        source_key=source_key or f"payment {payment.id} {trouble}",
+        source_key=source_key or _source_key(payment, trouble),
     )
     await open_ticket(uow, draft, opened_by=OPENED_BY)
+
+
+async def resolve_ticket(
+    uow: UnitOfWork, payment: Payment, trouble: Trouble, *, at: datetime
+) -> None:
+    """Resolve the ticket of a trouble that is over, if there is one."""
+    ticket = await uow.tickets.find_by_source(_source_key(payment, trouble))
+    if ticket is not None and ticket.status.is_unsolved:
+        tenant = await uow.tenants.get(payment.tenant_id)
+        ticket.move(TicketStatus.RESOLVED, actor=OPENED_BY, sla=tenant.sla, at=at)
 
 
 async def tell_of_unknown(
@@ -118,3 +148,27 @@ async def tell_of_unknown(
         source_key=f"payment account {account_id} has {answer.reference}",
     )
     await open_ticket(uow, draft, opened_by=OPENED_BY)
+
+
+async def tell_of_unknown_report(
+    uow: UnitOfWork, account_id: PaymentAccountId, news: Notification
+) -> None:
+    """Open a ticket for reported money that no order has and that the status does not confirm."""
+    draft = TicketDraft(
+        subject="A reported payment that belongs to no order",
+        description=f"The provider reported a payment under {news.reference} (transaction"
+        f" {news.provider_id or 'without an id'}), but its status does not confirm it. If nothing"
+        " else of yours uses this account, look it up in the provider's dashboard.",
+        priority=TicketPriority.HIGH,
+        source_key=f"payment account {account_id} has {news.reference}",
+    )
+    await open_ticket(uow, draft, opened_by=OPENED_BY)
+
+
+def _source_key(payment: Payment, trouble: Trouble) -> str:
+    return f"payment {payment.id} {trouble}"
+
+
+def _printable(detail: str) -> str:
+    """Clean a provider's text: a ticket refuses control characters and very long descriptions."""
+    return "".join(c if c.isprintable() else " " for c in detail[:_MAX_DETAIL_LENGTH])

@@ -86,6 +86,10 @@ def difference_between(payment: Payment, answer: TransactionStatus) -> Differenc
     refunded = answer.refunded.amount if answer.refunded else 0
     if answer.state is TransactionState.REFUNDED:
         refunded = captured
+    elif answer.refunds_unavailable:
+        refunded = ours.refunded
+    elif payment.customer_fee:
+        refunded = min(refunded, captured)
     theirs = Books(status=answer.state.value, captured=captured, refunded=refunded)
     known = payment.is_counted(answer.provider_id) if captured else not payment.status.has_money
     if known and ours.refunded == theirs.refunded:

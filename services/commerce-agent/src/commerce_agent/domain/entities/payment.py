@@ -34,6 +34,10 @@ _REMEMBERED: Final = timedelta(days=180)
 """And one with money: for months banks take it back, and people refund it at the provider."""
 _RARELY: Final = timedelta(days=7)
 """At least so often, for a dispute has to be answered in time."""
+CONFIRMATION_TIMEOUT: Final = timedelta(hours=2)
+"""How long after its page has closed a payment with an unconfirmed settlement stays open."""
+MAX_TRANSACTION_IDS: Final = 5
+"""Of transactions without money. Each one costs a request in every check."""
 
 
 class PaymentNotFound(NotFound):
@@ -58,6 +62,14 @@ class RefundUnderWay(Conflict):
     """An earlier refund of this payment has not ended yet."""
 
     code = "refund_under_way"
+
+
+@dataclass(frozen=True, slots=True)
+class ReportedSettlement:
+    """Money that a provider has reported and that its status has not confirmed."""
+
+    provider_id: str
+    at: datetime
 
 
 @dataclass(eq=False, kw_only=True)
@@ -88,10 +100,18 @@ class Payment(Aggregate):
     url: str = ""
     provider_id: str = ""
     """The provider's own name for the page."""
+    page_token: str = ""
+    """What the provider cancels the page by."""
+    transaction_ids: tuple[str, ...] = ()
+    """Transactions that notifications named, oldest first. No signature covers these ids: one
+    counts only if its status is tied to this payment."""
+    unconfirmed: ReportedSettlement | None = None
     method: str = ""
     paid_ids: tuple[str, ...] = ()
     """The provider's names for the money that was counted: two under one reference are two."""
     balance: Balance
+    customer_fee: int = 0
+    """Paid by the customer to the provider, on top of the balance. It is not the shop's money."""
     by_hand: int = 0
     """Of what was refunded: what staff sent back themselves, and the provider knows nothing of."""
     refund_asked: int = 0
@@ -154,10 +174,40 @@ class Payment(Aggregate):
         mark = f"-{self.refunds_dropped}" if self.refunds_dropped else ""
         return f"{self.reference}-R{self.refund_asked}{mark}"
 
-    def open(self, *, url: str, provider_id: str, at: datetime) -> None:
+    @property
+    def paid_transaction_id(self) -> str:
+        """The notified transaction that brought the latest money; empty if there is none."""
+        return next((each for each in reversed(self.paid_ids) if each in self.transaction_ids), "")
+
+    def open(self, *, url: str, provider_id: str, at: datetime, page_token: str = "") -> None:
         """The page is there. Raises `IllegalPaymentTransition`."""
         self._become(PaymentStatus.OPEN, at)
-        self.url, self.provider_id = url, provider_id
+        self.url, self.provider_id, self.page_token = url, provider_id, page_token
+
+    def add_transaction(self, transaction_id: str) -> None:
+        """Remember a transaction to ask the provider about."""
+        if transaction_id in self.transaction_ids:
+            return
+        self.transaction_ids = (*self.transaction_ids, transaction_id)
+        unpaid = [each for each in self.transaction_ids if each not in self.paid_ids]
+        if len(unpaid) > MAX_TRANSACTION_IDS:
+            self.remove_transaction(unpaid[0])
+
+    def remove_transaction(self, transaction_id: str) -> None:
+        self.transaction_ids = tuple(t for t in self.transaction_ids if t != transaction_id)
+
+    def report_settlement(self, provider_id: str, *, at: datetime) -> None:
+        """Note that the provider reported money. Money that is already counted changes nothing."""
+        if not self.is_counted(provider_id) and self.unconfirmed is None:
+            self.unconfirmed = ReportedSettlement(provider_id, at)
+
+    def dismiss_settlement(self) -> None:
+        """Stop waiting for the reported money: the provider says that its transaction failed."""
+        self.unconfirmed = None
+
+    def awaits_confirmation(self, at: datetime) -> bool:
+        """Check whether an unconfirmed settlement still keeps this payment from ending."""
+        return self.unconfirmed is not None and at < self.closes_at + CONFIRMATION_TIMEOUT
 
     def end(self, status: PaymentStatus, *, at: datetime) -> None:
         """Nobody paid, and nobody can any more. Raises `IllegalPaymentTransition`."""
@@ -171,7 +221,14 @@ class Payment(Aggregate):
         )
 
     def receive(
-        self, money: Money, *, paid_id: str, applied: bool, method: str, at: datetime
+        self,
+        money: Money,
+        *,
+        paid_id: str,
+        applied: bool,
+        method: str,
+        at: datetime,
+        customer_fee: int = 0,
     ) -> None:
         """Count money that the provider has; ``applied`` when it pays the order.
 
@@ -187,6 +244,8 @@ class Payment(Aggregate):
         self.balance, postings = self.balance.capture(money.amount, applied=applied)
         self._postings.extend(postings)
         self.paid_ids, self.method = (*self.paid_ids, paid_id), method
+        self.customer_fee += customer_fee
+        self.unconfirmed = None
         self._record(
             PaymentReceived(
                 **self._about(at), amount=money.amount, currency=money.currency, applied=applied
@@ -244,7 +303,7 @@ class Payment(Aggregate):
         taken = self.balance.left
         self.balance, postings = self.balance.reverse()
         self._postings.extend(postings)
-        self.paid_ids, self.refund_asked = (), self.balance.refunded
+        self.paid_ids, self.refund_asked, self.customer_fee = (), self.balance.refunded, 0
         self._record(
             PaymentReversed(**self._about(at), amount=taken, currency=self.balance.currency)
         )
@@ -270,7 +329,7 @@ class Payment(Aggregate):
             self.check_at = at + _LATEST
         else:
             quiet = at - self.status_at
-            longest = _REMEMBERED if self.status.has_money else _WATCHED
+            longest = _REMEMBERED if self.status.has_money or self.unconfirmed else _WATCHED
             is_over = self.status is PaymentStatus.FAILED or quiet > longest
             self.check_at = None if is_over else at + min(max(2 * quiet, _LATEST), _RARELY)
 

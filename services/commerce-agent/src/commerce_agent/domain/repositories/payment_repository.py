@@ -26,6 +26,10 @@ class PaymentRepository(Protocol):
         """What a provider calls by this name; without an account, at any of the shop's."""
         ...
 
+    async def find_by_provider_id(self, provider_id: str) -> Payment | None:
+        """Find the payment whose page the provider calls by this id."""
+        ...
+
     async def of_order(self, order_id: OrderId) -> Sequence[Payment]:
         """All attempts of an order, the first one first."""
         ...

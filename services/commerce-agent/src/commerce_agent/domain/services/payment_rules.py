@@ -30,6 +30,12 @@ class Trouble(StrEnum):
     PROVIDER_SILENT = "provider_silent"
     PROVIDER_REFUSES = "provider_refuses"
     REFUND_REFUSED = "refund_refused"
+    REFUND_WITHOUT_AMOUNT = "refund_without_amount"
+    """The provider says that a part went back, and not how much."""
+    UNCONFIRMED = "unconfirmed"
+    """The provider reported money, and its status does not confirm it."""
+    UNREADABLE = "unreadable"
+    """The provider answered something that could not be interpreted."""
 
 
 def trouble_with(order: Order, money: Money) -> Trouble | None:

@@ -14,6 +14,8 @@ _TEXTS: Final = {
     "id": {
         "paid": "✅ Pembayaran pesanan *{number}* sudah kami terima. Terima kasih!",
         "confirmed": "⏳ Pembayaran pesanan *{number}* belum kami terima.",
+        "unconfirmed": "⏳ Pembayaran pesanan *{number}* sedang kami pastikan ke penyedia "
+        "pembayaran. Tidak perlu membayar lagi ya; tim kami akan mengabari di sini.",
         "mismatch": "⚠️ Untuk pesanan *{number}* kami menerima *{amount}*, tidak cocok dengan "
         "tagihannya *{total}*. Jadi pesanannya belum terbayar, dan tim kami akan mengurus dana "
         "itu.",
@@ -29,6 +31,8 @@ _TEXTS: Final = {
     "en": {
         "paid": "✅ We have received the payment of order *{number}*. Thank you!",
         "confirmed": "⏳ We have not received the payment of order *{number}* yet.",
+        "unconfirmed": "⏳ We are confirming the payment of order *{number}* with the payment "
+        "provider. Please do not pay again; our team will let you know here.",
         "mismatch": "⚠️ For order *{number}* we have received *{amount}*, which does not match its "
         "total of *{total}*. So it is not paid yet, and our team will see to that money.",
         "cancelled": "Order *{number}* is cancelled: there is nothing to pay.",
@@ -49,7 +53,9 @@ def payment_text(order: Order, payments: Sequence[Payment], language: str) -> st
     held = [money for each in payments if (money := spare(each))]
     unpaid = order.status is OrderStatus.CONFIRMED
     said = []
-    if not (unpaid and held):
+    if is_being_confirmed(order, payments):
+        said.append(words["unconfirmed"].format(number=order.number))
+    elif not (unpaid and held):
         said.append(words[_state(order)].format(number=order.number))
     total = format_money(order.total, language)
     said += [
@@ -62,6 +68,11 @@ def payment_text(order: Order, payments: Sequence[Payment], language: str) -> st
         for name, money in _back(payment):
             said.append(words[name].format(amount=format_money(money, language)))
     return "\n".join(said)
+
+
+def is_being_confirmed(order: Order, payments: Sequence[Payment]) -> bool:
+    """Check whether an unpaid order may have been paid: then nobody is told that it was not."""
+    return not order.status.is_paid and any(each.unconfirmed for each in payments)
 
 
 def spare(payment: Payment) -> Money | None:

@@ -3,10 +3,12 @@
 import re
 from collections.abc import Mapping
 from datetime import timedelta
+from functools import partial
 from typing import Any, Final
-from urllib.parse import quote
+from urllib.parse import quote, urlsplit
 
 import orjson
+import structlog
 
 from commerce_agent.application.ports.payment_gateway import (
     AccountRefused,
@@ -21,15 +23,19 @@ from commerce_agent.application.ports.payment_gateway import (
     TransactionStatus,
 )
 from commerce_agent.infrastructure.payment.midtrans_wire import (
+    CURRENCY,
     JAKARTA,
+    REFERENCE_FIELD,
     TIME,
     is_signed,
     read_notification,
     read_status,
 )
-from commerce_agent.infrastructure.payment.provider_http import TIMEOUT, ProviderHttp, judge
+from commerce_agent.infrastructure.payment.provider_http import TIMEOUT, Answer, ProviderHttp, judge
 from commerce_agent.infrastructure.payment.wire import read_text
 from shared.kernel.money import Money
+
+log = structlog.get_logger()
 
 _SERVERS: Final = {
     True: ("https://app.midtrans.com", "https://api.midtrans.com"),
@@ -47,6 +53,7 @@ class MidtransClient:
     """Keeps the promises of `PaymentGateway` for one server key.
 
     Midtrans answers HTTP 200 also where it refuses: the ``status_code`` of the body counts.
+    ``provider_id`` is a transaction id here. DANA and BI-SNAP payments are found by nothing else.
     """
 
     def __init__(
@@ -57,10 +64,13 @@ class MidtransClient:
         signature_key: str | None = None,
         is_production: bool = False,
         server: str | None = None,
+        notification_url: str | None = None,
     ) -> None:
         """``signature_key`` signs notifications beside the server key. ``server`` takes the place
-        of Midtrans' own addresses."""
+        of Midtrans' own addresses. ``notification_url`` replaces the dashboard's for our payments,
+        so that a shop's website can keep using that one."""
         self._http = http
+        self._notification_url = notification_url
         self._key = server_key
         self._signature_keys = (server_key, *((signature_key,) if signature_key else ()))
         self._is_production = is_production
@@ -72,12 +82,14 @@ class MidtransClient:
 
     async def create_transaction(self, page: PaymentPage) -> Transaction:
         url = f"{self._pages}/snap/v1/transactions"
-        answer = await self._http.ask("POST", url, key=self._key, json=_page(page))
+        create = partial(self._http.ask, "POST", url, key=self._key, json=_page(page))
+        if self._notification_url:
+            create = partial(create, headers={"x-override-notification": self._notification_url})
+        answer = await create()
         link = read_text(answer.body, "redirect_url")
         if answer.status == 201 and link:
-            return Transaction(url=link)
-        messages = answer.body.get("error_messages")
-        reason = "; ".join(map(str, messages)) if isinstance(messages, list) else ""
+            return Transaction(url=link, page_token=read_text(answer.body, "token"))
+        reason = _error_messages(answer)
         if answer.status == 406 or _USED.search(reason):
             raise ReferenceTaken(reason=reason)
         if answer.status < 400:
@@ -87,7 +99,7 @@ class MidtransClient:
     async def check_transaction_status(
         self, reference: str, provider_id: str = ""
     ) -> TransactionStatus:
-        code, said = await self._core_api("GET", reference, "status")
+        code, said = await self._core_api("GET", provider_id or reference, "status")
         if code == 404:  # also while the customer has not chosen how to pay
             return TransactionStatus(
                 reference=reference,
@@ -100,21 +112,38 @@ class MidtransClient:
         return read_status(said, is_production=self._is_production)
 
     async def cancel(self, reference: str, provider_id: str = "") -> TransactionStatus:
-        return await self._end(reference, "cancel")
+        return await self._end(reference, provider_id, "cancel")
 
     async def expire(self, reference: str, provider_id: str = "") -> TransactionStatus:
-        return await self._end(reference, "expire")
+        return await self._end(reference, provider_id, "expire")
+
+    async def cancel_page(self, page: Transaction) -> bool:
+        """Cancel a Snap page by its token: the Core API knows no page without a chosen method."""
+        # A page stored without its token has it at the end of its link.
+        token = page.page_token or urlsplit(page.url).path.rstrip("/").rpartition("/")[2]
+        url = f"{self._pages}/snap/v1/transactions/{quote(token, safe='')}/cancel"
+        try:
+            try:
+                answer = await self._http.ask("POST", url, key=self._key, json={})
+            except AccountRefused:
+                # For this endpoint alone the documentation shows the bare key instead of Basic.
+                bare = {"authorization": self._key}
+                answer = await self._http.ask("POST", url, key=self._key, json={}, headers=bare)
+        except (ProviderUnavailable, AccountRefused) as error:
+            log.warning("payment_page_not_cancelled", reason=error.code)
+            return False
+        return "canceled_at" in answer.body or "already cancel" in _error_messages(answer).lower()
 
     async def refund(
         self, reference: str, amount: Money, *, key: str, reason: str, provider_id: str = ""
     ) -> TransactionStatus:
         body = {"refund_key": key, "amount": amount.amount, "reason": reason[:255]}
-        code, said = await self._core_api("POST", reference, "refund", body)
+        code, said = await self._core_api("POST", provider_id or reference, "refund", body)
         if code == _NO_FUNDS:
             raise ProviderUnavailable("the account does not hold enough to refund this now")
         if code >= 400:
             raise ProviderRefused(reason=read_text(said, "status_message") or f"status {code}")
-        return await self.check_transaction_status(reference)
+        return await self.check_transaction_status(reference, provider_id)
 
     def is_genuine(self, headers: Mapping[str, str], body: bytes) -> bool:
         return is_signed(body, *self._signature_keys)
@@ -122,15 +151,15 @@ class MidtransClient:
     def parse_notification(self, headers: Mapping[str, str], body: bytes) -> Notification:
         return read_notification(body)
 
-    async def _end(self, reference: str, how: str) -> TransactionStatus:
+    async def _end(self, reference: str, provider_id: str, how: str) -> TransactionStatus:
         """Whatever is answered (407 is usual, 412 says that it is too late), the status tells."""
-        await self._core_api("POST", reference, how)
-        return await self.check_transaction_status(reference)
+        await self._core_api("POST", provider_id or reference, how)
+        return await self.check_transaction_status(reference, provider_id)
 
     async def _core_api(
-        self, method: str, reference: str, action: str, json: object = None
+        self, method: str, payment: str, action: str, json: object = None
     ) -> tuple[int, dict[str, Any]]:
-        url = f"{self._core}/v2/{quote(reference, safe='')}/{action}"
+        url = f"{self._core}/v2/{quote(payment, safe='')}/{action}"
         answer = await self._http.ask(method, url, key=self._key, json=json)
         written = read_text(answer.body, "status_code")
         code = int(written) if re.fullmatch("[0-9]{3}", written) else answer.status
@@ -140,8 +169,13 @@ class MidtransClient:
         return code, answer.body
 
 
+def _error_messages(answer: Answer) -> str:
+    messages = answer.body.get("error_messages")
+    return "; ".join(map(str, messages)) if isinstance(messages, list) else ""
+
+
 def _page(page: PaymentPage) -> dict[str, Any]:
-    if page.amount.currency != "IDR":
+    if page.amount.currency != CURRENCY:
         raise ProviderRefused("Midtrans takes rupiah only", reason="currency")
     # the page's own clock starts when the call arrives
     lives = page.closes_at - page.opens_at - TIMEOUT
@@ -155,6 +189,7 @@ def _page(page: PaymentPage) -> dict[str, Any]:
         "expiry": {"start_time": f"{opens_at} +0700", "unit": "minute", "duration": minutes},
         "page_expiry": {"unit": "minute", "duration": minutes},
         "credit_card": {"secure": True},
+        REFERENCE_FIELD: page.reference,
     }
     if page.return_url:
         body["callbacks"] = {"finish": page.return_url}

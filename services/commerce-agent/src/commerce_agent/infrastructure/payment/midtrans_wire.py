@@ -16,15 +16,25 @@ from commerce_agent.application.ports.payment_gateway import (
 )
 from commerce_agent.infrastructure.payment.wire import (
     read_event,
+    read_id,
     read_money,
+    read_nested,
     read_object,
     read_reference,
     read_text,
 )
+from shared.kernel.money import Money
 
 JAKARTA: Final = timezone(timedelta(hours=7))
 """Its times have no offset and mean this one."""
 TIME: Final = "%Y-%m-%d %H:%M:%S"
+CURRENCY: Final = "IDR"
+"""Pages are made in rupiah only, and some answers leave the currency out."""
+REFERENCE_FIELD: Final = "custom_field1"
+"""Repeats our reference: the status of a DANA payment may have its own id in ``order_id``."""
+
+_DASHBOARD_TEST_PREFIX: Final = "payment_notif_test_"
+_SETTLED: Final = ("settlement", "capture")
 
 _STATES: Final[Mapping[str, TransactionState]] = {
     "authorize": TransactionState.PENDING,
@@ -62,21 +72,36 @@ def is_signed(body: bytes, *keys: str) -> bool:
 def read_notification(body: bytes) -> Notification:
     """What it is about. Raises `ProviderRefused` where that is nothing."""
     said = read_event(body)
-    return Notification(read_reference(said, "order_id"), read_text(said, "transaction_id"))
+    transaction_id = read_id(said, "transaction_id")
+    reference = read_reference(said, "order_id", allow_foreign=bool(transaction_id))
+    is_test = reference.startswith(_DASHBOARD_TEST_PREFIX)
+    return Notification(
+        reference,
+        transaction_id,
+        transaction_id=transaction_id,
+        reports_settlement=_state(said) is TransactionState.PAID and not is_test,
+    )
 
 
 def read_status(said: dict[str, Any], *, is_production: bool) -> TransactionStatus:
     """A status answer that found a payment."""
-    asked = read_money(read_text(said, "gross_amount"), read_text(said, "currency"))
+    currency = read_text(said, "currency") or CURRENCY
+    gross = read_money(read_text(said, "gross_amount"), currency)
+    if gross is not None and gross.amount <= 0:
+        gross = None
+    fee = _customer_fee(said, gross) if gross else None
+    asked = Money(gross.amount - fee.amount, gross.currency) if gross and fee else gross
     state = _state(said)
-    refunded = read_money(read_text(said, "refund_amount"), read_text(said, "currency"))
+    refunded = _refunded(said, currency)
     if refunded is None and state is TransactionState.REFUNDED:
         refunded = asked
     return TransactionStatus(
-        reference=read_text(said, "order_id"),
+        reference=_reference(said),
         state=state,
         amount=asked,
+        customer_fee=fee,
         refunded=refunded,
+        unreadable=_unreadable(said),
         provider_id=read_text(said, "transaction_id"),
         method=_method(said),
         is_production=is_production,
@@ -89,7 +114,7 @@ def read_status(said: dict[str, Any], *, is_production: bool) -> TransactionStat
 
 def _state(said: dict[str, Any]) -> TransactionState:
     status = read_text(said, "transaction_status")
-    if status not in ("settlement", "capture"):
+    if status not in _SETTLED:
         return _STATES.get(status, TransactionState.PENDING)
     if read_text(said, "status_code") != "200":
         return TransactionState.PENDING
@@ -101,6 +126,52 @@ def _state(said: dict[str, Any]) -> TransactionState:
         case "deny":
             return TransactionState.FAILED
     return TransactionState.PENDING  # a card that somebody has to look at
+
+
+def _reference(said: dict[str, Any]) -> str:
+    order_id = read_text(said, "order_id")
+    if order_id == read_text(said, "transaction_id"):
+        return read_text(said, REFERENCE_FIELD) or order_id
+    return order_id
+
+
+def _customer_fee(said: dict[str, Any], gross: Money) -> Money | None:
+    """Return the fee that Midtrans added to the bill, if its breakdown adds up."""
+    # The documentation has the breakdown at the top level; real answers have it in metadata.
+    breakdown = read_nested(said, "metadata", "extra_info", "gross_amount_info") or read_nested(
+        said, "extra_info", "gross_amount_info"
+    )
+    original = read_money(read_text(breakdown, "original_amount"), gross.currency)
+    stated = read_money(read_text(breakdown, "customer_imposed_payment_fee"), gross.currency)
+    fee = stated if original is None else Money(gross.amount - original.amount, gross.currency)
+    if fee is None or stated not in (None, fee) or not 0 < fee.amount < gross.amount:
+        return None
+    return fee
+
+
+def _refunded(said: dict[str, Any], currency: str) -> Money | None:
+    """Return the total of all refunds; without one, the sum of a complete list of them."""
+    total = read_money(read_text(said, "refund_amount"), currency)
+    listed = said.get("refunds")
+    if total is not None or not isinstance(listed, list) or not listed:
+        return total
+    total = Money(0, currency)
+    for refund in listed:
+        written = read_text(refund, "refund_amount") if isinstance(refund, dict) else ""
+        amount = read_money(written, currency)
+        if amount is None:
+            return None
+        total = Money(total.amount + amount.amount, amount.currency)
+    return total
+
+
+def _unreadable(said: dict[str, Any]) -> str:
+    status = read_text(said, "transaction_status")
+    if status not in (*_STATES, *_SETTLED):
+        return f"Midtrans sent an unknown transaction_status: {status}."
+    if status == "settlement" and read_text(said, "status_code") != "200":
+        return "Midtrans sent a settlement whose status_code is not 200."
+    return ""
 
 
 def _method(said: dict[str, Any]) -> str:

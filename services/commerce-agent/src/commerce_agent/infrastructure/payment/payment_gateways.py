@@ -2,8 +2,9 @@
 
 from dataclasses import dataclass
 from typing import assert_never
+from urllib.parse import urlsplit
 
-from commerce_agent.application.ports.payment_accounts import AccountKeys
+from commerce_agent.application.ports.payment_accounts import AccountKeys, webhook_path
 from commerce_agent.application.ports.payment_gateway import PaymentGateway
 from commerce_agent.application.ports.sandbox_payments import SandboxPayments
 from commerce_agent.application.services.payment_account_service import PaymentAccountService
@@ -15,6 +16,12 @@ from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.sandbox_client import SandboxClient
 from commerce_agent.infrastructure.payment.xendit_client import XenditClient
 from shared.kernel.ids import TenantId
+
+
+def _is_public_https(url: str) -> bool:
+    """Midtrans delivers to HTTPS on the standard port only."""
+    parts = urlsplit(url)
+    return parts.scheme == "https" and parts.port in (None, 443) and "." in (parts.hostname or "")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -29,6 +36,15 @@ class PaymentProviders:
     xendit_server: str | None = None
     """Servers that take the place of the providers' own."""
 
+    def _midtrans_notification_url(self, account: AccountKeys) -> str | None:
+        """Return the account's webhook URL, unless Midtrans could not deliver to it.
+
+        An internal address must not replace the dashboard's, which may lead here through a tunnel.
+        """
+        if not self.base_url or not (self.midtrans_server or _is_public_https(self.base_url)):
+            return None
+        return self.base_url + webhook_path(account.provider, account.tenant_id, account.account_id)
+
     def connect(self, account: AccountKeys) -> PaymentGateway:
         """Ask with this account's keys. A new provider is one case more: where its name has none,
         the type checker points here."""
@@ -40,6 +56,7 @@ class PaymentProviders:
                     signature_key=account.webhook_secret,
                     is_production=account.is_production,
                     server=self.midtrans_server,
+                    notification_url=self._midtrans_notification_url(account),
                 )
             case PaymentProvider.XENDIT:
                 return XenditClient(

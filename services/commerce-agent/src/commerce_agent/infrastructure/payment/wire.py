@@ -10,6 +10,10 @@ from commerce_agent.domain.value_objects.currency import UnknownCurrency, curren
 from shared.kernel.money import Money
 
 _REFERENCE = re.compile(r"[A-Za-z0-9-]{1,50}")
+_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.:~=+-]{0,127}")
+_UNSTORABLE = re.compile(r"[\x00\ud800-\udfff]")
+"""JSON can hold these characters, and PostgreSQL cannot."""
+_MAX_FOREIGN_REFERENCE_LENGTH = 255
 _MOST = Decimal(10**18)
 
 
@@ -40,13 +44,32 @@ def read_event(body: bytes) -> dict[str, Any]:
 def read_text(body: dict[str, Any], name: str) -> str:
     """A field that should be text; whatever else it is reads as nothing."""
     value = body.get(name)
-    return value if isinstance(value, str) else ""
+    return _UNSTORABLE.sub("\N{REPLACEMENT CHARACTER}", value) if isinstance(value, str) else ""
 
 
-def read_reference(body: dict[str, Any], name: str) -> str:
-    """One of our references. Raises `ProviderRefused` for what cannot be one."""
+def read_nested(body: dict[str, Any], *path: str) -> dict[str, Any]:
+    """Return the object at this path, or an empty one."""
+    for name in path:
+        inner = body.get(name)
+        body = inner if isinstance(inner, dict) else {}
+    return body
+
+
+def read_id(body: dict[str, Any], name: str) -> str:
+    """Return a provider's id that is safe to store and to put into a URL, or an empty string."""
+    value = read_text(body, name)
+    return value if _ID.fullmatch(value) else ""
+
+
+def read_reference(body: dict[str, Any], name: str, *, allow_foreign: bool = False) -> str:
+    """Return one of our references. Raises `ProviderRefused` for what cannot be one.
+
+    ``allow_foreign`` also accepts what another system that uses the same account, such as a till
+    or a website, may call a payment.
+    """
     reference = read_text(body, name)
-    if not _REFERENCE.fullmatch(reference):
+    is_foreign = reference.isprintable() and 0 < len(reference) <= _MAX_FOREIGN_REFERENCE_LENGTH
+    if not (_REFERENCE.fullmatch(reference) or (allow_foreign and is_foreign)):
         raise ProviderRefused("this names no payment", reason=f"no {name}")
     return reference
 

@@ -1,16 +1,16 @@
 """Attempts to pay, their ledger, and what providers said of them, in SQL."""
 
+import json
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-import orjson
-from sqlalchemy import func, insert, select
+from sqlalchemy import Select, func, insert, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.payment_gateway import TransactionStatus
 from commerce_agent.application.ports.payment_record import Question
-from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
+from commerce_agent.domain.entities.payment import Payment, PaymentNotFound, ReportedSettlement
 from commerce_agent.domain.value_objects.balance import Balance, Posting
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
@@ -23,6 +23,10 @@ from commerce_agent.infrastructure.persistence.payment_tables import (
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
+
+_LOCK_TRANSACTION = text(
+    "SELECT pg_advisory_xact_lock(hashtextextended('transaction ' || :tenant || ' ' || :id, 0))"
+)
 
 
 class SqlPaymentRepository:
@@ -50,6 +54,9 @@ class SqlPaymentRepository:
         if account_id is not None:
             which &= payments.c.account_id == account_id
         return next(iter(await self._select(which)), None)
+
+    async def find_by_provider_id(self, provider_id: str) -> Payment | None:
+        return next(iter(await self._select(payments.c.provider_id == provider_id)), None)
 
     async def of_order(self, order_id: OrderId) -> Sequence[Payment]:
         return await self._select(payments.c.order_id == order_id)
@@ -144,9 +151,36 @@ class SqlPaymentRecord:
                 refunded=answer.refunded.amount if answer.refunded else None,
                 provider_id=answer.provider_id,
                 is_production=answer.is_production,
+                is_reference_inferred=answer.is_reference_inferred,
                 # as text: JSONB would refuse characters that JSON may hold
-                raw=orjson.dumps(answer.raw, default=str).decode(),
+                raw=json.dumps(answer.raw, default=str, separators=(",", ":")),
             )
+        )
+
+    async def belongs_to_another(
+        self, transaction_id: str, payment_id: PaymentId, *, only_inferred: bool = False
+    ) -> bool:
+        names = {"tenant": str(self._tenant_id), "id": transaction_id}
+        await self._connection.execute(_LOCK_TRANSACTION, names)
+        query = self._owner(transaction_id).where(payments.c.id != payment_id)
+        if only_inferred:
+            query = query.where(payment_events.c.is_reference_inferred)
+        return await self._connection.scalar(query) is not None
+
+    async def find_payment_id(self, provider_id: str) -> PaymentId | None:
+        found = await self._connection.scalar(self._owner(provider_id))
+        return None if found is None else PaymentId(found)
+
+    def _owner(self, provider_id: str) -> Select[Any]:
+        return (
+            select(payments.c.id)
+            .join(payment_events)
+            .where(
+                payment_events.c.tenant_id == self._tenant_id,
+                payment_events.c.provider_id == provider_id,
+                payment_events.c.reference == payments.c.reference,
+            )
+            .limit(1)
         )
 
 
@@ -158,6 +192,11 @@ def _to_row(payment: Payment) -> Row:
         "check_at": payment.check_at,
         "url": payment.url,
         "provider_id": payment.provider_id,
+        "page_token": payment.page_token,
+        "transaction_ids": list(payment.transaction_ids),
+        "unconfirmed_id": payment.unconfirmed.provider_id if payment.unconfirmed else "",
+        "unconfirmed_at": payment.unconfirmed.at if payment.unconfirmed else None,
+        "customer_fee": payment.customer_fee,
         "method": payment.method,
         "paid_ids": list(payment.paid_ids),
         "paid_currency": balance.currency,
@@ -189,6 +228,11 @@ def to_payment(row: Mapping[Any, Any]) -> Payment:
         check_at=row["check_at"],
         url=row["url"],
         provider_id=row["provider_id"],
+        page_token=row["page_token"],
+        transaction_ids=tuple(row["transaction_ids"]),
+        unconfirmed=row["unconfirmed_at"]
+        and ReportedSettlement(row["unconfirmed_id"], row["unconfirmed_at"]),
+        customer_fee=row["customer_fee"],
         method=row["method"],
         paid_ids=tuple(row["paid_ids"]),
         balance=Balance(

@@ -78,6 +78,11 @@ payments = Table(
     Column("refund_actor", Text, nullable=False, server_default=""),
     Column("refund_reason", Text, nullable=False, server_default=""),
     Column("refunds_dropped", Integer, nullable=False, server_default="0"),
+    Column("page_token", Text, nullable=False, server_default=""),
+    Column("transaction_ids", JSONB, nullable=False, server_default=text("'[]'")),
+    Column("unconfirmed_id", Text, nullable=False, server_default=""),
+    moment("unconfirmed_at"),
+    Column("customer_fee", BigInteger, nullable=False, server_default="0"),
     Column("version", Integer, nullable=False, server_default="1"),
     moment("created_at", now=True),
     moment("updated_at", now=True),
@@ -110,6 +115,7 @@ payments = Table(
     ),
     Index("ix_payments_order", "tenant_id", "order_id"),
     Index("ix_payments_account", "tenant_id", "account_id"),
+    Index("ix_payments_provider_id", "tenant_id", "provider_id"),
     Index("ix_payments_checks", "check_at", postgresql_where=text("check_at is not null")),
     Index("ix_payments_created", "created_at"),
 )
@@ -132,10 +138,12 @@ payment_events = Table(
     Column("provider_id", Text, nullable=False),
     Column("is_production", Boolean, nullable=False),
     Column("raw", Text, nullable=False),
+    Column("is_reference_inferred", Boolean, nullable=False, server_default=text("false")),
     moment("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "payment_id"], ["payments.tenant_id", "payments.id"]),
     Index("ix_payment_events_payment", "tenant_id", "payment_id"),
+    Index("ix_payment_events_provider_id", "tenant_id", "provider_id"),
 )
 """What providers answered when we asked. Rows are only added."""
 

@@ -40,6 +40,12 @@ class PaymentAnswer(Answer):
     received: MoneyAmount
     refunded: MoneyAmount
     unapplied: MoneyAmount = Field(description="Money that pays for nothing: refund it.")
+    customer_fee: MoneyAmount = Field(
+        description="The provider's fee that the customer paid on top of `received`."
+    )
+    is_unconfirmed: bool = Field(
+        description="The provider reported a payment that its status has not confirmed."
+    )
     created_at: datetime
     closes_at: datetime
 
@@ -50,13 +56,16 @@ class PaymentAnswer(Answer):
         def money(amount: int) -> MoneyAmount:
             return MoneyAmount.model_validate(Money(amount, balance.currency))
 
+        amounts = ("amount", "received", "refunded", "unapplied", "customer_fee")
         return cls(
-            **read(payment, cls, but=("amount", "url", "received", "refunded", "unapplied")),
+            **read(payment, cls, but=(*amounts, "url", "is_unconfirmed")),
             amount=MoneyAmount.model_validate(payment.amount),
             url=payment.url if payment.status is PaymentStatus.OPEN else None,
             received=money(balance.captured),
             refunded=money(balance.refunded),
             unapplied=money(balance.unapplied),
+            customer_fee=money(payment.customer_fee),
+            is_unconfirmed=payment.unconfirmed is not None,
         )
 
 

@@ -1,0 +1,80 @@
+"""A shop whose payments go over HTTP to a fake provider."""
+
+from collections.abc import AsyncIterator
+from contextlib import aclosing, asynccontextmanager
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any, Generic, TypeVar, cast
+
+from commerce_agent.application.services.payment_account_service import PaymentAccountService
+from commerce_agent.application.services.payment_news import PaymentNews
+from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.infrastructure.payment.payment_gateways import (
+    PaymentProviders,
+    StoredPaymentGateways,
+)
+from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
+from commerce_agent.infrastructure.payment.sandbox_payments import SqlSandboxPayments
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.inbox import InboxEvent, InboxWriter
+from shared.kernel.clock import utc_now
+from shared.security.crypto import KeyRing
+from tests.integration.commerce_agent.payments.conftest import Till
+from tests.support import rows
+from tests.support.fake_provider import FakeProvider
+from tests.support.fake_xendit import FakeXendit
+
+F = TypeVar("F", bound=FakeProvider)
+
+
+@dataclass
+class WiredShop(Generic[F]):
+    till: Till
+    fake: F
+
+    async def receive(self, webhook: tuple[dict[str, str], bytes]) -> None:
+        """Store a webhook as the gateway does, and run the worker."""
+        headers, body = webhook
+        account = self.till.account
+        async with InboxWriter(self.till.database) as inbox:
+            await inbox.accept(
+                InboxEvent(account.tenant_id, account.provider, account.id, body, headers)
+            )
+        await self.till.work()
+
+    async def notify(self, reference: str, /, **changes: Any) -> None:
+        await self.receive(self.fake.webhook(reference, **changes))
+
+    async def wait(self, **time: float) -> None:
+        """Let time pass, and run the worker."""
+        await self.till.later(**time)
+        await self.till.work()
+
+
+@asynccontextmanager
+async def wire(till: Till, fake: F) -> AsyncIterator[WiredShop[F]]:
+    """Start the fake, and make an account there the shop's default."""
+    uow = partial(SqlUnitOfWork, till.database)
+    accounts = PaymentAccountService(uow, KeyRing(rows.MASTER_KEY), utc_now)
+    token = fake.token if isinstance(fake, FakeXendit) else None
+    account = await accounts.create(
+        till.tenant_id,
+        provider=PaymentProvider.XENDIT if token else PaymentProvider.MIDTRANS,
+        name="Toko",
+        is_production=False,
+        secret_key=fake.key,
+        webhook_secret=token,
+        is_default=True,
+    )
+    async with fake, aclosing(ProviderHttp([fake.host])) as http:
+        providers = PaymentProviders(
+            http=http,
+            sandbox=SqlSandboxPayments(till.database),
+            base_url="https://toko.test",
+            midtrans_server=fake.url,
+            xendit_server=fake.url,
+        )
+        gateways = StoredPaymentGateways(accounts=accounts, providers=providers, has_sandbox=False)
+        wired = replace(till, account=account, gateways=cast(Any, gateways))
+        wired.handlers[f"inbox.{account.provider}"] = PaymentNews(uow, gateways).handle
+        yield WiredShop(wired, fake)
