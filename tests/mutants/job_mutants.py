@@ -156,8 +156,8 @@ JOBS = (
         name="answers-without-bounds",
         breaks="a tenant's own server fills the memory of the worker that all share",
         file=f"{WORKER}/infrastructure/llm/bounded_transport.py",
-        old="_judged(await answer.read(DOCUMENT_BYTES + 1))",
-        new="await answer.read(2**40)",
+        old="        response.stream = _Body(response.stream, _reading(request, response))\n",
+        new="",
         tests=(
             "tests/integration/llm_worker/test_hostile_provider.py"
             "::test_an_answer_of_megabytes_is_not_read",

@@ -6,6 +6,9 @@
 
 Steps are used up in the order of the requests; afterwards ``llm.rule`` answers (it echoes unless
 another is set). Every step may carry a ``delay`` in seconds before its first byte.
+
+``FakeLlm(service=OpenAiReasoning())`` also enforces one provider's documented rules; see
+`tests.support.fake_llm_services`.
 """
 
 import asyncio
@@ -17,6 +20,8 @@ from dataclasses import dataclass, field
 from types import TracebackType
 from typing import Any, Self
 
+from tests.support.fake_llm_responses import as_response, response_events
+from tests.support.fake_llm_services import Refusal, Service
 from tests.support.ports import free_port
 
 Json = dict[str, Any]
@@ -37,6 +42,8 @@ class Say(Step):
     reasoning: str | None = field(default=None, kw_only=True)
     finish: str = field(default="stop", kw_only=True)
     usage: bool = field(default=True, kw_only=True)
+    cached: int = field(default=0, kw_only=True)
+    """Tokens of the prompt that were read from the provider's cache."""
 
 
 @dataclass(frozen=True, init=False)
@@ -58,7 +65,7 @@ class Fault(Step):
 
     status: int
     headers: Mapping[str, str] = field(default_factory=dict)
-    message: str = field(default="scripted fault", kw_only=True)
+    message: str = field(default="scripted fault of the model", kw_only=True)
     code: str | None = field(default=None, kw_only=True)
 
 
@@ -98,7 +105,7 @@ class LlmRequest:
     """One line of the ledger."""
 
     api: str
-    """``openai`` or ``anthropic``."""
+    """``openai`` (chat completions), ``responses`` or ``anthropic``."""
     path: str
     headers: Mapping[str, str]
     """Names in lower case."""
@@ -119,9 +126,37 @@ class LlmRequest:
         return [tool.get("name") or tool["function"]["name"] for tool in self.body.get("tools", ())]
 
     @property
+    def messages(self) -> list[Json]:
+        """The messages, or the items of the Responses API."""
+        return self.body.get("messages") or self.body.get("input") or []
+
+    @property
+    def tool_results(self) -> list[str]:
+        """The results of tool calls since the user last spoke, in any API's format."""
+        results: list[str] = []
+        for message in self.messages:
+            content = message.get("content")
+            if message.get("type") == "function_call_output":
+                results.append(message["output"])
+            elif message.get("role") == "tool":
+                results.append(content)
+            elif message.get("role") == "user" and _text(content):
+                results.clear()
+            elif message.get("role") == "user":
+                results += [block["content"] for block in content if "tool_use_id" in block]
+        return results
+
+    @property
+    def answer_schema(self) -> Json | None:
+        """The JSON schema that the answer must follow, in any API's format."""
+        body = self.body
+        form = (body.get("text") or body.get("output_config") or {}).get("format")
+        return (form or body.get("response_format", {}).get("json_schema", {})).get("schema")
+
+    @property
     def last_user_text(self) -> str:
-        for message in reversed(self.body.get("messages", ())):
-            if message["role"] == "user" and (text := _text(message["content"])):
+        for message in reversed(self.messages):
+            if message.get("role") == "user" and (text := _text(message["content"])):
                 return text
         return ""
 
@@ -137,8 +172,11 @@ def echo(request: LlmRequest) -> Step:
 class FakeLlm:
     """The server. ``rule`` answers whenever the script is used up."""
 
-    def __init__(self, rule: Rule = echo) -> None:
+    def __init__(self, rule: Rule = echo, *, service: Service | None = None) -> None:
         self.rule = rule
+        self.service = service or Service()
+        self.refusals: list[str] = []
+        """Why the service refused requests; those are in ``requests`` too."""
         self.requests: list[LlmRequest] = []
         self.connections = 0
         self.models = ["fake-model"]
@@ -168,11 +206,12 @@ class FakeLlm:
         """Forget every request and what was scripted; the address stays."""
         self.rule = rule
         self.requests.clear()
+        self.refusals.clear()
         self._steps.clear()
 
     @property
     def openai_url(self) -> str:
-        return f"http://127.0.0.1:{self.port}/v1"
+        return f"http://127.0.0.1:{self.port}{self.service.prefix}"
 
     @property
     def anthropic_url(self) -> str:
@@ -218,13 +257,23 @@ class FakeLlm:
                 {"id": m, "object": "model", "created": 1, "owned_by": "x"} for m in self.models
             ]
             return await _send(writer, 200, {"object": "list", "data": data})
-        api = {"/v1/chat/completions": "openai", "/v1/messages": "anthropic"}.get(path)
-        if method != "POST" or api is None:
+        api = {
+            f"{self.service.prefix}/chat/completions": "openai",
+            f"{self.service.prefix}/responses": "responses",
+            "/v1/messages": "anthropic",
+        }.get(path)
+        if method != "POST" or api not in self.service.apis:
+            self.refusals.append(f"no such route: {path}")
             return await _send(writer, 404, _error("openai", 404, "no such route", None))
         request = LlmRequest(
             api=api, path=path, headers=headers, body=json.loads(body), connection=connection
         )
         self.requests.append(request)
+        try:
+            self.service.check(request)
+        except Refusal as refusal:
+            self.refusals.append(str(refusal))
+            return await _send(writer, refusal.status, refusal.body)
         step = self._steps.popleft() if self._steps else self.rule(request)
         return await self._answer(writer, request, Say(step) if isinstance(step, str) else step)
 
@@ -244,13 +293,15 @@ class FakeLlm:
                 return False
             case Drip(text=text, seconds=seconds):
                 return await self._drip(writer, request, text, seconds)
+        whole = _body(request, step)
+        self.service.complete(request, whole)
         if request.stream:
             await _begin_stream(writer)
-            async for piece in _events(request, step):
+            async for piece in _events(request, whole):
                 await _chunk(writer, piece)
             await _chunk(writer, b"")
             return True
-        return await _send(writer, 200, _body(request, step))
+        return await _send(writer, 200, whole)
 
     async def _break_off(
         self, writer: asyncio.StreamWriter, request: LlmRequest, text: str, chunks: int
@@ -258,7 +309,7 @@ class FakeLlm:
         if request.stream:
             await _begin_stream(writer)
             sent = 0
-            async for piece in _events(request, Say(text)):
+            async for piece in _events(request, _body(request, Say(text))):
                 if sent == chunks:
                     break
                 await _chunk(writer, piece)
@@ -274,7 +325,7 @@ class FakeLlm:
     ) -> bool:
         if request.stream:
             await _begin_stream(writer)
-            pieces = [piece async for piece in _events(request, Say(text))]
+            pieces = [piece async for piece in _events(request, _body(request, Say(text)))]
             for piece in pieces:
                 for byte in piece:
                     await _chunk(writer, bytes([byte]))
@@ -297,7 +348,7 @@ _USAGE = (19, 10)
 def _text(content: Any) -> str:
     if isinstance(content, str):
         return content
-    return "".join(part.get("text", "") for part in content or () if part.get("type") == "text")
+    return "".join(part.get("text", "") for part in content or ())
 
 
 def _arguments(args: Any) -> str:
@@ -305,9 +356,10 @@ def _arguments(args: Any) -> str:
 
 
 def _body(request: LlmRequest, step: Step) -> Json:
-    return (
-        _openai_body(request, step) if request.api == "openai" else _anthropic_body(request, step)
-    )
+    if request.api == "anthropic":
+        return _anthropic_body(request, step)
+    completion = _openai_body(request, step)
+    return as_response(completion) if request.api == "responses" else completion
 
 
 def _openai_body(request: LlmRequest, step: Step) -> Json:
@@ -341,13 +393,14 @@ def _openai_body(request: LlmRequest, step: Step) -> Json:
             "prompt_tokens": prompt,
             "completion_tokens": answer,
             "total_tokens": prompt + answer,
+            "prompt_tokens_details": {"cached_tokens": getattr(step, "cached", 0)},
         }
     return body
 
 
 def _anthropic_body(request: LlmRequest, step: Step) -> Json:
     content: list[Json] = []
-    stop = "end_turn"
+    stop, cached = "end_turn", getattr(step, "cached", 0)
     if isinstance(step, Say):
         if step.reasoning is not None:
             content.append({"type": "thinking", "thinking": step.reasoning, "signature": "x"})
@@ -371,19 +424,27 @@ def _anthropic_body(request: LlmRequest, step: Step) -> Json:
         "content": content,
         "stop_reason": stop,
         "stop_sequence": None,
-        "usage": {"input_tokens": _USAGE[0], "output_tokens": _USAGE[1]},
+        "usage": {
+            "input_tokens": _USAGE[0] - cached,
+            "cache_read_input_tokens": cached,
+            "output_tokens": _USAGE[1],
+        },
     }
 
 
-async def _events(request: LlmRequest, step: Step) -> AsyncIterator[bytes]:
-    source = _openai_events if request.api == "openai" else _anthropic_events
-    for event in source(request, step):
+async def _events(request: LlmRequest, whole: Json) -> AsyncIterator[bytes]:
+    if request.api == "openai":
+        events = _openai_events(request, whole)
+    else:
+        is_anthropic = request.api == "anthropic"
+        named = _anthropic_events(whole) if is_anthropic else response_events(whole, _pieces)
+        events = [f"event: {e['type']}\ndata: {json.dumps(e)}\n\n".encode() for e in named]
+    for event in events:
         yield event
         await asyncio.sleep(0)  # pieces leave in packets of their own, as from a real model
 
 
-def _openai_events(request: LlmRequest, step: Step) -> list[bytes]:
-    whole = _openai_body(request, step)
+def _openai_events(request: LlmRequest, whole: Json) -> list[bytes]:
     choice = whole["choices"][0]
     message = choice["message"]
     deltas: list[Json] = [{"role": "assistant", "content": ""}]
@@ -412,8 +473,7 @@ def _openai_events(request: LlmRequest, step: Step) -> list[bytes]:
     return events
 
 
-def _anthropic_events(request: LlmRequest, step: Step) -> list[bytes]:
-    whole = _anthropic_body(request, step)
+def _anthropic_events(whole: Json) -> list[Json]:
     events: list[Json] = [
         {
             "type": "message_start",
@@ -453,7 +513,7 @@ def _anthropic_events(request: LlmRequest, step: Step) -> list[bytes]:
         }
     )
     events.append({"type": "message_stop"})
-    return [f"event: {e['type']}\ndata: {json.dumps(e)}\n\n".encode() for e in events]
+    return events
 
 
 def _pieces(text: str) -> list[str]:

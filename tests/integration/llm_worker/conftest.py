@@ -1,4 +1,4 @@
-"""Model servers over real HTTP, in both shapes."""
+"""Model servers over real HTTP, in the shape of each adapter."""
 
 from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
@@ -13,6 +13,7 @@ from pydantic import SecretStr
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
@@ -21,6 +22,12 @@ from shared.security.outbound import safe_transport
 from tests.support.fake_llm import FakeLlm
 
 KEY = "sk-canary-4711"
+ADAPTERS = {
+    "openai": ProviderType.OPENAI_COMPATIBLE,
+    "responses": ProviderType.OPENAI,
+    "anthropic": ProviderType.ANTHROPIC,
+}
+"""By the name of the API in the fake's ledger."""
 
 SEARCH = {
     "type": "function",
@@ -56,20 +63,22 @@ class Provider:
     shape: str
 
     def config(self, **changes: Any) -> LLMConfig:
-        is_openai = self.shape == "openai"
+        is_openai = self.shape != "anthropic"
         values: dict[str, Any] = {
             "name": f"fake-{self.shape}",
             "tenant_id": TenantId(uuid4()),
-            "provider": ProviderType.OPENAI_COMPATIBLE if is_openai else ProviderType.ANTHROPIC,
+            "provider": ADAPTERS[self.shape],
             "base_url": self.llm.openai_url if is_openai else self.llm.anthropic_url,
             "model": ModelName("fake-model"),
+            # away from OpenAI's address, the preset selects the Responses API for any model name
+            "preset": Preset.AZURE if self.shape == "responses" else None,
             "api_key": ApiKey(KEY),
             "timeout": timedelta(seconds=5),
         }
         return LLMConfig(**{**values, **changes})
 
 
-@pytest.fixture(params=["openai", "anthropic"])
+@pytest.fixture(params=ADAPTERS)
 def shape(request: pytest.FixtureRequest) -> str:
     return str(request.param)
 

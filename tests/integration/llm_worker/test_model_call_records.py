@@ -179,28 +179,21 @@ async def test_a_form_has_to_be_filled_in(ask: Asking, provider: Provider, must_
     provider.llm.script(CallTools(("search_products", {"query": "kopi"})))
     await ask(provider.config(), tools=[SEARCH], must_call=must_call)
     choice = provider.llm.requests[0].body.get("tool_choice")
-    forced = "required" if provider.shape == "openai" else {"type": "any"}
+    forced = "required" if provider.shape != "anthropic" else {"type": "any"}
     assert choice == (forced if must_call else None)
 
 
 async def test_a_provider_is_held_to_the_schema_of_an_answer(
     ask: Asking, provider: Provider
 ) -> None:
-    """Where its API knows no such thing, the form is a tool that has to be called."""
     filled = '{"query": "kopi"}'
-    is_openai = provider.shape == "openai"
-    provider.llm.script(filled if is_openai else CallTools(("search_products", {"query": "kopi"})))
+    provider.llm.script(filled)
     reply = await ask(provider.config(), tools=[SEARCH], must_call=True, by_schema=True)
 
     [request] = provider.llm.requests
-    if is_openai:
-        assert reply.answer.text == filled
-        form = request.body["response_format"]["json_schema"]
-        assert (form["name"], list(form["schema"]["properties"])) == ("search_products", ["query"])
-        assert "tools" not in request.body
-    else:
-        assert reply.answer.tool_calls[0].args == {"query": "kopi"}
-        assert request.body["tool_choice"] == {"type": "any"}
+    assert reply.answer.text == filled
+    assert list(request.answer_schema["properties"]) == ["query"]
+    assert "tools" not in request.body
 
 
 @pytest.mark.parametrize(("least", "answers"), [(1, True), (3, False)])

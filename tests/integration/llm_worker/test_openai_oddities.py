@@ -3,9 +3,8 @@
 from typing import Any
 
 import pytest
-from langchain_core.messages import HumanMessage, SystemMessage
+from langchain_core.messages import HumanMessage
 
-from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.infrastructure.llm import errors
 from llm_worker.infrastructure.llm.answers import Answer, read_answer
 from llm_worker.infrastructure.llm.errors import as_platform_error
@@ -156,18 +155,3 @@ async def test_fifty_calls_are_read(factory: LLMFactory, provider: Provider) -> 
 async def test_half_a_megabyte_is_cut(factory: LLMFactory, provider: Provider) -> None:
     provider.llm.script(Say("kopi " * 100_000))
     assert len((await ask(factory, provider)).text) <= 100_000
-
-
-@pytest.mark.parametrize("name", ["fake-model", "o3-mini"])
-async def test_a_plain_question_goes_out_as_langchain_would_write_it(
-    factory: LLMFactory, provider: Provider, name: str
-) -> None:
-    model: Any = factory.create(provider.config(model=ModelName(name)))
-    asked = [SystemMessage("Jawab singkat."), *QUESTION]
-    provider.llm.script(Say("Ada."))
-
-    assert (await model.answer(asked)).text == "Ada."
-
-    written = model._get_request_payload(asked)
-    more = written.pop("extra_body")
-    assert [request.body for request in provider.llm.requests] == [written | more]

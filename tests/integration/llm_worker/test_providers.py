@@ -1,19 +1,21 @@
-"""One model call over HTTP, OpenAI- and Anthropic-shaped: what is sent, read and refused."""
+"""The contract of every adapter, over HTTP: what is sent, read and refused."""
 
 import asyncio
-import json
 from contextlib import suppress
 from datetime import timedelta
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from langchain_core.messages import AIMessage, HumanMessage, SystemMessage, ToolMessage
 
+from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.llm import errors
 from llm_worker.infrastructure.llm.answers import read_answer
 from llm_worker.infrastructure.llm.errors import as_platform_error
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
+from llm_worker.infrastructure.llm.prepared import ToolSet
 from shared.kernel.errors import DomainError
 from tests.integration.llm_worker.conftest import KEY, SEARCH, STOCK, Provider
 from tests.support.fake_llm import CallTools, Drip, Fault, Hang, Raw, Reset, Say
@@ -46,16 +48,65 @@ async def test_what_is_sent(factory: LLMFactory, provider: Provider) -> None:
     await factory.create(config).ainvoke(QUESTION)
     (request,) = provider.llm.requests
     assert request.key == KEY
-    assert request.body["model"] == "fake-model"
+    assert (request.api, request.body["model"]) == (provider.shape, str(config.model))
     assert request.body["temperature"] == 0.7
-    assert request.body["max_tokens"] == 321
+    assert request.body.get("max_tokens", request.body.get("max_output_tokens")) == 321
     assert request.last_user_text == "Ada kopi?"
-    if provider.shape == "openai":
-        assert request.body["messages"][0] == {"role": "system", "content": "You are a shop."}
+    if provider.shape != "anthropic":
+        assert (
+            request.messages[0].items() >= {"role": "system", "content": "You are a shop."}.items()
+        )
         assert "openai-organization" not in request.headers
     else:
         assert request.body["system"] == "You are a shop."
         assert request.headers["anthropic-version"]
+
+
+async def test_no_temperature_and_no_effort_are_sent_unless_set(
+    factory: LLMFactory, provider: Provider
+) -> None:
+    await factory.create(provider.config()).ainvoke(QUESTION)
+    assert (
+        provider.llm.requests[0]
+        .body.keys()
+        .isdisjoint({"temperature", "reasoning", "reasoning_effort", "output_config"})
+    )
+
+
+async def test_the_reasoning_effort_is_sent(factory: LLMFactory, provider: Provider) -> None:
+    await factory.create(provider.config(reasoning_effort=ReasoningEffort.HIGH)).ainvoke(QUESTION)
+    name, value = {
+        "openai": ("reasoning_effort", "high"),
+        "responses": ("reasoning", {"effort": "high"}),
+        "anthropic": ("output_config", {"effort": "high"}),
+    }[provider.shape]
+    assert provider.llm.requests[0].body[name] == value
+
+
+@pytest.mark.parametrize("streams", [False, True])
+async def test_cached_tokens_are_counted(
+    factory: LLMFactory, provider: Provider, streams: bool
+) -> None:
+    provider.llm.script(Say("Ada kak!", cached=12))
+    model = factory.prepare(provider.config())
+    usage = (await model.ask(QUESTION, ToolSet(()), Mock() if streams else None)).usage_metadata
+    assert (usage["input_tokens"], usage["input_token_details"]["cache_read"]) == (19, 12)
+
+
+async def test_a_picture_is_sent(factory: LLMFactory, provider: Provider) -> None:
+    address = "data:image/png;base64,aGFsbw=="
+    picture = {"type": "image_url", "image_url": {"url": address}}
+    asked = HumanMessage([{"type": "text", "text": "Ini apa?"}, picture])
+    await factory.create(provider.config()).ainvoke([asked])
+    source = {"type": "base64", "media_type": "image/png", "data": "aGFsbw=="}
+    assert (
+        provider.llm.requests[0].messages[0]["content"][1]
+        == {
+            "openai": picture,
+            "responses": {"type": "input_image", "image_url": address},
+            "anthropic": {"type": "image", "source": source},
+        }[provider.shape]
+    )
 
 
 async def test_parallel_tool_calls(factory: LLMFactory, provider: Provider) -> None:
@@ -77,7 +128,7 @@ async def test_tool_results_go_back(factory: LLMFactory, provider: Provider) -> 
     call = await model.ainvoke(QUESTION)
     result = ToolMessage('{"products": []}', tool_call_id=call.tool_calls[0]["id"])
     assert (await model.ainvoke([*QUESTION, call, result])).text == "Ada."
-    assert '{\\"products\\": []}' in json.dumps(provider.llm.requests[1].body["messages"])
+    assert provider.llm.requests[1].tool_results == ['{"products": []}']
 
 
 async def test_a_stream_of_text_adds_up(factory: LLMFactory, provider: Provider) -> None:
@@ -239,7 +290,7 @@ async def test_the_key_is_in_no_repr(factory: LLMFactory, provider: Provider) ->
         await model.ainvoke(QUESTION)
     error = as_platform_error(caught.value)
     assert KEY not in f"{model!r} {model} {error!r} {error.detail}"
-    assert KEY not in str(model._identifying_params)
+    assert KEY not in str(model.model_dump())
 
 
 async def test_a_message_without_text_is_read(factory: LLMFactory, provider: Provider) -> None:

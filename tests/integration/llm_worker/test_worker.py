@@ -38,7 +38,7 @@ from shared.observability.heartbeat import is_alive
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing, WeakKey, new_secret_key
-from tests.support.fake_llm import FakeLlm, Fault, Say
+from tests.support.fake_llm import CallTools, FakeLlm, Fault, Say
 from tests.support.job_path import submit_job
 from tests.support.postgres import TestDatabase
 from tests.support.redis import RedisForTests
@@ -157,13 +157,14 @@ async def test_a_probe_tells_whether_a_model_answers(
     )
     await save(database, config)
     async with serving(platform):
-        llm.script(Say("ready"), Fault(401, message="no sk-theirs"))
+        hours = CallTools(("get_opening_hours", {"day": "Monday"}))
+        llm.script(hours, Say("From eight."), Fault(401, message="no sk-theirs"))
         good = await probe(platform, database, tenant, "mine")
         bad = await probe(platform, database, tenant, "mine")
         unknown = await probe(platform, database, tenant, "nothing")
         offline = await probe(platform, database, tenant, "offline")
         await until(lambda: _no_work_left(test_database))
-    assert (good["ok"], good["model"], good["tokens_in"]) == (True, "fake-model", 19)
+    assert (good["ok"], good["model"], good["tokens_in"]) == (True, "fake-model", 2 * 19)
     assert (bad["ok"], bad["code"]) == (False, "model_key_invalid")
     assert "sk-theirs" not in str(bad)
     assert (unknown["ok"], unknown["code"]) == (False, "llm_config_not_found")

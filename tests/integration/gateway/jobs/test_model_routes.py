@@ -55,6 +55,8 @@ async def test_a_model_reads_as_it_was_written_but_for_its_key(
     wanted = {
         "name": "kasir",
         "temperature": 0.7,
+        "reasoning_effort": "low",
+        "preset": None,
         "max_tokens": 200,
         "timeout_seconds": 12.5,
         "min_answer_length": 2,

@@ -93,9 +93,10 @@ def test_mending_goes_on_after_no_answer_at_all() -> None:
 @pytest.mark.parametrize(
     ("provider", "base_url", "method"),
     [
-        (ProviderType.OPENAI, None, StructuredOutput.TOOL),
-        (ProviderType.ANTHROPIC, None, StructuredOutput.TOOL),
-        (ProviderType.OPENAI_COMPATIBLE, "http://x.test/v1", StructuredOutput.JSON_TEXT),
+        (ProviderType.OPENAI, None, StructuredOutput.JSON_SCHEMA),
+        (ProviderType.ANTHROPIC, None, StructuredOutput.JSON_SCHEMA),
+        (ProviderType.OPENAI_COMPATIBLE, "http://x.test/v1", StructuredOutput.JSON_SCHEMA),
+        (ProviderType.OFFLINE, None, StructuredOutput.TOOL),
     ],
 )
 def test_a_form_is_asked_for_as_the_provider_does_it_best(

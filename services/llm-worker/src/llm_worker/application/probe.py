@@ -24,7 +24,7 @@ class ProbeOutcome:
 
 
 class Probe(Protocol):
-    """Asks a tenant's model one short question."""
+    """Tests a tenant's model with a tool call and its result."""
 
     async def __call__(self, tenant_id: TenantId, config_name: str) -> ProbeOutcome:
         """Never raises what the model or its configuration is to blame for: that is the outcome."""

@@ -174,6 +174,8 @@ class Spoken:
     """Attempts before the one that answered, each as its configuration and what went wrong."""
     is_cut_off: bool = False
     """The text is longer than the model was allowed to write."""
+    provider_data: str = ""
+    """Opaque: the reasoning and signatures that the provider wants back with this answer."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

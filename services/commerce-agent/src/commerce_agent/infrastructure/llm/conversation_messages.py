@@ -21,6 +21,7 @@ from commerce_agent.infrastructure.llm.prompts import (
     repair_note,
 )
 from llm_worker.infrastructure.llm.lasting_prompt import system_message
+from llm_worker.infrastructure.llm.provider_data import carrying
 
 _LONGEST_HEARD = 4000
 _LONGEST_SAID = 1500
@@ -117,6 +118,7 @@ def _exchange(exchange: Exchange, number: int) -> Iterator[BaseMessage]:
             {"id": ids[each.id], "name": each.name, "args": dict(each.args), "type": "tool_call"}
             for each in spoken.tool_calls
         ],
+        additional_kwargs=carrying(spoken.provider_data, list(ids)),
     )
     for request in spoken.tool_calls:
         done = exchange.done.get(request.id)

@@ -48,6 +48,7 @@ from llm_worker.application.ports.setups import Setup
 from llm_worker.domain.services.llm_selector import NoModelFits, estimated_tokens
 from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
+from llm_worker.infrastructure.llm.provider_data import provider_data_of
 from llm_worker.infrastructure.llm.response_validator import (
     InvalidResponse,
     ResponseQuality,
@@ -344,6 +345,7 @@ def _spoken(reply: ModelReply, attempts: Sequence[Attempt]) -> Spoken:
         milliseconds=reply.record.milliseconds,
         is_cut_off=validate_response(answer.text, ended=reply.ended).quality
         is ResponseQuality.TRUNCATED,
+        provider_data=provider_data_of(reply.sent),
     )
     return _with_all(attempts, spoken)
 

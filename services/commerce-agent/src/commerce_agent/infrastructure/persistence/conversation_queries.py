@@ -422,7 +422,7 @@ def _step(row: Mapping[Any, Any]) -> StepRow:
         call=row["call"],
         kind=row["kind"],
         name=row["name"],
-        body=row["body"],
+        body={name: value for name, value in row["body"].items() if name != "provider_data"},
         result=row["result"],
         milliseconds=row["milliseconds"],
         at=row["created_at"],

@@ -61,6 +61,8 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "milliseconds": step.milliseconds,
             "failures": list(step.failures),
             "is_cut_off": step.is_cut_off,
+            # only where there is any: the version before this one refuses unknown keys
+            **({"provider_data": step.provider_data} if step.provider_data else {}),
         }
     if isinstance(step, ToolDone):
         return {

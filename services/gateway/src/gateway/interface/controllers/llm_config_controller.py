@@ -103,8 +103,8 @@ async def list_llm_config_versions(
 
 @router.post("/{name}/test")
 async def test_llm_config(name: str, tenant: Tester, models: Models) -> ProbeAnswer:
-    """Let a worker ask the model one short question, which costs a few tokens. `ok` says whether it
-    answered; `503 llm_probe_unanswered` when no worker has tried within 30 seconds."""
+    """Test the model with a tool call and its result, which costs a few tokens. `ok` says whether
+    both worked; `503 llm_probe_unanswered` when no worker has tried within 30 seconds."""
     return ProbeAnswer.of(await models.test(tenant, name))
 
 

@@ -4,7 +4,7 @@ from datetime import date, datetime, timedelta
 from decimal import Decimal
 from typing import Annotated, Any, Literal
 
-from pydantic import AfterValidator, Field, SecretStr, WithJsonSchema
+from pydantic import AfterValidator, ConfigDict, Field, SecretStr, WithJsonSchema, model_validator
 
 from gateway.interface.schemas.common import Answer, Cost, RequestBody, read
 from llm_worker.application.probe import ProbeOutcome
@@ -15,7 +15,9 @@ from llm_worker.domain.entities.prompt_template import LONGEST_BODY, PromptTempl
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigVersion
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
 from shared.kernel.ids import TenantId
@@ -52,11 +54,21 @@ Provider = Annotated[
 ]
 
 
+def _provider_is_optional(schema: dict[str, Any]) -> None:
+    """A preset stands in for the provider, so generated clients must not require it."""
+    schema["required"].remove("provider")
+
+
 class LLMConfigBody(RequestBody):
     """A model as a whole: what is left out is as it normally is, but for the key."""
 
-    provider: Provider
-    model: str = Field(min_length=1, max_length=200, examples=["gpt-5-mini"])
+    model_config = ConfigDict(json_schema_extra=_provider_is_optional)
+
+    provider: Provider = Field(description="May be left out where `preset` is given.")
+    preset: Preset | None = Field(
+        default=None, description="A well-known service; it sets `provider` and `base_url`."
+    )
+    model: str = Field(min_length=1, max_length=200, examples=["gpt-5.4-mini"])
     base_url: str | None = Field(default=None, max_length=500)
     api_key: SecretStr | None = Field(
         default=None,
@@ -69,7 +81,12 @@ class LLMConfigBody(RequestBody):
         pattern=r"^[A-Z][A-Z0-9_]{0,99}$",
         description="Of the platform's models: the variable of the workers that holds the key.",
     )
-    temperature: Degree = 0.3
+    temperature: Degree | None = Field(
+        default=None, description="Null leaves it to the model. Not sent to models that refuse it."
+    )
+    reasoning_effort: ReasoningEffort | None = Field(
+        default=None, description="For reasoning models. Null leaves it to the model."
+    )
     max_tokens: Tokens = DEFAULT_MAX_TOKENS
     timeout_seconds: float | None = Field(default=None, gt=0, le=3600, allow_inf_nan=False)
     min_answer_length: int = Field(default=1, strict=True, ge=1, le=10_000)
@@ -85,6 +102,17 @@ class LLMConfigBody(RequestBody):
     sees_images: bool = Field(
         default=False, description="Show it the pictures that customers send."
     )
+
+    @model_validator(mode="before")
+    @classmethod
+    def _apply_preset(cls, given: Any) -> Any:
+        """Fill in the provider and the address of a preset; invalid input is left to the fields."""
+        if not isinstance(given, dict) or given.get("preset") not in list(Preset):
+            return given
+        preset, base_url = Preset(given["preset"]), given.get("base_url")
+        if isinstance(base_url, str | None):
+            base_url = preset.base_url(base_url)
+        return {"provider": preset.service.provider, **given, "base_url": base_url}
 
     @property
     def keeps_key(self) -> bool:
@@ -111,7 +139,9 @@ class LLMConfigBody(RequestBody):
             base_url=self.base_url,
             api_key=key,
             api_key_env=variable,
-            temperature=Temperature(self.temperature),
+            temperature=None if self.temperature is None else Temperature(self.temperature),
+            reasoning_effort=self.reasoning_effort,
+            preset=self.preset,
             max_tokens=self.max_tokens,
             timeout=None if timeout is None else timedelta(seconds=timeout),
             min_answer_length=self.min_answer_length,
@@ -136,7 +166,9 @@ class LLMConfigAnswer(Answer):
     model: str
     base_url: str | None
     has_key: bool = Field(description="Whether a key of yours is kept for it.")
-    temperature: float
+    temperature: float | None
+    reasoning_effort: ReasoningEffort | None
+    preset: Preset | None
     max_tokens: int
     timeout_seconds: float | None
     min_answer_length: int
@@ -158,7 +190,9 @@ class LLMConfigAnswer(Answer):
             model=str(config.model),
             base_url=config.base_url,
             has_key=config.api_key is not None,
-            temperature=float(config.temperature),
+            temperature=None if config.temperature is None else float(config.temperature),
+            reasoning_effort=config.reasoning_effort,
+            preset=config.preset,
             max_tokens=config.max_tokens,
             timeout_seconds=None if config.timeout is None else config.timeout.total_seconds(),
             min_answer_length=config.min_answer_length,
@@ -178,6 +212,25 @@ class LLMConfigVersionAnswer(LLMConfigAnswer):
     @classmethod
     def of_version(cls, saved: LLMConfigVersion) -> "LLMConfigVersionAnswer":
         return cls(**vars(LLMConfigAnswer.of(saved.config)), created_at=saved.created_at)
+
+
+class PresetAnswer(Answer):
+    name: Preset
+    title: str
+    provider: str
+    base_url: str | None = Field(description="Null: give the address of your own resource.")
+    needs_key: bool
+
+    @classmethod
+    def of(cls, preset: Preset) -> "PresetAnswer":
+        service = preset.service
+        return cls(
+            name=preset,
+            title=service.title,
+            provider=service.provider.value,
+            base_url=service.base_url,
+            needs_key=service.needs_key,
+        )
 
 
 class ProbeError(Answer):

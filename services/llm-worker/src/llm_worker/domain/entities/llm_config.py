@@ -10,7 +10,9 @@ from urllib.parse import urlsplit
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.name import InvalidName, checked_name
+from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
 from shared.kernel.errors import Forbidden, Invalid
@@ -29,7 +31,6 @@ class KeyNotAllowed(Forbidden):
     code = "llm_key_not_allowed"
 
 
-_CALM = Temperature(0.3)
 DEFAULT_MAX_TOKENS = 4096
 """Room for a long answer, and for its question in the smallest contexts of today."""
 _MOST_FALLBACKS = 5
@@ -63,7 +64,12 @@ class LLMConfig:
     base_url: str | None = None
     api_key_env: str | None = None
     api_key: ApiKey | None = None
-    temperature: Temperature = _CALM
+    temperature: Temperature | None = None
+    """``None`` leaves it to the model. It is not sent to a model that refuses it."""
+    reasoning_effort: ReasoningEffort | None = None
+    """``None`` leaves it to the model."""
+    preset: Preset | None = None
+    """The well-known service behind the address."""
     max_tokens: int = DEFAULT_MAX_TOKENS
     timeout: timedelta | None = None
     """Longest wait for the whole answer; ``None`` takes LLM_DEFAULT_TIMEOUT_SECONDS."""
@@ -95,6 +101,8 @@ class LLMConfig:
         self._check_fallbacks()
         if self.timeout is not None and self.timeout <= timedelta(0):
             raise InvalidLLMConfig("timeout must be more than 0 seconds")
+        if self.preset is not None:
+            self._check_preset(self.preset)
         if self.provider.is_remote:
             _check_address(self.address)
             self._check_key_source()
@@ -110,6 +118,11 @@ class LLMConfig:
         if address is None:
             raise InvalidLLMConfig(f"{self.provider} needs a base_url")
         return address.rstrip("/")
+
+    @property
+    def needs_key(self) -> bool:
+        """False for the presets of servers that run without a key."""
+        return self.preset is None or self.preset.service.needs_key
 
     @property
     def has_price(self) -> bool:
@@ -148,8 +161,14 @@ class LLMConfig:
         except InvalidName as error:
             raise InvalidLLMConfig("a fallback is the name of a model") from error
 
+    def _check_preset(self, preset: Preset) -> None:
+        if self.provider is not preset.service.provider:
+            raise InvalidLLMConfig(f"the preset {preset} uses provider {preset.service.provider}")
+        if self.base_url is None:
+            raise InvalidLLMConfig(f"the preset {preset} needs a base_url")
+
     def _check_key_source(self) -> None:
-        if self.tenant_id is not None and self.api_key is None:
+        if self.tenant_id is not None and self.api_key is None and self.needs_key:
             raise KeyNotAllowed("a tenant's model brings its own api_key")
         if self.api_key_env is None:
             return
@@ -159,6 +178,8 @@ class LLMConfig:
             raise InvalidLLMConfig("give api_key or api_key_env, not both")
         if self.api_key_env in _RESERVED and self.api_key_env != self.provider.own_key_variable:
             raise KeyNotAllowed(f"{self.api_key_env} belongs to another provider")
+        if self.preset is not None and self.api_key_env not in _RESERVED:
+            return  # Azure: OpenAI's adapter with an address and a key of its own
         own = self.provider.own_base_url
         if own is not None and self.address != own:
             raise KeyNotAllowed(f"{self.api_key_env} is sent to {own} only")

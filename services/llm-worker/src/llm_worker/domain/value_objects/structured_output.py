@@ -9,7 +9,7 @@ class StructuredOutput(StrEnum):
     AUTO = "auto"
     """What the provider does best."""
     JSON_SCHEMA = "json_schema"
-    """The provider holds the answer to a schema; one that cannot is given the form as a tool."""
+    """The provider holds the answer to a schema; the form is also described in words."""
     TOOL = "tool"
     """The form is a tool that the model must call."""
     JSON_TEXT = "json_text"

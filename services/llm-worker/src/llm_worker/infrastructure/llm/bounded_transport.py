@@ -7,7 +7,7 @@ So each *document*, a whole answer or one event of a stream, is judged before th
 
 import asyncio
 import re
-from collections.abc import AsyncIterable, AsyncIterator, Callable, Sequence
+from collections.abc import AsyncIterable, AsyncIterator, Callable
 from typing import Final, TypeAlias
 
 import httpx2
@@ -48,19 +48,6 @@ class BoundedTransport(httpx2.AsyncBaseTransport):
         assert isinstance(response.stream, httpx2.AsyncByteStream)
         response.stream = _Body(response.stream, _reading(request, response))
         return response
-
-    async def post(self, address: str, headers: Sequence[tuple[str, str]], body: bytes) -> bytes:
-        """One whole answer, for a caller that keeps the time itself.
-
-        Raises:
-            httpx2.HTTPStatusError: the server's status is no success.
-        """
-        answer = await self._inner.send("POST", address, headers, body)
-        if 200 <= answer.status < 300:
-            return _judged(await answer.read(DOCUMENT_BYTES + 1))
-        request, page = httpx2.Request("POST", address), await answer.read(ERROR_BYTES)
-        told = httpx2.Response(answer.status, headers=answer.headers, content=page, request=request)
-        raise httpx2.HTTPStatusError(str(answer.status), request=request, response=told)
 
     async def aclose(self) -> None:
         await self._inner.aclose()

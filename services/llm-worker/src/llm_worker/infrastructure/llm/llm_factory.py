@@ -130,7 +130,14 @@ class LLMFactory:
                 self._local = PreparedModel(model)
             return self._local
         prepared = self._account(config, self._key(config)).prepared
-        as_set = (config.model, config.temperature, config.max_tokens, config.timeout)
+        as_set = (
+            config.model,
+            config.preset,
+            config.temperature,
+            config.reasoning_effort,
+            config.max_tokens,
+            config.timeout,
+        )
         if as_set not in prepared:
             if len(prepared) >= _MOST_PER_ACCOUNT:
                 prepared.clear()
@@ -199,7 +206,7 @@ class LLMFactory:
         if config.api_key is not None:
             return config.api_key.get_secret_value()
         if config.api_key_env is None:
-            if config.provider.is_self_hosted:
+            if config.provider.is_self_hosted and not (config.preset and config.needs_key):
                 return _NO_KEY
             raise ModelKeyInvalid(f"The model {config.name} has no key")
         config.check_key_variable(self._settings.llm_key_env_allow)

@@ -23,7 +23,7 @@ from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.services.processing_service import TextStream
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
-from llm_worker.infrastructure.llm.answers import Answer, read_answer, read_text
+from llm_worker.infrastructure.llm.answers import Answer
 from llm_worker.infrastructure.llm.backoff import (
     BackoffConfig,
     RetryBudget,
@@ -48,6 +48,7 @@ from llm_worker.infrastructure.llm.prepared import (
     ToolSet,
     ToolSets,
 )
+from llm_worker.infrastructure.llm.provider_data import carrying, provider_data_of
 from llm_worker.infrastructure.llm.response_validator import (
     AnswerTooLarge,
     InvalidResponse,
@@ -276,10 +277,7 @@ class _Run:
                     message = await breaker.call(attempt)
         except AnswerTooLarge:  # as good as none; its attempt tells which it was
             message = AIMessage("")
-        is_form = self._tools.by_schema and not message.tool_calls
-        is_text = is_form or not self._tools.names
-        answer = read_text(message) if is_text else read_answer(message, self._tools.names)
-        return ModelReply(answer, self._record(config), message)
+        return ModelReply(self._tools.read(message), self._record(config), message)
 
     async def _attempt(self, config: LLMConfig, model: PreparedModel) -> AIMessage:
         began, started_at = self._caller._monotonic(), utc_now()
@@ -394,7 +392,7 @@ def _is_no_answer(answer: Answer, config: LLMConfig) -> bool:
 
 
 def _usable(message: AIMessage, answer: Answer) -> AIMessage:
-    """The message as it may be kept: no reasoning, no calls inside the text."""
+    """The message as it may be kept: no reasoning and no calls inside the text."""
     return AIMessage(
         content=answer.text,
         tool_calls=[
@@ -413,6 +411,7 @@ def _usable(message: AIMessage, answer: Answer) -> AIMessage:
             for call in answer.tool_calls
             if call.problem is not None
         ],
+        additional_kwargs=carrying(provider_data_of(message)),
         usage_metadata=message.usage_metadata,
         response_metadata=message.response_metadata,
         id=message.id,

@@ -1,26 +1,23 @@
-"""Models and tools as calls use them, prepared once.
+"""Models and tools as calls use them, prepared once."""
 
-A model is asked directly, past LangChain's callbacks, cache and tracing: they are off in this
-process, and passing them by costs a call more than everything else that we do around it.
-"""
-
-from collections.abc import Awaitable, Callable, Mapping, Sequence
-from typing import Any, cast
+from collections.abc import Mapping, Sequence
+from typing import Any, TypeAlias, cast
 from weakref import WeakKeyDictionary
 
-from langchain_core.language_models import BaseChatModel
-from langchain_core.messages import AIMessage, BaseMessage
-from langchain_core.runnables import RunnableBinding
+from langchain_core.language_models import BaseChatModel, LanguageModelInput
+from langchain_core.messages import AIMessage, AIMessageChunk, BaseMessage
+from langchain_core.outputs import ChatGenerationChunk
+from langchain_core.runnables import Runnable
 from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 
 from llm_worker.application.services.processing_service import TextStream
+from llm_worker.infrastructure.llm.answers import Answer, read_answer, read_text
 from llm_worker.infrastructure.llm.streamed_answer import StreamedAnswer
 
 _MOST_SETS = 64
 
-_Bound = tuple[BaseChatModel, Mapping[str, Any]]
-_Answer = Callable[..., Awaitable[AIMessage]]
+_Bound: TypeAlias = Runnable[LanguageModelInput, AIMessage]
 
 
 class ToolSet:
@@ -48,6 +45,14 @@ class ToolSet:
         [schema] = self.schemas
         form = {"name": schema["function"]["name"], "schema": schema["function"]["parameters"]}
         return {"type": "json_schema", "json_schema": form}
+
+    def read(self, message: AIMessage) -> Answer:
+        """Read a model's message. A form may come as a call of its tool or as JSON text."""
+        if not self.names:
+            return read_text(message)
+        answer = read_answer(message, self.names)
+        is_form = self.must_call or self.by_schema
+        return read_text(message) if is_form and not answer.tool_calls else answer
 
 
 class ToolSets:
@@ -81,53 +86,32 @@ class PreparedModel:
 
     def __init__(self, model: BaseChatModel) -> None:
         self.model = model
-        # a model of ours may have a way to its message that is shorter than LangChain's
-        self._answer: _Answer = getattr(type(model), "answer", _generated)
         self._offered: WeakKeyDictionary[ToolSet, _Bound] = WeakKeyDictionary()
 
     async def ask(
         self, messages: list[BaseMessage], tools: ToolSet, stream: TextStream | None = None
     ) -> AIMessage:
         """One answer, or the error that the provider's SDK raised."""
-        model, options = self._with(tools)
-        if stream is not None and _can_stream(model):
-            answer = StreamedAnswer(has_tools=bool(tools.names))
-            stream.begin()
-            async for chunk in model._astream(messages, **options):
-                stream.add(chunk.text)
-                answer.add(chunk)
-            return answer.message()
-        message = await self._answer(model, messages, **options)
-        if stream is not None:
-            stream.begin()
-            stream.add(message.text)
-        return message
+        model = self._with(tools)
+        if stream is None:
+            return await model.ainvoke(messages)
+        answer, whole = StreamedAnswer(has_tools=bool(tools.names)), None
+        stream.begin()
+        async for chunk in model.astream(messages):
+            stream.add(chunk.text)
+            if isinstance(chunk, AIMessageChunk):
+                answer.add(ChatGenerationChunk(message=chunk))
+            else:  # a model that cannot stream sends its whole message
+                whole = chunk
+        return whole or answer.message()
 
     def _with(self, tools: ToolSet) -> _Bound:
         if not tools.schemas:
-            return self.model, {}
-        if tools.by_schema and getattr(self.model, "holds_to_schemas", False):
-            return self.model, {"response_format": tools.answer_format}
+            return self.model
         if tools not in self._offered:
-            choice = {"tool_choice": "any"} if tools.must_call else {}
-            bound: Any = self.model.bind_tools(tools.schemas, **choice)
-            if isinstance(bound, RunnableBinding):
-                self._offered[tools] = (cast(BaseChatModel, bound.bound), bound.kwargs)
+            if tools.by_schema and getattr(self.model, "holds_to_schemas", False):
+                self._offered[tools] = self.model.bind(response_format=tools.answer_format)
             else:
-                self._offered[tools] = (bound, {})
+                choice = {"tool_choice": "any"} if tools.must_call else {}
+                self._offered[tools] = self.model.bind_tools(tools.schemas, **choice)
         return self._offered[tools]
-
-
-async def _generated(
-    model: BaseChatModel, messages: list[BaseMessage], **options: Any
-) -> AIMessage:
-    result = await model._agenerate(messages, **options)
-    [generation] = result.generations
-    message = cast(AIMessage, generation.message)
-    told = {**(result.llm_output or {}), **(generation.generation_info or {})}
-    message.response_metadata = {**told, **message.response_metadata}
-    return message
-
-
-def _can_stream(model: BaseChatModel) -> bool:
-    return type(model)._astream is not BaseChatModel._astream

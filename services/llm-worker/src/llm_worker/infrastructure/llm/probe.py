@@ -1,23 +1,44 @@
-"""A question to a real model, with the tenant's own key."""
+"""The model test: a tool call and its result, as in a chat, with the tenant's own key."""
 
+import time
 from dataclasses import dataclass
 from datetime import timedelta
 
-from langchain_core.messages import HumanMessage
+from langchain_core.messages import BaseMessage, HumanMessage, ToolMessage
 
+from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_config import LLMConfig
-from llm_worker.infrastructure.llm.model_call import ModelCaller
+from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
 from llm_worker.infrastructure.persistence.llm_config_repository import config_named
-from shared.kernel.errors import DomainError
+from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, DatabaseUnavailable
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
 
-_PATIENCE = timedelta(seconds=25)
-"""Less than the 30 s that whoever asked waits."""
-_QUESTION = "Reply with the single word: ready"
+_TIMEOUT_SECONDS = 25
+"""For all calls together; less than the 30 s that the gateway waits."""
+_TOOL = "get_opening_hours"
+_TOOLS = [
+    {
+        "name": _TOOL,
+        "description": "Look up the shop's opening hours on a day of the week.",
+        "parameters": {
+            "type": "object",
+            "properties": {"day": {"type": "string"}},
+            "required": ["day"],
+        },
+    }
+]
+_QUESTION = f"When is the shop open on Monday? Call {_TOOL}, then answer in one short sentence."
+_RESULT = '{"opens": "08:00", "closes": "17:00"}'
+
+
+class NoToolCall(Invalid):
+    """The model answered but did not call the tool it was given, so it cannot serve a chat."""
+
+    code = "model_no_tool_call"
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,23 +52,51 @@ class ModelProbe:
     async def __call__(self, tenant_id: TenantId, config_name: str) -> ProbeOutcome:
         try:
             config = await self._config(tenant_id, config_name)
-            reply = await self.caller.call_recorded(
-                [config], [HumanMessage(_QUESTION)], deadline=_PATIENCE
-            )
+            used = RunRecord(attempts=await round_trip(self.caller, config))
         except DatabaseUnavailable:
             raise
         except DomainError as error:
             return ProbeOutcome(config=config_name, ok=False, code=error.code, detail=error.detail)
-        record = reply.record
         return ProbeOutcome(
             config=config_name,
             ok=True,
-            model=record.model,
-            milliseconds=record.milliseconds,
-            tokens_in=record.tokens_in,
-            tokens_out=record.tokens_out,
+            model=str(config.model),
+            milliseconds=sum(attempt.milliseconds for attempt in used.attempts),
+            tokens_in=used.tokens_in,
+            tokens_out=used.tokens_out,
         )
 
     async def _config(self, tenant_id: TenantId, name: str) -> LLMConfig:
         async with Transaction(self.database, tenant_id) as tx:
             return await config_named(tx.connection, tenant_id, name, self.keys)
+
+
+async def round_trip(caller: ModelCaller, config: LLMConfig) -> list[Attempt]:
+    """Have the model call a tool and accept the result; return the calls that were made.
+
+    Raises:
+        NoToolCall: it called no tool, even when it had to.
+        DomainError: a call failed.
+    """
+    attempts: list[Attempt] = []
+    end = time.monotonic() + _TIMEOUT_SECONDS
+
+    async def ask(*messages: BaseMessage, must_call: bool = False) -> ModelReply:
+        return await caller.call_recorded(
+            [config],
+            [HumanMessage(_QUESTION), *messages],
+            tools=_TOOLS if config.provider.is_remote else (),
+            must_call=must_call,
+            deadline=timedelta(seconds=end - time.monotonic()),
+            attempts=attempts,
+        )
+
+    called = (await ask()).message
+    if not config.provider.is_remote:  # the demo model knows the shop's tools only
+        return attempts
+    if not called.tool_calls:  # a small model may need to be told
+        called = (await ask(must_call=True)).message
+    if not called.tool_calls:
+        raise NoToolCall
+    await ask(called, *(ToolMessage(_RESULT, tool_call_id=c["id"]) for c in called.tool_calls))
+    return attempts

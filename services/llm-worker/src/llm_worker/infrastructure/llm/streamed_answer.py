@@ -50,4 +50,5 @@ class StreamedAnswer:
 def _greater(one: UsageMetadata, other: UsageMetadata) -> UsageMetadata:
     read = max(one["input_tokens"], other["input_tokens"])
     written = max(one["output_tokens"], other["output_tokens"])
-    return UsageMetadata(input_tokens=read, output_tokens=written, total_tokens=read + written)
+    counts = UsageMetadata(input_tokens=read, output_tokens=written, total_tokens=read + written)
+    return one | other | counts

@@ -9,11 +9,14 @@ from langchain_core.utils.function_calling import convert_to_openai_tool
 from pydantic import BaseModel, ValidationError
 
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.infrastructure.llm.answers import Answer, embedded_objects
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 
 F = TypeVar("F", bound=BaseModel)
+
+_WITH_SCHEMAS = (ProviderType.OPENAI, ProviderType.ANTHROPIC, ProviderType.OPENAI_COMPATIBLE)
 
 
 class Form(Generic[F]):
@@ -56,9 +59,10 @@ def best_method(config: LLMConfig) -> StructuredOutput:
     """How this model is asked for a form, where its configuration leaves that open."""
     if config.structured_output is not StructuredOutput.AUTO:
         return config.structured_output
-    # compatible servers differ most where tools are concerned
-    is_unknown = config.provider.is_self_hosted
-    return StructuredOutput.JSON_TEXT if is_unknown else StructuredOutput.TOOL
+    if config.provider in _WITH_SCHEMAS:  # their adapters do without where a server refuses one
+        return StructuredOutput.JSON_SCHEMA
+    # unknown servers differ most where tools are concerned
+    return StructuredOutput.JSON_TEXT if config.provider.is_self_hosted else StructuredOutput.TOOL
 
 
 def _in_words(schema: dict[str, Any]) -> str:

@@ -2,8 +2,9 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
+from enum import StrEnum
 from functools import partial
-from typing import Any
+from typing import Any, TypeVar
 
 import structlog
 from sqlalchemy import BindParameter, Row, bindparam, func, insert, select, update
@@ -23,7 +24,9 @@ from llm_worker.domain.repositories.llm_config_repository import (
 )
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.persistence.tables import llm_configs
@@ -31,6 +34,8 @@ from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.tables import tenants
 from shared.security.crypto import KeyRing, TenantCipher
+
+_Choice = TypeVar("_Choice", bound=StrEnum)
 
 _TABLE, _COLUMN = "llm_configs", "api_key_ciphertext"
 
@@ -196,13 +201,16 @@ def _entity(row: Row[Any], cipher: Callable[[], TenantCipher]) -> LLMConfig:
         )
     return LLMConfig(
         name=row.name,
-        provider=_provider(row.provider),
+        provider=_known(ProviderType, row.provider, "provider"),
         model=ModelName(row.model),
         tenant_id=None if row.tenant_id is None else TenantId(row.tenant_id),
         base_url=row.base_url,
         api_key_env=row.api_key_env,
         api_key=key,
-        temperature=Temperature(row.temperature),
+        temperature=None if row.temperature is None else Temperature(row.temperature),
+        reasoning_effort=row.reasoning_effort
+        and _known(ReasoningEffort, row.reasoning_effort, "reasoning effort"),
+        preset=row.preset and _known(Preset, row.preset, "preset"),
         max_tokens=row.max_tokens,
         timeout=None if row.timeout_seconds is None else timedelta(seconds=row.timeout_seconds),
         active=row.active,
@@ -217,12 +225,12 @@ def _entity(row: Row[Any], cipher: Callable[[], TenantCipher]) -> LLMConfig:
     )
 
 
-def _provider(name: str) -> ProviderType:
+def _known(kind: type[_Choice], name: str, noun: str) -> _Choice:
     """Raises `InvalidLLMConfig`: this version of the software does not know it."""
     try:
-        return ProviderType(name)
+        return kind(name)
     except ValueError as error:
-        raise InvalidLLMConfig(f"{name} is no provider") from error
+        raise InvalidLLMConfig(f"{name} is no {noun}") from error
 
 
 def _columns(config: LLMConfig) -> dict[str, Any]:
@@ -234,7 +242,9 @@ def _columns(config: LLMConfig) -> dict[str, Any]:
         "model": str(config.model),
         "base_url": config.base_url,
         "api_key_env": config.api_key_env,
-        "temperature": float(config.temperature),
+        "temperature": None if config.temperature is None else float(config.temperature),
+        "reasoning_effort": config.reasoning_effort,
+        "preset": config.preset,
         "max_tokens": config.max_tokens,
         "timeout_seconds": None if timeout is None else timeout.total_seconds(),
         "active": config.active,

@@ -1,80 +1,226 @@
-"""ChatAnthropic on a client of ours.
+"""The Anthropic adapter: the Messages API, through Anthropic's SDK.
 
-Loading this module loads the Anthropic SDK; only `LLMFactory` imports it, when a model needs it.
+LangChain's `ChatAnthropic` is not used because it takes no HTTP client, and requests must go
+through the transport that checks addresses. Loading this module loads the SDK; only `LLMFactory`
+imports it, when a model needs it.
 """
 
-from typing import Any, Final
+import json
+from collections.abc import AsyncGenerator, Iterator
+from itertools import groupby
+from typing import Final
 
 import anthropic
 import httpx2
-from langchain_anthropic import ChatAnthropic
-from langchain_core.language_models import LanguageModelInput
-from langchain_core.messages import SystemMessage
-from pydantic import SecretStr
+from langchain_anthropic import convert_to_anthropic_tool
+from langchain_core.messages import (
+    AIMessage,
+    AIMessageChunk,
+    BaseMessage,
+    SystemMessage,
+    ToolMessage,
+    UsageMetadata,
+)
+from langchain_core.messages.tool import default_tool_parser, tool_call_chunk
 
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
+from llm_worker.infrastructure.llm.answers import mend_arguments
+from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_answer
 from llm_worker.infrastructure.llm.lasting_prompt import lasting_and_changing
+from llm_worker.infrastructure.llm.provider_data import Replayed
+from llm_worker.infrastructure.llm.providers.chat_model import (
+    Json,
+    ProviderChatModel,
+    Request,
+    present,
+)
+from llm_worker.infrastructure.llm.providers.headers import send_only
+from llm_worker.infrastructure.llm.providers.quirks import is_at_provider, known_quirks
 
-_OWN_HOST: Final = "api.anthropic.com"
-_CACHED: Final = {"cache_control": {"type": "ephemeral"}}
+_API_VERSION: Final = "2023-06-01"
+_CACHED: Final = {"type": "ephemeral"}
 """What a prompt has in common with an earlier one is read at a tenth of the price, up to a place
 that has this mark. Other servers may not know it."""
-
-
-class CachingChatAnthropic(ChatAnthropic):
-    """Marks the end of the prompt, for the next call of this turn, and the end of what lasts of the
-    instructions, with the tools before them, for the next turn."""
-
-    def _get_request_payload(
-        self,
-        input_: LanguageModelInput,
-        *,
-        stop: list[str] | None = None,
-        **kwargs: Any,
-    ) -> dict[str, Any]:
-        payload = super()._get_request_payload(input_, stop=stop, **(_CACHED | kwargs))
-        first, *_ = self._convert_input(input_).to_messages()
-        if isinstance(first, SystemMessage) and first.text:
-            lasting, changing = lasting_and_changing(first)
-            payload["system"] = [{"type": "text", "text": lasting, **_CACHED}]
-            if changing:
-                payload["system"].append({"type": "text", "text": changing})
-        return payload
+_THINKING: Final = ("thinking", "redacted_thinking")
+_BELOW_LOW: Final = (ReasoningEffort.NONE, ReasoningEffort.MINIMAL)
 
 
 def build_client(*, base_url: str, api_key: str, http: httpx2.AsyncClient) -> anthropic.AsyncClient:
-    """A client that sends what it is given; an explicit key keeps the environment's out."""
-    return _without_environment(
-        anthropic.AsyncClient(
-            base_url=base_url, api_key=api_key, http_client=http, max_retries=0, timeout=None
-        )
+    """Return a client that sends the given key and nothing from the environment."""
+    send_only(http, {"x-api-key": api_key, "anthropic-version": _API_VERSION})
+    return anthropic.AsyncClient(
+        base_url=base_url, api_key=api_key, http_client=http, max_retries=0, timeout=None
     )
 
 
 def build_model(
     client: anthropic.AsyncClient, config: LLMConfig, *, timeout_seconds: float
-) -> ChatAnthropic:
-    """A chat model on a shared client. Anthropic's scale ends at 1, so warmer is cut there."""
-    kind = CachingChatAnthropic if client.base_url.host == _OWN_HOST else ChatAnthropic
-    chat = kind(
-        model=str(config.model),
-        temperature=min(float(config.temperature), 1.0),
-        max_tokens_to_sample=config.max_tokens,
-        base_url=str(client.base_url),
-        api_key=SecretStr("held by the client"),
-        max_retries=0,
-        timeout=timeout_seconds,
-        stop=None,
-        stream_usage=True,
+) -> ProviderChatModel:
+    """Return a chat model on a shared client."""
+    api = Messages(client.with_options(timeout=timeout_seconds))
+    return ProviderChatModel(config=config, quirks=known_quirks(config), choose_api=lambda _: api)
+
+
+class Messages:
+    """Implements `Api`."""
+
+    name = "messages"
+
+    def __init__(self, client: anthropic.AsyncClient) -> None:
+        self._messages = client.messages
+
+    def write(self, request: Request) -> Json:
+        config, temperature = request.config, request.temperature
+        return present(
+            model=str(config.model),
+            max_tokens=config.max_tokens,
+            system=_system(request),
+            messages=_turns(request),
+            tools=[convert_to_anthropic_tool(tool) for tool in request.tools] or None,
+            tool_choice={"type": "any"} if request.forces_tool else None,
+            output_config=_output_config(request) or None,
+            cache_control=_CACHED if is_at_provider(config) else None,
+            # the SDK no longer has this parameter; its scale ends at 1
+            extra_body=None if temperature is None else {"temperature": min(temperature, 1.0)},
+        )
+
+    async def send(self, body: Json) -> tuple[AIMessage, Json]:
+        # raw: thinking blocks must go back exactly as they came
+        response = await self._messages.with_raw_response.create(**body)
+        answer = json.loads(await response.read())
+        if answer.get("error"):
+            raise error_in_answer(answer["error"])
+        blocks = answer["content"]
+        valid, invalid = default_tool_parser(list(_calls(blocks)))
+        message = AIMessage(
+            "".join(block["text"] for block in blocks if block["type"] == "text"),
+            tool_calls=valid,
+            invalid_tool_calls=invalid,
+            usage_metadata=_usage(answer.get("usage") or {}),
+            response_metadata=present(
+                model_name=answer.get("model"), stop_reason=answer.get("stop_reason")
+            ),
+        )
+        has_thinking = any(block["type"] in _THINKING for block in blocks)
+        return message, {"blocks": blocks} if has_thinking else {}
+
+    async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
+        usage: Json = {}
+        ended = None
+        async with await self._messages.create(**body, stream=True) as events:
+            async for event in events:
+                sent: Json = event.to_dict(warnings=False)
+                usage |= present(**(sent.get("message", sent).get("usage") or {}))
+                ended = sent.get("delta", {}).get("stop_reason") or ended
+                yield _chunk(sent)
+        if ended is None:
+            raise ModelUnavailable("The model's provider did not finish its answer")
+        metadata = {"stop_reason": ended}
+        yield AIMessageChunk(content="", usage_metadata=_usage(usage), response_metadata=metadata)
+
+
+def _system(request: Request) -> str | list[Json] | None:
+    """At Anthropic, the lasting part is marked, so that it is cached with the tools before it."""
+    prompts = [each.message for each in request.messages if isinstance(each.message, SystemMessage)]
+    if not prompts or not is_at_provider(request.config):
+        return "\n\n".join(prompt.text for prompt in prompts) or None
+    lasting, changing = lasting_and_changing(prompts[0])
+    blocks: list[Json] = [
+        {"type": "text", "text": lasting, "cache_control": _CACHED},
+        *({"type": "text", "text": text} for text in (changing, *(p.text for p in prompts[1:]))),
+    ]
+    return [block for block in blocks if block["text"].strip()] or None
+
+
+def _output_config(request: Request) -> Json:
+    effort, form = request.config.reasoning_effort, request.enforced_form
+    schema = anthropic.transform_schema(form["schema"]) if form else None
+    return present(
+        effort=ReasoningEffort.LOW.value if effort in _BELOW_LOW else effort and effort.value,
+        format={"type": "json_schema", "schema": schema} if schema else None,
     )
-    # ChatAnthropic takes no client; its own is a cached property, so this one stands in its place
-    bound = _without_environment(client.with_options(timeout=timeout_seconds))
-    chat.__dict__["_async_client"] = bound
-    return chat
 
 
-def _without_environment(client: anthropic.AsyncClient) -> anthropic.AsyncClient:
-    """Every new client, a copy too, adds the headers of ANTHROPIC_CUSTOM_HEADERS, which are the
-    operator's and not for a tenant's server."""
-    client._custom_headers = {}
-    return client
+def _turns(request: Request) -> list[Json]:
+    """Return alternating turns: tool results and the words after them are one turn of the user."""
+    blocks = [
+        ("assistant" if isinstance(each.message, AIMessage) else "user", block)
+        for each in request.messages
+        if not isinstance(each.message, SystemMessage)
+        for block in _blocks(each)
+        if block["type"] != "text" or block["text"].strip()  # an empty text is refused
+    ]
+    return [
+        {"role": role, "content": _content([block for _, block in turn])}
+        for role, turn in groupby(blocks, key=lambda pair: pair[0])
+    ]
+
+
+def _content(blocks: list[Json]) -> str | list[Json]:
+    is_plain = len(blocks) == 1 and blocks[0]["type"] == "text"
+    return blocks[0]["text"] if is_plain else blocks
+
+
+def _blocks(replayed: Replayed) -> list[Json]:
+    message = replayed.message
+    if isinstance(message, ToolMessage):
+        result = {"tool_use_id": message.tool_call_id, "content": message.text}
+        return [{"type": "tool_result", **result}]
+    if not isinstance(message, AIMessage):
+        return list(_user_blocks(message))
+    calls = [
+        {"type": "tool_use", "id": call["id"], "name": call["name"], "input": call["args"]}
+        for call in message.tool_calls
+    ]
+    sent: list[Json] = replayed.data.get("blocks", [])
+    sent_ids = [block["id"] for block in sent if block["type"] == "tool_use"]
+    if sent and sent_ids == [call["id"] for call in calls]:
+        return sent
+    thinking = [block for block in sent if block["type"] in _THINKING]
+    return [*thinking, {"type": "text", "text": message.text}, *calls]
+
+
+def _user_blocks(message: BaseMessage) -> Iterator[Json]:
+    for block in message.content_blocks:
+        if block["type"] == "text":
+            yield {"type": "text", "text": block["text"]}
+        elif block["type"] == "image" and "base64" in block:
+            source = {"type": "base64", "media_type": block["mime_type"], "data": block["base64"]}
+            yield {"type": "image", "source": source}
+        elif block["type"] == "image":
+            yield {"type": "image", "source": {"type": "url", "url": block["url"]}}
+
+
+def _calls(blocks: list[Json]) -> Iterator[Json]:
+    for block in blocks:
+        if block["type"] == "tool_use":
+            function = {"name": block["name"], "arguments": mend_arguments(block.get("input"))}
+            yield {"id": block["id"], "function": function}
+
+
+def _chunk(event: Json) -> AIMessageChunk:
+    part, index = event.get("content_block") or event.get("delta") or {}, event.get("index")
+    if part.get("type") == "tool_use":
+        call = tool_call_chunk(name=part["name"], args="", id=part["id"], index=index)
+    elif part.get("type") == "input_json_delta":
+        call = tool_call_chunk(args=part["partial_json"], index=index)
+    else:
+        return AIMessageChunk(content=part.get("text") or "")
+    return AIMessageChunk(content="", tool_call_chunks=[call])
+
+
+def _usage(usage: Json) -> UsageMetadata | None:
+    """Anthropic leaves cached tokens out of ``input_tokens``; LangChain's count includes them."""
+    if not usage:
+        return None
+    cached = usage.get("cache_read_input_tokens") or 0
+    stored = usage.get("cache_creation_input_tokens") or 0
+    read = (usage.get("input_tokens") or 0) + cached + stored
+    written = usage.get("output_tokens") or 0
+    return UsageMetadata(
+        input_tokens=read,
+        output_tokens=written,
+        total_tokens=read + written,
+        input_token_details={"cache_read": cached, "cache_creation": stored},
+    )

@@ -1,0 +1,196 @@
+"""The OpenAI-compatible adapter: chat completions, through OpenAI's SDK.
+
+LangChain's `ChatOpenAI` is not used here because it drops the fields that other providers add to a
+message (signatures, reasoning) and refuse to go on without.
+"""
+
+import json
+from collections.abc import AsyncGenerator, Iterator
+from typing import Any
+
+import openai
+from langchain_core.messages import (
+    AIMessage,
+    AIMessageChunk,
+    ToolCallChunk,
+    UsageMetadata,
+    convert_to_openai_messages,
+)
+from langchain_core.messages.tool import default_tool_parser, tool_call_chunk
+
+from llm_worker.infrastructure.llm.answers import mend_arguments
+from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_answer
+from llm_worker.infrastructure.llm.provider_data import Replayed
+from llm_worker.infrastructure.llm.providers.chat_model import Json, Request, present
+from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks
+
+_STANDARD_IN_MESSAGE = frozenset(
+    {"role", "content", "name", "refusal", "tool_calls", "function_call", "annotations", "audio"}
+)
+_STANDARD_IN_CALL = frozenset({"id", "index", "type", "function"})
+_NO_SIGNATURE = {"google": {"thought_signature": "skip_thought_signature_validator"}}
+"""Google's documented placeholder for a call that its model did not make."""
+
+
+class ChatCompletions:
+    """Implements `Api`."""
+
+    name = "chat_completions"
+
+    def __init__(self, client: openai.AsyncOpenAI) -> None:
+        self._completions = client.chat.completions
+
+    def write(self, request: Request) -> Json:
+        quirks, form = request.quirks, request.enforced_form
+        is_newer = (
+            Quirk.MAX_COMPLETION_TOKENS in quirks and Quirk.NO_MAX_COMPLETION_TOKENS not in quirks
+        )
+        asks_usage = request.is_stream and Quirk.NO_STREAM_USAGE not in quirks
+        return present(
+            model=str(request.config.model),
+            messages=[_write_message(each, quirks) for each in request.messages],
+            temperature=request.temperature,
+            tools=list(request.tools) or None,
+            tool_choice="required" if request.forces_tool else None,
+            response_format={"type": "json_schema", "json_schema": form} if form else None,
+            stream_options={"include_usage": True} if asks_usage else None,
+            **{"max_completion_tokens" if is_newer else "max_tokens": request.config.max_tokens},
+            **_effort(request),
+        )
+
+    async def send(self, body: Json) -> tuple[AIMessage, Json]:
+        # raw: servers send values that the SDK's types do not allow
+        response = await self._completions.with_raw_response.create(**body)
+        answer = json.loads(response.content)
+        choice = _first_choice(answer)
+        sent = choice["message"]
+        calls = list(_calls(sent))
+        valid, invalid = default_tool_parser(calls)
+        message = AIMessage(
+            sent.get("content") or "",
+            tool_calls=valid,
+            invalid_tool_calls=invalid,
+            usage_metadata=_usage(answer.get("usage")),
+            response_metadata=present(
+                model_name=answer.get("model"),
+                finish_reason="refusal" if sent.get("refusal") else choice.get("finish_reason"),
+            ),
+        )
+        of_calls = {
+            call["id"]: extra for call in calls if (extra := _extra(call, _STANDARD_IN_CALL))
+        }
+        of_message = _extra(sent, _STANDARD_IN_MESSAGE)
+        return message, present(message=of_message or None, calls=of_calls or None)
+
+    async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
+        usage, ended, is_refusal, has_begun = None, None, False, False
+        async with await self._completions.create(**body, stream=True) as events:
+            async for event in events:
+                sent: Json = event.to_dict(warnings=False)
+                has_begun = True
+                usage = sent.get("usage") or usage  # some servers send running totals
+                for choice in (sent.get("choices") or ())[:1]:
+                    delta = choice.get("delta") or {}
+                    ended = choice.get("finish_reason") or ended
+                    is_refusal = is_refusal or bool(delta.get("refusal"))
+                    pieces = [_call_chunk(call) for call in delta.get("tool_calls") or ()]
+                    yield AIMessageChunk(
+                        content=delta.get("content") or "", tool_call_chunks=pieces
+                    )
+        if has_begun:
+            metadata = {"finish_reason": "refusal" if is_refusal else ended}
+            yield AIMessageChunk(
+                content="", usage_metadata=_usage(usage), response_metadata=metadata
+            )
+
+
+def _effort(request: Request) -> Json:
+    if request.tools and Quirk.NO_REASONING_WITH_TOOLS in request.quirks:
+        return {"reasoning_effort": "none"}
+    effort = request.config.reasoning_effort
+    if effort is None:
+        return {}
+    if Quirk.NESTED_EFFORT in request.quirks:
+        return {"extra_body": {"reasoning": {"effort": effort.value}}}
+    return {"reasoning_effort": effort.value}
+
+
+def _write_message(replayed: Replayed, quirks: Quirks) -> Json:
+    [written] = convert_to_openai_messages([replayed.message])
+    written.pop("name", None)  # of a tool's result; strict servers refuse it
+    if written["role"] != "assistant":
+        return written
+    written |= replayed.data.get("message", {})
+    if Quirk.NEEDS_REASONING_CONTENT in quirks:
+        written.setdefault("reasoning_content", "")
+    if calls := written.get("tool_calls"):
+        written["content"] = written["content"] or None
+        for call, call_id in zip(calls, replayed.call_ids, strict=True):
+            call.update(replayed.data.get("calls", {}).get(call_id, {}))
+        if Quirk.NEEDS_SIGNATURE in quirks:  # of parallel calls only the first has one
+            calls[0].setdefault("extra_content", _NO_SIGNATURE)
+    return written
+
+
+def _first_choice(answer: Json) -> Json:
+    if answer.get("error"):
+        raise error_in_answer(answer["error"])
+    if not answer.get("choices"):
+        raise ModelUnavailable("The model's provider answered without choices")
+    choice: Json = answer["choices"][0]
+    if choice.get("error"):  # OpenRouter, when the provider behind it fails
+        raise error_in_answer(choice["error"])
+    if not isinstance(choice.get("message"), dict):
+        raise ModelUnavailable("The model's provider answered without a message")
+    return choice
+
+
+def _calls(message: Json) -> Iterator[Json]:
+    """Yield the tool calls with readable arguments and an id each, which some servers omit."""
+    seen: set[str] = set()
+    for position, call in enumerate(message.get("tool_calls") or (), start=1):
+        if not isinstance(function := call.get("function"), dict):
+            continue
+        call_id = str(call.get("id") or f"call_{position}")
+        if call_id in seen:
+            call_id = f"{call_id}_{position}"
+        seen.add(call_id)
+        name, arguments = function.get("name") or "", mend_arguments(function.get("arguments"))
+        yield {**call, "id": call_id, "function": {"name": name, "arguments": arguments}}
+
+
+def _call_chunk(call: Json) -> ToolCallChunk:
+    function = call.get("function") or {}
+    arguments = function.get("arguments")
+    return tool_call_chunk(
+        name=function.get("name"),
+        args=arguments if isinstance(arguments, str | None) else mend_arguments(arguments),
+        id=call.get("id"),
+        index=call.get("index"),
+    )
+
+
+def _extra(sent: Json, standard: frozenset[str]) -> Json:
+    """Return the fields that the server has added to OpenAI's."""
+    return {name: value for name, value in sent.items() if name not in standard and value}
+
+
+def _usage(usage: Any) -> UsageMetadata | None:
+    if not usage:
+        return None
+    read, written = usage.get("prompt_tokens") or 0, usage.get("completion_tokens") or 0
+    # Gemini counts its thinking in the total only, and bills it as output
+    total = usage.get("total_tokens") or 0
+    if min(read, written) > 0 and total > read + written:
+        written = total - read
+    details = usage.get("prompt_tokens_details") or {}
+    return UsageMetadata(
+        input_tokens=read,
+        output_tokens=written,
+        total_tokens=read + written,
+        input_token_details={
+            # the second name is DeepSeek's
+            "cache_read": details.get("cached_tokens") or usage.get("prompt_cache_hit_tokens") or 0,
+            "cache_creation": details.get("cache_write_tokens") or 0,
+        },
+    )
