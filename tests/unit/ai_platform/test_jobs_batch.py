@@ -207,7 +207,16 @@ async def test_files_that_do_not_belong_together_are_refused(source: Path, tmp_p
 
 @pytest.mark.parametrize(
     ("content", "words"),
-    [("{", "line 1 is no JSON"), ('"a"\n7', "line 2 is neither"), ("\n\n", "has no jobs")],
+    [
+        ("{", "line 1 is no JSON"),
+        ('"a"\n7', "line 2 is neither"),
+        ("\n\n", "has no jobs"),
+        ('"a"\n{"metadata": {"diskon": NaN}}', "line 2 .* NaN is not a finite number"),
+        ('{"priority": -Infinity}', "line 1 .* -Infinity"),
+        ('{"priority": 1e999}', "line 1 .* 1e999"),
+        ('"\\ud83d"', "line 1 has half of an emoji"),
+        pytest.param("[" * 100_000, "line 1 is nested too deeply", id="nested"),
+    ],
 )
 def test_a_file_that_cannot_be_read_is_told_by_its_line(
     tmp_path: Path, content: str, words: str
@@ -216,3 +225,10 @@ def test_a_file_that_cannot_be_read_is_told_by_its_line(
     source.write_text(content)
     with pytest.raises(CommandFailed, match=words):
         read_lines(source)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_a_file_saved_on_windows_is_read(tmp_path: Path, encoding: str) -> None:
+    source = tmp_path / "in.jsonl"
+    source.write_bytes('{"prompt": "é"}\r\n"b"\r\n'.encode(encoding))
+    assert [line.job for line in read_lines(source)] == [{"prompt": "é"}, {"prompt": "b"}]

@@ -7,9 +7,12 @@ same idempotency key, under which the platform answers with the job that it made
 """
 
 import asyncio
+import codecs
 import hashlib
 import json
+import math
 import os
+import re
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass, field
@@ -63,17 +66,22 @@ def read_lines(path: Path) -> list[Line]:
         CommandFailed: a line is neither.
     """
     lines = []
-    try:
-        texts = path.read_text(encoding="utf-8").split("\n")  # no other sign ends a line of JSONL
-    except UnicodeDecodeError as error:
-        raise CommandFailed(f"{path} is not written in UTF-8") from error
-    for number, text in enumerate(texts, start=1):
+    for number, text in enumerate(_text_lines(path), start=1):
         if not text.strip():
             continue
         try:
-            asked = json.loads(text)
+            asked = json.loads(text, parse_constant=_finite, parse_float=_finite)
+            json.dumps(asked, ensure_ascii=False).encode()
+        except json.JSONDecodeError as error:
+            cause = f"{error.msg} at column {error.colno}"
+            raise CommandFailed(f"{path}, line {number} is no JSON: {cause}") from error
+        except UnicodeEncodeError as error:
+            cause = "half of an emoji (an unpaired \\ud800-\\udfff escape)"
+            raise CommandFailed(f"{path}, line {number} has {cause}") from error
+        except RecursionError as error:
+            raise CommandFailed(f"{path}, line {number} is nested too deeply") from error
         except ValueError as error:
-            raise CommandFailed(f"{path}, line {number} is no JSON") from error
+            raise CommandFailed(f"{path}, line {number} is no JSON: {error}") from error
         if isinstance(asked, str):
             asked = {"prompt": asked}
         if not isinstance(asked, dict):
@@ -82,6 +90,25 @@ def read_lines(path: Path) -> list[Line]:
     if not lines:
         raise CommandFailed(f"{path} has no jobs")
     return lines
+
+
+def _text_lines(path: Path) -> list[str]:
+    """Decode UTF-8, or the UTF-16 that PowerShell's ``>`` writes, without byte-order marks."""
+    data = path.read_bytes()
+    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    try:
+        text = data.decode("utf-16" if is_utf16 else "utf-8")
+    except UnicodeDecodeError as error:
+        number = data.count(b"\n", 0, error.start) + 1
+        raise CommandFailed(f"{path} is not written in UTF-8: see line {number}") from error
+    # not splitlines(), which also splits at characters that a JSON string may hold
+    return [line.lstrip("\ufeff") for line in re.split(r"\r\n?|\n", text)]
+
+
+def _finite(text: str) -> float:
+    if not math.isfinite(number := float(text)):
+        raise ValueError(f"{text[:20]} is not a finite number; write null or a text instead")
+    return number
 
 
 @dataclass
