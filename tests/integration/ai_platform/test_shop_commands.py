@@ -1,6 +1,7 @@
 """``ai-platform catalog`` and ``scenarios``, as the owner of a shop types them."""
 
 import asyncio
+import json
 from pathlib import Path
 
 import pytest
@@ -57,6 +58,29 @@ async def test_a_menu_is_tried_taken_in_and_written_out(
     code, said = await catalog("import", str(copy), "--tenant", "kedai")
     assert code == 0, said
     assert await test_database.fetch("SELECT id, version FROM products") == before
+
+
+async def test_contacts_are_imported_with_a_mapping_and_the_rest_is_named(
+    test_database: TestDatabase, keys: dict[str, str], tmp_path: Path
+) -> None:
+    env = {"DATABASE_URL": test_database.url, **keys}
+    await rows.a_tenant(test_database, slug="kedai")
+    people = tmp_path / "people.csv"
+    people.write_text("Panggilan,No. HP,Kota [lama]\nSari,0813-5550-1205,Tegal\n")
+
+    async def output(*options: str) -> str:
+        words = ("customers", "import", str(people), "--data-dir", str(tmp_path), *options)
+        told = await asyncio.to_thread(ai_platform, *words, env=env)
+        assert told.returncode == 0, told.stderr
+        return told.stdout
+
+    tried = await output("--dry-run")
+    assert "Columns read: No. HP → phone" in tried
+    assert "Columns not read (no field has this name): Panggilan, Kota [lama]" in tried
+
+    report = json.loads(await output("--column", "Panggilan=name", "--json"))
+    assert (report["rows"], report["created"]) == (1, 1)
+    assert await test_database.fetchval("SELECT name FROM customers") == "Sari"
 
 
 async def test_scenarios_pass_only_when_every_repetition_does(tmp_path: Path) -> None:

@@ -3,6 +3,7 @@
 import httpx2
 
 from tests.integration.gateway.conftest import Shop, a_key, is_problem
+from tests.support.import_files import a_workbook
 from tests.support.postgres import TestDatabase
 
 MENU = "SKU;Nama;Harga;Stok\n001;Teh Tarik;Rp 12.000;5\n002;Kopi;gratis;1\n"
@@ -31,6 +32,18 @@ async def test_a_catalogue_is_taken_in_and_given_out(
         "faults": [
             {"row": 3, "column": "harga", "code": "bad_cell", "detail": "'gratis' is no number"}
         ],
+        "warnings": [],
+        "layout": "generic",
+        "sheet": None,
+        "header_row": 1,
+        "columns_read": [
+            {"column": "SKU", "field": "sku"},
+            {"column": "Nama", "field": "name"},
+            {"column": "Harga", "field": "price"},
+            {"column": "Stok", "field": "on_hand"},
+        ],
+        "columns_not_read": [],
+        "sheets_not_read": [],
     }
 
     given = await http.get(f"{products}/export", headers=key)
@@ -41,6 +54,34 @@ async def test_a_catalogue_is_taken_in_and_given_out(
     workbook = await http.get(f"{products}/export?format=xlsx", headers=key)
     again = await http.post(f"{products}/import", content=workbook.content, headers=key)
     assert (again.json()["unchanged"], again.json()["rows"]) == (1, 1)
+
+
+async def test_a_dry_run_names_what_is_not_read_and_the_caller_can_map_it(
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+) -> None:
+    key = await a_key(gateway_db, shop, "products:write")
+    products = f"/v1/crm/tenants/{shop.slug}/products"
+    book = a_workbook(
+        Minuman=[["sku", "nama", "harga"], ["ES", "Es Teh", 5000]],
+        Makanan=[["sku", "nama", "harga", "Di rak"], ["MI", "Mi Goreng", 17000, "24.000"]],
+    )
+
+    async def post(**params):
+        return await http.post(f"{products}/import", params=params, content=book, headers=key)
+
+    tried = (await post(sheet="makanan", dry_run=True)).json()
+    assert [each["name"] for each in tried["columns_not_read"]] == ["Di rak"]
+    assert [each["name"] for each in tried["sheets_not_read"]] == ["Minuman"]
+    assert [(each["code"], each["rows"]) for each in tried["warnings"]] == [("no_stock", [2])]
+
+    mapped = {"sheet": "Makanan", "column": ["Di rak=on_hand"]}
+    assert (await post(**mapped)).json()["faults"][0]["code"] == "ambiguous_number"
+    assert (await post(**mapped, number_format="decimal_point")).json()["created"] == 1
+    exported = await http.get(f"{products}/export", headers=key)
+    assert exported.text.splitlines()[1:] == ["MI,Mi Goreng,,,,17000,24,yes,,"]
+
+    is_problem(await post(column="Di rak"), 422, "bad_import_option")
+    is_problem(await post(sheet="Camilan"), 422, "bad_import_option")
 
 
 async def test_what_is_no_list_is_refused(

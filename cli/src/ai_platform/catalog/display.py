@@ -1,19 +1,24 @@
 """How far an import is, and what came of it, on a terminal."""
 
 import sys
+from collections.abc import Sequence
+from dataclasses import asdict
 from types import TracebackType
-from typing import Final, Self
+from typing import Any, Final, Self
 
 from rich.console import Console
-from rich.markup import escape
 from rich.progress import BarColumn, Progress, SpinnerColumn, TaskProgressColumn, TextColumn
 from rich.progress import TimeRemainingColumn as TimeLeft
 from rich.table import Table
+from rich.text import Text
 
+from commerce_agent.application.imports.report import FileWarning, NotRead
 from commerce_agent.application.services.sheet_import import ImportReport
 
 _SHOWN: Final = 20
 """Faults that are printed; the file itself says the rest."""
+_ROWS_SHOWN: Final = 5
+"""Row numbers that are printed with a warning."""
 
 
 class ImportProgress:
@@ -57,12 +62,15 @@ class ImportProgress:
 
 
 def print_report(report: ImportReport, console: Console) -> None:
-    """One line of what happened, and the first rows that were left out."""
+    """Print the counts, how the file was read, the warnings and the first rows left out."""
     done = (
         f"{report.created:,} created, {report.updated:,} updated, "
         f"{report.unchanged:,} unchanged, {report.failed:,} left out"
     )
     console.print(done if report.applied else f"Nothing was changed. It would be: {done}")
+    for label, text, style in _notes(report):
+        # never wrapped, so that a column's name can be searched for in the output
+        console.print(Text.assemble((f"{label}: ", style), text), soft_wrap=True)
     if not report.faults:
         return
     table = Table(box=None, pad_edge=False, header_style="dim")
@@ -70,7 +78,46 @@ def print_report(report: ImportReport, console: Console) -> None:
     table.add_column("column")
     table.add_column("what is wrong")
     for fault in report.faults[:_SHOWN]:
-        table.add_row(str(fault.row), escape(fault.column), escape(fault.detail))
+        table.add_row(str(fault.row), Text(fault.column), Text(fault.detail))
+    console.print()
     console.print(table)
     if len(report.faults) > _SHOWN:
-        console.print(f"[dim]… and more, {report.failed:,} rows in all[/]")
+        console.print(f"[dim]… and more, {report.failed:,} rows in all; --json lists them[/]")
+
+
+def report_as_json(report: ImportReport) -> dict[str, Any]:
+    """The report with the fields that the REST API returns."""
+    fields = asdict(report) | {"rows": report.rows}
+    del fields["expected"]
+    return fields
+
+
+def _notes(report: ImportReport) -> list[tuple[str, str, str]]:
+    read = ", ".join(
+        each.column if each.column.lower() == each.field else f"{each.column} → {each.field}"
+        for each in report.columns_read
+    )
+    notes = [
+        ("Layout", "" if report.layout == "generic" else report.layout, "dim"),
+        ("Sheet", report.sheet or "", "dim"),
+        ("Columns read", read, "dim"),
+        *_not_read("Columns", report.columns_not_read),
+        *_not_read("Sheets", report.sheets_not_read),
+        *(("Warning", _warning(each), "yellow") for each in report.warnings),
+    ]
+    return [note for note in notes if note[1]]
+
+
+def _not_read(what: str, parts: Sequence[NotRead]) -> list[tuple[str, str, str]]:
+    names: dict[str, list[str]] = {}
+    for part in parts:
+        names.setdefault(part.reason, []).append(part.name)
+    return [(f"{what} not read ({why})", ", ".join(each), "yellow") for why, each in names.items()]
+
+
+def _warning(warning: FileWarning) -> str:
+    if not warning.count:
+        return warning.detail
+    rows = ", ".join(map(str, warning.rows[:_ROWS_SHOWN]))
+    more = f" and {warning.count - _ROWS_SHOWN:,} more" if warning.count > _ROWS_SHOWN else ""
+    return f"{warning.detail} ({'row' if warning.count == 1 else 'rows'} {rows}{more})"

@@ -1,9 +1,10 @@
-"""``ai-platform catalog``."""
+"""``ai-platform catalog`` and ``ai-platform customers``: import and export."""
 
+import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
@@ -12,11 +13,13 @@ from ai_platform.errors import CommandFailed
 
 if TYPE_CHECKING:
     from commerce_agent.application.services.catalogue_sheets import CatalogueSheets
+    from commerce_agent.application.services.customer_sheets import CustomerSheets
     from commerce_agent.application.services.sheet_import import ImportReport
     from shared.kernel.ids import TenantId
     from shared.persistence.database import Database
 
-_catalog = typer.Typer(no_args_is_help=True, help="A shop's products, as a spreadsheet.")
+_catalog = typer.Typer(no_args_is_help=True, help="Import and export a shop's products.")
+_customers = typer.Typer(no_args_is_help=True, help="Import and export a shop's customers.")
 
 TenantOption = Annotated[
     str | None, typer.Option(help="Slug or id of the shop; not needed where there is one only.")
@@ -25,12 +28,17 @@ TenantOption = Annotated[
 
 def register(cli: typer.Typer) -> None:
     cli.add_typer(_catalog, name="catalog")
+    cli.add_typer(_customers, name="customers")
 
 
 @_catalog.command("import")
+@_customers.command("import")
 def import_file(
     file: Annotated[
-        Path, typer.Argument(exists=True, dir_okay=False, help="CSV, or an Excel workbook (.xlsx).")
+        Path,
+        typer.Argument(
+            exists=True, dir_okay=False, help="CSV, .xlsx, .xls or .ods; for customers also vCard."
+        ),
     ],
     tenant: TenantOption = None,
     dry_run: Annotated[
@@ -40,75 +48,114 @@ def import_file(
         bool, typer.Option("--all-or-nothing", help="One bad row keeps all others out.")
     ] = False,
     data_dir: DataDirOption = None,
+    column: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="HEADER=FIELD",
+            help="Map a column, as in 'Harga Ecer=price', '#3=name' or 'Jumlah=ignore'. "
+            "Repeatable; the other columns are detected.",
+        ),
+    ] = None,
+    sheet: Annotated[
+        str | None, typer.Option(help="The sheet to read; by default the first with a header.")
+    ] = None,
+    number_format: Annotated[
+        Literal["decimal_point", "decimal_comma"] | None,
+        typer.Option(help="1,234.50 or 1.234,50; by default inferred for each column."),
+    ] = None,
+    encoding: Annotated[
+        str | None, typer.Option(help="Of a text file, such as cp1251; by default detected.")
+    ] = None,
+    as_json: Annotated[bool, typer.Option("--json", help="Print the report as JSON.")] = False,
+    context: typer.Context = None,  # type: ignore[assignment]
 ) -> None:
-    """Take products in, one row for each SKU; the same file again changes nothing. Ends with 1 when
-    a row was left out."""
+    """Import a file. Importing it again changes nothing. Exits with 1 if a row was left out."""
     from rich.console import Console
 
-    from ai_platform.catalog.display import ImportProgress, print_report
+    from ai_platform.catalog.display import ImportProgress, print_report, report_as_json
+    from commerce_agent.application.imports.options import ImportOptions, parse_mapping
+    from commerce_agent.domain.imports.number_format import NumberFormat
 
     async def work() -> "ImportReport":
+        options = ImportOptions(
+            columns=parse_mapping(column or ()),
+            sheet=sheet,
+            number_format=NumberFormat(number_format) if number_format else None,
+            encoding=encoding,
+        )
         with file.open("rb") as opened, ImportProgress() as progress:
-            async with _shop(data_dir, tenant) as (sheets, shop):
+            async with _shop(data_dir, tenant, customers=_is_customers(context)) as (sheets, shop):
                 return await sheets.take_in(
                     shop,
                     opened,
                     dry_run=dry_run,
                     all_or_nothing=all_or_nothing,
                     show=progress.show,
+                    options=options,
                 )
 
     report = run(work())
-    print_report(report, Console())
+    if as_json:
+        typer.echo(json.dumps(report_as_json(report)))
+    else:
+        print_report(report, Console())
     if report.failed:
         raise typer.Exit(1)
 
 
 @_catalog.command("export")
+@_customers.command("export")
 def export_file(
     file: Annotated[Path, typer.Argument(dir_okay=False, help="Ends with .csv or .xlsx.")],
     tenant: TenantOption = None,
     data_dir: DataDirOption = None,
+    context: typer.Context = None,  # type: ignore[assignment]
 ) -> None:
-    """Write all products to a file, as `import` takes them."""
+    """Write all of them to a file that `import` reads."""
     from commerce_agent.application.ports.sheets import SheetFormat
 
     ending = file.suffix.lower().removeprefix(".")
     if ending not in set(SheetFormat):
         raise typer.BadParameter("the file's name ends with .csv or .xlsx")
+    customers = _is_customers(context)
 
     async def work() -> None:
-        async with _shop(data_dir, tenant) as (sheets, shop):
+        async with _shop(data_dir, tenant, customers=customers) as (sheets, shop):
             with file.open("wb") as opened:
                 async for part in sheets.give_out(shop, SheetFormat(ending)):
                     opened.write(part)
 
     run(work())
-    typer.echo(f"The catalogue is in {file}")
+    typer.echo(f"The customers are in {file}" if customers else f"The catalogue is in {file}")
+
+
+def _is_customers(context: typer.Context | None) -> bool:
+    return bool(context and context.parent and context.parent.info_name == "customers")
 
 
 @asynccontextmanager
 async def _shop(
-    path: Path | None, tenant: str | None
-) -> AsyncIterator["tuple[CatalogueSheets, TenantId]"]:
+    path: Path | None, tenant: str | None, *, customers: bool
+) -> AsyncIterator["tuple[CatalogueSheets | CustomerSheets, TenantId]"]:
     from functools import partial
 
     from ai_platform.targets import find_target
     from commerce_agent.application.services.catalogue_sheets import CatalogueSheets
+    from commerce_agent.application.services.customer_sheets import CustomerSheets
     from commerce_agent.application.services.sheet_import import SheetImport
+    from commerce_agent.infrastructure.persistence.customer_queries import SqlCustomerQueries
     from commerce_agent.infrastructure.persistence.product_queries import SqlProductQueries
     from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
     from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
     from shared.kernel.clock import utc_now
 
     async with find_target(path).open() as database:
+        files = SpreadsheetFiles()
+        imports = SheetImport(partial(SqlUnitOfWork, database), SqlUnitOfWork.joining)
         yield (
-            CatalogueSheets(
-                SpreadsheetFiles(),
-                SheetImport(partial(SqlUnitOfWork, database), SqlUnitOfWork.joining),
-                SqlProductQueries(database),
-                utc_now,
-            ),
+            CustomerSheets(files, imports, SqlCustomerQueries(database), utc_now)
+            if customers
+            else CatalogueSheets(files, imports, SqlProductQueries(database), utc_now),
             await _tenant(database, tenant),
         )
 

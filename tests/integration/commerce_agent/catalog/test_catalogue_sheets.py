@@ -15,6 +15,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 from shared.persistence.database import Database
 from tests.integration.commerce_agent.catalog.conftest import NOW, Shop
+from tests.support.import_files import SHOPIFY_EXPORT
 from tests.support.statements import Statements
 
 MENU = """\
@@ -72,6 +73,34 @@ async def test_what_was_given_out_changes_nothing_when_it_comes_back(lists: List
         file = io.BytesIO(await lists.written(form))
         report = await lists.sheets.take_in(lists.tenant.id, file)
         assert (report.unchanged, report.rows) == (3, 3)
+
+
+async def test_a_shopify_export_becomes_a_catalogue_and_again_changes_nothing(lists: Lists) -> None:
+    assert await lists.take(SHOPIFY_EXPORT) == (4, 0, 0, 0)
+    assert await lists.take(SHOPIFY_EXPORT) == (0, 0, 4, 0)
+    page = await lists.sheets.products.list(lists.tenant.id)
+    assert {each.name: {v.sku for v in each.variants} for each in page.data} == {
+        "Kaos Ombak": {"0042", "KAOS-OMBAK.L-BIRU"},
+        "Topi Pantai": {"TOPI"},
+        "Tas Jala": {"TJ-1"},
+    }
+
+
+async def test_a_menu_without_codes_updates_the_products_of_its_names(lists: Lists) -> None:
+    await lists.take(MENU)
+    menu = "Menu,Ukuran,Harga\nArabika Gayo,1 kg,310rb\nEs Teh,,5rb\n"
+    assert await lists.take(menu) == (1, 1, 0, 0)
+    assert await lists.take(menu) == (0, 0, 2, 0)
+    text = (await lists.written()).decode()
+    assert "002,Arabika Gayo,1 kg,Biji,,310000" in text
+    assert "ES-TEH,Es Teh,,,,5000" in text
+
+
+async def test_a_generated_sku_never_takes_over_another_product(lists: Lists) -> None:
+    await lists.take("sku,nama,harga\nKOPI,Kopi Luwak,900000\n")
+    report = await lists.report("nama,harga\nKopi,5000\n")
+    assert [(each.row, each.code) for each in report.faults] == [(2, "sku_taken")]
+    assert "KOPI,Kopi Luwak,,,,900000" in (await lists.written()).decode()
 
 
 async def test_only_what_a_list_says_is_changed(lists: Lists) -> None:

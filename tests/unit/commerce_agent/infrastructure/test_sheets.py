@@ -93,12 +93,24 @@ def test_a_workbook_that_unfolds_without_end_is_refused_before_it_is_read() -> N
 
 
 @pytest.mark.parametrize("form", SheetFormat)
-@pytest.mark.parametrize("text", ['=HYPERLINK("http://x")', "+62812", "-1", "@sum", "'quoted'"])
+@pytest.mark.parametrize(
+    "text", ['=HYPERLINK("http://x")', "+62812", "-1", "@sum", "'quoted'", "#N/A", "_x0041_"]
+)
 async def test_text_that_looks_like_a_formula_comes_back_as_it_was(
     form: SheetFormat, text: str
 ) -> None:
     data = await written(form, ["A", text])
     assert read(data) == {2: {"sku": "A", "name": text}}
+
+
+async def test_a_workbook_opens_whatever_its_texts_hold() -> None:
+    data = await written(SheetFormat.XLSX, ["#N/A", "a\ufffeb\uffffc\x07"])
+    table = load_workbook(io.BytesIO(data)).active
+    assert table is not None
+    assert [(cell.value, cell.data_type) for cell in table[2]] == [
+        ("#N/A", "s"),
+        ("a\ufffdb\ufffdc\ufffd", "s"),
+    ]
 
 
 async def test_nothing_that_leaves_can_be_run() -> None:

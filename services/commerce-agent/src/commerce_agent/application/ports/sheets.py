@@ -1,11 +1,14 @@
 """Lists that people keep in spreadsheets: rows come in, rows go out."""
 
 from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
+from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
 from typing import BinaryIO, Final, Protocol, TypeAlias
 
+from commerce_agent.application.imports.options import ParseRequest
+from commerce_agent.application.imports.report import FileReport, RowFault
 from commerce_agent.domain.services.cells import Cell
 from shared.kernel.errors import Invalid
 
@@ -16,7 +19,7 @@ Pages: TypeAlias = AsyncIterator[Sequence[Sequence[Value]]]
 
 
 class UnreadableFile(Invalid):
-    """This is neither a CSV file nor an Excel workbook (.xlsx)."""
+    """This is not a CSV file, a workbook (.xlsx, .xls, .ods) or a vCard file."""
 
     code = "unreadable_file"
 
@@ -29,6 +32,8 @@ class SheetRow:
     """As spreadsheet programs count: the header is row 1."""
     cells: Mapping[str, Cell]
     """By the words of the header, in lower case; empty cells are left out."""
+    faults: Sequence[RowFault] = ()
+    """What the import pipeline found wrong with the row."""
 
 
 class Sheet(Protocol):
@@ -42,6 +47,12 @@ class Sheet(Protocol):
     def rows(self) -> Iterator[SheetRow]:
         """Raises `UnreadableFile` when the file breaks off."""
         ...
+
+
+class ParsedSheet(Sheet, Protocol):
+    """The result of the import pipeline: validated rows under the names of our own export."""
+
+    report: FileReport
 
 
 class SheetFormat(StrEnum):
@@ -64,8 +75,20 @@ _MEDIA_TYPES: Final = {
 class SheetFiles(Protocol):
     """Opens lists by what their files are, not by what they are called, and writes them."""
 
+    def parse(
+        self, file: BinaryIO, request: ParseRequest
+    ) -> AbstractAsyncContextManager[ParsedSheet]:
+        """Run the import pipeline on an untrusted file, without blocking the event loop.
+
+        Raises:
+            UnreadableFile: it is in no supported format, damaged, or beyond a limit.
+            MissingColumn: it has no header with the required columns.
+            BadImportOption: an option names a column, field or sheet that does not exist.
+        """
+        ...
+
     def open(self, file: BinaryIO) -> Sheet:
-        """The first table; ``file`` stays open and is sought in.
+        """Read the first table of a trusted file as it is, in this process.
 
         Raises:
             UnreadableFile: it is no spreadsheet, or has no header.

@@ -1,5 +1,6 @@
 """What a list of variants does to the catalogue: one row for each, known by its SKU."""
 
+import asyncio
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -7,15 +8,20 @@ from typing import Any, Final
 
 import orjson
 
+from commerce_agent.application.imports.layouts import PRODUCTS
+from commerce_agent.application.imports.products import GENERATED_SKU
+from commerce_agent.application.imports.report import RowFault, Warnings
 from commerce_agent.application.ports.sheets import SheetRow
-from commerce_agent.application.services.sheet_columns import Columns, MissingCell, Readers
-from commerce_agent.application.services.sheet_import import (
-    Fates,
-    RowFate,
-    RowFault,
+from commerce_agent.application.services.sheet_columns import (
+    Columns,
+    MissingCell,
+    Readers,
+    checked_text,
 )
+from commerce_agent.application.services.sheet_import import Fates, RowFate
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.product import Product, ProductDraft, Variant, VariantDraft
+from commerce_agent.domain.imports.skus import make_sku
 from commerce_agent.domain.services.cells import (
     BadCell,
     Cell,
@@ -30,18 +36,7 @@ from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.errors import Conflict, DomainError
 from shared.kernel.ids import TenantId
 
-COLUMNS: Final = Columns(
-    sku=("kode", "kode sku", "kode barang", "code", "item code"),
-    name=("nama", "product", "produk", "nama produk", "nama barang", "product name"),
-    variant=("varian", "ukuran", "size", "variant name"),
-    category=("kategori",),
-    description=("deskripsi", "keterangan"),
-    price=("harga", "harga jual", "unit price"),
-    on_hand=("on hand", "stock", "stok", "qty", "quantity", "jumlah"),
-    on_sale=("on sale", "active", "aktif", "dijual"),
-    images=("image", "gambar", "foto"),
-    attributes=("atribut",),
-)
+COLUMNS: Final = Columns.of(PRODUCTS, *PRODUCTS.aliases)
 _OF_PRODUCT: Final = frozenset({"name", "category", "description", "images"})
 
 
@@ -49,6 +44,12 @@ class RepeatedRow(Conflict):
     """An earlier row speaks of the same."""
 
     code = "repeated_row"
+
+
+class GeneratedSkuTaken(Conflict):
+    """The SKU made from this row's name belongs to another product."""
+
+    code = "sku_taken"
 
 
 @dataclass(slots=True)
@@ -63,6 +64,7 @@ class CatalogueIntake:
     tenant_id: TenantId
     currency: str
     at: datetime
+    warnings: Warnings = field(default_factory=Warnings)
     _seen: dict[str, int] = field(default_factory=dict)
     """The row in which a SKU stood first."""
     _speakers: dict[ProductId, int] = field(default_factory=dict)
@@ -71,10 +73,11 @@ class CatalogueIntake:
     async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> Fates:
         fates: dict[int, RowFate | Sequence[RowFault]] = {}
         wanted: dict[int, dict[str, Any]] = {}
+        readers = self._readers()
         for row in rows:
-            read = COLUMNS.read(row, self._readers())
+            read = COLUMNS.read(row, readers)
             if isinstance(read, dict):
-                wanted[row.number] = read
+                wanted[row.number] = read | {GENERATED_SKU: GENERATED_SKU in row.cells}
             else:
                 fates[row.number] = read
         shelf = _Shelf(
@@ -89,15 +92,16 @@ class CatalogueIntake:
                 fates[number] = self._put(uow, shelf, number, said)
             except DomainError as error:
                 fates[number] = [RowFault.of(number, error)]
+            await asyncio.sleep(0)  # webhooks share this event loop
         return fates
 
     def _readers(self) -> Readers:
         return {
             "sku": read_code,
-            "name": lambda cell: tidy_line(read_text(cell), longest=10_000),
-            "variant": read_text,
-            "category": read_text,
-            "description": read_text,
+            "name": lambda cell: tidy_line(checked_text(cell), longest=10_000),
+            "variant": checked_text,
+            "category": checked_text,
+            "description": checked_text,
             "price": lambda cell: read_money(cell, self.currency),
             "on_hand": read_count,
             "on_sale": read_yes,
@@ -110,12 +114,18 @@ class CatalogueIntake:
     ) -> RowFate:
         if "sku" not in said:
             raise MissingCell("every row needs a SKU", field="sku")
+        if said[GENERATED_SKU]:
+            said = {**said, "sku": shelf.resolve_generated_sku(said)}
         first = self._seen.setdefault(said["sku"], number)
         if first != number:
-            raise RepeatedRow(f"this SKU stands in row {first} already", field="sku")
+            what = "name" if said[GENERATED_SKU] else "SKU"
+            raise RepeatedRow(f"this {what} stands in row {first} already", field=what.lower())
         product = shelf.by_sku.get(said["sku"])
         if product is None:
             self._add(uow, shelf, number, said)
+            if "on_hand" not in said:
+                detail = "new products have no stock, so customers are told that they are sold out"
+                self.warnings.add("no_stock", detail, number)
             return RowFate.CREATED
         before = _shown(product)
         self._change(product, number, said)
@@ -183,6 +193,23 @@ class _Shelf:
     def put(self, product: Product) -> None:
         self.by_name.setdefault(product.name, product)
         self.by_sku.update((variant.sku, product) for variant in product.variants)
+
+    def resolve_generated_sku(self, said: Mapping[str, Any]) -> str:
+        """The SKU for a row without one: that of the variant with its names, else the new one."""
+        sku: str = said["sku"]
+        name, variant = said["name"], said.get("variant", "")
+        if product := self.by_name.get(name):
+            same = [each.sku for each in product.variants if each.name == variant]
+            if same and sku not in same:
+                return same[0]
+        owner = self.by_sku.get(sku)
+        if owner and sku == make_sku(name, variant) != make_sku(owner.name, variant):
+            raise GeneratedSkuTaken(
+                f"the SKU {sku}, made from this name, belongs to {owner.name!r}: "
+                "add a column of SKUs",
+                field="name",
+            )
+        return sku
 
 
 def _variant(said: Mapping[str, Any]) -> VariantDraft:

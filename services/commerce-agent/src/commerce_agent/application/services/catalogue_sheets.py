@@ -1,12 +1,13 @@
 """The catalogue into spreadsheets and out of them."""
 
-import asyncio
 from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
 from typing import BinaryIO
 
 import orjson
 
+from commerce_agent.application.imports.options import ImportOptions, ListKind, ParseRequest
+from commerce_agent.application.imports.report import Warnings
 from commerce_agent.application.ports.sheets import Pages, SheetFiles, SheetFormat, Value
 from commerce_agent.application.queries.page import LARGEST_PAGE
 from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
@@ -34,26 +35,28 @@ class CatalogueSheets:
         dry_run: bool = False,
         all_or_nothing: bool = False,
         show: Callable[[ImportReport], None] = lambda _: None,
+        options: ImportOptions | None = None,
     ) -> ImportReport:
-        """Take a list of variants in, as `CatalogueIntake` reads it.
+        """Import a catalogue file; `CatalogueIntake` says what each row does.
 
-        Raises:
-            MissingColumn: there is no column of SKUs.
-            UnreadableFile: it is no spreadsheet, or breaks off.
+        Raises as `SheetFiles.parse` does, before anything is changed.
         """
-        sheet = await asyncio.to_thread(self.files.open, file)
-        COLUMNS.require(sheet.columns, "sku")
         async with self.imports.uow(tenant_id) as uow:
             currency = (await uow.tenants.get(tenant_id)).currency
-        at = self.now()
-        return await self.imports.run(
-            tenant_id,
-            sheet,
-            lambda: CatalogueIntake(tenant_id, currency, at),
-            dry_run=dry_run,
-            all_or_nothing=all_or_nothing,
-            show=show,
-        )
+        request = ParseRequest(ListKind.PRODUCTS, options or ImportOptions(), currency)
+        at, warnings = self.now(), Warnings()
+        async with self.files.parse(file, request) as sheet:
+            report = await self.imports.run(
+                tenant_id,
+                sheet,
+                lambda: CatalogueIntake(tenant_id, currency, at, warnings),
+                dry_run=dry_run,
+                all_or_nothing=all_or_nothing,
+                show=show,
+            )
+        report.describe(sheet.report)
+        report.warnings += warnings.summary()
+        return report
 
     def give_out(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
         """The whole catalogue as a file, as `take_in` reads it."""

@@ -5,10 +5,17 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Final
 
+from commerce_agent.application.imports.layouts import CUSTOMERS
+from commerce_agent.application.imports.report import RowFault
 from commerce_agent.application.ports.sheets import SheetRow
 from commerce_agent.application.services.catalogue_intake import RepeatedRow
-from commerce_agent.application.services.sheet_columns import Columns, MissingCell, Readers
-from commerce_agent.application.services.sheet_import import Fates, RowFate, RowFault
+from commerce_agent.application.services.sheet_columns import (
+    Columns,
+    MissingCell,
+    Readers,
+    checked_text,
+)
+from commerce_agent.application.services.sheet_import import Fates, RowFate
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.cells import Cell, read_code, read_text, read_yes
@@ -16,14 +23,7 @@ from commerce_agent.domain.value_objects.phone import Phone, parse_phone
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 
-COLUMNS: Final = Columns(
-    phone=("telepon", "no hp", "nomor hp", "hp", "whatsapp", "wa", "no wa", "nomor wa", "number"),
-    name=("nama", "nama pelanggan", "customer", "pelanggan"),
-    address=("alamat",),
-    language=("bahasa",),
-    note=("catatan", "notes"),
-    opted_out=("opted out", "unsubscribed"),
-)
+COLUMNS: Final = Columns.of(CUSTOMERS, "phone", "name", "address", "language", "note", "opted_out")
 _PROFILE: Final = ("name", "address", "language", "note")
 
 
@@ -80,9 +80,9 @@ def _phone(cell: Cell) -> Phone:
 
 _READERS: Final[Readers] = {
     "phone": _phone,
-    "name": read_text,
-    "address": read_text,
+    "name": checked_text,
+    "address": checked_text,
     "language": lambda cell: read_text(cell).lower(),
-    "note": read_text,
+    "note": checked_text,
     "opted_out": read_yes,
 }

@@ -1,10 +1,10 @@
 """A shop's customers into spreadsheets and out of them."""
 
-import asyncio
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
 from typing import BinaryIO, Final
 
+from commerce_agent.application.imports.options import ImportOptions, ListKind, ParseRequest
 from commerce_agent.application.ports.sheets import Pages, SheetFiles, SheetFormat, Value
 from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
 from commerce_agent.application.queries.page import LARGEST_PAGE
@@ -34,23 +34,26 @@ class CustomerSheets:
         *,
         dry_run: bool = False,
         all_or_nothing: bool = False,
+        show: Callable[[ImportReport], None] = lambda _: None,
+        options: ImportOptions | None = None,
     ) -> ImportReport:
-        """Take a list of people in, as `CustomerIntake` reads it.
+        """Import a contact list; `CustomerIntake` says what each row does.
 
-        Raises:
-            MissingColumn: there is no column of telephone numbers.
-            UnreadableFile: it is no spreadsheet, or breaks off.
+        Raises as `SheetFiles.parse` does, before anything is changed.
         """
-        sheet = await asyncio.to_thread(self.files.open, file)
-        COLUMNS.require(sheet.columns, "phone")
+        request = ParseRequest(ListKind.CUSTOMERS, options or ImportOptions())
         at = self.now()
-        return await self.imports.run(
-            tenant_id,
-            sheet,
-            lambda: CustomerIntake(tenant_id, at),
-            dry_run=dry_run,
-            all_or_nothing=all_or_nothing,
-        )
+        async with self.files.parse(file, request) as sheet:
+            report = await self.imports.run(
+                tenant_id,
+                sheet,
+                lambda: CustomerIntake(tenant_id, at),
+                dry_run=dry_run,
+                all_or_nothing=all_or_nothing,
+                show=show,
+            )
+        report.describe(sheet.report)
+        return report
 
     def give_out(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
         """All customers as a file, as `take_in` reads it, the newest first."""

@@ -1,27 +1,28 @@
 """The columns of a list, by all the names that people give them."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any, TypeAlias
+from typing import Any, Self, TypeAlias
 
+from commerce_agent.application.imports.header import MissingColumn
+from commerce_agent.application.imports.layouts import Layout, split_aliases
+from commerce_agent.application.imports.report import RowFault
 from commerce_agent.application.ports.sheets import SheetRow
-from commerce_agent.application.services.sheet_import import RowFault
-from commerce_agent.domain.services.cells import Cell
+from commerce_agent.domain.services.cells import Cell, read_text
 from shared.kernel.errors import DomainError, Invalid
 
 Readers: TypeAlias = Mapping[str, Callable[[Cell], Any]]
 """What turns a column's cells into values."""
 
 
-class MissingColumn(Invalid):
-    """The list lacks a column that it cannot do without. ``data['column']`` names it."""
-
-    code = "missing_column"
-
-
 class MissingCell(Invalid):
     """This row cannot do without that cell."""
 
     code = "missing_cell"
+
+
+def checked_text(cell: Cell) -> str:
+    """The pipeline has refused failed formulas; a text such as "#N/A" that is left is meant."""
+    return cell if isinstance(cell, str) else read_text(cell)
 
 
 class Columns:
@@ -33,6 +34,11 @@ class Columns:
             word: name for name, words in others.items() for word in words
         }
 
+    @classmethod
+    def of(cls, layout: Layout, *names: str) -> Self:
+        """These fields, with the aliases that the layout gives them."""
+        return cls(**{name: split_aliases(layout.aliases[name]) for name in names})
+
     def require(self, found: Iterable[str], *needed: str) -> None:
         """Raises `MissingColumn` for the first that nothing in the header means."""
         meant = {self._meant.get(word) for word in found}
@@ -43,7 +49,7 @@ class Columns:
     def read(self, row: SheetRow, readers: Readers) -> dict[str, Any] | list[RowFault]:
         """What the row says, by the columns' own names; or everything in it that is wrong."""
         said: dict[str, Any] = {}
-        faults: list[RowFault] = []
+        faults = list(row.faults)
         for word, cell in row.cells.items():
             name = self._meant.get(word)
             if name is None or name in said:

@@ -2,11 +2,12 @@
 
 import asyncio
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from enum import StrEnum
 from itertools import islice
 from typing import Final, Protocol, TypeAlias
 
+from commerce_agent.application.imports.report import FileReport, RowFault
 from commerce_agent.application.ports.sheets import Sheet, SheetRow
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.kernel.errors import DomainError, Unavailable
@@ -27,33 +28,15 @@ class RowFate(StrEnum):
     UNCHANGED = "unchanged"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RowFault:
-    """Why a row was left out."""
-
-    row: int
-    column: str
-    """Empty when it is the row as a whole."""
-    code: str
-    detail: str
-
-    @classmethod
-    def of(cls, row: int, error: DomainError, column: str = "") -> "RowFault":
-        named = column or str(error.data.get("field", ""))
-        return cls(row=row, column=named, code=error.code, detail=error.detail)
-
-
 Fates: TypeAlias = Mapping[int, RowFate | Sequence[RowFault]]
 """By row number: what became of it, or everything that kept it out."""
 
 
 @dataclass(slots=True, kw_only=True)
-class ImportReport:
+class ImportReport(FileReport):
     """What an import did, or, without ``applied``, would do."""
 
     applied: bool
-    expected: int = 0
-    """About how many rows there are in all."""
     created: int = 0
     updated: int = 0
     unchanged: int = 0
@@ -64,6 +47,11 @@ class ImportReport:
     @property
     def rows(self) -> int:
         return self.created + self.updated + self.unchanged + self.failed
+
+    def describe(self, file: FileReport) -> None:
+        """Add how the file was understood."""
+        for each in fields(FileReport):
+            setattr(self, each.name, getattr(file, each.name))
 
     def add(self, fates: Fates) -> None:
         for _, fate in sorted(fates.items()):
@@ -185,5 +173,5 @@ class SheetImport:
 
 
 async def _next(rows: Iterator[SheetRow]) -> Sequence[SheetRow]:
-    """In a thread: reading a workbook is work, and somebody may wait for an answer here."""
+    """In a thread, because the rows come from disk."""
     return await asyncio.to_thread(lambda: list(islice(rows, ROWS_AT_ONCE)))

@@ -1,10 +1,10 @@
 """What the cells of a spreadsheet mean, in the spellings that people and Excel leave in them."""
 
 import re
-from decimal import Decimal
+import unicodedata
+from decimal import Context, Decimal
 from typing import Final, TypeAlias
 
-from commerce_agent.domain.services.number_words import read_literal
 from commerce_agent.domain.value_objects.currency import minor_digits
 from shared.kernel.errors import Invalid
 from shared.kernel.money import Money
@@ -19,7 +19,33 @@ class BadCell(Invalid):
     code = "bad_cell"
 
 
-_NUMBER: Final = re.compile(r"\d{1,3}(?:([.,' ])\d{3})(?:\1\d{3})*(?:[.,]\d{1,2})?|\d+(?:[.,]\d+)?")
+_NUMBER: Final = {
+    ".": re.compile(r"(?:[1-9]\d{0,2}([,' ])\d{3}(?:\1\d{3})*|\d+)(?:\.\d+)?"),
+    ",": re.compile(r"(?:[1-9]\d{0,2}([.' ])\d{3}(?:\1\d{3})*|\d+)(?:,\d+)?"),
+}
+"""How a number is written, by its decimal sign."""
+_SCALES: Final = {"k": 1000, "rb": 1000, "ribu": 1000, "jt": 10**6, "juta": 10**6}
+_SCALED: Final = re.compile(rf"(.*\d) ?({'|'.join(_SCALES)})", re.IGNORECASE)
+_PIECES: Final = re.compile(
+    r"(?<=\d) ?(?:pcs?|pieces?|units?|buah|bh|biji|porsi|botol|bungkus|pasang|lembar|ea)\.?$",
+    re.IGNORECASE,
+)
+_CURRENCY_SIGNS: Final = {
+    "IDR": r"rp\.?|rupiah",
+    "USD": r"us\$|\$",
+    "SGD": r"s\$|\$",
+    "AUD": r"a\$|\$",
+    "MYR": "rm",
+    "EUR": "€",
+    "GBP": "£",
+    "PHP": "₱",
+    "THB": "฿",
+    "INR": "₹",
+    "JPY": "¥",
+}
+_MAX_NUMBER_LENGTH: Final = 60
+EXCEL_PRECISION: Final = Context(prec=15)
+"""Excel shows 15 digits; what lies beyond is floating-point noise, as in 16500.000000000004."""
 _SHORTENED: Final = re.compile(r"\d([.,]\d+)?E\+\d+", re.IGNORECASE)
 """What Excel makes of a long number that should have been text; its end is lost."""
 _ERRORS: Final = frozenset(
@@ -56,54 +82,96 @@ def read_code(cell: Cell) -> str:
     return text
 
 
-def read_money(cell: Cell, currency: str) -> Money:
-    """``Rp 50.000``, ``50,000``, ``1.234,50``, ``50000.0``, with the currency's name or without.
+def read_money(cell: Cell, currency: str, decimal_sign: str = "") -> Money:
+    """An amount such as ``Rp 50.000``, ``50,000``, ``1.234,50``, ``50000.0`` or ``15rb``.
+
+    Without a ``decimal_sign``, one separator before three digits groups thousands.
 
     Raises:
         BadCell: it is no amount, in another currency, or has a fraction that the currency lacks.
     """
-    amount = _number(cell, currency).scaleb(minor_digits(currency))
+    amount = _number(cell, currency, decimal_sign).scaleb(minor_digits(currency))
     if amount != amount.to_integral_value():
         raise BadCell(f"{read_text(cell)[:40]!r} has a fraction that {currency} does not have")
     return Money(int(amount), currency)
 
 
-def read_count(cell: Cell) -> int:
+def read_count(cell: Cell, decimal_sign: str = "") -> int:
     """A number of things: ``12``, ``12.0``, ``1.000``. Raises `BadCell`."""
-    number = _number(cell)
+    number = _number(cell, "", decimal_sign)
     if number != number.to_integral_value():
         raise BadCell(f"{read_text(cell)[:40]!r} is no whole number")
     return int(number)
+
+
+def read_keyword(cell: Cell) -> str:
+    """The text of a cell in the form in which it is compared with known words."""
+    return unicodedata.normalize("NFKC", read_text(cell)).lower().removesuffix(".")
 
 
 def read_yes(cell: Cell) -> bool:
     """``yes`` or ``no`` in either language, or a workbook's own truth. Raises `BadCell`."""
     if isinstance(cell, bool):
         return cell
-    word = read_text(cell).lower()
+    word = read_keyword(cell)
     if word not in _YES | _NO:
         raise BadCell(f"{word[:40]!r} is neither yes nor no")
     return word in _YES
 
 
-def _number(cell: Cell, currency: str = "") -> Decimal:
+def bare_number(text: str, currency: str = "") -> str:
+    """Strip the currency and the dash of ``Rp 50.000,-`` or, without a currency, a unit."""
+    if text.isdecimal() and len(text) <= _MAX_NUMBER_LENGTH:
+        return text
+    plain = unicodedata.normalize("NFKC", text[:_MAX_NUMBER_LENGTH]).replace("\u2212", "-")
+    plain = " ".join("".join(c for c in plain if unicodedata.category(c) != "Cf").split())
+    plain = plain.removeprefix("'")
+    if not currency:
+        return _PIECES.sub("", plain)
+    names = f"{_CURRENCY_SIGNS.get(currency, currency)}|{currency}"
+    inner = re.fullmatch(rf"(?:{names})? ?(.*?) ?(?:[.,]-+)? ?(?:{names})?", plain, re.IGNORECASE)
+    return inner[1] if inner else plain
+
+
+def readings(number: str) -> dict[str, Decimal]:
+    """The possible values of a bare number by decimal sign: ``1.500`` has two, ``1.5`` has one."""
+    if number.isdecimal():
+        return dict.fromkeys(_NUMBER, Decimal(number))
+    return {
+        sign: Decimal(re.sub(rf"[^\d{sign}]", "", number).replace(",", "."))
+        for sign, pattern in _NUMBER.items()
+        if pattern.fullmatch(number)
+    }
+
+
+def _number(cell: Cell, currency: str, decimal_sign: str) -> Decimal:
     if isinstance(cell, Decimal):
         if cell < 0:
             raise BadCell("it must not be negative")
         return cell
-    text = read_text(cell).replace("\u00a0", " ").replace("\u202f", " ")
-    bare = _without_currency(text, currency).strip()
-    if bare.startswith("-") and _NUMBER.fullmatch(bare[1:].strip()):
+    text = read_text(cell)
+    bare = bare_number(text, currency)
+    if bare.startswith("-") and readings(bare[1:].strip()):
         raise BadCell("it must not be negative")
-    if not _NUMBER.fullmatch(bare):
-        raise BadCell(f"{text[:40]!r} is no number")
-    return read_literal(bare.replace(" ", "."))
+    scaled = _SCALED.fullmatch(bare) if currency else None
+    values = readings(scaled[1] if scaled else bare)
+    if not values or len(text) > _MAX_NUMBER_LENGTH:
+        raise BadCell(f"{text[:40]!r} is no number{_advice(bare, currency)}")
+    if decimal_sign and decimal_sign not in values:
+        name = "point" if decimal_sign == "." else "comma"
+        raise BadCell(f"{text!r} is not written with a decimal {name}")
+    low, high = min(values.values()), max(values.values())
+    if not scaled:
+        return EXCEL_PRECISION.plus(values.get(decimal_sign, high))
+    scale = _SCALES[scaled[2].lower()]
+    if low != high and scale == 1000 and not decimal_sign:
+        raise BadCell(f"{text!r} can mean {low * scale:.0f} or {high * scale:.0f}: write it out")
+    return values.get(decimal_sign, low) * scale
 
 
-def _without_currency(text: str, currency: str) -> str:
-    """``Rp``, ``Rp.``, ``IDR``; and the dash of ``Rp 50.000,-``."""
-    names = {"IDR": r"rp\.?|idr", "USD": r"us\$|\$|usd"}.get(currency, re.escape(currency))
-    if not currency:
-        return text
-    inner = re.fullmatch(rf"(?:{names})?\s*(.*?)\s*(?:,-)?\s*(?:{names})?", text, re.IGNORECASE)
-    return inner[1] if inner else text
+def _advice(bare: str, currency: str) -> str:
+    if _SHORTENED.fullmatch(bare):
+        return ": Excel has shortened it, and digits may be lost"
+    if currency and re.search(r"[$€£¥₱฿₹]|\b(?:[A-Z]{3}\b|RM|Rp)", bare) and re.search(r"\d", bare):
+        return f" in the shop's currency, {currency}"
+    return ""

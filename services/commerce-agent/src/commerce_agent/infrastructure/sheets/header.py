@@ -1,9 +1,29 @@
-"""What every table begins with."""
+"""A table read as it is, with its first row as the header."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import islice
+from typing import BinaryIO
 
-from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.imports.report import Warnings
+from commerce_agent.application.ports.sheets import SheetRow, UnreadableFile
 from commerce_agent.domain.services.cells import Cell
+from commerce_agent.infrastructure.imports.formats import read_tables
+
+
+class PlainSheet:
+    """A `Sheet` over the first visible table of a file, without column mapping or validation."""
+
+    def __init__(self, file: BinaryIO) -> None:
+        file.seek(0)
+        tables = read_tables(file.read(), Warnings())
+        self._records = next((list(each.records()) for each in tables if not each.hidden), [])
+        self.columns = header(self._records[0].cells if self._records else ())
+        self.rows_expected = len(self._records) - 1
+
+    def rows(self) -> Iterator[SheetRow]:
+        for record in islice(self._records, 1, None):
+            if cells := named(self.columns, record.cells):
+                yield SheetRow(record.number, cells)
 
 
 def header(cells: Iterable[object]) -> tuple[str, ...]:

@@ -3,14 +3,19 @@
 import asyncio
 import csv
 import io
+import re
 import tempfile
 from collections.abc import AsyncIterator, Sequence
 from typing import Any, Final
 
 from commerce_agent.application.ports.sheets import Pages, Value
-from commerce_agent.infrastructure.sheets.csv_sheet import FORMULA_SIGNS
+from commerce_agent.infrastructure.imports.csv_reader import FORMULA_SIGNS
 
 _CHUNK: Final = 1 << 16
+_NOT_XML: Final = re.compile("[\0-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+"""One of these characters makes a workbook that no program opens."""
+_LIKE_AN_ESCAPE: Final = re.compile(r"_(?=x[0-9A-Fa-f]{4}_)")
+"""Excel would show the text ``_x0041_`` as ``A``."""
 
 
 async def write_csv(columns: Sequence[str], pages: Pages) -> AsyncIterator[bytes]:
@@ -54,10 +59,13 @@ def _append(table: Any, rows: Sequence[Sequence[Value]]) -> None:
     def cell(value: Value) -> Any:
         if isinstance(value, bool):
             return "yes" if value else "no"
-        if not isinstance(value, str) or not value.startswith("="):
+        if not isinstance(value, str):
             return value
-        text = WriteOnlyCell(table, value)
-        text.data_type = "s"  # or it would be a formula
+        safe = _LIKE_AN_ESCAPE.sub("_x005F_", _NOT_XML.sub("\ufffd", value))
+        if not safe.startswith(("=", "#")):
+            return safe
+        text = WriteOnlyCell(table, safe)
+        text.data_type = "s"  # or it would be a formula, or an error such as #N/A
         return text
 
     for row in rows:

@@ -6,10 +6,27 @@ from gateway.interface.schemas.common import Answer
 
 
 class FaultAnswer(Answer):
-    row: int = Field(description="As spreadsheet programs count: the header is row 1.")
+    row: int = Field(description="As spreadsheet programs count; in a vCard file, the line.")
     column: str
     code: str
     detail: str
+
+
+class ColumnReadAnswer(Answer):
+    column: str = Field(description="The header as it stands in the file.")
+    field: str
+
+
+class NotReadAnswer(Answer):
+    name: str = Field(description="A column without a header is named by position, such as `#5`.")
+    reason: str
+
+
+class ImportWarningAnswer(Answer):
+    code: str
+    detail: str
+    rows: list[int] = Field(description="The first twenty; empty if it is about the whole file.")
+    count: int = Field(description="The number of rows it applies to.")
 
 
 class ImportAnswer(Answer):
@@ -22,3 +39,10 @@ class ImportAnswer(Answer):
     unchanged: int
     failed: int
     faults: list[FaultAnswer] = Field(description="The first thousand.")
+    warnings: list[ImportWarningAnswer] = Field(description="Things to check that stopped no row.")
+    layout: str = Field(description="The program whose export this is, or `generic`.")
+    sheet: str | None = Field(description="The sheet that was read, if the file is a workbook.")
+    header_row: int = Field(description="0 for a vCard file.")
+    columns_read: list[ColumnReadAnswer]
+    columns_not_read: list[NotReadAnswer]
+    sheets_not_read: list[NotReadAnswer]

@@ -6,10 +6,12 @@ from typing import Annotated, Any, TypeAlias
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import StreamingResponse
 
+from commerce_agent.application.imports.options import ImportOptions, parse_mapping
 from commerce_agent.application.ports.sheets import SheetFormat
 from commerce_agent.application.services.catalogue_sheets import CatalogueSheets
 from commerce_agent.application.services.customer_sheets import CustomerSheets
 from commerce_agent.application.services.sheet_import import ImportReport
+from commerce_agent.domain.imports.number_format import NumberFormat
 from gateway.crm.dependencies import TenantFor, get_catalogue_sheets, get_customer_sheets
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
@@ -24,10 +26,42 @@ router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", route_class=ApiRoute)
 
 DryRun = Annotated[bool, Query(description="Say what would happen, and change nothing.")]
 AllOrNothing = Annotated[bool, Query(description="One bad row keeps all others out.")]
-_FILE = file_body(*(form.media_type for form in SheetFormat))
+_FILE = file_body(
+    *(form.media_type for form in SheetFormat),
+    "application/vnd.ms-excel",
+    "application/vnd.oasis.opendocument.spreadsheet",
+    "text/vcard",
+)
 _DOWNLOAD: dict[int | str, dict[str, Any]] = {
     200: {"content": {form.media_type: {} for form in SheetFormat}, "description": "The file"}
 }
+
+
+async def _import_options(
+    column: Annotated[
+        list[str] | None,
+        Query(
+            max_length=100,
+            description="Map a column as `HEADER=FIELD`, such as `Harga Ecer=price`, `#3=name` "
+            "or `Jumlah=ignore`. Repeat it for each column; the others are detected.",
+        ),
+    ] = None,
+    sheet: Annotated[
+        str | None, Query(description="The sheet to read; by default the first with a header.")
+    ] = None,
+    number_format: Annotated[
+        NumberFormat | None, Query(description="By default inferred for each column.")
+    ] = None,
+    encoding: Annotated[
+        str | None, Query(description="Of a text file, such as `cp1251`; by default detected.")
+    ] = None,
+) -> ImportOptions:
+    return ImportOptions(
+        columns=parse_mapping(column or ()),
+        sheet=sheet,
+        number_format=number_format,
+        encoding=encoding,
+    )
 
 
 def _routes(
@@ -39,7 +73,7 @@ def _routes(
         f"/{name}/import",
         name=f"import_{name}",
         tags=[name],
-        description=f"Take {name} in from CSV or an Excel workbook, one row for each {row}.",
+        description=f"Import {name} from a file with one row for each {row}.",
         response_model=ImportAnswer,
         responses=errors(409),
         openapi_extra=_FILE,
@@ -48,11 +82,14 @@ def _routes(
         request: Request,
         tenant: Annotated[TenantId, Depends(TenantFor(write))],
         files: Annotated[Sheets, Depends(sheets)],
+        options: Annotated[ImportOptions, Depends(_import_options)],
         dry_run: DryRun = False,
         all_or_nothing: AllOrNothing = False,
     ) -> ImportReport:
         async with received(request) as file:
-            return await files.take_in(tenant, file, dry_run=dry_run, all_or_nothing=all_or_nothing)
+            return await files.take_in(
+                tenant, file, dry_run=dry_run, all_or_nothing=all_or_nothing, options=options
+            )
 
     @router.get(
         f"/{name}/export",

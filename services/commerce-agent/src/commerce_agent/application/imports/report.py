@@ -1,0 +1,86 @@
+"""What an import tells its caller about the file: faults, warnings, and the parts not read."""
+
+from collections import defaultdict
+from dataclasses import dataclass, field
+from typing import Final
+
+from shared.kernel.errors import DomainError
+
+MAX_WARNING_ROWS: Final = 20
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RowFault:
+    """Why a row was left out."""
+
+    row: int
+    column: str
+    """Empty when it is the row as a whole."""
+    code: str
+    detail: str
+
+    @classmethod
+    def of(cls, row: int, error: DomainError, column: str = "") -> "RowFault":
+        named = column or str(error.data.get("field", ""))
+        return cls(row=row, column=named, code=error.code, detail=error.detail)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FileWarning:
+    """Something to check that did not stop a row."""
+
+    code: str
+    detail: str
+    rows: list[int]
+    """The first rows it applies to; empty if it is about the whole file."""
+    count: int
+    """The number of rows it applies to."""
+
+
+@dataclass(frozen=True, slots=True)
+class ColumnRead:
+    """A column of the file and the field it was read as."""
+
+    column: str
+    field: str
+
+
+@dataclass(frozen=True, slots=True)
+class NotRead:
+    """A column or sheet that was not read."""
+
+    name: str
+    reason: str
+
+
+@dataclass(slots=True, kw_only=True)
+class FileReport:
+    """How a file was understood."""
+
+    expected: int = 0
+    """The number of data rows in the file."""
+    layout: str = "generic"
+    sheet: str | None = None
+    header_row: int = 1
+    columns_read: list[ColumnRead] = field(default_factory=list)
+    columns_not_read: list[NotRead] = field(default_factory=list)
+    sheets_not_read: list[NotRead] = field(default_factory=list)
+    warnings: list[FileWarning] = field(default_factory=list)
+
+
+class Warnings:
+    """Collects warnings, so that one that applies to many rows is reported once."""
+
+    def __init__(self) -> None:
+        self._rows: defaultdict[tuple[str, str], set[int]] = defaultdict(set)
+
+    def add(self, code: str, detail: str, *rows: int) -> None:
+        self._rows[code, detail].update(rows)
+
+    def summary(self) -> list[FileWarning]:
+        return [
+            FileWarning(
+                code=code, detail=detail, rows=sorted(rows)[:MAX_WARNING_ROWS], count=len(rows)
+            )
+            for (code, detail), rows in self._rows.items()
+        ]

@@ -1,0 +1,80 @@
+"""Read CSV with any common separator. A quote that is never closed costs one row only."""
+
+import csv
+import io
+import re
+from collections.abc import Iterator, Sequence
+from functools import partial
+from itertools import islice
+from typing import Final
+
+from commerce_agent.application.imports.table import Record, Table
+
+FORMULA_SIGNS: Final = ("=", "+", "-", "@", "\t", "\r")
+"""Text that starts with one of these would be run by the program that opens the file."""
+_SEPARATORS: Final = ",;\t|"
+_SAMPLE_ROWS: Final = 60
+_MAX_FIELD_LENGTH: Final = 1 << 30
+"""The module's default of 128 KB is less than descriptions with embedded pictures have."""
+_OPEN_QUOTE: Final = 'a quote (") opens in this row and is not closed: remove it or close it'
+
+
+def read_csv(text: str) -> Table:
+    """The table in a CSV text."""
+    csv.field_size_limit(_MAX_FIELD_LENGTH)
+    lines = io.StringIO(text, newline="").readlines()
+    for end in (0, -1):  # the code fence of a table copied from a chat
+        if lines and lines[end].startswith("```"):
+            lines[end] = "\n"
+    # Excel shows no row for a line that only names the separator
+    if lines and (declared := re.fullmatch(r'"?sep=([^"\r\n])"?[\r\n]*', lines[0], re.IGNORECASE)):
+        separator, lines = declared[1], lines[1:]
+    else:
+        separator = max(_SEPARATORS, key=partial(_fit, lines))
+    return Table(partial(_records, lines, separator), separator=separator)
+
+
+def _fit(lines: Sequence[str], separator: str) -> tuple[float, int]:
+    """The share of the first rows that the separator splits, and the cells that result."""
+    widths = [len(each.cells) for each in islice(_records(lines, separator), _SAMPLE_ROWS)]
+    return sum(width > 1 for width in widths) / max(len(widths), 1), sum(widths)
+
+
+def _records(lines: Sequence[str], separator: str) -> Iterator[Record]:
+    position = number = 0
+    while position < len(lines):
+        reader = csv.reader(_from(lines, position), delimiter=separator, skipinitialspace=True)
+        cells, problem = next(reader), ""
+        span = lines[position : position + reader.line_num]
+        if reader.line_num > 1 and _has_open_quote(span, separator, len(cells)):
+            cells, problem, span = span[0].split(separator), _OPEN_QUOTE, span[:1]
+        position, number = position + len(span), number + 1
+        values = [_plain(cell) for cell in cells]
+        if any(values):
+            yield Record(number, values, problem)
+
+
+def _from(lines: Sequence[str], position: int) -> Iterator[str]:
+    for index in range(position, len(lines)):
+        yield lines[index]
+    yield ""  # only a record with an open quote reads this far
+
+
+def _has_open_quote(span: Sequence[str], separator: str, width: int) -> bool:
+    """Tell a stray quote, which swallows the rows below, from a cell with line breaks."""
+    try:
+        next(csv.reader(span, delimiter=separator, skipinitialspace=True, strict=True))
+    except csv.Error:
+        return True
+    # a second stray quote closes the first: every line then still looks like a whole row
+    rows = [line.split(separator) for line in span]
+    return width > 2 and all(
+        len(row) == width and any(re.fullmatch(r"\+?[\d.]+\s*", cell) for cell in row)
+        for row in rows
+    )
+
+
+def _plain(cell: str) -> str | None:
+    """Remove the apostrophe that keeps a text from being run as a formula."""
+    text = cell.strip()
+    return (text[1:] if text[:1] == "'" and text[1:2] in FORMULA_SIGNS else text) or None

@@ -1,0 +1,95 @@
+"""The files and limits that the parser process and its parent agree on.
+
+All of it is JSON, so that a parser that was fed a hostile file can hand back nothing but data.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from decimal import Decimal
+from pathlib import Path
+from typing import Final
+
+import orjson
+
+from commerce_agent.application.imports.header import MissingColumn
+from commerce_agent.application.imports.options import (
+    BadImportOption,
+    ImportOptions,
+    ListKind,
+    ParseRequest,
+)
+from commerce_agent.application.imports.report import (
+    ColumnRead,
+    FileReport,
+    FileWarning,
+    NotRead,
+    RowFault,
+)
+from commerce_agent.application.ports.sheets import SheetRow, UnreadableFile
+from commerce_agent.domain.imports.number_format import NumberFormat
+from shared.kernel.errors import Invalid
+
+INPUT: Final = "input"
+TIMEOUT_SECONDS: Final = 300
+MAX_MEMORY_BYTES: Final = 1 << 30
+OUT_OF_MEMORY: Final = 3
+"""The parser's exit status."""
+_REQUEST: Final = "request.json"
+_ROWS: Final = "rows.jsonl"
+_RESULT: Final = "result.json"
+_NUMBERS: Final = ("price", "on_hand")
+_ERRORS: Final = {kind.code: kind for kind in (UnreadableFile, MissingColumn, BadImportOption)}
+
+
+def memory_limit(file_size: int) -> int:
+    """The bytes a parser may allocate. A small file that needs much is a decompression bomb."""
+    return min((70 << 20) + 60 * file_size, MAX_MEMORY_BYTES)
+
+
+def write_request(folder: Path, request: ParseRequest) -> None:
+    (folder / _REQUEST).write_bytes(orjson.dumps(request))
+
+
+def read_request(folder: Path) -> ParseRequest:
+    request = orjson.loads((folder / _REQUEST).read_bytes())
+    options = request["options"]
+    options["number_format"] = options["number_format"] and NumberFormat(options["number_format"])
+    return ParseRequest(ListKind(request["kind"]), ImportOptions(**options), request["currency"])
+
+
+@contextmanager
+def row_writer(folder: Path) -> Iterator[Callable[[SheetRow], object]]:
+    with (folder / _ROWS).open("wb") as file:
+        yield lambda row: file.write(orjson.dumps(row, default=str) + b"\n")
+
+
+def read_rows(folder: Path) -> Iterator[SheetRow]:
+    with (folder / _ROWS).open("rb") as file:
+        for row in map(orjson.loads, file):
+            cells = {k: Decimal(v) if k in _NUMBERS else v for k, v in row["cells"].items()}
+            yield SheetRow(row["number"], cells, [RowFault(**each) for each in row["faults"]])
+
+
+def write_report(folder: Path, report: FileReport) -> None:
+    (folder / _RESULT).write_bytes(orjson.dumps(report))
+
+
+def write_error(folder: Path, error: Invalid) -> None:
+    result = {"error": error.code, "detail": error.detail, "data": error.data}
+    (folder / _RESULT).write_bytes(orjson.dumps(result))
+
+
+def read_report(folder: Path) -> FileReport:
+    """The parser's report. Raises the error that the parser raised, if it did."""
+    result = orjson.loads((folder / _RESULT).read_bytes())
+    if "error" in result:
+        raise _ERRORS[result["error"]](result["detail"], **result["data"])
+    lists = {
+        "columns_read": ColumnRead,
+        "columns_not_read": NotRead,
+        "sheets_not_read": NotRead,
+        "warnings": FileWarning,
+    }
+    for name, kind in lists.items():
+        result[name] = [kind(**each) for each in result[name]]
+    return FileReport(**result)

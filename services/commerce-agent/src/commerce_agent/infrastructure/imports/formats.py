@@ -1,0 +1,34 @@
+"""Choose the reader for a file by its content, not by its name."""
+
+import re
+from typing import Final
+
+from commerce_agent.application.imports.report import Warnings
+from commerce_agent.application.imports.table import Table
+from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.infrastructure.imports.csv_reader import read_csv
+from commerce_agent.infrastructure.imports.encoding import decode
+from commerce_agent.infrastructure.imports.vcard_reader import read_vcards
+from commerce_agent.infrastructure.imports.workbook_reader import read_workbook
+
+_WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+_UNSUPPORTED: Final = {
+    rb"%PDF": "a PDF document",
+    rb"\x89PNG|\xff\xd8\xff|RIFF....WEBP": "a picture",
+    rb"\x1f\x8b|Rar!|7z\xbc\xaf": "a compressed archive",
+    rb"(?i:<(?:!doctype|html|table|\?xml|meta|head|body|div|style))": "an HTML or XML page",
+    rb"\[\s*\{|\{\s*\"": "JSON",
+}
+
+
+def read_tables(data: bytes, warnings: Warnings, *, encoding: str | None = None) -> list[Table]:
+    """The tables in a workbook, CSV or vCard file. Raises `UnreadableFile` for anything else."""
+    if data.startswith(_WORKBOOKS):
+        return read_workbook(data)
+    start = data[:200].removeprefix(b"\xef\xbb\xbf").lstrip()
+    for pattern, kind in _UNSUPPORTED.items():
+        if re.match(pattern, start, re.DOTALL):
+            raise UnreadableFile(f"this file is {kind}: save the list as .xlsx or CSV")
+    text = decode(data, encoding, warnings)
+    is_vcard = re.match(r"\s*BEGIN:VCARD", text, re.IGNORECASE)
+    return [read_vcards(text) if is_vcard else read_csv(text)]

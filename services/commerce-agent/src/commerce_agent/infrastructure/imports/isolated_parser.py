@@ -1,0 +1,97 @@
+"""Parse files in a subprocess, so that none can stall or exhaust the process that got it."""
+
+import asyncio
+import os
+import shutil
+import signal
+import sys
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, suppress
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import BinaryIO, Final
+
+import structlog
+
+from commerce_agent.application.imports.options import ParseRequest
+from commerce_agent.application.ports.sheets import ParsedSheet, SheetRow, UnreadableFile
+from commerce_agent.infrastructure.imports import exchange
+
+MAX_PARSERS: Final = 2
+"""Subprocesses at a time; further files wait."""
+_PROGRAM: Final = "commerce_agent.infrastructure.imports.parser_process"
+_OUT_OF_MEMORY: Final = (exchange.OUT_OF_MEMORY, -signal.SIGABRT, -signal.SIGKILL)
+"""Rust aborts when an allocation fails, and the kernel kills when a container is full."""
+
+log = structlog.get_logger()
+
+
+class IsolatedParser:
+    """Runs the import pipeline under limits on memory, time and concurrency."""
+
+    def __init__(self, *, timeout: float = exchange.TIMEOUT_SECONDS) -> None:
+        self._timeout = timeout
+        self._slots = asyncio.Semaphore(MAX_PARSERS)
+
+    @asynccontextmanager
+    async def parse(self, file: BinaryIO, request: ParseRequest) -> AsyncIterator[ParsedSheet]:
+        """See `SheetFiles.parse`."""
+        with TemporaryDirectory(prefix="import-") as name:
+            folder = Path(name)
+            await asyncio.to_thread(_prepare, folder, file, request)
+            async with self._slots:
+                await self._run(folder)
+            yield _SpooledSheet(folder)
+
+    async def _run(self, folder: Path) -> None:
+        process = await asyncio.create_subprocess_exec(
+            *(sys.executable, "-P", "-m", _PROGRAM, str(folder)),
+            stdin=asyncio.subprocess.DEVNULL,
+            stdout=asyncio.subprocess.DEVNULL,
+            stderr=asyncio.subprocess.DEVNULL,  # a traceback may quote customers' data
+            env=_environment(),
+        )
+        try:
+            status = await asyncio.wait_for(process.wait(), self._timeout)
+        except TimeoutError as error:
+            raise UnreadableFile(
+                f"reading this file takes more than {self._timeout:g} seconds: split it"
+            ) from error
+        finally:
+            if process.returncode is None:
+                with suppress(ProcessLookupError):
+                    process.kill()
+                await process.wait()
+        if status in _OUT_OF_MEMORY:
+            raise UnreadableFile(
+                "reading this file needs too much memory: delete stray cells far outside the "
+                "table, or split the list and save it as CSV"
+            )
+        if status:
+            log.warning("import_parser_failed", status=status)
+            raise UnreadableFile("this file could not be read: save it again as .xlsx or CSV")
+
+
+class _SpooledSheet:
+    """A `ParsedSheet` whose rows are read from disk, so that memory stays flat."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self.report = exchange.read_report(folder)
+        self.columns = tuple(each.field for each in self.report.columns_read)
+        self.rows_expected = self.report.expected
+
+    def rows(self) -> Iterator[SheetRow]:
+        return exchange.read_rows(self._folder)
+
+
+def _prepare(folder: Path, file: BinaryIO, request: ParseRequest) -> None:
+    file.seek(0)
+    with (folder / exchange.INPUT).open("wb") as copy:
+        shutil.copyfileobj(file, copy)
+    exchange.write_request(folder, request)
+
+
+def _environment() -> dict[str, str]:
+    """What Python needs to start, and none of the platform's secrets."""
+    return {k: v for k, v in os.environ.items() if k.startswith(("PYTHON", "LD_", "DYLD_"))}

@@ -1,0 +1,44 @@
+"""The program that parses one file: ``python -m ….parser_process FOLDER``.
+
+It reads the file and the request from the folder, and writes the rows and the result there.
+`IsolatedParser` starts it.
+"""
+
+import resource
+import sys
+from contextlib import suppress
+from pathlib import Path
+
+from commerce_agent.application.imports.pipeline import parse_tables
+from commerce_agent.application.imports.report import Warnings
+from commerce_agent.infrastructure.imports import exchange
+from commerce_agent.infrastructure.imports.formats import read_tables
+from shared.kernel.errors import Invalid
+
+
+def main(folder: Path) -> None:
+    """Parse the file in ``folder``. Running out of memory ends the process without a result."""
+    source = folder / exchange.INPUT
+    _limit(resource.RLIMIT_CORE, 0)
+    _limit(resource.RLIMIT_DATA, exchange.memory_limit(source.stat().st_size))
+    _limit(resource.RLIMIT_FSIZE, exchange.MAX_MEMORY_BYTES)
+    _limit(resource.RLIMIT_CPU, exchange.TIMEOUT_SECONDS)  # in case the parent is gone
+    request, warnings = exchange.read_request(folder), Warnings()
+    try:
+        tables = read_tables(source.read_bytes(), warnings, encoding=request.options.encoding)
+        with exchange.row_writer(folder) as write:
+            report = parse_tables(tables, request, warnings, write)
+        exchange.write_report(folder, report)
+    except Invalid as error:
+        exchange.write_error(folder, error)
+    except MemoryError:
+        sys.exit(exchange.OUT_OF_MEMORY)
+
+
+def _limit(kind: int, value: int) -> None:
+    with suppress(ValueError, OSError):  # a lower limit applies already, or macOS refuses it
+        resource.setrlimit(kind, (value, value))
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]))

@@ -1,0 +1,76 @@
+"""Small import files, and the import pipeline run in the test's own process."""
+
+import io
+from dataclasses import dataclass
+
+from openpyxl import Workbook
+
+from commerce_agent.application.imports.options import ImportOptions, ListKind, ParseRequest
+from commerce_agent.application.imports.pipeline import parse_tables
+from commerce_agent.application.imports.report import FileReport, Warnings
+from commerce_agent.application.ports.sheets import SheetRow
+from commerce_agent.infrastructure.imports.formats import read_tables
+
+SHOPIFY_EXPORT = """\
+Handle,Title,Body (HTML),Vendor,Product Category,Type,Published,Option1 Name,Option1 Value,\
+Option2 Name,Option2 Value,Variant SKU,Variant Inventory Tracker,Variant Inventory Qty,\
+Variant Price,Variant Compare At Price,Image Src,Status
+kaos-ombak,Kaos Ombak,"<p>Katun &amp; linen</p>
+<ul><li>Adem</li></ul><style>p {}</style>",Ombak,,Kaos,true,Ukuran,M,Warna,Biru,'0042,shopify,8,\
+89000.00,99000.00,https://toko.example/a.jpg,active
+kaos-ombak,,,,,,,,L,,Biru,,shopify,-2,94000.00,,,
+kaos-ombak,,,,,,,,,,,,,,,,https://toko.example/b.jpg,
+topi,Topi Pantai,,Ombak,Apparel > Hats,,true,Title,Default Title,,,,,0,45000.00,,,active
+tas-jala,Tas Jala,,Ombak,,,true,Title,Default Title,,,TJ-1,shopify,3,60000.00,,,draft
+"""
+
+
+@dataclass
+class Parsed:
+    report: FileReport
+    rows: list[SheetRow]
+
+    def values(self, *fields):
+        """These fields of the good rows: a list of values for one field, else of tuples."""
+        found = [tuple(row.cells.get(f) for f in fields) for row in self.rows if not row.faults]
+        return [each[0] for each in found] if len(fields) == 1 else found
+
+    @property
+    def faults(self):
+        return [(fault.row, fault.code) for row in self.rows for fault in row.faults]
+
+    @property
+    def warnings(self):
+        return {each.code: each.rows for each in self.report.warnings}
+
+    @property
+    def not_read(self):
+        return [each.name for each in self.report.columns_not_read]
+
+
+def products(file, *, currency="IDR", **options):
+    return _parse(file, ParseRequest(ListKind.PRODUCTS, ImportOptions(**options), currency))
+
+
+def customers(file, **options):
+    return _parse(file, ParseRequest(ListKind.CUSTOMERS, ImportOptions(**options)))
+
+
+def a_workbook(change=lambda book: None, **sheets):
+    """A workbook with these sheets of rows; ``change`` edits it before it is saved."""
+    book = Workbook()
+    book.remove(book.active)
+    for name, rows in sheets.items():
+        sheet = book.create_sheet(name)
+        for row in rows:
+            sheet.append(row)
+    change(book)
+    file = io.BytesIO()
+    book.save(file)
+    return file.getvalue()
+
+
+def _parse(file, request):
+    data, warnings, rows = file.encode() if isinstance(file, str) else file, Warnings(), []
+    tables = read_tables(data, warnings, encoding=request.options.encoding)
+    return Parsed(parse_tables(tables, request, warnings, rows.append), rows)
