@@ -141,8 +141,9 @@ services:
     logging: *logging
 
   # WhatsApp. Its volume holds the numbers' sessions: without it each phone must be linked anew.
+  # WhatsApp locks out clients that are a few months old: keep WAHA_IMAGE recent.
   waha:
-    image: ${WAHA_IMAGE:-devlikeapro/waha:gows-2026.7.1}
+    image: ${WAHA_IMAGE:-devlikeapro/waha:gows-2026.10.1}
     environment:
       WAHA_API_KEY: ${WAHA_API_KEY:?run make .env first}
       WAHA_BASE_URL: http://waha:3000

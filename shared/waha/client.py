@@ -16,7 +16,9 @@ import orjson
 
 from shared.waha.addresses import ChatAddress, is_chat, normalise, phone_of
 from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
-from shared.waha.reading import as_dict, dig, moment, name
+from shared.waha.identity import native_of
+from shared.waha.reading import Unreadable, as_dict, dig, moment, name, read_json
+from shared.waha.refusals import is_unknown_message
 
 _PAGE = 100
 _MOST_PAGES = 20
@@ -40,6 +42,17 @@ class SessionState:
     @property
     def working(self) -> bool:
         return self.status == "working"
+
+
+class _EngineError(WahaUnavailable):
+    """A 500. Its body echoes the request, so it stays out of ``detail`` and ``data``."""
+
+    def __init__(self, body: bytes) -> None:
+        super().__init__("WAHA answered 500", status=500)
+        try:
+            self.answer = read_json(body)
+        except Unreadable:
+            self.answer = {}
 
 
 class WahaClient:
@@ -103,6 +116,31 @@ class WahaClient:
         """Stop and start the session; it keeps its login."""
         await self._json("POST", f"/api/sessions/{self._session}/restart")
 
+    async def logout(self) -> None:
+        """Unlink the phone. The configuration stays, and a running session starts unpaired."""
+        await self._json("POST", f"/api/sessions/{self._session}/logout")
+
+    async def pairing_code(self, phone: str) -> str:
+        """Request the code that links ``phone`` (E.164) without a QR scan."""
+        body = {"phoneNumber": phone.removeprefix("+")}
+        return _code(await self._json("POST", f"/api/{self._session}/auth/request-code", json=body))
+
+    async def passkey_challenge(self) -> dict[str, Any]:
+        """Get the WebAuthn request options. `WahaRefused` unless a passkey is required."""
+        return as_dict(await self._json("GET", f"/api/{self._session}/auth/passkey/challenge"))
+
+    async def submit_passkey(self, assertion: Mapping[str, Any]) -> None:
+        """Send the signed challenge."""
+        await self._json("POST", f"/api/{self._session}/auth/passkey", json=assertion)
+
+    async def passkey_code(self) -> str:
+        """Get the code to compare with the phone's. `WahaRefused` unless one is pending."""
+        return _code(await self._json("GET", f"/api/{self._session}/auth/passkey/confirmation"))
+
+    async def confirm_passkey(self) -> None:
+        """Confirm that the phone shows the same code."""
+        await self._json("POST", f"/api/{self._session}/auth/passkey/confirm")
+
     async def phone_of_lid(self, lid: str) -> ChatAddress | None:
         """The ``…@c.us`` address behind a ``…@lid``, if WAHA knows it."""
         answer = await self._find(f"/api/{self._session}/lids/{quote(lid, safe='')}")
@@ -111,13 +149,16 @@ class WahaClient:
 
     async def chats(self, since: datetime) -> list[ChatAddress]:
         """The chats with one person in which something happened since then, latest first."""
+        # Not chats/overview, which fetches each chat's profile picture from WhatsApp.
+        query = {"limit": _PAGE, "sortBy": "conversationTimestamp", "sortOrder": "desc"}
         found: list[ChatAddress] = []
         for page in range(_MOST_PAGES):
             answer = await self._list(
-                f"/api/{self._session}/chats/overview", {"limit": _PAGE, "offset": page * _PAGE}
+                f"/api/{self._session}/chats", query | {"offset": page * _PAGE}
             )
             for chat in answer:
-                address, at = normalise(chat.get("id")), _last_moment(chat)
+                address = normalise(dig(chat, "id", "_serialized") or chat.get("id"))
+                at = _last_moment(chat)
                 if address and is_chat(address) and (at is None or at >= since):
                     found.append(address)
             if len(answer) < _PAGE or _all_older(answer, since):
@@ -140,17 +181,18 @@ class WahaClient:
         }
         if own_only:
             query["filter.fromMe"] = "true"
-        found: list[dict[str, Any]] = []
+        seen: dict[str | None, dict[str, Any]] = {}
         for page in range(_MOST_PAGES):
             answer = await self._list(
                 f"/api/{self._session}/chats/{quote(chat, safe='')}/messages",
                 query | {"offset": page * _PAGE},
             )
-            found += [
-                message for message in answer if _since(moment(message.get("timestamp")), since)
-            ]
-            if len(answer) < _PAGE or _all_older(answer, since):
+            before = len(seen)
+            seen |= {native_of(message.get("id")): message for message in answer}
+            # A short page is not the last one: engines drop protocol messages after paging.
+            if len(seen) == before or _all_older(answer, since):
                 break
+        found = [each for each in seen.values() if _since(moment(each.get("timestamp")), since)]
         return sorted(found, key=lambda message: moment(message.get("timestamp")) or since)
 
     async def message(
@@ -159,10 +201,15 @@ class WahaClient:
         """One message of a chat, or ``None``; ``download_media`` makes WAHA fetch its file."""
         own = "true" if from_me else "false"
         full_id = quote(f"{own}_{chat}_{native_id}", safe="")
-        answer = await self._find(
-            f"/api/{self._session}/chats/{quote(chat, safe='')}/messages/{full_id}",
-            {"downloadMedia": "true" if download_media else "false"},
-        )
+        try:
+            answer = await self._find(
+                f"/api/{self._session}/chats/{quote(chat, safe='')}/messages/{full_id}",
+                {"downloadMedia": "true" if download_media else "false"},
+            )
+        except _EngineError as error:
+            if not is_unknown_message(error.answer):
+                raise
+            return None
         return as_dict(answer) or None
 
     async def media(self, path: str) -> bytes:
@@ -215,10 +262,19 @@ class WahaClient:
         request = self._client.stream(method, path, params=query, headers=headers, json=json)
         try:
             async with asyncio.timeout(self._longest_call), request as answer:
+                if answer.status_code == 500:
+                    raise _EngineError(await read_at_most(answer, _LARGEST_ANSWER))
                 _refuse_unless_ok(answer.status_code)
                 return await read_at_most(answer, limit)
         except (httpx2.HTTPError, TimeoutError) as error:
             raise WahaUnavailable(f"WAHA: {type(error).__name__}") from error
+
+
+def _code(answer: Any) -> str:
+    code = name(dig(answer, "code"))
+    if code is None:
+        raise WahaUnavailable("WAHA's answer has no code")
+    return code
 
 
 def _refuse_unless_ok(status: int) -> None:
@@ -246,10 +302,8 @@ async def read_at_most(answer: httpx2.Response, limit: int) -> bytes:
 
 
 def _last_moment(chat: dict[str, Any]) -> datetime | None:
-    return (
-        moment(dig(chat, "lastMessage", "timestamp"))
-        or moment(dig(chat, "timestamp|conversationTimestamp"))
-        or moment(dig(chat, "_chat", "timestamp|conversationTimestamp"))
+    return moment(dig(chat, "lastMessage", "timestamp")) or moment(
+        dig(chat, "timestamp|conversationTimestamp")
     )
 
 

@@ -21,6 +21,7 @@ from shared.waha.client import read_at_most
 from shared.waha.errors import WahaRefused
 from shared.waha.identity import native_of
 from shared.waha.reading import dig, name
+from shared.waha.refusals import send_refusal
 
 VOICE_NOTE = "audio/ogg; codecs=opus"
 """What phones record, and play as a voice message."""
@@ -225,6 +226,8 @@ def _judge(response: httpx2.Response, answer: Any, path: str) -> None:
         raise SessionNotReady(detail, status="unauthorized")
     if status in (408, 425, 429):
         raise NotSent(detail, retry_after=_retry_after(response))
+    if status == 500 and (reason := send_refusal(answer)):
+        raise SendRefused(reason, status=status)
     if status >= 500 and status != 501:
         raise SendUnknown(detail, status=status)
     raise SendRefused(detail, status=status)

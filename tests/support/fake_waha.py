@@ -34,6 +34,13 @@ from tests.support.waha_webhooks import (
 )
 
 API_KEY = "test-waha-key"
+PASSKEY_CHALLENGE = {
+    "challenge": "Y2hhbGxlbmdl",
+    "timeout": 60000,
+    "rpId": "web.whatsapp.com",
+    "allowCredentials": [{"id": "a2V5", "type": "public-key"}],
+    "userVerification": "required",
+}
 _PNG = b"\x89PNG\r\n\x1a\n" + b"\x00" * 16
 
 
@@ -140,6 +147,9 @@ class FakeSession:
     me: str = SHOP
     config: Json | None = None
     """As the last POST or PUT left it."""
+    linked: bool = True
+    """False after a logout: a start then ends in SCAN_QR_CODE."""
+    after_passkey: str = "WORKING"
 
 
 @dataclass(kw_only=True)
@@ -181,6 +191,8 @@ class FakeWaha:
         self.files: dict[str, tuple[bytes, str]] = {}
         self.history: defaultdict[str, list[Json]] = defaultdict(list)
         self.history_status = 200
+        self.refusals: dict[str, int] = {}
+        """WhatsApp's error code by chat: 463 is a restricted number. GOWS reports it as a 500."""
         self.echoes: list[tuple[Webhook, int]] = []
         """What the echo mode delivered, with the receiver's status."""
         self._faults: defaultdict[str, deque[Fault]] = defaultdict(deque)
@@ -214,7 +226,7 @@ class FakeWaha:
         self.history_status = 200
         for kept in (
             self.calls, self.answers, self.sent, self.sessions, self.unknown_sessions, self.lids,
-            self.files, self.history, self.echoes, self._faults,
+            self.files, self.history, self.echoes, self.refusals, self._faults,
         ):  # fmt: skip
             kept.clear()  # type: ignore[attr-defined]
         self._echo = None
@@ -383,8 +395,8 @@ class FakeWaha:
                 return self._file(call.path)
             case "GET", [session, "new-message-id"]:
                 return self._new_id(session)
-            case "GET", [session, "auth", "qr"]:
-                return self._qr(session)
+            case _, [session, "auth", *step]:
+                return self._auth(call, session, "/".join(step))
             case "GET", [_, "lids", lid]:
                 lid = lid if "@" in lid else f"{lid}@lid"
                 return _json(200, {"lid": lid, "pn": self.lids.get(lid)})
@@ -409,6 +421,8 @@ class FakeWaha:
         refused = self._needs_phone(call)
         if refused is not None:
             return refused
+        if code := self.refusals.get(call.json["chatId"]):
+            return _json(500, _error(call, 500, f"2 UNKNOWN: server returned error {code}"))
         sent = Sent(
             index=call.index,
             session=str(call.json["session"]),
@@ -477,7 +491,12 @@ class FakeWaha:
             case [] if call.method == "PUT":
                 self.sessions[name].config = call.json["config"]
             case ["start" | "restart"]:
-                self.sessions[name].status = "WORKING"
+                linked = self.sessions[name].linked
+                self.sessions[name].status = "WORKING" if linked else "SCAN_QR_CODE"
+            case ["logout"]:
+                self.sessions[name].linked = False
+                if self.sessions[name].status != "STOPPED":
+                    self.sessions[name].status = "SCAN_QR_CODE"
             case ["stop"]:
                 self.sessions[name].status = "STOPPED"
         return _json(201 if call.method == "POST" else 200, self._session_info(name))
@@ -512,18 +531,38 @@ class FakeWaha:
             return _json(501, {"message": "Not implemented by engine", "statusCode": 501})
         return _json(200, {"id": new_native_id()})
 
-    def _qr(self, session: str) -> _Answer:
-        if self.sessions[session].status != "SCAN_QR_CODE":
-            status = self.sessions[session].status
-            return _json(422, {"error": "not now", "session": session, "status": status})
-        return _Answer(200, _PNG, "image/png")
+    def _auth(self, call: WahaCall, name: str, step: str) -> _Answer:
+        session = FakeSession(status="") if name in self.unknown_sessions else self.sessions[name]
+        match call.method, step, session.status:
+            case "GET", "qr", "SCAN_QR_CODE":
+                return _Answer(200, _PNG, "image/png")
+            case "POST", "request-code", "SCAN_QR_CODE":
+                if not str(call.json.get("phoneNumber")).isdigit():
+                    return _json(400, _error(call, 400))
+                return _json(201, {"code": "ABCD-ABCD"})
+            case "GET", "passkey/challenge", "PASSKEY_REQUIRED":
+                return _json(200, PASSKEY_CHALLENGE)
+            case "POST", "passkey", "PASSKEY_REQUIRED":
+                signed = call.json.get("response", {}).keys()
+                if not {"clientDataJSON", "authenticatorData", "signature"} <= signed:
+                    return _json(400, _error(call, 400))
+                session.status = session.after_passkey
+                return _Answer(201, b"")
+            case "GET", "passkey/confirmation", "PASSKEY_CONFIRMATION_REQUIRED":
+                return _json(200, {"code": "1234"})
+            case "POST", "passkey/confirm", "PASSKEY_CONFIRMATION_REQUIRED":
+                session.status = "WORKING"
+                return _Answer(201, b"")
+        return _json(422, {"error": "not now", "session": name, "status": session.status})
 
     def _chats(self, call: WahaCall, rest: list[str]) -> _Answer:
         if self.history_status != 200:
             return _json(self.history_status, {"message": "Enable the store", "statusCode": 400})
         match rest:
-            case [] | ["overview"]:
-                return _json(200, self._overview(call))
+            case []:
+                if call.query.get("sortBy", "id") not in ("conversationTimestamp", "id", "name"):
+                    return _json(400, _error(call, 400))
+                return _json(200, self._chat_list(call))
             case [chat, "messages"]:
                 return _json(200, self._messages(chat, call))
             case [chat, "messages", full_id]:
@@ -531,16 +570,31 @@ class FakeWaha:
                 for payload in self.history[chat]:
                     if payload["id"].endswith(f"_{native}"):
                         return _json(200, payload)
+                if self.engine == "GOWS":
+                    cause = f"2 UNKNOWN: error getting message by id {native}: not found"
+                    return _json(500, _error(call, 500, cause))
         return _json(404, {"message": "Message not found", "statusCode": 404})
 
-    def _overview(self, call: WahaCall) -> list[Json]:
-        chats = [
-            {"id": chat, "name": None, "picture": None, "lastMessage": messages[-1], "_chat": {}}
+    def _chat_list(self, call: WahaCall) -> list[Json]:
+        latest = {
+            chat: max(float(message["timestamp"]) for message in messages)
             for chat, messages in self.history.items()
             if messages
-        ]
-        chats.sort(key=lambda chat: float(chat["lastMessage"]["timestamp"]), reverse=True)
-        return _page(chats, call)
+        }
+        by_time = call.query.get("sortBy") == "conversationTimestamp"
+        chats = sorted(
+            latest,
+            key=lambda chat: latest[chat] if by_time else chat,
+            reverse=call.query.get("sortOrder") == "desc",
+        )
+        return _page([self._chat(chat, int(latest[chat])) for chat in chats], call)
+
+    def _chat(self, chat: str, at: int) -> Json:
+        if self.engine == "WEBJS":
+            user, _, server = chat.partition("@")
+            return {"id": {"server": server, "user": user, "_serialized": chat}, "timestamp": at}
+        jid = chat.replace("@c.us", "@s.whatsapp.net") if self.engine == "NOWEB" else chat
+        return {"id": jid, "name": None, "conversationTimestamp": at}
 
     def _messages(self, chat: str, call: WahaCall) -> list[Json]:
         since = float(call.query.get("filter.timestamp.gte", 0))
@@ -553,7 +607,8 @@ class FakeWaha:
         ]
         newest_first = call.query.get("sortOrder", "desc") == "desc"
         found.sort(key=lambda payload: float(payload["timestamp"]), reverse=newest_first)
-        return _page(found, call)
+        # WAHA drops these after paging, so a page can be short without being the last
+        return [each for each in _page(found, call) if "protocolMessage" not in str(each["_data"])]
 
 
 def _page(items: list[Json], call: WahaCall) -> list[Json]:
@@ -565,14 +620,14 @@ def _json(status: int, body: Any) -> _Answer:
     return _Answer(status, json.dumps(body).encode())
 
 
-def _error(call: WahaCall, status: int) -> Json:
+def _error(call: WahaCall, status: int, cause: str = "scripted fault") -> Json:
     """WAHA's own error; a 500 repeats the whole request."""
     if status < 500:
         return {"message": "Bad Request", "statusCode": status}
     return {
         "statusCode": status,
         "timestamp": "2026-07-24T10:00:00.000Z",
-        "exception": {"message": "scripted fault", "name": "Error", "stack": "…"},
+        "exception": {"message": cause, "name": "Error", "stack": "…"},
         "request": {"path": call.path, "method": call.method, "body": call.json, "query": {}},
         "version": {"version": "2026.7.1"},
     }

@@ -18,7 +18,7 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.fake_waha import API_KEY, FakeWaha, Status
+from tests.support.fake_waha import API_KEY, PASSKEY_CHALLENGE, FakeWaha, Status
 from tests.support.postgres import TestDatabase
 
 
@@ -82,6 +82,64 @@ async def test_a_session_is_seen_paired_and_restarted(
             assert (await http.post(f"{url}/{verb}", headers=key)).status_code == 200
         listed = (await http.get("/v1/whatsapp/sessions", headers=key)).json()["data"]
         assert [row["session"] for row in listed] == ["default"]
+
+
+async def test_a_phone_is_unlinked_and_linked_again_by_code(
+    gateway_db: TestDatabase, shop: Shop, waha: FakeWaha
+) -> None:
+    key = await a_key(gateway_db, shop)
+    async with running(allowing(gateway_db, "127.0.0.1")) as http:
+        url = await a_number(http, shop, key, waha)
+
+        async def request_code(phone: str) -> httpx2.Response:
+            return await http.post(f"{url}/pairing-code", json={"phone": phone}, headers=key)
+
+        linked = await request_code("+628111000111")
+        is_problem(linked, 422, "waha_refused")
+        assert "logout" in linked.json()["detail"]
+
+        session = (await http.post(f"{url}/logout", headers=key)).json()
+        assert (session["status"], session["phone"]) == ("scan_qr_code", None)
+        assert "pairing-code" in session["next_step"]
+
+        for written, sent in (("0811-1000-111", "628111000111"), ("12132132130", "12132132130")):
+            assert (await request_code(written)).json() == {"code": "ABCD-ABCD"}
+            assert waha.calls[-1].json == {"phoneNumber": sent}
+        is_problem(await request_code("none"), 422, "bad_phone")
+
+        waha.unknown_sessions.add("default")
+        assert (await http.post(f"{url}/logout", headers=key)).json()["status"] == "missing"
+        assert "start" in (await request_code("+628111000111")).json()["detail"]
+
+
+async def test_a_passkey_finishes_the_pairing(
+    gateway_db: TestDatabase, shop: Shop, waha: FakeWaha
+) -> None:
+    key = await a_key(gateway_db, shop)
+    waha.sessions["default"].status = "PASSKEY_REQUIRED"
+    waha.sessions["default"].after_passkey = "PASSKEY_CONFIRMATION_REQUIRED"
+    signed = {"clientDataJSON": "e30", "authenticatorData": "AA", "signature": "AQ"}
+    credential = {"id": "a2V5", "rawId": "a2V5", "type": "public-key", "response": signed}
+    async with running(allowing(gateway_db, "127.0.0.1")) as http:
+        url = await a_number(http, shop, key, waha)
+        no_qr = await http.get(f"{url}/qr", headers=key)
+        is_problem(no_qr, 422, "waha_refused")
+        assert no_qr.json()["data"]["session_status"] == "passkey_required"
+        assert "passkey/challenge" in no_qr.json()["detail"]
+        assert (await http.get(f"{url}/passkey/challenge", headers=key)).json() == PASSKEY_CHALLENGE
+
+        unsigned = credential | {"response": {}}
+        is_problem(
+            await http.post(f"{url}/passkey", json=unsigned, headers=key), 422, "waha_refused"
+        )
+        from_browser = credential | {"clientExtensionResults": {}}
+        session = (await http.post(f"{url}/passkey", json=from_browser, headers=key)).json()
+        assert session["status"] == "passkey_confirmation_required"
+        assert waha.calls[-2].json == credential
+
+        assert (await http.get(f"{url}/passkey/confirmation", headers=key)).json()["code"] == "1234"
+        session = (await http.post(f"{url}/passkey/confirm", headers=key)).json()
+        assert (session["status"], session["next_step"]) == ("working", None)
 
 
 async def test_starting_tells_waha_all_it_needs_and_once_is_enough(

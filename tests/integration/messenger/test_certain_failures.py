@@ -2,6 +2,8 @@
 
 from datetime import timedelta
 
+import pytest
+
 from tests.integration.messenger.conftest import Desk
 from tests.support import rows
 from tests.support.fake_waha import FakeWaha, Status
@@ -192,3 +194,31 @@ async def test_a_server_that_asks_for_patience_gets_it(desk: Desk) -> None:
     row = await desk.send(send)
     assert (row["state"], row["claim_no"], row["error_code"]) == ("pending", 1, "not_sent")
     assert len(desk.waha.sent[CUSTOMER]) == 0
+
+
+@pytest.mark.parametrize("engine", ["GOWS"])
+@pytest.mark.parametrize("code", [463, 403])
+async def test_a_refusal_that_gows_reports_as_500_keeps_its_reason_and_is_not_repeated(
+    desk: Desk, code: int
+) -> None:
+    desk.waha.refusals[CUSTOMER] = code
+    send = await rows.a_send(desk.db, desk.conversation, kind="notice", body="rahasia")
+
+    for _ in range(3):
+        await desk.work()
+        await desk.db.jump(120)
+
+    row = await desk.send(send)
+    assert (row["state"], row["error_code"]) == ("failed", "send_refused")
+    assert row["error_detail"].startswith(f"WhatsApp refused the message (error {code}).")
+    assert "rahasia" not in row["error_detail"]
+    assert desk.waha.paths("sendText") == ["sendText"]
+
+
+async def test_a_customers_text_in_a_500_is_not_taken_for_a_refusal(desk: Desk) -> None:
+    desk.waha.fault("/api/sendText", Status(500))
+    send = await rows.a_send(desk.db, desk.conversation, body="server returned error 463")
+
+    await desk.work()
+
+    assert await desk.states(send) == ["unknown"]

@@ -9,7 +9,7 @@ import pytest
 from shared.waha.client import SessionState, WahaClient
 from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
 from tests.support.fake_waha import FakeWaha, Reset, Status
-from tests.support.waha_webhooks import CUSTOMER, Webhooks
+from tests.support.waha_webhooks import CUSTOMER, ENGINES, Webhooks
 
 LID = "99000000000001@lid"
 OTHER = "6281230000002@c.us"
@@ -52,6 +52,7 @@ async def test_the_number_behind_a_hidden_address(client: WahaClient, waha: Fake
     assert await client.phone_of_lid("5555555@lid") is None
 
 
+@pytest.mark.parametrize("engine", ENGINES)
 async def test_chats_since_a_moment(client: WahaClient, waha: FakeWaha) -> None:
     hooks = Webhooks()
     waha.remember(CUSTOMER, hooks.payload("baru"))
@@ -81,6 +82,35 @@ async def test_history_comes_whole_and_oldest_first(client: WahaClient, waha: Fa
     assert all(call.query["downloadMedia"] == "false" for call in waha.calls)
 
 
+async def test_a_short_page_does_not_end_the_history(client: WahaClient, waha: FakeWaha) -> None:
+    start = time.time() - 1000
+    payloads = [Webhooks().payload(str(number), at=start + number) for number in range(150)]
+    payloads[120]["_data"] = {"message": {"protocolMessage": {}}}
+    waha.remember(CUSTOMER, *payloads)
+
+    assert len(await client.history(CUSTOMER, LONG_AGO)) == 149
+
+
+async def test_a_recent_chat_is_found_among_many_old_ones(
+    client: WahaClient, waha: FakeWaha
+) -> None:
+    for number in range(1000, 1450):
+        waha.remember(f"628100{number}@c.us", Webhooks().payload(at=1_500_000_000))
+    waha.remember(CUSTOMER, Webhooks().payload())
+
+    assert await client.chats(LONG_AGO) == [CUSTOMER]
+    assert waha.paths() == ["chats", "chats"]
+
+
+async def test_a_500_with_another_cause_is_not_an_unknown_message(
+    client: WahaClient, waha: FakeWaha
+) -> None:
+    waha.fault("3EB0AA", Status(500))
+    with pytest.raises(WahaUnavailable):
+        await client.message(CUSTOMER, "3EB0AA")
+
+
+@pytest.mark.parametrize("engine", ENGINES)
 async def test_a_message_by_its_id(client: WahaClient, waha: FakeWaha) -> None:
     waha.remember(CUSTOMER, Webhooks().payload("halo", native_id="3EB0AA"))
     found = await client.message(CUSTOMER, "3EB0AA", download_media=True)

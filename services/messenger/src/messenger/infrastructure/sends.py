@@ -22,7 +22,17 @@ from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
 from shared.waha.send import SendUnknown
 
-_STATES = frozenset({"starting", "scan_qr_code", "working", "failed", "stopped"})
+_STATES = frozenset(
+    {
+        "starting",
+        "scan_qr_code",
+        "passkey_required",
+        "passkey_confirmation_required",
+        "working",
+        "failed",
+        "stopped",
+    }
+)
 """What the commerce agent calls the states of a session; everything else is a failure to staff."""
 
 

@@ -1,14 +1,17 @@
 """A WhatsApp number behind a WAHA server."""
 
+import asyncio
 from base64 import b64encode
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from mimetypes import guess_type
+from pathlib import PurePosixPath
 from typing import Any
 
 import httpx2
 
 from messenger.domain import Outgoing
+from messenger.infrastructure.jpeg import to_jpeg
 from shared.kernel.errors import Forbidden, Unavailable
 from shared.media.folder import MediaStore
 from shared.media.kinds import is_private, picture_url
@@ -19,6 +22,7 @@ from shared.waha.parsing import parse_message
 from shared.waha.reading import Unreadable, number
 from shared.waha.send import VOICE_NOTE, NotSent, SendRefused, SessionNotReady, WahaSender
 
+_JPEG = "image/jpeg"
 _CLOCKS_DIFFER = timedelta(minutes=1)
 """Read-back looks this much before the claim: WhatsApp's clock is not ours."""
 
@@ -82,7 +86,7 @@ class WahaChannel:
             )
         match send.media.get("type"):
             case "image":
-                file = await self._file(send.media)
+                file = await self._as_jpeg(send.media) or await self._file(send.media)
                 return await self._speaks.send_image(
                     send.chat, file, caption=send.body, reply_to=send.reply_to
                 )
@@ -119,6 +123,18 @@ class WahaChannel:
             if send.reserved_id is None and _same_text(message, send):
                 return message.native_id
         return None
+
+    async def _as_jpeg(self, media: Mapping[str, Any]) -> dict[str, str] | None:
+        """Convert a stored picture of another format; ``None`` if it is sent as it is."""
+        path = str(media.get("path") or "")
+        if not path or _mimetype(media) == _JPEG:
+            return None
+        original = await self._media.find(path)
+        jpeg = await asyncio.to_thread(to_jpeg, original) if original else None
+        if jpeg is None:
+            return None
+        stem = PurePosixPath(str(media.get("filename") or path)).stem
+        return {"mimetype": _JPEG, "filename": f"{stem}.jpg", "data": b64encode(jpeg).decode()}
 
     async def _file(self, media: Mapping[str, Any]) -> dict[str, str]:
         """WAHA's description of a file: by address, or with its bytes in base64."""
@@ -160,7 +176,7 @@ def _is_opus(data: bytes) -> bool:
 
 def _mimetype(media: Mapping[str, Any]) -> str:
     named = str(media.get("mimetype") or guess_type(str(media.get("path")))[0] or "")
-    return named or "image/jpeg"
+    return named or _JPEG
 
 
 def _point(media: Mapping[str, Any]) -> tuple[float, float]:

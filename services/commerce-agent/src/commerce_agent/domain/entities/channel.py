@@ -49,6 +49,8 @@ class ChannelState(StrEnum):
     UNKNOWN = "unknown"
     STARTING = "starting"
     SCAN_QR_CODE = "scan_qr_code"
+    PASSKEY_REQUIRED = "passkey_required"
+    PASSKEY_CONFIRMATION_REQUIRED = "passkey_confirmation_required"
     WORKING = "working"
     FAILED = "failed"
     STOPPED = "stopped"

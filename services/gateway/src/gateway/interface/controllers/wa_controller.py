@@ -1,16 +1,25 @@
 """WhatsApp for integrators: sending, and the sessions behind the numbers."""
 
 import base64
-from typing import Annotated
+from typing import Annotated, Any
 
 from fastapi import APIRouter, Depends, Header, Response
 
+from gateway.application.services.whatsapp_sessions import next_step
 from gateway.crm.dependencies import ChannelList, CurrentCaller, KeyFor, Sending, Sessions
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
-from gateway.interface.schemas.whatsapp import QrAnswer, SendBody, SentAnswer, SessionAnswer
+from gateway.interface.schemas.whatsapp import (
+    PairingCodeAnswer,
+    PairingCodeRequest,
+    PasskeyAssertion,
+    QrAnswer,
+    SendBody,
+    SentAnswer,
+    SessionAnswer,
+)
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 from shared.waha.client import SessionState
 
@@ -49,7 +58,11 @@ async def list_sessions(
     return page_of(
         page,
         lambda row: SessionAnswer(
-            channel_id=row.id, session=row.session, status=row.state, phone=row.phone
+            channel_id=row.id,
+            session=row.session,
+            status=row.state,
+            phone=row.phone,
+            next_step=next_step(row.state),
         ),
     )
 
@@ -101,6 +114,61 @@ async def restart_session(
     return await _answer(tenant, channel_id, state, channels)
 
 
+@router.post("/sessions/{channel_id}/logout", responses=errors(409, 503))
+async def logout_session(
+    channel_id: ChannelId, tenant: Writer, channels: ChannelList, sessions: Sessions
+) -> SessionAnswer:
+    """Unlink the phone, so that it or another one can be linked. Conversations stay."""
+    state = await sessions.logout(tenant, channel_id)
+    return await _answer(tenant, channel_id, state, channels)
+
+
+@router.post("/sessions/{channel_id}/pairing-code", responses=errors(409, 503))
+async def request_pairing_code(
+    channel_id: ChannelId, body: PairingCodeRequest, tenant: Writer, sessions: Sessions
+) -> PairingCodeAnswer:
+    """Request a code to type into the phone instead of scanning the QR code."""
+    return PairingCodeAnswer(code=await sessions.pairing_code(tenant, channel_id, body.phone))
+
+
+@router.get("/sessions/{channel_id}/passkey/challenge", responses=errors(409, 503))
+async def get_passkey_challenge(
+    channel_id: ChannelId, tenant: Writer, sessions: Sessions
+) -> dict[str, Any]:
+    """Get the WebAuthn request options of a session in `passkey_required`."""
+    return await sessions.passkey_challenge(tenant, channel_id)
+
+
+@router.post("/sessions/{channel_id}/passkey", responses=errors(409, 503))
+async def submit_passkey(
+    channel_id: ChannelId,
+    body: PasskeyAssertion,
+    tenant: Writer,
+    channels: ChannelList,
+    sessions: Sessions,
+) -> SessionAnswer:
+    """Send the challenge as signed by a browser on https://web.whatsapp.com."""
+    state = await sessions.submit_passkey(tenant, channel_id, body.model_dump(by_alias=True))
+    return await _answer(tenant, channel_id, state, channels)
+
+
+@router.get("/sessions/{channel_id}/passkey/confirmation", responses=errors(409, 503))
+async def get_passkey_confirmation(
+    channel_id: ChannelId, tenant: Writer, sessions: Sessions
+) -> PairingCodeAnswer:
+    """Get the code to compare with the phone's, in `passkey_confirmation_required`."""
+    return PairingCodeAnswer(code=await sessions.passkey_code(tenant, channel_id))
+
+
+@router.post("/sessions/{channel_id}/passkey/confirm", responses=errors(409, 503))
+async def confirm_passkey(
+    channel_id: ChannelId, tenant: Writer, channels: ChannelList, sessions: Sessions
+) -> SessionAnswer:
+    """Confirm that the phone shows the same code."""
+    state = await sessions.confirm_passkey(tenant, channel_id)
+    return await _answer(tenant, channel_id, state, channels)
+
+
 async def _answer(
     tenant: TenantId, channel_id: ChannelId, state: SessionState, channels: ChannelList
 ) -> SessionAnswer:
@@ -111,4 +179,5 @@ async def _answer(
         status=state.status,
         phone=state.phone,
         engine=state.engine,
+        next_step=next_step(state.status),
     )

@@ -1,9 +1,9 @@
 """WhatsApp over HTTP: sessions and sending."""
 
-from typing import Annotated
+from typing import Annotated, Any
 from uuid import UUID
 
-from pydantic import Field, model_validator
+from pydantic import ConfigDict, Field, model_validator
 
 from gateway.interface.schemas.common import Answer, RequestBody
 from shared.kernel.ids import ChannelId, ConversationId, SendId
@@ -19,6 +19,26 @@ class SessionAnswer(Answer):
     status: str
     phone: str | None = None
     engine: str | None = None
+    next_step: str | None = Field(default=None, description="What to do, unless it is `working`.")
+
+
+class PairingCodeRequest(RequestBody):
+    phone: str = Field(max_length=40, examples=["+628123456789"])
+
+
+class PairingCodeAnswer(Answer):
+    code: str = Field(examples=["ABCD-ABCD"])
+
+
+class PasskeyAssertion(RequestBody):
+    """The JSON of a WebAuthn credential, as `credential.toJSON()` returns it."""
+
+    model_config = ConfigDict(extra="ignore")
+
+    id: str = Field(max_length=2000)
+    raw_id: str = Field(alias="rawId", max_length=2000)
+    type: str = Field(default="public-key", max_length=40)
+    response: dict[str, Any]
 
 
 class QrAnswer(Answer):

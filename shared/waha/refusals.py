@@ -1,0 +1,42 @@
+"""Definite failures that the GOWS engine reports as HTTP 500.
+
+WAHA answers 500 for every error of GOWS' gRPC server, with the cause in ``exception.message``. The
+same body echoes the request, so only the matched cause may enter an error or a log.
+"""
+
+import re
+from typing import Any, Final
+
+from shared.waha.reading import dig, text
+
+_REJECTED: Final = re.compile(r"server returned error (4[0-9]{2})\b")
+_NO_ACCOUNT: Final = re.compile(r"no LID found for")
+_UNKNOWN_MESSAGE: Final = re.compile(
+    r"error getting message by id|not found|no rows", re.IGNORECASE
+)
+_ADVICE: Final = {
+    "463": "WhatsApp has restricted this number from writing to new contacts. Wait until the"
+    " restriction ends; restarting or pairing again does not lift it.",
+    "429": "The number is sending too fast. Wait before you send again.",
+}
+_DEFAULT_ADVICE: Final = "If every message fails like this, restart the session."
+
+
+def send_refusal(answer: Any) -> str | None:
+    """Return why WhatsApp refused a send, or ``None`` if the 500 leaves the outcome open."""
+    cause = _cause(answer)
+    if found := _REJECTED.search(cause):
+        advice = _ADVICE.get(found[1], _DEFAULT_ADVICE)
+        return f"WhatsApp refused the message (error {found[1]}). {advice}"
+    if _NO_ACCOUNT.search(cause):
+        return "WhatsApp found no account for this number (no LID found)."
+    return None
+
+
+def is_unknown_message(answer: Any) -> bool:
+    """Whether a 500 to a message look-up only says that the store has no such message."""
+    return _UNKNOWN_MESSAGE.search(_cause(answer)) is not None
+
+
+def _cause(answer: Any) -> str:
+    return text(dig(answer, "exception", "message|details"), 2_000) or ""
