@@ -1,39 +1,106 @@
 """What is in a message, whichever engine delivered it."""
 
 import re
+from decimal import Decimal
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from shared.waha.events import ContentType
 from shared.waha.identity import native_of
+from shared.waha.raw_message import RawMessage
 from shared.waha.reading import LONGEST_TEXT, as_dict, dig, name, number, text
 
 _MOST_CONTACTS = 20
+_WITH_THUMBNAIL = (
+    ContentType.CONTACT,
+    ContentType.LOCATION,
+    ContentType.ORDER,
+    ContentType.PRODUCT,
+)
+_NOT_DECRYPTED = ("ciphertext", "placeholderMessage", "chat")
+"""The engines' stubs, and WEBJS' text message without its text."""
 
 
 def read_content(payload: dict[str, Any]) -> tuple[ContentType, str | None, dict[str, Any]]:
     """The kind, the text and the rest of a message's content."""
-    body = text(payload.get("body"))
-    raw = _raw_message(payload)
+    raw = RawMessage.read(payload)
+    body = text(payload.get("body")) or _wrapped_text(raw)
     kind, content = (
-        _list_reply(payload, raw)
+        _list_reply(payload, raw.message)
+        or _order(raw)
+        or _product(raw)
         or _location(payload)
         or _contacts(payload, body)
-        or _media(payload, raw)
-        or (ContentType.TEXT if body else ContentType.UNKNOWN, {})
+        or _media(payload, raw.message)
+        or ((ContentType.TEXT, {}) if body else _unreadable(raw))
     )
-    if kind in (ContentType.CONTACT, ContentType.LOCATION):
-        body = None if body and (body.startswith("BEGIN:VCARD") or _is_base64(body)) else body
-    return kind, body, content | _quoted(payload)
+    if kind in _WITH_THUMBNAIL and body and (body.startswith("BEGIN:VCARD") or _is_base64(body)):
+        body = None
+    return kind, body or _own_text(kind, raw), content | _quoted(payload)
 
 
-def _raw_message(payload: dict[str, Any]) -> dict[str, Any]:
-    """The protocol's own message: ``message`` on NOWEB, ``Message`` on GOWS, none on WEBJS."""
-    return as_dict(dig(payload, "_data", "message|Message"))
+def _wrapped_text(raw: RawMessage) -> str | None:
+    """Some engine versions leave ``body`` empty in a chat with disappearing messages."""
+    if not raw.is_wrapped:
+        return None
+    return text(raw.message.get("conversation")) or text(raw.fields.get("text"))
+
+
+def _own_text(kind: ContentType, raw: RawMessage) -> str | None:
+    """The text that WAHA does not copy into ``body``: a tapped label, the note on a cart."""
+    if kind is ContentType.LIST_REPLY:
+        return (
+            text(dig(raw.fields, "Response", "SelectedDisplayText"))  # a oneof, as Go writes it
+            or text(dig(raw.fields, "selectedDisplayText|title"))
+        )
+    if kind in (ContentType.ORDER, ContentType.PRODUCT):
+        return text(raw.fields.get("message" if kind is ContentType.ORDER else "caption"))
+    return None
+
+
+def _order(raw: RawMessage) -> tuple[ContentType, dict[str, Any]] | None:
+    if raw.kind not in ("orderMessage", "order"):
+        return None
+    total = _whole(raw.fields.get("totalAmount1000"))
+    order = {
+        "id": name(dig(raw.fields, "orderId|orderID")),
+        "item_count": _whole(raw.fields.get("itemCount")),
+        "total": str(Decimal(total) / 1000) if total else None,
+        "currency": name(raw.fields.get("totalCurrencyCode")),
+    }
+    return ContentType.ORDER, {"order": order}
+
+
+def _whole(value: Any) -> int | None:
+    """A protobuf integer that is not negative: a number, a string, or NOWEB's ``{low, high}``."""
+    low, high = number(dig(value, "low")), number(dig(value, "high"))
+    found = number(value) if low is None or high is None else high * 2**32 + low % 2**32
+    return int(found) if found is not None and 0 <= found < 2**63 else None
+
+
+def _product(raw: RawMessage) -> tuple[ContentType, dict[str, Any]] | None:
+    if raw.kind not in ("productMessage", "product"):
+        return None
+    title = name(dig(raw.fields, "product", "title")) or name(raw.fields.get("title"))
+    return ContentType.PRODUCT, {"title": title}
+
+
+def _unreadable(raw: RawMessage) -> tuple[ContentType, dict[str, Any]]:
+    """Name a message that has neither text nor a file."""
+    if raw.is_view_once:
+        return ContentType.VIEW_ONCE, {}
+    if raw.kind is None or raw.kind in _NOT_DECRYPTED:
+        return ContentType.UNKNOWN, {}
+    # pollCreationMessageV3 and poll_creation both become "poll creation"
+    words = re.sub(r"(?<=[a-z])(?=[A-Z])|_", " ", re.sub(r"Message(V[0-9]+)?$", "", raw.kind))
+    title = name(dig(raw.fields, "name|title|pollName|groupName|caption")) or name(
+        dig(raw.fields, "body", "text")
+    )
+    return ContentType.UNSUPPORTED, {"kind": words.lower(), "title": title}
 
 
 def _is_base64(body: str) -> bool:
-    """WEBJS puts a location's thumbnail where its text would be."""
+    """WEBJS puts the thumbnail of a location or a cart where its text would be."""
     return len(body) > 100 and re.fullmatch(r"[A-Za-z0-9+/=\s]+", body) is not None
 
 
@@ -183,4 +250,6 @@ def _quoted(payload: dict[str, Any]) -> dict[str, Any]:
     native_id = native_of(dig(quoted, "id"))
     if native_id is None:
         return {}
-    return {"quoted": {"id": native_id, "text": text(dig(quoted, "body"), 4_096)}}
+    # "Message business" on a catalogue product quotes the product, which has no body
+    product = name(dig(quoted, "_data", "productMessage", "product", "title"))
+    return {"quoted": {"id": native_id, "text": text(dig(quoted, "body"), 4_096) or product}}

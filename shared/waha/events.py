@@ -21,7 +21,16 @@ class ContentType(StrEnum):
     CONTACT = "contact"
     LIST_REPLY = "list_reply"
     STICKER = "sticker"
+    ORDER = "order"
+    """A cart from the WhatsApp Business catalogue. The message names no items."""
+    PRODUCT = "product"
+    """A product shared from a catalogue."""
+    VIEW_ONCE = "view_once"
+    """Media that WhatsApp shows only on the phone."""
+    UNSUPPORTED = "unsupported"
+    """Any other kind, such as a poll or a payment request."""
     UNKNOWN = "unknown"
+    """Not decrypted. The readable message may follow under the same id."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -50,7 +59,8 @@ class MessageEvent(WahaEvent):
     content_type: ContentType
     content: Mapping[str, Any] = field(default_factory=dict)
     """``media {path, mimetype, filename, size}``, ``latitude longitude name address``,
-    ``contacts [{name, phones}]``, ``row_id title``, ``quoted {id, text}``; plain JSON values."""
+    ``contacts [{name, phones}]``, ``row_id title``, ``order {id, item_count, total, currency}``,
+    ``kind title``, ``quoted {id, text}``; plain JSON values."""
     reply_to: str | None = None
     """Native id of the quoted message."""
     sent_at: datetime | None = None
@@ -136,5 +146,6 @@ class IgnoredEvent(WahaEvent):
 
     reason: str
     """A stable code: ``group``, ``status``, ``newsletter``, ``broadcast``, ``own_chat``,
-    ``unknown_address``, ``ack_unknown``, ``status_unknown``, ``target_unknown``, ``not_used``."""
+    ``unknown_address``, ``protocol``, ``ack_unknown``, ``status_unknown``, ``target_unknown``,
+    ``not_used``."""
     event: str

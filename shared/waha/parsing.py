@@ -29,6 +29,7 @@ from shared.waha.identity import (
     push_name,
     read_id,
 )
+from shared.waha.raw_message import is_protocol_traffic
 from shared.waha.reading import Unreadable, dig, moment, name, number, read_json, text
 
 _HISTORY = "history"
@@ -90,6 +91,8 @@ def _message(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     where = place(payload, message, context.me)
     if where.chat is None:
         return context.ignored(where.refusal or "unknown_address")
+    if is_protocol_traffic(payload):
+        return context.ignored("protocol")
     kind, body, content = read_content(payload)
     quoted = content.get("quoted")
     return MessageEvent(

@@ -1,11 +1,12 @@
 """The inbox as the store reads it: raw events, each settled once."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 from typing import Final, Protocol
 
+from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.ids import ChannelId, InboxId
 
 ORIGIN_HEADER: Final = "x-origin"
@@ -47,6 +48,10 @@ class Inbox(Protocol):
 
     async def settle(self, inbox_id: InboxId, state: InboxState, reason: str | None = None) -> bool:
         """Say what became of it, once; ``False``: somebody did before."""
+        ...
+
+    async def unsettled_of(self, customer_id: CustomerId) -> Sequence[bytes]:
+        """List the bodies of unsettled WAHA events that mention an address of this customer."""
         ...
 
     async def put(self, endpoint_id: ChannelId, body: bytes) -> bool:

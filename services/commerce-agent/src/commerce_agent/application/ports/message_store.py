@@ -7,11 +7,14 @@ from enum import StrEnum
 from typing import Any, Final, Literal, Protocol
 
 from commerce_agent.application.ports.channel_files import WantedFile
+from commerce_agent.domain.services.auto_replies import AutoReply, ChatLine, TextUse
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, ReplyId
 from shared.kernel.ids import ChannelId, ConversationId, InboxId
 
 THROUGH_API: Final = "through_api"
 """Mark in the content of an own message that a program sent, not a person with the phone."""
+AUTOMATIC: Final = "automatic"
+"""Key in the content of an automatic reply of WhatsApp Business; its value is an `AutoReply`."""
 
 
 class AnsweredHow(StrEnum):
@@ -114,6 +117,10 @@ class MessageStore(Protocol):
         """Insert first; ``False``: its identity is there already and nothing was stored."""
         ...
 
+    async def replace(self, message: NewMessage) -> None:
+        """Overwrite the stored message that has this ``id``."""
+        ...
+
     async def keep_anomaly(
         self, *, channel_id: ChannelId, message_id: MessageId, inbox_id: InboxId, reason: str
     ) -> None:
@@ -150,6 +157,24 @@ class MessageStore(Protocol):
         self, conversation_id: ConversationId, sent_at: datetime
     ) -> MessageId | None:
         """What somebody typed on the phone after that moment: they saw all that was before."""
+        ...
+
+    async def recent_lines(
+        self, conversation_id: ConversationId, *, since: datetime
+    ) -> Sequence[ChatLine]:
+        """List the customer's messages and those typed on the phone since then."""
+        ...
+
+    async def text_use(
+        self, channel_id: ChannelId, body: str, *, besides: ConversationId
+    ) -> TextUse:
+        """Look for this text among the latest messages sent from the shop's phone."""
+        ...
+
+    async def mark_automatic(
+        self, conversation_id: ConversationId, message_id: MessageId, how: AutoReply
+    ) -> None:
+        """Mark a phone message as automatic. What it counted as answering waits again."""
         ...
 
     async def first_waiting_since(self, conversation_id: ConversationId) -> datetime | None:

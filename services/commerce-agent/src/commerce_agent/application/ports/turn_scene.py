@@ -37,6 +37,8 @@ class Scene:
     """Turns that this customer had within an hour, over all channels."""
     is_over_budget: bool
     """Whether the shop has spent what it wants to spend on models today."""
+    inbox_is_behind: bool = False
+    """The shop has accepted events that are not stored yet."""
 
 
 class Scenes(Protocol):

@@ -8,6 +8,7 @@ from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.note import Note
+from commerce_agent.domain.services.message_text import describe, describe_attachment
 from commerce_agent.domain.value_objects.conversation_state import (
     ConversationState,
     ConversationStatus,
@@ -127,6 +128,18 @@ class MessageRow:
     at: datetime
     edited_at: datetime | None
     revoked_at: datetime | None
+    error_detail: str | None = None
+    """Why a send failed, for staff to read."""
+
+    @property
+    def description(self) -> str:
+        """The text, preceded by a bracketed description of anything that is not text."""
+        return describe(self.content_type, self.text, self.content)
+
+    @property
+    def attachment(self) -> str:
+        """A description of the part that is not text."""
+        return describe_attachment(self.content_type, self.content)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -5,6 +5,7 @@ from datetime import datetime
 
 from commerce_agent.application.ports.inbox import Arrival
 from commerce_agent.application.ports.message_store import AnsweredHow, NewMessage, StoredMessage
+from commerce_agent.application.services.auto_replies import correct_early_auto_replies
 from commerce_agent.application.services.away import say_when_staff_answer
 from commerce_agent.application.services.customer_directory import meet
 from commerce_agent.application.services.customer_wishes import keep_wish
@@ -19,13 +20,14 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.events.conversation_events import MessageReceived
 from commerce_agent.domain.services.alias_rules import reply_address
+from commerce_agent.domain.services.auto_replies import ChatLine
 from commerce_agent.domain.services.courtesies import is_courtesy
 from commerce_agent.domain.services.opt_out import wants_messages
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from shared.kernel.ids import new_id
-from shared.waha.events import MessageEvent
+from shared.waha.events import ContentType, MessageEvent
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,13 +64,18 @@ class MessageIntake:
         addresses: tuple[str, ...],
         known: StoredMessage,
     ) -> Stored:
-        """The same id again: a duplicate, or somebody who chose another's id."""
+        """The same id again: a duplicate, a message decrypted at last, or a forged id."""
         if len(addresses) > 1:  # this delivery may tell us that two addresses are one person's
             await meet(uow, channel.tenant_id, addresses)
         senders = await uow.customers.find_by_addresses(addresses)
         known = await uow.messages.find(channel.id, event.native_id, direction="in") or known
-        if all(sender.id != known.customer_id for sender in senders):
+        sender = next((each for each in senders if each.id == known.customer_id), None)
+        if sender is None:
             reason = "other_sender"
+        elif not event.answerable:
+            return ignored("duplicate")
+        elif _is_stub(known):
+            return await self._replace_stub(uow, channel, arrival, event, addresses, sender)
         elif (known.original, known.content_type) != (event.text, event.content_type.value):
             reason = "other_content"
         else:
@@ -78,6 +85,24 @@ class MessageIntake:
         )
         return kept(None, f"anomaly_{reason}")
 
+    async def _replace_stub(
+        self,
+        uow: UnitOfWork,
+        channel: Channel,
+        arrival: Arrival,
+        event: MessageEvent,
+        addresses: tuple[str, ...],
+        customer: Customer,
+    ) -> Stored:
+        """Store a message over its stub. The sender's phone resends what was not decrypted."""
+        conversation = await open_conversation(uow, channel, customer, addresses)
+        stub = await uow.messages.find(channel.id, event.native_id, direction="in")
+        if stub is None or not _is_stub(stub):  # replaced while we waited for the lock
+            return ignored("duplicate")
+        conversation.unread = max(conversation.unread - 1, 0)  # it is counted again below
+        await self._store(uow, channel, arrival, event, conversation, customer, replaces=stub.id)
+        return kept(conversation.id)
+
     async def _store(
         self,
         uow: UnitOfWork,
@@ -86,38 +111,43 @@ class MessageIntake:
         event: MessageEvent,
         conversation: Conversation,
         customer: Customer,
+        *,
+        replaces: MessageId | None = None,
     ) -> bool:
         now = await uow.now()
+        message_id = replaces or MessageId(new_id())
+        await correct_early_auto_replies(
+            uow, conversation, chat_line(message_id, event, arrival), now=now
+        )
         sent_at = sent_when(event, arrival)
         wanted = wants_messages(event.text, opted_out=customer.opted_out)
         how = _how(event, sent_at, now, conversation, customer, is_wish=wanted is not None)
         seen = await uow.messages.typed_since(conversation.id, sent_at) if how is None else None
         if seen is not None:
             how = AnsweredHow.PERSON
-        message_id = MessageId(new_id())
-        stored = await uow.messages.add(
-            NewMessage(
-                id=message_id,
-                channel_id=channel.id,
-                conversation_id=conversation.id,
-                direction="in",
-                native_id=event.native_id,
-                sender=event.sender,
-                seq=conversation.inbound_seq + 1 if how is None else None,
-                content_type=event.content_type.value,
-                body=event.text,
-                content=event.content,
-                reply_to=event.reply_to,
-                inbox_id=arrival.id,
-                inbox_sequence=arrival.sequence,
-                recovered=how is AnsweredHow.RECOVERED or arrival.from_gap_repair,
-                answered_how=how,
-                answered_by=None if seen is None else ReplyId(seen),
-                sent_at=sent_at,
-                received_at=arrival.received_at,
-            )
+        message = NewMessage(
+            id=message_id,
+            channel_id=channel.id,
+            conversation_id=conversation.id,
+            direction="in",
+            native_id=event.native_id,
+            sender=event.sender,
+            seq=conversation.inbound_seq + 1 if how is None else None,
+            content_type=event.content_type.value,
+            body=event.text,
+            content=event.content,
+            reply_to=event.reply_to,
+            inbox_id=arrival.id,
+            inbox_sequence=arrival.sequence,
+            recovered=how is AnsweredHow.RECOVERED or arrival.from_gap_repair,
+            answered_how=how,
+            answered_by=None if seen is None else ReplyId(seen),
+            sent_at=sent_at,
+            received_at=arrival.received_at,
         )
-        if not stored:
+        if replaces is not None:
+            await uow.messages.replace(message)
+        elif not await uow.messages.add(message):
             return False
         await fetch_later(uow, message_id, event.content)
         if wanted is not None:
@@ -136,6 +166,8 @@ class MessageIntake:
             conversation.see(sent_at)
             if how is None:
                 conversation.hear_anew()  # it has its place among what the customer said
+            elif not is_revoked and await _needs_staff(uow, conversation, customer, event, message):
+                conversation.mark_unread(now=now)
         uow.tx.record(
             MessageReceived(
                 tenant_id=conversation.tenant_id,
@@ -174,6 +206,37 @@ def sent_when(event: MessageEvent, arrival: Arrival) -> datetime:
     """WhatsApp's time, or that of arrival; what is dated ahead of our clock was written when it
     arrived, so that it keeps its order whoever of several workers is first."""
     return min(event.sent_at or arrival.received_at, arrival.received_at)
+
+
+def chat_line(message_id: MessageId, event: MessageEvent, arrival: Arrival) -> ChatLine:
+    """Describe an arriving message for the rules on automatic replies."""
+    is_plain = event.content_type is ContentType.TEXT and event.reply_to is None
+    return ChatLine(
+        id=message_id,
+        from_shop=event.from_me,
+        text=event.text if is_plain else None,
+        sent_at=sent_when(event, arrival),
+        received_at=arrival.received_at,
+    )
+
+
+def _is_stub(message: StoredMessage) -> bool:
+    is_empty = message.content_type == ContentType.UNKNOWN and message.body is None
+    return is_empty and not message.is_revoked
+
+
+async def _needs_staff(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    customer: Customer,
+    event: MessageEvent,
+    message: NewMessage,
+) -> bool:
+    """Whether the message is too old or unreadable for the AI, and no person has seen it."""
+    is_skipped = message.answered_how is AnsweredHow.RECOVERED or not event.answerable
+    if not is_skipped or customer.blocked or is_courtesy(event.text):
+        return False
+    return await uow.messages.typed_since(conversation.id, message.sent_at) is None
 
 
 def _how(

@@ -1,20 +1,26 @@
-"""A message of the shop's own number: the echo of one of our sends, or somebody's typing."""
+"""A message of the shop's own number: an echo of our send, an automatic reply, or typing."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from commerce_agent.application.ports.inbox import Arrival
 from commerce_agent.application.ports.message_store import (
+    AUTOMATIC,
     THROUGH_API,
     AnsweredHow,
     NewMessage,
 )
 from commerce_agent.application.ports.send_store import EchoedSend
 from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.services.auto_replies import recognise_auto_reply
 from commerce_agent.application.services.customer_directory import meet
 from commerce_agent.application.services.early_events import apply_early
 from commerce_agent.application.services.media_tasks import fetch_later
-from commerce_agent.application.services.message_intake import open_conversation, sent_when
+from commerce_agent.application.services.message_intake import (
+    chat_line,
+    open_conversation,
+    sent_when,
+)
 from commerce_agent.application.services.returning import plan_return
 from commerce_agent.application.services.stored import Stored, ignored, kept
 from commerce_agent.application.services.ticket_replies import answer_tickets
@@ -104,6 +110,13 @@ class OwnMessages:
         sent_at = sent_when(event, arrival)
         recovered = is_recovered(sent_at=sent_at, now=now, from_history=event.recovered_hint)
         message_id = MessageId(new_id())
+        marks: dict[str, object] = {}
+        if event.source_is_api:
+            marks[THROUGH_API] = True
+        elif how := await recognise_auto_reply(
+            uow, conversation, chat_line(message_id, event, arrival)
+        ):
+            marks[AUTOMATIC] = how.value
         stored = await uow.messages.add(
             NewMessage(
                 id=message_id,
@@ -114,9 +127,7 @@ class OwnMessages:
                 sender=event.sender,
                 content_type=event.content_type.value,
                 body=event.text,
-                content={**event.content, THROUGH_API: True}
-                if event.source_is_api
-                else event.content,
+                content={**event.content, **marks},
                 reply_to=event.reply_to,
                 inbox_id=arrival.id,
                 inbox_sequence=arrival.sequence,
@@ -130,7 +141,7 @@ class OwnMessages:
         await fetch_later(uow, message_id, event.content)
         await apply_early(uow, channel, conversation, message_id, event.native_id, own=True)
         conversation.see(sent_at)
-        if not event.source_is_api and not recovered:
+        if not marks and not recovered:
             await self._typed(uow, conversation, message_id, sent_at, now)
         uow.tx.record(
             MessageReceived(

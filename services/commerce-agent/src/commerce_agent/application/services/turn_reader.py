@@ -9,6 +9,7 @@ from commerce_agent.application.ports.prompt_cache import PromptCache, Remembere
 from commerce_agent.application.ports.shop_agent import Draft
 from commerce_agent.application.ports.turn_scene import Scene
 from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.services.bursts import has_unstored_messages
 from commerce_agent.application.services.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turn_journal import fenced
 from commerce_agent.application.services.turn_limits import TurnLimits
@@ -114,6 +115,8 @@ class TurnReader:
             return False
         if not scene.tenant.is_active:
             raise Postpone(_SUSPENDED)
+        if scene.inbox_is_behind and await has_unstored_messages(uow, conversation, now=scene.now):
+            raise Postpone(_LOOK_AGAIN)
         if _picture_is_coming(scene) and await uow.scenes.sees_pictures(
             scene.tenant.llm_config_name
         ):

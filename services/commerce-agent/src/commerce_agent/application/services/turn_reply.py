@@ -3,6 +3,7 @@
 from commerce_agent.application.ports.send_store import Bubble, SendKind
 from commerce_agent.application.ports.shop_agent import Draft
 from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.services.bursts import has_unstored_messages
 from commerce_agent.application.services.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turn_reading import Reading
 from commerce_agent.application.services.turn_tasks import turn_task
@@ -43,6 +44,9 @@ async def commit_reply(
     if begun is None:
         return False
     conversation = begun.conversation
+    may_wait = begun.inbox_is_behind and not reading.last_draft
+    if may_wait and await has_unstored_messages(uow, conversation, now=begun.now):
+        return False
     if draft.fault is not None and conversation.fail() >= FAILED_TURNS_BEFORE_HAND_OVER:
         failed = HandOver(reason="failed_turns", summary=f"No good answer: {draft.fault}")
         await hand_over_to_staff(uow, conversation, failed)

@@ -103,6 +103,11 @@ class Conversation(Aggregate):
         self.see(sent_at)
         return self.inbound_seq
 
+    def mark_unread(self, *, now: datetime) -> None:
+        """Show staff a message that the AI will not answer."""
+        self.unread += 1
+        self.move(ConversationStatus.OPEN, actor=CUSTOMER, at=now)
+
     def hear_anew(self) -> None:
         """What waits for an answer reads otherwise now: a draft made before knows nothing of it."""
         self.inbound_seq += 1

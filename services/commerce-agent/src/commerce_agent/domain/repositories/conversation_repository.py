@@ -35,6 +35,8 @@ class BegunCommit:
 
     conversation: Conversation
     now: datetime
+    inbox_is_behind: bool = False
+    """The shop has accepted events that are not stored yet."""
 
 
 class ConversationRepository(Protocol):

@@ -12,6 +12,16 @@ _NAMES: Final = {
     "sticker": "sticker",
     "location": "location",
     "contact": "contact card",
+    "order": "catalogue cart",
+    "product": "catalogue product",
+    "view_once": "view once media",
+    "unsupported": "unsupported message",
+    "unknown": "unreadable message",
+}
+_NOTES: Final = {
+    "order": "the items show only on the shop's phone",
+    "view_once": "it opens only on the shop's phone",
+    "unknown": "it could not be decrypted, see the shop's phone",
 }
 _LONGEST_DETAIL: Final = 200
 _QUOTE: Final = re.compile(r"\A\[in reply to: [^\]]*\]\n")
@@ -24,14 +34,17 @@ def describe(content_type: str, body: str | None, content: Mapping[str, Any]) ->
     cannot end the description.
     """
     said = (body or "").strip()
-    if content_type in ("text", "unknown"):
+    if content_type == "text" or (content_type == "unknown" and said):
         return said
     if content_type == "list_reply":
         return said or _clean(content.get("title") or content.get("row_id"))
-    described = ": ".join(
-        part for part in (_NAMES.get(content_type, content_type), _detail(content)) if part
-    )
-    return f"[{described}] {said}".strip()
+    return f"[{describe_attachment(content_type, content)}] {said}".strip()
+
+
+def describe_attachment(content_type: str, content: Mapping[str, Any]) -> str:
+    """Describe the part of a message that is not text: ``document: receipt.pdf``."""
+    detail = "; ".join(filter(None, (_detail(content), _NOTES.get(content_type))))
+    return ": ".join(filter(None, (_NAMES.get(content_type, content_type), detail)))
 
 
 def heard_text(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
@@ -54,8 +67,18 @@ def _detail(content: Mapping[str, Any]) -> str:
     if "latitude" in content and "longitude" in content:
         place = " ".join(_clean(content.get(key)) for key in ("name", "address")).strip()
         return f"{place} ({content['latitude']}, {content['longitude']})".strip()
-    media = content.get("media")
-    return _clean(media.get("filename")) if isinstance(media, dict) else ""
+    if isinstance(order := content.get("order"), dict):
+        return _cart(order)
+    if isinstance(media := content.get("media"), dict):
+        return _clean(media.get("filename"))
+    return ", ".join(filter(None, (_clean(content.get("kind")), _clean(content.get("title")))))
+
+
+def _cart(order: Mapping[str, Any]) -> str:
+    count, total = order.get("item_count"), order.get("total")
+    items = f"{count} item{'' if count == 1 else 's'}" if count else ""
+    amount = _clean(f"{order.get('currency') or ''} {total}") if total else ""
+    return ", ".join(filter(None, (items, amount)))
 
 
 def _contact(contact: Mapping[str, Any]) -> str:

@@ -16,13 +16,15 @@ _UNKNOWN = text(
     SELECT DISTINCT given.native_id FROM unnest(CAST(:ids AS text[])) AS given(native_id)
     WHERE NOT EXISTS (SELECT FROM messages m WHERE m.tenant_id = :tenant
                       AND m.channel_id = :channel AND m.kind = 'message'
-                      AND m.direction IN ('in', 'out') AND m.native_id = given.native_id)
+                      AND m.direction IN ('in', 'out') AND m.native_id = given.native_id
+                      AND (m.content_type <> 'unknown' OR m.direction = 'out'))
       AND NOT EXISTS (SELECT FROM sends s WHERE s.tenant_id = :tenant
                       AND s.channel_id = :channel
                       AND given.native_id IN (s.native_id, s.echoed_id))
     """
 )
-"""Both directions are named because the index has the direction before the id."""
+"""Both directions are named because the index has the direction before the id. A message that was
+not decrypted counts as unknown: the history may hold its readable version."""
 _HIDDEN = text(
     """
     SELECT a.address FROM customer_aliases a

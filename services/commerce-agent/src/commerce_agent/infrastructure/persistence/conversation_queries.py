@@ -65,14 +65,16 @@ _THREAD = f"""
            CASE WHEN m.direction = 'in' THEN coalesce(m.answered_how, 'waiting') ELSE 'sent' END
                AS state,
            CAST(m.content->>'ack' AS smallint) AS ack, m.native_id, m.reply_to,
-           m.answered_by AS reply_id, NULL AS author, NULL AS error_code, m.recovered,
+           m.answered_by AS reply_id, NULL AS author, NULL AS error_code,
+           NULL AS error_detail, m.recovered,
            m.sent_at AS at, m.edited_at, m.revoked_at, {{place}} AS place
     FROM messages m WHERE m.tenant_id = :tenant AND m.conversation_id = {{conversation}}
     UNION ALL
     SELECT s.id, 'out', {_FROM_US}, 'message',
            coalesce(s.media->>'type', 'text'), s.body, coalesce(s.media, '{{{{}}}}'),
            s.state, s.ack, coalesce(s.native_id, s.echoed_id), s.reply_to, s.reply_id, s.author,
-           s.error_code, false, s.created_at, NULL, NULL, s.created_at
+           s.error_code, CASE s.state WHEN 'failed' THEN s.error_detail END,
+           false, s.created_at, NULL, NULL, s.created_at
     FROM sends s WHERE s.tenant_id = :tenant AND s.conversation_id = {{conversation}}
 """  # noqa: S608 - only our own expressions are put in
 
@@ -409,6 +411,7 @@ def _message(row: Mapping[Any, Any]) -> MessageRow:
         reply_id=ReplyId(row["reply_id"]) if row["reply_id"] else None,
         author=row["author"],
         error_code=row["error_code"],
+        error_detail=row["error_detail"],
         recovered=row["recovered"],
         at=row["at"],
         edited_at=row["edited_at"],

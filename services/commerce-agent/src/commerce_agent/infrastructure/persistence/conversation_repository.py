@@ -6,7 +6,17 @@ from functools import lru_cache
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import BigInteger, Select, bindparam, func, or_, select, text, update
+from sqlalchemy import (
+    BigInteger,
+    Select,
+    bindparam,
+    func,
+    literal_column,
+    or_,
+    select,
+    text,
+    update,
+)
 from sqlalchemy.dialects.postgresql import INTERVAL, insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -27,6 +37,7 @@ from commerce_agent.domain.value_objects.conversation_state import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.infrastructure.persistence.inbox import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.order_tables import orders
 from commerce_agent.infrastructure.persistence.seen import EVERYTHING, Seen
 from commerce_agent.infrastructure.persistence.tables import conversations
@@ -90,7 +101,11 @@ _BEGIN_COMMIT = Prepared(
         conversations.c.owner == bindparam("ai"),
         conversations.c.owner_epoch == bindparam("as_owner"),
         or_(_HEARD.is_(None), conversations.c.inbound_seq == _HEARD),
-    ).returning(*conversations.c, _NOW.label("now"))
+    ).returning(
+        *conversations.c,
+        _NOW.label("now"),
+        literal_column(INBOX_IS_BEHIND.format(tenant="conversations.tenant_id")).label("behind"),
+    )
 )
 _TRIES = 5
 """A conversation can be merged away between two statements; its customer then has another."""
@@ -220,7 +235,10 @@ class SqlConversationRepository:
             **self._held(lease),
         }
         begun = await _BEGIN_COMMIT.fetch(self._connection, values)
-        return BegunCommit(self._remember(begun[0]), begun[0]["now"]) if begun else None
+        if not begun:
+            return None
+        [row] = begun
+        return BegunCommit(self._remember(row), row["now"], inbox_is_behind=row["behind"])
 
     async def flush(self) -> list[DomainEvent]:
         events: list[DomainEvent] = []

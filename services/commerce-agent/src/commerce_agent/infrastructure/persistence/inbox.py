@@ -1,6 +1,7 @@
 """The inbox in PostgreSQL, from the reading side."""
 
 import hashlib
+from collections.abc import Sequence
 
 from sqlalchemy import func, select, update
 from sqlalchemy.dialects.postgresql import insert
@@ -11,12 +12,33 @@ from commerce_agent.application.ports.inbox import (
     Arrival,
     InboxState,
 )
+from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.ids import ChannelId, InboxId, new_id
 from shared.messaging.port import Queue, Task
+from shared.persistence.prepared import Prepared
 from shared.persistence.tables import inbox_events
 from shared.persistence.unit_of_work import Transaction
 
 _WAHA = "waha"
+INBOX_IS_BEHIND = """
+    (SELECT min(e.received_at) IS NOT NULL FROM inbox_events e
+     WHERE e.tenant_id = {tenant} AND e.state = 'received')
+"""
+"""Whether the tenant has unsettled events. A turn reads this within statements that it sends
+anyway, and searches the events only then. ``min`` makes the planner take the partial index."""
+_UNSETTLED = Prepared(
+    """
+    SELECT body FROM (
+        SELECT body, source FROM inbox_events WHERE tenant_id = :tenant AND state = 'received'
+        ORDER BY received_at LIMIT 1000
+    ) AS unsettled
+    WHERE source = 'waha' AND EXISTS (
+        SELECT FROM customer_aliases a WHERE a.tenant_id = :tenant AND a.customer_id = :customer
+        AND position(convert_to(split_part(a.address, '@', 1), 'UTF8') IN unsettled.body) > 0)
+    LIMIT 100
+    """
+)
+"""Bodies are not parsed before they are stored, so they are searched for the address's digits."""
 
 
 class SqlInbox:
@@ -56,6 +78,10 @@ class SqlInbox:
             .values(state=state.value, reason=reason, processed_at=func.platform_now())
         )
         return result.rowcount == 1
+
+    async def unsettled_of(self, customer_id: CustomerId) -> Sequence[bytes]:
+        values = {"tenant": self._tx.tenant_id, "customer": customer_id}
+        return [row["body"] for row in await _UNSETTLED.fetch(self._tx.connection, values)]
 
     async def put(self, endpoint_id: ChannelId, body: bytes) -> bool:
         inbox_id = InboxId(new_id())

@@ -10,6 +10,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.channel_files import WantedFile
 from commerce_agent.application.ports.message_store import (
+    AUTOMATIC,
     THROUGH_API,
     Answered,
     AnsweredHow,
@@ -18,6 +19,7 @@ from commerce_agent.application.ports.message_store import (
     StoredMessage,
     Waiting,
 )
+from commerce_agent.domain.services.auto_replies import AutoReply, ChatLine, TextUse
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from commerce_agent.infrastructure.persistence.tables import (
     conversations,
@@ -34,6 +36,21 @@ _FILE: Final = "file"
 """Where a message notes what became of the file that came with it."""
 
 _WAITING = and_(messages.c.direction == "in", messages.c.answered_how.is_(None))
+_TYPED = and_(
+    messages.c.direction == "out",
+    ~messages.c.content.has_key(THROUGH_API),
+    ~messages.c.content.has_key(AUTOMATIC),
+)
+_TEXT_USE = text(
+    f"""
+    SELECT count(DISTINCT conversation_id) FILTER (WHERE conversation_id <> :besides) AS chats,
+           coalesce(bool_or(content->>'{AUTOMATIC}' = '{AutoReply.INSTANT}'), false) AS instant
+    FROM (SELECT conversation_id, body, content FROM messages
+          WHERE tenant_id = :tenant AND channel_id = :channel AND direction = 'out'
+          ORDER BY sent_at DESC LIMIT 1000) AS latest
+    WHERE body = :body AND content->'{THROUGH_API}' IS NULL
+    """  # noqa: S608 - constants
+)
 _UNCLAIMED = and_(
     messages.c.direction == "in",
     messages.c.answered_how == AnsweredHow.AI.value,
@@ -102,36 +119,17 @@ class SqlMessageStore:
         return None if row is None else _stored(row)
 
     async def add(self, message: NewMessage) -> bool:
-        how = message.answered_how
         result = await self._connection.execute(
             insert(messages)
-            .values(
-                tenant_id=self._tenant_id,
-                id=message.id,
-                channel_id=message.channel_id,
-                conversation_id=message.conversation_id,
-                direction=message.direction,
-                kind=message.kind,
-                native_id=message.native_id,
-                sender=message.sender,
-                seq=message.seq,
-                content_type=message.content_type,
-                body=message.body,
-                content=dict(message.content),
-                reply_to=message.reply_to,
-                inbox_id=message.inbox_id,
-                inbox_sequence=message.inbox_sequence,
-                recovered=message.recovered,
-                answered_how=None if how is None else how.value,
-                answered_by=message.answered_by,
-                sent_at=message.sent_at,
-                received_at=message.received_at or func.platform_now(),
-            )
+            .values(tenant_id=self._tenant_id, id=message.id, **_columns(message))
             .on_conflict_do_nothing(
                 index_elements=["tenant_id", "channel_id", "direction", "kind", "native_id"]
             )
         )
         return result.rowcount == 1
+
+    async def replace(self, message: NewMessage) -> None:
+        await self._update(message.id, **_columns(message))
 
     async def keep_anomaly(
         self, *, channel_id: ChannelId, message_id: MessageId, inbox_id: InboxId, reason: str
@@ -198,15 +196,54 @@ class SqlMessageStore:
             select(messages.c.id)
             .where(
                 *self._of(conversation_id),
-                messages.c.direction == "out",
+                _TYPED,
                 messages.c.kind == "message",
                 messages.c.sent_at > sent_at,
-                ~messages.c.content.has_key(THROUGH_API),
             )
             .order_by(messages.c.sent_at)
             .limit(1)
         )
         return found
+
+    async def recent_lines(
+        self, conversation_id: ConversationId, *, since: datetime
+    ) -> Sequence[ChatLine]:
+        rows = await self._connection.execute(
+            select(messages).where(
+                *self._of(conversation_id),
+                or_(messages.c.direction == "in", _TYPED),
+                messages.c.kind == "message",
+                messages.c.received_at >= since,  # implied by the next line, but indexed
+                messages.c.sent_at >= since,
+            )
+        )
+        return [_line(row) for row in rows]
+
+    async def text_use(
+        self, channel_id: ChannelId, body: str, *, besides: ConversationId
+    ) -> TextUse:
+        values = {
+            "tenant": self._tenant_id,
+            "channel": channel_id,
+            "body": body,
+            "besides": besides,
+        }
+        row = (await self._connection.execute(_TEXT_USE, values)).one()
+        return TextUse(other_chats=row.chats, was_instant=row.instant)
+
+    async def mark_automatic(
+        self, conversation_id: ConversationId, message_id: MessageId, how: AutoReply
+    ) -> None:
+        marked = messages.c.content.op("||")(literal({AUTOMATIC: how.value}, JSONB))
+        await self._update(message_id, content=marked)
+        await self._connection.execute(
+            update(messages)
+            .where(*self._of(conversation_id), messages.c.answered_by == message_id)
+            .values(
+                answered_how=case((messages.c.revoked_at.is_not(None), AnsweredHow.REVOKED.value)),
+                answered_by=None,
+            )
+        )
 
     async def first_waiting_since(self, conversation_id: ConversationId) -> datetime | None:
         moment: datetime | None = await self._connection.scalar(
@@ -293,6 +330,39 @@ class SqlMessageStore:
             messages.c.tenant_id == self._tenant_id,
             messages.c.conversation_id == conversation_id,
         )
+
+
+def _columns(message: NewMessage) -> dict[str, Any]:
+    return {
+        "channel_id": message.channel_id,
+        "conversation_id": message.conversation_id,
+        "direction": message.direction,
+        "kind": message.kind,
+        "native_id": message.native_id,
+        "sender": message.sender,
+        "seq": message.seq,
+        "content_type": message.content_type,
+        "body": message.body,
+        "content": dict(message.content),
+        "reply_to": message.reply_to,
+        "inbox_id": message.inbox_id,
+        "inbox_sequence": message.inbox_sequence,
+        "recovered": message.recovered,
+        "answered_how": None if message.answered_how is None else message.answered_how.value,
+        "answered_by": message.answered_by,
+        "sent_at": message.sent_at,
+        "received_at": message.received_at or func.platform_now(),
+    }
+
+
+def _line(row: Row[Any]) -> ChatLine:
+    return ChatLine(
+        id=row.id,
+        from_shop=row.direction == "out",
+        text=row.body if row.content_type == "text" and row.reply_to is None else None,
+        sent_at=row.sent_at,
+        received_at=row.received_at,
+    )
 
 
 def _waiting(row: Row[Any]) -> Waiting:

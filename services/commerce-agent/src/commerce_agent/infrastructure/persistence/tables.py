@@ -160,6 +160,13 @@ messages = Table(
         "seq",
         postgresql_where=text("direction = 'in' and answered_how is null"),
     ),
+    Index(
+        "ix_messages_from_phone",
+        "tenant_id",
+        "channel_id",
+        "sent_at",
+        postgresql_where=text("direction = 'out'"),
+    ),
     words_index("ix_messages_words"),
     CheckConstraint("direction in ('in', 'out')", name="direction"),
     CheckConstraint("kind in ('message', 'reaction')", name="kind"),

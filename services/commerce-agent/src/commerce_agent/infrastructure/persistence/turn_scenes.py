@@ -16,6 +16,7 @@ from commerce_agent.domain.services.message_text import describe
 from commerce_agent.domain.services.turn_rules import REPLIES_WITHIN
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, TurnId
 from commerce_agent.domain.value_objects.recap import Recap
+from commerce_agent.infrastructure.persistence.inbox import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.journal_codec import handle_from_json
 from commerce_agent.infrastructure.persistence.tenant_repository import to_tenant
 from llm_worker.infrastructure.persistence.llm_use import IS_SPENT
@@ -112,7 +113,8 @@ _SCENE = Prepared(
            CASE WHEN stamp.value IS DISTINCT FROM CAST(:known AS text) THEN ({_HISTORY}) END
                AS history,
            ({_RECENT_REPLIES}) AS recent_replies, ({_RECENT_TURNS}) AS recent_turns,
-           EXISTS ({_IS_OVER_BUDGET}) AS is_over_budget
+           EXISTS ({_IS_OVER_BUDGET}) AS is_over_budget,
+           {INBOX_IS_BEHIND.format(tenant="c.tenant_id")} AS inbox_is_behind
     FROM conversations c
     JOIN tenants shop ON shop.id = c.tenant_id
     JOIN customers customer ON customer.tenant_id = c.tenant_id AND customer.id = c.customer_id
@@ -168,6 +170,7 @@ class SqlScenes:
             recent_replies=row["recent_replies"],
             recent_turns=row["recent_turns"],
             is_over_budget=row["is_over_budget"],
+            inbox_is_behind=row["inbox_is_behind"],
         )
 
     async def sees_pictures(self, llm_config_name: str) -> bool:

@@ -150,6 +150,10 @@ class MessageAnswer(Answer):
     reply_id: UUID | None
     author: str | None
     error_code: str | None
+    error_detail: str | None = Field(default=None, description="Why a send failed.")
+    description: str = Field(
+        default="", description="The text, after a bracketed description of what is not text."
+    )
     recovered: bool
     at: datetime
     edited_at: datetime | None

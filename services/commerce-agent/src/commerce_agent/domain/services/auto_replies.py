@@ -1,0 +1,85 @@
+"""Rules that tell WhatsApp Business' greeting and away message from a person typing.
+
+The phone sends both kinds alike, with no flag. An automatic reply gives itself away by coming
+faster than anyone can type it, or by answering chat after chat with the same words.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import StrEnum
+from typing import Final
+
+from commerce_agent.domain.value_objects.ids import MessageId
+
+RECENT: Final = timedelta(minutes=10)
+"""A person who typed in a chat within this time is taken to be still there."""
+MAX_DELAY: Final = timedelta(minutes=2)
+"""How late a phone with a poor connection may send a reply that is recognised by its repetition."""
+
+_MAX_SHORT_TEXT: Final = 25
+"""A person with the chat open can send this many characters at once: "ada kak"."""
+_CHARACTERS_PER_SECOND: Final = 15
+"""Faster than anyone reads a message and types an answer."""
+_MIN_TYPING_TIME: Final = timedelta(seconds=2)
+_MAX_TYPING_TIME: Final = timedelta(seconds=10)
+_CLOCK_TOLERANCE: Final = timedelta(seconds=1)
+"""WhatsApp's timestamps are whole seconds."""
+
+
+class AutoReply(StrEnum):
+    """How an automatic reply was recognised."""
+
+    INSTANT = "instant"
+    REPEATED = "repeated"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChatLine:
+    """A customer's message, or a message from the shop's phone that counts as typed."""
+
+    id: MessageId
+    from_shop: bool
+    text: str | None
+    """``None`` unless it is plain text without a quote, as automatic replies are."""
+    sent_at: datetime
+    received_at: datetime
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TextUse:
+    """How the shop's phone has used one text before."""
+
+    other_chats: int
+    was_instant: bool
+    """It was recognised as an instant reply."""
+
+
+def classify(reply: ChatLine, use: TextUse, recent: Sequence[ChatLine]) -> AutoReply | None:
+    """Decide whether ``reply`` is automatic, given the chat's ``recent`` lines."""
+    if reply.text is None:
+        return None
+    is_short = len(reply.text) <= _MAX_SHORT_TEXT
+    if use.was_instant and not is_short:
+        return AutoReply.REPEATED
+    delay = _delay(reply, [line for line in recent if not line.from_shop])
+    if delay is None:
+        return None
+    if is_short:
+        return AutoReply.REPEATED if use.other_chats and delay <= _MIN_TYPING_TIME else None
+    typing_time = timedelta(seconds=len(reply.text) / _CHARACTERS_PER_SECOND)
+    if delay <= min(max(typing_time, _MIN_TYPING_TIME), _MAX_TYPING_TIME):
+        return AutoReply.INSTANT
+    return AutoReply.REPEATED if use.other_chats >= 2 and delay <= MAX_DELAY else None
+
+
+def _delay(reply: ChatLine, customer: Sequence[ChatLine]) -> timedelta | None:
+    """The time since the customer's last message before ``reply``; ``None`` without one."""
+    position = (reply.sent_at, reply.received_at)
+    before = [line.sent_at for line in customer if (line.sent_at, line.received_at) <= position]
+    if before:
+        return reply.sent_at - max(before)
+    # A greeting's webhook can overtake that of the message which caused it.
+    if any(line.sent_at - reply.sent_at <= _CLOCK_TOLERANCE for line in customer):
+        return timedelta(0)
+    return None
