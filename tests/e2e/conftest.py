@@ -11,7 +11,7 @@ from tests.support.browser import open_browser
 from tests.support.fake_llm import FakeLlm
 from tests.support.fake_waha import FakeWaha
 from tests.support.postgres import PostgresForTests
-from tests.support.stack import Stack
+from tests.support.stack import LONG_LEASES, Stack
 
 
 @pytest_asyncio.fixture(scope="package", loop_scope="session")
@@ -20,7 +20,7 @@ async def shared_stack(
 ) -> AsyncIterator[Stack]:
     """One for all: tests make shops of their own and stop or kill nothing."""
     folder = tmp_path_factory.mktemp("stack")
-    async with Stack(folder, postgres=embedded_postgres) as started:
+    async with Stack(folder, settings=LONG_LEASES, postgres=embedded_postgres) as started:
         yield started
 
 

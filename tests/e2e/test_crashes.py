@@ -53,11 +53,13 @@ async def test_a_worker_killed_before_the_commit_answers_once(
     stack: Stack, llm: FakeLlm, waha: FakeWaha
 ) -> None:
     shop = await stack.a_shop("kopi", llm=llm, waha=waha)
-    llm.script(Say(ANSWER, delay=0.5))
+    locked = asyncio.Event()
+    llm.script(Say(ANSWER, after=locked))
     llm.rule = lambda request: Say(ANSWER)
     await shop.receives(shop.hooks.message("halo"))
     await until(lambda: llm.requests)
     async with _locked_conversation(stack):
+        locked.set()
         await until(lambda: _waits_for_the_lock(stack))
         stack.kill("commerce-agent")
     stack.start("commerce-agent")
@@ -71,7 +73,7 @@ async def test_a_worker_killed_after_the_commit_answers_once(
     llm.rule = lambda request: Say(ANSWER)
     waha.fault("/api/startTyping", Delay(1.0))
     await shop.receives(shop.hooks.message("halo"))
-    await until(lambda: _sends(stack, "pending"))
+    await until(lambda: stack.database.fetchval("SELECT count(*) FROM sends"))
     stack.kill("commerce-agent")
     stack.start("commerce-agent")
     await _answered_once(shop, waha)

@@ -79,11 +79,13 @@ async def test_a_changed_price_is_in_the_next_answer(
 async def test_twenty_bubbles_at_once_are_one_turn_and_none_is_lost(
     stack: Stack, llm: FakeLlm, waha: FakeWaha
 ) -> None:
-    llm.rule = lambda request: Say("Siap kak, sudah kami catat semuanya.")
+    accepted = asyncio.Event()  # however long the gateway takes, no reply exists before that
+    llm.rule = lambda request: Say("Siap kak, sudah kami catat semuanya.", after=accepted)
     shop = await a_coffee_shop(stack, llm, waha)
     lines = [f"pesan nomor-{letter}" for letter in "abcdefghijklmnopqrst"]
     now = int(time.time())
     await asyncio.gather(*(shop.receives(shop.hooks.message(line, at=now)) for line in lines))
+    accepted.set()
     await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
     await until(lambda: _all_sent(shop))
     assert len(waha.texts(CUSTOMER)) == 1
@@ -103,16 +105,17 @@ async def test_twenty_bubbles_at_once_are_one_turn_and_none_is_lost(
 async def test_a_bubble_that_arrives_while_the_model_thinks_is_answered_in_the_same_reply(
     stack: Stack, llm: FakeLlm, waha: FakeWaha
 ) -> None:
+    accepted = asyncio.Event()
+
     def answer(request: LlmRequest) -> Step:
-        heard = customer_lines(request)
-        delay = 1.5 if len(heard) == 1 else 0.0
-        return Say("Baik kak: " + " dan ".join(heard), delay=delay)
+        return Say("Baik kak: " + " dan ".join(customer_lines(request)), after=accepted)
 
     llm.rule = answer
     shop = await a_coffee_shop(stack, llm, waha)
     await shop.receives(shop.hooks.message("kopi hitam"))
     await until(lambda: llm.requests)
     await shop.receives(shop.hooks.message("tanpa gula"))
+    accepted.set()
     await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
     await until(lambda: _all_sent(shop))
     assert waha.texts(CUSTOMER) == ["Baik kak: kopi hitam dan tanpa gula"]
@@ -145,12 +148,14 @@ async def test_two_shops_and_the_same_phone_never_mix(
 async def test_a_message_typed_on_the_phone_pauses_the_ai(
     stack: Stack, llm: FakeLlm, waha: FakeWaha
 ) -> None:
-    llm.rule = lambda request: Say("Dari AI", delay=1.5)
+    paused = asyncio.Event()
+    llm.rule = lambda request: Say("Dari AI", after=paused)
     shop = await a_coffee_shop(stack, llm, waha)
     await shop.receives(shop.hooks.message("halo?"))
     await until(lambda: llm.requests)
     await shop.receives(shop.hooks.own("Saya jawab sendiri ya kak"))
     conversation = await until(lambda: _owned_by(shop, "paused"))
+    paused.set()
     await shop.receives(shop.hooks.message("oke, makasih"))
     await until(lambda: _message_count(shop, conversation, 3))
     await _no_turn_is_left(stack, shop)
@@ -160,16 +165,34 @@ async def test_a_message_typed_on_the_phone_pauses_the_ai(
     await waha.until(lambda: waha.texts(CUSTOMER) == ["Sama-sama kak"], seconds=30)
 
 
+async def test_a_cart_is_answered_and_described_despite_the_automatic_greeting(
+    stack: Stack, llm: FakeLlm, waha: FakeWaha
+) -> None:
+    llm.rule = lambda request: Say("Pesanannya apa saja, kak?")
+    shop = await a_coffee_shop(stack, llm, waha)
+    now, cart = int(time.time()), {"message": {"orderMessage": {"itemCount": 3}}}
+    await shop.receives(shop.hooks.message(None, _data=cart, at=now))
+    await shop.receives(shop.hooks.own("Terima kasih sudah menghubungi Toko Kopi.", at=now))
+    await waha.until(lambda: waha.texts(CUSTOMER) == ["Pesanannya apa saja, kak?"])
+
+    [conversation] = await shop.conversations()
+    assert (conversation["owner"], conversation["unread"]) == ("ai", 1)
+    [message] = [each for each in await shop.messages(conversation) if each["by"] == "customer"]
+    assert message["description"].startswith("[catalogue cart: 3 items")
+
+
 async def test_staff_answer_in_the_inbox_and_the_ai_keeps_quiet(
     stack: Stack, llm: FakeLlm, waha: FakeWaha
 ) -> None:
-    llm.rule = lambda request: Say("Dari AI", delay=1.5)
+    taken_over = asyncio.Event()
+    llm.rule = lambda request: Say("Dari AI", after=taken_over)
     shop = await a_coffee_shop(stack, llm, waha)
     await shop.receives(shop.hooks.message("halo?"))
     await until(lambda: llm.requests)
     [conversation] = await shop.conversations()
     path = f"/conversations/{conversation['id']}/messages"
     await shop.call("POST", path, {"text": "Halo kak, dengan Sari di sini."})
+    taken_over.set()
     await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
     await _no_turn_is_left(stack, shop)
     assert waha.texts(CUSTOMER) == ["Halo kak, dengan Sari di sini."]

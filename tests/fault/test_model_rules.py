@@ -8,7 +8,7 @@ each rule, its place in the code and its test.
 import asyncio
 import itertools
 from collections.abc import AsyncIterator
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 import pytest_asyncio
@@ -267,8 +267,10 @@ async def test_pub_moving_the_due_time_clears_the_mark(database: TestDatabase) -
     chat = {"message_buffer_initial_delay": 2, "message_buffer_max_delay": 10}
     async with open_model_desk(database, **chat) as desk:
         broker, relay = LossyBroker(), desk.relay(CRM)
+        start = datetime.now(UTC)
+        await desk.db.freeze(start)
         await desk.hears("satu")
-        await desk.db.jump(3)
+        await desk.db.freeze(start + timedelta(seconds=3))
         await relay.relay(broker)
         slow = broker.take(CRM)
         assert len(slow) == 1
@@ -282,7 +284,7 @@ async def test_pub_moving_the_due_time_clears_the_mark(database: TestDatabase) -
         assert moved["published_at"] is None
         assert moved["due_in"] > 1
         assert await desk.follow(CRM, slow) == []
-        await desk.db.jump(6)
+        await desk.db.freeze(start + timedelta(seconds=6))
         await relay.relay(broker)
         (claim,) = await desk.follow(CRM, broker.take(CRM))
         assert await desk.do(claim) == "done"

@@ -228,7 +228,7 @@ async def _ends_in_time(stack: Stack, service: str) -> None:
     loop = asyncio.get_running_loop()
     began = loop.time()
     assert await asyncio.to_thread(stack.stop, service) == 0
-    assert loop.time() - began <= DRAIN_SECONDS + 2
+    assert loop.time() - began <= DRAIN_SECONDS + 10  # a hang ends only with the test
 
 
 async def test_34_told_to_end_while_the_model_thinks_the_turn_goes_back(
@@ -259,10 +259,12 @@ async def test_34_told_to_end_while_a_commit_waits_nothing_is_lost_or_doubled(
     stack: Stack, llm: FakeLlm, waha: FakeWaha
 ) -> None:
     shop = await stack.a_shop("kopi", llm=llm, waha=waha)
-    llm.script(Say(ANSWER, delay=0.5))
+    locked = asyncio.Event()
+    llm.script(Say(ANSWER, after=locked))
     await shop.receives(shop.hooks.message("halo"))
     await until(lambda: llm.requests)
     async with _locked(stack, "SELECT FROM conversations WHERE tenant_id = $1 FOR UPDATE", shop.id):
+        locked.set()
         await until(lambda: _waits_for_a_lock(stack))
         await _ends_in_time(stack, "commerce-agent")
     stack.start("commerce-agent")
@@ -320,10 +322,12 @@ async def test_37_a_worker_that_stood_still_past_its_lease_commits_nothing(
     stack: Stack, llm: FakeLlm, waha: FakeWaha
 ) -> None:
     shop = await stack.a_shop("kopi", llm=llm, waha=waha)
-    llm.script(Say("dari yang tertidur", delay=1.0))
+    stopped = asyncio.Event()
+    llm.script(Say("dari yang tertidur", after=stopped))
     await shop.receives(shop.hooks.message("halo"))
     await until(lambda: llm.requests)
     with _standing_still(stack, "commerce-agent"), _another(stack, "commerce-agent"):
+        stopped.set()
         await _leases_run_out(shop)
         await _answered_once(shop, waha)
         before = await _journal(shop)
@@ -382,11 +386,13 @@ async def test_37_a_worker_that_stands_still_inside_a_transaction_holds_up_nobod
     """It has the conversation's lock and the model's answer. The server ends its transaction, and
     another worker says what the model has answered."""
     shop = await stack.a_shop("kopi", llm=llm, waha=waha)
-    llm.script(Say(ANSWER, delay=0.5))
+    locked = asyncio.Event()
+    llm.script(Say(ANSWER, after=locked))
     await shop.receives(shop.hooks.message("halo"))
     await until(lambda: llm.requests)
     lock = "SELECT FROM conversations WHERE tenant_id = $1 FOR UPDATE"
     async with _locked(stack, lock, shop.id):
+        locked.set()
         await until(lambda: _waits_for_a_lock(stack))
         stack.pause("commerce-agent")
     # the lock is its own now, and it hears nothing of that

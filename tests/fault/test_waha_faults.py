@@ -29,8 +29,8 @@ async def opened_path(postgres: PostgresForTests) -> AsyncIterator[WholePath]:
         open_path(
             database,
             waha,
-            waha_settings={"waha_timeout_seconds": 0.5},
-            look_up_time=timedelta(seconds=0.3),
+            waha_settings={"waha_timeout_seconds": 1.5},
+            look_up_time=timedelta(seconds=1),
         ) as opened,
     ):
         yield opened

@@ -32,6 +32,8 @@ class Step:
     """What the server does with one request."""
 
     delay: float = 0.0
+    after: asyncio.Event | None = None
+    """Answer only once this is set. Unlike a delay, it holds on a machine of any speed."""
 
 
 @dataclass(frozen=True)
@@ -278,6 +280,8 @@ class FakeLlm:
         return await self._answer(writer, request, Say(step) if isinstance(step, str) else step)
 
     async def _answer(self, writer: asyncio.StreamWriter, request: LlmRequest, step: Step) -> bool:
+        if step.after is not None:
+            await step.after.wait()
         if step.delay:
             await asyncio.sleep(step.delay)
         match step:

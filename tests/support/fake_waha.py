@@ -269,7 +269,7 @@ class FakeWaha:
         names = [call.path.rpartition("/")[2] for call in self.calls]
         return [name for name in names if not endings or name in endings]
 
-    async def until(self, holds: Callable[[], bool], *, seconds: float = 10.0) -> None:
+    async def until(self, holds: Callable[[], bool], *, seconds: float = 40.0) -> None:
         """Wait until a call made ``holds`` true; `TimeoutError` after ``seconds``."""
         async with asyncio.timeout(seconds), self._changed:
             await self._changed.wait_for(holds)

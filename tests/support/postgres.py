@@ -11,6 +11,7 @@ import tempfile
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
 from typing import Self
 from uuid import uuid4
@@ -93,7 +94,13 @@ class TestDatabase:
 
     async def jump(self, seconds: float) -> None:
         """Move this database's clock, as seen by every due time and lease."""
-        clock = f"SELECT clock_timestamp() + interval '{seconds} seconds'"
+        await self._set_clock(f"SELECT clock_timestamp() + interval '{seconds} seconds'")
+
+    async def freeze(self, at: datetime) -> None:
+        """Stop this database's clock at a moment, until the next `freeze` or `jump`."""
+        await self._set_clock(f"SELECT timestamptz '{at.isoformat()}'")
+
+    async def _set_clock(self, clock: str) -> None:
         if clock == await self.fetchval(
             "SELECT prosrc FROM pg_proc WHERE proname = 'platform_now'"
         ):

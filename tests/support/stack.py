@@ -64,6 +64,9 @@ QUICK = {
     "CIRCUIT_BREAKER_TIMEOUT_SECONDS": "0.5",
     "WORKER_DRAIN_SECONDS": "5",
 }
+LONG_LEASES = {"QUEUE_LEASE_SECONDS": "30", "CONVERSATION_LEASE_SECONDS": "30"}
+"""For stacks in which nothing is killed: on a busy machine a short lease runs out under a live
+worker, and the work is done twice."""
 PATIENCE = 40.0
 PASSWORD = "kopi susu gula aren"
 """Of everybody who is hired."""

@@ -191,7 +191,7 @@ async def test_what_became_of_a_request_is_kept_however_full_the_pool_is(
         update={
             "database_pool_size": 1,
             "database_max_overflow": 0,
-            "database_pool_timeout_seconds": timedelta(milliseconds=50),
+            "database_pool_timeout_seconds": timedelta(milliseconds=500),
         }
     )
     operator = uuid4()

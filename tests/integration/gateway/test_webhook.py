@@ -162,7 +162,7 @@ async def test_a_secret_made_after_the_first_look_is_found_within_a_second(
     channel = await a_channel(gateway_db, shop, channel_id=ChannelId(new_id()), secret="baru saja")
     fresh = an_event("dari nomor baru")
     headers = {"x-webhook-hmac": hmac_sha512("baru saja", fresh)}
-    async with asyncio.timeout(5):
+    async with asyncio.timeout(8):  # the cached secrets expire after 10
         while (
             await http.post(f"{shop.webhook}/{channel}", content=fresh, headers=headers)
         ).status_code != 200:

@@ -1,6 +1,6 @@
 """What certainly did not leave: refused for good, or held until the number works again."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -34,6 +34,7 @@ async def test_a_session_that_does_not_work_holds_everything_and_burns_nothing(
     desk: Desk,
 ) -> None:
     desk.waha.sessions["default"].status = "SCAN_QR_CODE"
+    await desk.db.freeze(datetime.now(UTC))
     send = await rows.a_send(desk.db, desk.conversation)
 
     await desk.work()

@@ -46,7 +46,7 @@ async def test_a_bubble_appears_on_the_phone(phone: Desk) -> None:
 
     async with phone.cache.subscribe(topic) as messages:
         await phone.work()
-        async with asyncio.timeout(5):
+        async with asyncio.timeout(20):
             told = [json.loads(await anext(messages)) for _ in range(4)]
 
     assert told == [

@@ -226,7 +226,7 @@ async def test_delayed_bytes_come_late_and_in_order(proxy: FaultProxy) -> None:
             await client.says(bytes([byte]))
             await asyncio.sleep(0)
         assert await client.hears(200) == said
-        assert 0.02 <= loop.time() - started < 2
+        assert 0.02 <= loop.time() - started < 9  # 200 delays in a row would take 10 s
 
 
 @pytest.mark.parametrize("direction", ["up", "down"])

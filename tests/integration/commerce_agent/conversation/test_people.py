@@ -249,6 +249,6 @@ async def test_watchers_are_told_after_the_commit(desk: Desk) -> None:
     topic = f"conversation:{desk.tenant}:{conversation_id}"
     async with desk.cache.subscribe(topic) as messages:
         await desk.people.take_over(desk.tenant, conversation_id, actor="rina")
-        assert await asyncio.wait_for(anext(messages), 5) == b'{"type":"changed"}'
+        assert await asyncio.wait_for(anext(messages), 20) == b'{"type":"changed"}'
         await desk.hears("lagi", chat=CUSTOMER)
-        assert await asyncio.wait_for(anext(messages), 5) == b'{"type":"changed"}'
+        assert await asyncio.wait_for(anext(messages), 20) == b'{"type":"changed"}'

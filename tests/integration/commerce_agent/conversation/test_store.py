@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 from shared.messaging.port import Queue
 from shared.waha.errors import WahaUnavailable
@@ -60,13 +60,14 @@ async def test_bubbles_wait_for_quiet_but_no_longer_than_the_longest(
     async with open_desk(
         test_database, message_buffer_initial_delay=2, message_buffer_max_delay=10
     ) as desk:
+        start = datetime.now(UTC)
+        await desk.db.freeze(start)
         await desk.hears("satu")
-        due = await _seconds_until_due(desk)
-        assert 1 < due <= 2
-        await desk.db.jump(9.5)
+        assert await _seconds_until_due(desk) == 2
+        await desk.db.freeze(start + timedelta(seconds=9.5))
         await desk.deliver(desk.hooks.message("dua"))
         await desk.do(await desk.claim("inbox.waha"))
-        assert await _seconds_until_due(desk) <= 0.6
+        assert await _seconds_until_due(desk) == 0.5
 
 
 async def _seconds_until_due(desk: Desk) -> float:

@@ -101,7 +101,7 @@ async def test_after_two_hours_a_person_goes_on(desk: Desk) -> None:
 async def test_a_turn_that_takes_too_long_is_deferred_like_an_outage(
     test_database: TestDatabase,
 ) -> None:
-    async with open_desk(test_database, turn_deadline_seconds=0.3) as desk:
+    async with open_desk(test_database, turn_deadline_seconds=2) as desk:
         await desk.hears("halo")
         barrier = desk.agent.next_waits()
         assert await desk.do(await desk.claim(TURN)) == "postponed"

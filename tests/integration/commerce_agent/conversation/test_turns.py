@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from functools import partial
 
 import pytest
@@ -63,13 +63,15 @@ async def test_twenty_concurrent_bubbles_are_one_turn_and_none_is_lost(
     async with open_desk(
         test_database, message_buffer_initial_delay=5, message_buffer_max_delay=10
     ) as desk:
+        start = datetime.now(UTC)
+        await desk.db.freeze(start)
         texts = [f"gelembung {number:02}" for number in range(20)]
         await desk.deliver(*(desk.hooks.message(text, at=time.time() - 1) for text in texts))
         claims = await desk.work.queue.claim(Queue.CRM_TASKS, 20, wait=timedelta(0))
         assert await asyncio.gather(*(desk.do(claim) for claim in claims)) == ["done"] * 20
         assert await desk.drain() == []
 
-        await desk.db.jump(11)
+        await desk.db.freeze(start + timedelta(seconds=11))
         assert await desk.drain() == ["conversation.turn done"]
         assert len(desk.agent.turns) == 1
         assert sorted(desk.agent.seen[0]) == texts
@@ -504,18 +506,18 @@ async def test_a_lost_lease_stops_the_model_at_once(test_database: TestDatabase)
             "UPDATE conversations SET lease_epoch = lease_epoch + 1, lease_owner = $1",
             rows.new_id(),
         )
-        assert await asyncio.wait_for(turn, 5) == "postponed"
+        assert await asyncio.wait_for(turn, 20) == "postponed"
         assert await desk.bubbles() == []
 
 
 async def test_the_lease_is_renewed_while_the_model_thinks(test_database: TestDatabase) -> None:
-    async with open_desk(test_database, conversation_lease_seconds=0.6) as desk:
+    async with open_desk(test_database, conversation_lease_seconds=3) as desk:
         await desk.hears("halo")
         thinking = desk.agent.next_waits()
         turn = desk.thinking(await desk.claim(TURN))
         await thinking.entered()
         first = (await desk.conversation())["lease_until"]
-        async with asyncio.timeout(5):
+        async with asyncio.timeout(20):
             while (await desk.conversation())["lease_until"] == first:
                 await asyncio.sleep(0.05)
         thinking.go_on()

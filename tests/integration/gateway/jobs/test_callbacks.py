@@ -342,7 +342,7 @@ async def test_nobody_there_is_a_failure_like_any_other(office: Office) -> None:
 
 async def test_a_byte_now_and_then_keeps_no_call_alive() -> None:
     sender = HttpCallbackSender(("127.0.0.1",), timeout=timedelta(seconds=0.5))
-    async with Receiver() as receiver, asyncio.timeout(5):
+    async with Receiver() as receiver, asyncio.timeout(20):
         receiver.script(Reply(slowly=True))
         answered = await sender.send(receiver.url, {}, b"{}")
     await sender.aclose()

@@ -351,8 +351,8 @@ async def test_a_deadline_that_passes_during_the_call_ends_it(
     path = either
     path.worker = path.a_worker(monotonic=time.monotonic)
     path.llm.rule = lambda request: step
-    job_id = await path.submit(deadline=1, stream=stream)
-    async with asyncio.timeout(4):
+    job_id = await path.submit(deadline=2, stream=stream)
+    async with asyncio.timeout(20):
         await path.settle()
     job = await path.job(job_id)
     assert (job["status"], job["error_code"]) == ("FAILED", "job_deadline_exceeded")
@@ -410,7 +410,7 @@ async def test_a_job_cancelled_while_it_is_answered_is_stopped_and_its_use_kept(
         working = asyncio.create_task(path.settle())
         await until(lambda: len(path.llm.requests) == 2)
         await path.cancel(job_id)
-        async with asyncio.timeout(2):
+        async with asyncio.timeout(20):
             await working
     job = await path.job(job_id)
     assert (job["status"], job["result"], job["run"]) == ("CANCELLED", None, 1)
@@ -423,11 +423,13 @@ async def test_a_job_cancelled_while_it_is_answered_is_stopped_and_its_use_kept(
 
 async def test_an_answer_that_comes_after_the_cancellation_is_void(path: JobPath) -> None:
     job_id = await path.submit()
-    path.llm.script(Say(ANSWER, delay=0.2))
+    cancelled = asyncio.Event()
+    path.llm.script(Say(ANSWER, after=cancelled))
     claim = await path.claim()
     working = asyncio.create_task(path.handle(claim))
     await until(lambda: path.llm.requests)
     await path.cancel(job_id)
+    cancelled.set()
     await working
     job = await path.job(job_id)
     assert (job["status"], job["result"]) == ("CANCELLED", None)
@@ -440,13 +442,15 @@ async def test_an_answer_that_comes_after_the_cancellation_is_void(path: JobPath
 
 async def test_a_job_whose_worker_lost_its_lease_is_done_once_by_another(path: JobPath) -> None:
     job_id = await path.submit()
-    path.llm.script(Say("too late", delay=0.5), ANSWER)
+    replaced = asyncio.Event()
+    path.llm.script(Say("too late", after=replaced), ANSWER)
     slow = asyncio.create_task(path.handle(await path.claim()))
     await until(lambda: path.llm.requests)
     await path.jump(40)
     await path.settle(path.a_worker())
     assert (await path.job(job_id))["result"] == ANSWER
-    with suppress(ClaimLost):  # it may have ended while the other was at it
+    replaced.set()
+    with suppress(ClaimLost):
         await slow
 
     job = await path.job(job_id)
@@ -466,7 +470,7 @@ async def test_a_worker_that_lost_its_job_stops_calling(path: JobPath) -> None:
         await until(lambda: path.llm.requests)
         await path.jump(40)
         await path.settle(path.a_worker())
-        async with asyncio.timeout(2):
+        async with asyncio.timeout(20):
             await slow
     assert await path.status(job_id) == "COMPLETED"
     await path.assert_clean()
@@ -639,7 +643,8 @@ async def test_a_long_line_behind_the_limit_looks_seldom(path: JobPath) -> None:
 
 async def test_a_job_over_the_limit_waits_a_second_and_no_retry_counts(path: JobPath) -> None:
     await path.budget(concurrency=1)
-    path.llm.script(Say(ANSWER, delay=0.3), ANSWER)
+    refused = asyncio.Event()
+    path.llm.script(Say(ANSWER, after=refused), ANSWER)
     first = await path.submit(priority=1)
     second = await path.submit()
     running = asyncio.create_task(path.handle(await path.claim()))
@@ -647,6 +652,7 @@ async def test_a_job_over_the_limit_waits_a_second_and_no_retry_counts(path: Job
     with pytest.raises(Postpone) as postponed:
         await path.handle(await path.claim())
     assert postponed.value.delay == timedelta(seconds=1)
+    refused.set()
     await running
     assert await path.status(first) == "COMPLETED"
     job = await path.job(second)

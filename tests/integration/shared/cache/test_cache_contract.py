@@ -43,7 +43,7 @@ async def test_what_is_set_can_be_read_until_it_is_deleted(cache: Cache) -> None
 
 async def delivered(cache: Cache, topic: str, message: bytes) -> None:
     """Publish, and wait until the message is no longer on its way."""
-    async with cache.subscribe("behind") as behind, asyncio.timeout(5):
+    async with cache.subscribe("behind") as behind, asyncio.timeout(20):
         await cache.publish(topic, message)
         await cache.publish("behind", b"it has passed")
         await anext(behind)
@@ -55,13 +55,13 @@ async def test_subscribers_hear_their_topics_from_now_on(cache: Cache) -> None:
         await cache.publish("c", b"not ours")
         await cache.publish("a", b"1")
         await cache.publish("b", b"2")
-        async with asyncio.timeout(5):
+        async with asyncio.timeout(20):
             assert [await anext(messages), await anext(messages)] == [b"1", b"2"]
 
 
 async def test_a_message_that_may_wait_keeps_its_place_and_also_comes_alone(cache: Cache) -> None:
     any_bytes = bytes(range(256)) * 300
-    async with cache.subscribe("a") as messages, asyncio.timeout(5):
+    async with cache.subscribe("a") as messages, asyncio.timeout(20):
         await cache.publish("a", b"", may_wait=True)
         await cache.publish("a", any_bytes)
         assert [await anext(messages), await anext(messages)] == [b"", any_bytes]
@@ -72,7 +72,7 @@ async def test_a_message_that_may_wait_keeps_its_place_and_also_comes_alone(cach
 async def test_every_subscriber_hears_everything(cache: Cache) -> None:
     async with cache.subscribe("a") as one, cache.subscribe("a") as two:
         await cache.publish("a", b"x")
-        async with asyncio.timeout(5):
+        async with asyncio.timeout(20):
             assert (await anext(one), await anext(two)) == (b"x", b"x")
 
 
@@ -96,7 +96,7 @@ async def test_who_comes_back_to_a_topic_hears_it_again(cache: Cache) -> None:
     for word in (b"1", b"2", b"3"):
         async with cache.subscribe("a") as messages:
             await cache.publish("a", word)
-            async with asyncio.timeout(5):
+            async with asyncio.timeout(20):
                 assert await anext(messages) == word
         await delivered(cache, "a", b"nobody listens")
 
@@ -121,7 +121,7 @@ async def test_memory_forgets_in_time_and_keeps_to_its_size() -> None:
 async def test_redis_forgets_in_time(redis_server: RedisForTests) -> None:
     cache = RedisCache(redis_server.url, prefix=f"test:{uuid4().hex}:")
     await cache.set("a", b"1", timedelta(milliseconds=1))
-    async with asyncio.timeout(5):
+    async with asyncio.timeout(20):
         while await cache.get("a") is not None:
             await asyncio.sleep(0)
     await cache.aclose()
@@ -203,7 +203,7 @@ async def test_keys_are_listed_by_how_they_begin(cache: Cache) -> None:
     for key in ("a*:1", "a*:2", "ab:3", "b"):
         await cache.set(key, key.encode(), MINUTE)
     await cache.set("a*:gone", b"x", timedelta(milliseconds=1))
-    async with asyncio.timeout(5):
+    async with asyncio.timeout(20):
         while await cache.get("a*:gone") is not None:
             await asyncio.sleep(0.01)
     assert await cache.entries("a*:") == {"a*:1": b"a*:1", "a*:2": b"a*:2"}
@@ -213,7 +213,7 @@ async def test_keys_are_listed_by_how_they_begin(cache: Cache) -> None:
 async def test_what_is_published_last_still_leaves(redis_server: RedisForTests) -> None:
     prefix = f"test:{uuid4().hex}:"
     leaving, staying = (RedisCache(redis_server.url, prefix=prefix) for _ in range(2))
-    async with staying.subscribe("t") as heard, asyncio.timeout(5):
+    async with staying.subscribe("t") as heard, asyncio.timeout(20):
         for word in (b"1", b"2"):
             await leaving.publish("t", word)
         await leaving.aclose()

@@ -40,13 +40,13 @@ async def test_what_is_put_in_comes_out(bench: Bench) -> None:
 
 
 async def test_a_claim_tells_how_long_the_row_was_due_and_how_old_it_is(bench: Bench) -> None:
-    await bench.put(a_task(delay=timedelta(seconds=10)))
-    await bench.jump(15)
+    await bench.put(a_task(delay=timedelta(seconds=100)))
+    await bench.jump(150)
 
     claim = await bench.claim_one()
 
-    assert timedelta(seconds=5) <= claim.waited < timedelta(seconds=10)
-    assert timedelta(seconds=15) <= claim.age < timedelta(seconds=20)
+    assert timedelta(seconds=50) <= claim.waited < timedelta(seconds=100)
+    assert timedelta(seconds=150) <= claim.age < timedelta(seconds=200)
 
 
 async def test_an_empty_queue_answers_empty_after_the_wait(bench: Bench) -> None:
@@ -507,4 +507,4 @@ async def test_a_claim_comes_at_once_with_the_commit(
     await sql_bench.put(a_task("now"))
 
     assert [claim.key for claim in await waiting] == ["now"]
-    assert asyncio.get_running_loop().time() - started < 5
+    assert asyncio.get_running_loop().time() - started < 20

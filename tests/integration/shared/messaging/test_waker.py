@@ -36,7 +36,7 @@ async def test_a_wake_up_reaches_this_process_and_the_other(
     one.wake(Queue.CRM_TASKS)
 
     assert here.is_set()
-    async with asyncio.timeout(5):
+    async with asyncio.timeout(20):
         await there.wait()
 
 
@@ -48,7 +48,7 @@ async def test_only_who_waits_for_the_queue_is_woken(
 
     one.wake(Queue.WA_MESSAGES)
 
-    async with asyncio.timeout(5):
+    async with asyncio.timeout(20):
         await right.wait()
     assert not wrong.is_set()
 
@@ -65,7 +65,7 @@ async def test_many_wake_ups_are_few_notifications(
             two[0].wake(Queue.CRM_TASKS)
             await asyncio.sleep(0)
         two[0].wake(Queue.AI_TASKS)  # carried after all of the others
-        async with asyncio.timeout(5):
+        async with asyncio.timeout(20):
             await there.wait()
         await listener.execute("SELECT 1")
     finally:

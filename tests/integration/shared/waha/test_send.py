@@ -15,7 +15,7 @@ from tests.support.waha_webhooks import CUSTOMER, ENGINES, Engine
 
 @pytest.fixture
 def sender(http: httpx2.AsyncClient) -> WahaSender:
-    return WahaSender(http, "shop", call_timeout=timedelta(seconds=0.3))
+    return WahaSender(http, "shop")
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -54,7 +54,6 @@ async def test_an_answer_without_an_id_was_a_send(sender: WahaSender, waha: Fake
         (Status(500), SendUnknown),
         (Status(500, done=True), SendUnknown),
         (Status(502), SendUnknown),
-        (Hang(), SendUnknown),
         (Reset(), SendUnknown),
         (Reset(done=True), SendUnknown),
     ],
@@ -68,6 +67,13 @@ async def test_what_an_ending_means(
         await sender.send_text(CUSTOMER, "nomor rahasia 0812")
     assert type(caught.value) is kind
     assert "rahasia" not in f"{caught.value.detail} {caught.value.data}"
+
+
+async def test_a_call_that_hangs_is_unknown(http: httpx2.AsyncClient, waha: FakeWaha) -> None:
+    waha.fault("/api/sendText", Hang())
+    sender = WahaSender(http, "shop", call_timeout=timedelta(seconds=0.3))
+    with pytest.raises(SendUnknown):
+        await sender.send_text(CUSTOMER, "halo")
 
 
 async def test_a_session_that_does_not_work_is_named(sender: WahaSender, waha: FakeWaha) -> None:
@@ -86,7 +92,7 @@ async def test_a_refused_connection_means_nothing_left(http: httpx2.AsyncClient)
 
 
 async def test_an_address_that_may_not_be_reached_means_nothing_left(waha: FakeWaha) -> None:
-    async with open_client((), timeout=timedelta(seconds=2), base_url=waha.url) as closed:
+    async with open_client((), timeout=timedelta(seconds=20), base_url=waha.url) as closed:
         with pytest.raises(NotSent):
             await WahaSender(closed, "shop").send_text(CUSTOMER, "halo")
     assert waha.calls == []
@@ -95,7 +101,7 @@ async def test_an_address_that_may_not_be_reached_means_nothing_left(waha: FakeW
 async def test_an_allowed_private_server_is_reached(waha: FakeWaha) -> None:
     async with open_client(
         (waha.host,),
-        timeout=timedelta(seconds=2),
+        timeout=timedelta(seconds=20),
         base_url=waha.url,
         headers={"x-api-key": API_KEY},
     ) as allowed:

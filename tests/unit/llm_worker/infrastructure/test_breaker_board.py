@@ -89,7 +89,7 @@ async def test_the_board_is_kept_up_to_date(
         "llm_worker.infrastructure.cache.breaker_board.EVERY", timedelta(seconds=0.01)
     )
     cache = MemoryCache()
-    async with BreakerBoard(cache, circuits, "llm-worker").kept(), asyncio.timeout(5):
+    async with BreakerBoard(cache, circuits, "llm-worker").kept(), asyncio.timeout(20):
         await broken(circuits, "a")
         while not (seen := await look(cache)) or not seen[0].breakers:
             await asyncio.sleep(0.01)

@@ -47,7 +47,7 @@ class Listener:
     async def hears(self, count: int) -> list[object]:
         """The next messages: a delta's text, or the attempt that a reset begins."""
         heard: list[object] = []
-        async with asyncio.timeout(5):
+        async with asyncio.timeout(20):
             for _ in range(count):
                 told = orjson.loads(await anext(self._news))
                 assert told["run"] == 3
