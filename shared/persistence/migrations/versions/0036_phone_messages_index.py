@@ -5,8 +5,8 @@ Runs as the owner on PostgreSQL 15 to 18 with core features only.
 
 from alembic import op
 
-revision = "0035"
-down_revision = "0034"
+revision = "0036"
+down_revision = "0035"
 
 
 def upgrade() -> None:
