@@ -34,6 +34,7 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.lease_keeper import LeaseKeeper
 from commerce_agent.application.services.message_changes import MessageChanges
 from commerce_agent.application.services.message_intake import MessageIntake
+from commerce_agent.application.services.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.order_notices import OrderNotices
 from commerce_agent.application.services.order_service import OrderService
 from commerce_agent.application.services.own_messages import OwnMessages
@@ -203,6 +204,7 @@ def assemble(
             tickets=TicketService(uow),
             inbox=InboxService(uow, announcements),
             notices=OrderNotices(uow, announcements),
+            follow_up=OrderFollowUp(uow, announcements),
             join=SqlUnitOfWork.joining,
         ),
         sweeper=SqlSweeper(work.database),

@@ -8,7 +8,14 @@ from typing import Any, Protocol, TypeAlias, TypeVar
 import orjson
 
 from commerce_agent.application.agent_tools.handle_book import HandleBook
-from commerce_agent.application.ports.shop_agent import AnyHandle, Effect, EffectKey
+from commerce_agent.application.ports.shop_agent import (
+    AnyHandle,
+    Asked,
+    Effect,
+    EffectKey,
+    Heard,
+    Said,
+)
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.block import Block, Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
@@ -43,6 +50,12 @@ class AgentContext:
     """The key under which a tool that changes something commits, made when it is asked for."""
     change: "Change"
     """The same with what the journal says of the outcome: the tool itself returns ``None``."""
+    asked: Asked | None = None
+    """The current recap, if it has reached the customer."""
+    heard: tuple[Heard, ...] = ()
+    """The messages behind ``said``."""
+    history: tuple[Said, ...] = ()
+    """The messages before them, the shop's included."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,6 +1,7 @@
 """What tools tell of an order: data for the model, facts for the check, text for the customer."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 from commerce_agent.application.agent_tools.context import (
@@ -30,6 +31,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.facts import Fact, FactKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
 BASKET = "order"
@@ -90,16 +92,25 @@ def recap(context: AgentContext, shown: Shown) -> ToolOutcome:
     )
 
 
+def recap_after_refusal(context: AgentContext, error: DomainError, shown: Shown) -> ToolOutcome:
+    """A refused confirmation, with the recap that asks the customer again."""
+    outcome = recap(context, shown)
+    refusal = error_result(error.code, error.detail, block=outcome.blocks[0].mark)
+    return replace(outcome, result=refusal)
+
+
 def placed(context: AgentContext, order: Order) -> ToolOutcome:
     """The customer's yes has become an order."""
     text = placed_text(order, context.language, timezone=context.timezone, now=context.now)
-    return _outcome(
+    outcome = _outcome(
         context,
-        {"confirmed": True, "order": order.number},
+        {"confirmed": True, "order": order.number, **({"note": order.note} if order.note else {})},
         [order],
         Block(name=str(order.number), text=text),
         state=ConversationState.PAYMENT,
     )
+    # a recap made earlier in this turn has nothing left to ask
+    return replace(outcome, blocks=(*outcome.blocks, Block(name=BASKET, text="")))
 
 
 def cancelled(context: AgentContext, order: Order) -> ToolOutcome:

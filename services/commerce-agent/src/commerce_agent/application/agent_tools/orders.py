@@ -1,24 +1,34 @@
 """What the agent can do with the customer's basket and their orders."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 from commerce_agent.application.agent_tools import order_results as tell
+from commerce_agent.application.agent_tools.agreed import agrees_to_cancel
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.destination import Destinations
 from commerce_agent.application.agent_tools.own_words import own_words
+from commerce_agent.application.agent_tools.proposed_consent import (
+    AnswersSomethingElse,
+    NotAgreed,
+    ProposedConsent,
+)
+from commerce_agent.application.ports.shop_agent import Asked
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.order_service import CUSTOMER, OrderService
 from commerce_agent.domain.entities.order import (
+    RECAP_STAYS,
     LineNotFound,
     NotForSale,
     Order,
     OrderLine,
+    OrderNotOpen,
     RecapOutdated,
 )
 from commerce_agent.domain.services.agreement import calls_off
+from commerce_agent.domain.services.cancellation import empties_basket
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import Conflict, Invalid
@@ -30,14 +40,10 @@ class WhichVariant(Invalid):
     code = "which_variant"
 
 
-class NotAgreed(Conflict):
-    """The customer has not said yes to the present recap. Show it with quote_total and wait."""
-
-    code = "not_agreed"
-
-
 class NotCalledOff(Conflict):
-    """This order is placed. It is called off only when the customer says so in their own words."""
+    """Not cancelled: the customer has not clearly asked for it. End your reply with one yes-or-no
+    question, such as "Mau saya batalkan pesanannya?" or "Shall I cancel the order?", and call
+    cancel_order again after their yes."""
 
     code = "not_called_off"
 
@@ -50,6 +56,7 @@ class OrderTools:
     customer_orders: CustomerOrders
     products: ProductQueries
     destinations: Destinations
+    consent: ProposedConsent
 
     async def create_order(self, context: AgentContext) -> None:
         """Raises `Fenced`."""
@@ -133,46 +140,59 @@ class OrderTools:
             context.tenant_id, draft.id, effect=context.change(partial(tell.recap, context))
         )
 
-    async def confirm_order(self, context: AgentContext) -> ToolOutcome | None:
-        """Place what the customer has agreed to. What is not that any more is shown anew.
+    async def confirm_order(
+        self, context: AgentContext, *, consent: str | None = None
+    ) -> ToolOutcome | None:
+        """Place the order that the customer agreed to, or show the recap again if it is outdated.
+
+        ``consent`` quotes the customer's words where they are more than a plain yes.
 
         Raises:
-            NotAgreed: code has seen no yes to the present recap.
+            NotAgreed: the customer has not agreed to the current recap.
             NotForSale, TooManyHolds: it cannot be placed now.
         """
-        agreed = context.agreed
-        if agreed is None:
+        asked = context.asked
+        if asked is None:
             raise NotAgreed
+        order = await self.orders.get(context.tenant_id, asked.question.order_id)
+        if not order.is_open:
+            raise OrderNotOpen(status=order.status.value)
         try:
+            is_plain_yes = context.agreed is not None
+            note = "" if is_plain_yes else await self.consent.verify(context, asked, order, consent)
+            is_requoted = _was_only_quoted_again(context, asked, order)
             await self.orders.confirm(
                 context.tenant_id,
-                agreed.order_id,
-                agreed.recap,
+                order.id,
+                order.recap if is_requoted else asked.question.recap,
                 in_chat=True,
+                asked_in=asked.reply_id if is_requoted else None,
+                note=note,
                 effect=context.change(partial(tell.placed, context)),
             )
         except OutOfStock as error:
-            order = await self.orders.get(context.tenant_id, agreed.order_id)
             return tell.too_few(order, error)
+        except AnswersSomethingElse as error:
+            ask_again = partial(tell.recap_after_refusal, context, error)
+            await self.orders.show(context.tenant_id, order.id, effect=context.change(ask_again))
         except RecapOutdated:
             await self.orders.show(
-                context.tenant_id,
-                agreed.order_id,
-                effect=context.change(partial(tell.recap, context)),
+                context.tenant_id, order.id, effect=context.change(partial(tell.recap, context))
             )
         return None
 
     async def cancel_order(self, context: AgentContext, *, order: str | None = None) -> None:
-        """Call off the basket, or an unpaid order if the customer themselves said so.
+        """Cancel the basket or an unpaid order, if the customer asks for it or says yes to it.
 
         Raises:
             NoOrder, UnknownOrder, IllegalOrderTransition: there is nothing to call off.
-            NotCalledOff: it is placed, and nothing that the customer wrote calls it off.
+            NotCalledOff: the customer has done neither.
         """
         wanted = await self.customer_orders.find(
             context, order, OrderStatus.DRAFT, OrderStatus.CONFIRMED
         )
-        if not (wanted.is_open or calls_off(context.said)):
+        is_requested = empties_basket if wanted.is_open else calls_off
+        if not (is_requested(context.said) or agrees_to_cancel(context.history, context.heard)):
             raise NotCalledOff
         await self.orders.cancel(
             context.tenant_id,
@@ -207,6 +227,19 @@ class OrderTools:
             known = [{"code": codes[each.id], "name": each.name} for each in variants]
             raise WhichVariant(variants=known)
         return handle.product_id, variants[0].id
+
+
+def _was_only_quoted_again(context: AgentContext, asked: Asked, order: Order) -> bool:
+    """Check whether this turn made a new recap that differs from the agreed one only in its note.
+
+    Models save a pick-up time with ``quote_total`` before they confirm.
+    """
+    return (
+        order.asked_in is None
+        and order.shown is not None
+        and replace(order, note=asked.note).recap == asked.question.recap
+        and context.now - asked.at <= RECAP_STAYS
+    )
 
 
 def _line(context: AgentContext, draft: Order, code: str) -> OrderLine:

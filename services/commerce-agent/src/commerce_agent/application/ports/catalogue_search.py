@@ -33,6 +33,12 @@ class CatalogueSearch(Protocol):
         """
         ...
 
+    async def names_product(
+        self, tenant_id: TenantId, words: Sequence[str], *, besides: str
+    ) -> bool:
+        """Check whether a word names a product, category or variant other than ``besides``."""
+        ...
+
     async def categories(self, tenant_id: TenantId) -> tuple[str, ...]:
         """The categories that have something for sale, by name."""
         ...

@@ -2,12 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Any, Protocol
 
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
+from commerce_agent.domain.value_objects.ids import OrderId, ReplyId, TurnId
 from shared.kernel.ids import ChannelId, ConversationId, SendId
 
 
@@ -36,6 +36,16 @@ class EchoedSend:
     conversation_id: ConversationId
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnannouncedOrder:
+    """An unpaid order that was placed in a chat where no message has named it yet."""
+
+    order_id: OrderId
+    placed_at: datetime
+    is_queued: bool
+    """An AI reply names it and has not been sent yet."""
+
+
 class SendStore(Protocol):
     """Sends of one tenant. Callers hold the conversation's lock when they write."""
 
@@ -55,6 +65,10 @@ class SendStore(Protocol):
 
     async def has(self, reply_id: ReplyId) -> bool:
         """Whether this was said before."""
+        ...
+
+    async def unannounced_orders(self, conversation: Conversation) -> list[UnannouncedOrder]:
+        """List the orders placed in this conversation that its customer was not told of."""
         ...
 
     async def withdraw(self, conversation_id: ConversationId, reply_id: ReplyId) -> bool:

@@ -23,6 +23,7 @@ from commerce_agent.domain.value_objects.ids import (
     MessageId,
     OrderId,
     ProductId,
+    ReplyId,
     TurnId,
     VariantId,
 )
@@ -101,11 +102,16 @@ class Asked:
     at: datetime
     """When the last bubble of its reply had left."""
     native_ids: tuple[str, ...]
-    """WhatsApp's ids of those bubbles."""
+    """WhatsApp's ids of the bubbles that show this recap and ask nothing else."""
     delivery: str = ""
     """By which way the order should reach its customer, as `DeliveryMethod` calls it."""
     address: str = ""
     """Where it should go, as the recap tells it."""
+    note: str = ""
+    """The order's note, as the recap tells it."""
+    reply_id: ReplyId | None = None
+    superseded_at: datetime | None = None
+    """When the shop said or asked something else. A later yes must quote or name the recap."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

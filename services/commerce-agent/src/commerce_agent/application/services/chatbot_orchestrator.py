@@ -13,6 +13,7 @@ from commerce_agent.application.agent_tools.destination import Destinations
 from commerce_agent.application.agent_tools.hand_over import HandOverTools
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
+from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.ports.places import MapLinks, Places
 from commerce_agent.application.ports.shop_agent import (
@@ -70,6 +71,7 @@ class ChatbotOrchestrator:
             customer_orders=customer_orders,
             products=products,
             destinations=Destinations(customers, places, map_links),
+            consent=ProposedConsent(search),
         )
         self._desk = DeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)

@@ -6,6 +6,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.ports.message_store import AnsweredHow
 from commerce_agent.application.ports.send_store import Bubble, SendKind
 from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.services.placed_notice import announce_placed
 from commerce_agent.application.services.returning import plan_return
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
@@ -35,6 +36,7 @@ async def hand_over_to_staff(
     await uow.turns.end_open(conversation.id, TurnOutcome.HANDED_OVER)
     tenant = await uow.tenants.get(conversation.tenant_id)
     language = await language_for(uow, conversation)
+    await announce_placed(uow, conversation, language)
     opens = tenant.business_hours.next_opening(at)
     if opens > at:
         there = opens.astimezone(ZoneInfo(tenant.timezone))

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Final
 
 from commerce_agent.application.ports.shop_agent import Effect, EffectKey, told
-from commerce_agent.application.services.order_tasks import expiry_task, notice_task
+from commerce_agent.application.services.order_tasks import expiry_task, follow_up_task, notice_task
 from commerce_agent.application.services.payment_checks import PaymentChecks
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CallOff, NotForSale, Order, PriceChange
@@ -14,7 +14,13 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.order_notices import Occasion
 from commerce_agent.domain.value_objects.delivery import Delivery
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import (
+    CustomerId,
+    OrderId,
+    ProductId,
+    ReplyId,
+    VariantId,
+)
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.recap import Recap
 from shared.kernel.errors import Conflict
@@ -210,10 +216,15 @@ class OrderService:
         agreed: Recap,
         *,
         in_chat: bool = False,
+        asked_in: ReplyId | None = None,
+        note: str = "",
         effect: Effect[Order] | None = None,
     ) -> Order:
         """The customer agreed to this, perhaps ``in_chat``: hold the stock and give the order its
         number.
+
+        ``asked_in`` names the reply that the customer answered, if the recap was made again since.
+        ``note`` is what they added to their yes.
 
         Raises:
             OrderNotFound, IllegalOrderTransition: there is nothing to confirm.
@@ -232,9 +243,15 @@ class OrderService:
                 raise TooManyHolds(most=tenant.selling.most_holds)
             sequence = await uow.orders.next_number(tenant.month(at))
             number = tenant.order_number(sequence, at=at)
-            order.confirm(agreed, number=number, hold=tenant.selling.hold, at=at, in_chat=in_chat)
+            if asked_in is not None:
+                order.ask_in(asked_in, agreed)
+            order.confirm(
+                agreed, number=number, hold=tenant.selling.hold, at=at, in_chat=in_chat, note=note
+            )
             await uow.stock.reserve(order)
             await uow.tx.enqueue(expiry_task(order))
+            if effect is not None:
+                await uow.tx.enqueue(follow_up_task(effect.key.conversation_id))
             remind_at = tenant.selling.reminder_at(at + tenant.selling.hold)
             if remind_at is not None:
                 await uow.tx.enqueue(notice_task(Occasion.REMINDER, order.id, at=remind_at))

@@ -1,7 +1,7 @@
 """The work that orders leave for later: the end of their hold, and what customers are told."""
 
 from collections.abc import Iterator
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Final, Protocol
 from uuid import UUID
 
@@ -17,6 +17,8 @@ from shared.messaging.port import Queue, Task
 
 EXPIRE_TASK: Final = "order.expire"
 NOTICE_TASK: Final = "order.notice"
+FOLLOW_UP_TASK: Final = "order.follow_up"
+FOLLOW_UP_DELAY: Final = timedelta(seconds=3)
 
 
 class Holding(Protocol):
@@ -32,6 +34,12 @@ class Holding(Protocol):
 def expiry_task(order: Holding) -> Task:
     return Task(
         queue=Queue.CRM_TASKS, kind=EXPIRE_TASK, key=str(order.id), available_at=order.expires_at
+    )
+
+
+def follow_up_task(conversation_id: UUID) -> Task:
+    return Task(
+        queue=Queue.CRM_TASKS, kind=FOLLOW_UP_TASK, key=str(conversation_id), delay=FOLLOW_UP_DELAY
     )
 
 

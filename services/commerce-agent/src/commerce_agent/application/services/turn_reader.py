@@ -17,7 +17,7 @@ from commerce_agent.application.services.turn_reading import HISTORY, Reading, r
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease, LeaseTaken
-from commerce_agent.domain.value_objects.conversation_state import Owner
+from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from shared.kernel.ids import ConversationId
 from shared.messaging.port import Claim, Postpone
 
@@ -98,6 +98,9 @@ class TurnReader:
         if scene is None or not await self._is_to_answer(uow, conversation, scene):
             await self.close(uow, lease)
             return None
+        if conversation.state is ConversationState.PAYMENT:
+            # a tool may have written this state just after the order moved on
+            await uow.conversations.follow_orders(conversation.customer_id)
         reading = await read_turn(
             uow, conversation, scene, lease=lease, rejected=rejected, cached=cached, left=left
         )

@@ -17,6 +17,7 @@ from commerce_agent.application.ports.shop_agent import (
 )
 from commerce_agent.application.services.hand_over import language_for
 from commerce_agent.application.services.lease_keeper import HeldLease, OutOfTime
+from commerce_agent.application.services.placed_notice import announce_placed
 from commerce_agent.application.services.turn_journal import TurnJournal, fenced
 from commerce_agent.application.services.turn_reader import TurnReader
 from commerce_agent.application.services.turn_reading import Reading
@@ -25,7 +26,7 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.services.customer_notices import holding_line
 from commerce_agent.domain.services.turn_rules import next_try
-from commerce_agent.domain.value_objects.conversation_state import Owner
+from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Claim, Postpone
@@ -122,6 +123,8 @@ class TurnRun:
                 self.held.given_back = True
                 return
             now = await uow.now()
+            if conversation.state is ConversationState.PAYMENT:
+                await announce_placed(uow, conversation, await language_for(uow, conversation))
             if conversation.delay(cause=cause, at=now):
                 line = holding_line(await language_for(uow, conversation))
                 await uow.sends.add(

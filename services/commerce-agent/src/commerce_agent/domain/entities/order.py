@@ -40,6 +40,7 @@ from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import CurrencyMismatch, Money
 
 MOST_LINES = 50
+MAX_NOTE = 500
 LARGEST_QUANTITY = 100_000
 """No tenant may allow more of one line than this."""
 _TIME_TO_ASK = timedelta(minutes=1)
@@ -270,7 +271,7 @@ class Order(Aggregate):
     def remark(self, note: str) -> None:
         """Keep what the customer wants the shop to know. Raises `OrderNotOpen`, `BadText`."""
         self._must_be_open()
-        kept = optional_line(note, field="note", longest=500)
+        kept = optional_line(note, field="note", longest=MAX_NOTE)
         if kept != self.note:
             self.note = kept
             self._forget_shown()
@@ -325,10 +326,18 @@ class Order(Aggregate):
             self.asked_in = reply_id
 
     def confirm(
-        self, agreed: Recap, *, number: str, hold: timedelta, at: datetime, in_chat: bool = False
+        self,
+        agreed: Recap,
+        *,
+        number: str,
+        hold: timedelta,
+        at: datetime,
+        in_chat: bool = False,
+        note: str = "",
     ) -> None:
         """The customer said yes to what they were shown. ``in_chat``: a yes answers the reply that
-        asked, so none counts for a recap that was made anew and has not left.
+        asked, so none counts for a recap that was made anew and has not left. ``note`` is what they
+        added to their yes, such as a pick-up time; it is appended to the order's note.
 
         Raises:
             IllegalOrderTransition: it is no draft.
@@ -341,6 +350,9 @@ class Order(Aggregate):
             raise RecapOutdated
         if self.recap != agreed or at - self.shown_at > RECAP_STAYS:
             raise RecapOutdated
+        if note.lower() not in self.note.lower():
+            notes = "; ".join(filter(None, (self.note, note)))
+            self.note = optional_line(notes[:MAX_NOTE], field="note", longest=MAX_NOTE)
         self.status = OrderStatus.CONFIRMED
         self.number = line(number, field="number", longest=30)
         self.confirmed_at, self.expires_at = at, at + hold

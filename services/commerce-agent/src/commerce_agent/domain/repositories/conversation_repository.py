@@ -56,6 +56,14 @@ class ConversationRepository(Protocol):
         """Where the order's customer was last heard, locked."""
         ...
 
+    async def follow_orders(self, customer_id: CustomerId) -> list[ConversationId]:
+        """Move the customer's conversations out of a state that their stored orders have left.
+
+        Never waits for a lock, so it may be called while an order is locked. Returns the
+        conversations that another transaction holds and that still have to be moved.
+        """
+        ...
+
     async def open(
         self, channel_id: ChannelId, customer_id: CustomerId, *, address: str
     ) -> Conversation:

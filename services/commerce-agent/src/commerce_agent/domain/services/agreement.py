@@ -1,5 +1,4 @@
-"""Whether a message agrees to a recap, or calls an order off. Decided here and nowhere else: no
-model is asked.
+"""Recognises a plain yes to a recap, and an explicit request to cancel, without the model.
 
 A message agrees when it says yes and nothing that could be meant otherwise. So every word has to be
 known as harmless: "ya, tapi yang 500g" or "ya?" is no agreement, whatever else it may be.
@@ -99,13 +98,23 @@ _PLACE = re.compile(
     r" (?P<place>[^,!?\n]+)"
 )
 _CALLS_OFF = re.compile(
-    r"\b(?:(?:di)?batal\w*|cancel\w*|call (?:it|this|that) off"
+    r"\b(?:(?:di|mem|nge)?batal\w*|(?:di)?cancel\w*|call (?:it|this|that) off"
     r"|(?:tidak|tak|ga+k?|ngga+k?|engga+k?|tdk|gk|g) ?jadi|forget (?:it|the order)"
     r"|(?:don'?t|do not) want (?:it|the order|this))\b"
 )
 _NOT_OFF = re.compile(
-    r"\b(?:jangan|jgn|don'?t|do not|not|never)(?: \w+){0,2} (?:(?:di)?batal|cancel)"
+    r"\b(?:jangan|jgn|bukan|belum|(?:tidak|tdk|tak|ga+k?|e?ngga+k?|gk)(?: ?(?:usah|mau|jadi))?"
+    r"|\w+n't|dont|not|never|no need)(?: (?!jadi|deh|want it)\w+){0,3}"
+    r" (?:di|mem|nge)?(?:batal|cancel)"
 )
+_SENTENCE = re.compile(r"[^.!?\n]+[.!?]*")
+_ABOUT_CANCELLING = re.compile(
+    r"\b(?:kalau|kalo|klo|jika|misal\w*|kenapa|kok|gimana|bagaimana|apa(?:kah)?|mungkin|if|unless"
+    r"|why|what|how|when|whether|maybe|might|policy)\b(?! (?:be)?gitu)"
+)
+"""Before the word for cancelling, these make it a topic or a possibility instead of a request."""
+_ASKS_WHETHER = re.compile(r"\?|\b(?:bisa|boleh|can i|may i)\b|\bcancellation\b")
+_POLITE = re.compile(r"\b(?:tolong|mohon|minta|aja|saja|please|pls|(?:can|could|would) you)\b")
 
 
 def agrees(text: str, code: str, delivery: str = "", address: str = "") -> bool:
@@ -118,10 +127,7 @@ def agrees(text: str, code: str, delivery: str = "", address: str = "") -> bool:
     said = visible_text(text).strip().lower()
     if len(said) > _LONGEST:
         return False
-    if (restated := _RESTATED.get(delivery)) is not None:
-        said = restated.sub(" ", said)
-    if (place := _PLACE.search(said)) is not None and _is_part(place["place"], address):
-        said = f"{said[: place.start()]} {said[place.end() :]}"
+    said = without_restated(said, delivery, address)
     words = [_unstretched(word) for word in _WORD.findall(said)]
     signs = {char for char in said if not (char.isalnum() or char.isspace())}
     codes = {word for word in words if _CODE.fullmatch(word)}
@@ -131,6 +137,21 @@ def agrees(text: str, code: str, delivery: str = "", address: str = "") -> bool:
         or signs - _YES_SIGNS - _KIND_SIGNS - _PUNCTUATION
     )
     return not doubtful and bool(codes or _YES_SIGNS & signs or _says_yes(words))
+
+
+def without_restated(said: str, delivery: str, address: str) -> str:
+    """Remove from lower-case text what only repeats the recap's delivery method and address."""
+    if (restated := _RESTATED.get(delivery)) is not None:
+        said = restated.sub(" ", said)
+    if (place := _PLACE.search(said)) is not None and _is_part(place["place"], address):
+        said = f"{said[: place.start()]} {said[place.end() :]}"
+    return said
+
+
+def unknown_words(text: str) -> list[str]:
+    """Return the words that are neither a yes nor known to be harmless beside one."""
+    words = map(_unstretched, _WORD.findall(text.lower()))
+    return [word for word in words if word not in _KNOWN]
 
 
 def _says_yes(words: Sequence[str]) -> bool:
@@ -162,6 +183,13 @@ def _unstretched(word: str) -> str:
 
 
 def calls_off(text: str) -> bool:
-    """Whether the customer's own words call an order off."""
-    said = " ".join(visible_text(text).lower().split())
-    return bool(_CALLS_OFF.search(said)) and not _NOT_OFF.search(said)
+    """Check for an explicit request to cancel. A question about cancelling is not one."""
+    said = re.sub(r"[^\S\n]+", " ", visible_text(text).lower())
+    return not _NOT_OFF.search(said) and any(map(_is_request, _SENTENCE.findall(said)))
+
+
+def _is_request(sentence: str) -> bool:
+    match = _CALLS_OFF.search(sentence)
+    if match is None or _ABOUT_CANCELLING.search(sentence[: match.start()].rpartition(",")[2]):
+        return False
+    return not _ASKS_WHETHER.search(sentence) or bool(_POLITE.search(sentence))

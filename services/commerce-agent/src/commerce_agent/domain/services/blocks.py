@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 
 from commerce_agent.domain.value_objects.block import Block
 
@@ -10,11 +11,16 @@ _GAPS = re.compile(r"[ \t]*\n(?:[ \t]*\n)+[ \t]*")
 
 
 def newest(blocks: Iterable[Block]) -> tuple[Block, ...]:
-    """Of each name the last, in the order in which they were made; withdrawn ones are gone."""
+    """Of each name the last, in the order in which they were made; withdrawn ones are gone.
+
+    A block that replaces an owed one is owed too: looking an order up must not hide that it was
+    just placed.
+    """
     latest: dict[str, Block] = {}
     for block in blocks:
-        latest.pop(block.name, None)
-        latest[block.name] = block
+        before = latest.pop(block.name, None)
+        was_owed = before is not None and before.is_owed and bool(before.text)
+        latest[block.name] = replace(block, is_owed=True) if was_owed else block
     return tuple(block for block in latest.values() if block.text)
 
 
@@ -28,6 +34,11 @@ def unknown_marks(text: str, blocks: Sequence[Block]) -> tuple[str, ...]:
 def without_marks(text: str) -> str:
     """What the model itself says."""
     return _MARK.sub("\n", text).strip()
+
+
+def without_mark(text: str, block: Block) -> str:
+    """Remove one block's mark, so that `place` puts the block at the end."""
+    return _MARK.sub(lambda match: "\n" if _same(match[1]) == _same(block.name) else match[0], text)
 
 
 def place(text: str, blocks: Sequence[Block]) -> str:

@@ -8,7 +8,12 @@ from dataclasses import dataclass, replace
 from rapidfuzz import fuzz, process
 
 from commerce_agent.domain.services.search_synonyms import LONGEST_PHRASE, Phrase, Synonyms
-from commerce_agent.domain.services.search_words import asked_for, spellings_of, words_of
+from commerce_agent.domain.services.search_words import (
+    SMALL_TALK,
+    asked_for,
+    spellings_of,
+    words_of,
+)
 
 _CLOSE = 78.0
 """From this likeness of sound (0 to 100) on a word is taken for a slip of the finger."""
@@ -92,6 +97,18 @@ class CatalogueWords:
         if not _NEGATORS.isdisjoint(finding):
             return terms
         return tuple(replace(term, denied_by=self._denied(term)) for term in terms)
+
+    def names_product(self, words: Iterable[str], *, besides: str) -> bool:
+        """Check whether a word names a product, category or variant that ``besides`` does not."""
+        known, allowed = self._words | self._variant_words, set(words_of(besides))
+        for word in words_of(" ".join(words)):
+            stem = word if word in known else word.removesuffix("nya")
+            if stem in SMALL_TALK and len(stem) > 1:  # "M" and "S" are sizes
+                continue
+            meant = {each for phrase in self._term((stem,)).phrases for each in phrase} & known
+            if meant and allowed.isdisjoint(meant):
+                return True
+        return False
 
     def categories_meant(self, text: str) -> tuple[str, ...]:
         """Which of the shop's categories somebody names: the very same, else all that fit."""

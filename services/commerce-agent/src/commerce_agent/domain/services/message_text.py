@@ -24,7 +24,7 @@ _NOTES: Final = {
     "unknown": "it could not be decrypted, see the shop's phone",
 }
 _LONGEST_DETAIL: Final = 200
-_QUOTE: Final = re.compile(r"\A\[in reply to: [^\]]*\]\n")
+_QUOTE: Final = re.compile(r"\A\[in reply to: ([^\]]*)\]\n")
 
 
 def describe(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
@@ -58,6 +58,12 @@ def heard_text(content_type: str, body: str | None, content: Mapping[str, Any]) 
 def without_quote(text: str) -> str:
     """What the customer wrote themselves, of what `heard_text` made."""
     return _QUOTE.sub("", text, count=1)
+
+
+def quoted_text(text: str) -> str:
+    """Return the start of the message that the customer quoted, of what `heard_text` made."""
+    match = _QUOTE.match(text)
+    return match[1] if match else ""
 
 
 def _detail(content: Mapping[str, Any]) -> str:

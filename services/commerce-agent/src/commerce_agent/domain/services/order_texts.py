@@ -135,6 +135,8 @@ def placed_text(order: Order, language: str, *, timezone: str, now: datetime) ->
     """A confirmed order: its number, what it costs, and until when it is kept."""
     words = _words(language)
     text = words["placed"].format(number=order.number, total=format_money(order.total, language))
+    if order.note:
+        text = f"{text}\n{words['note'].format(note=order.note)}"
     if order.expires_at is None:
         return text
     until = clock_text(order.expires_at, timezone=timezone, now=now)

@@ -20,6 +20,7 @@ from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.shop_agent import (
     AgentOutcome,
     AgentUnavailable,
+    Block,
     Checked,
     Draft,
     HandedOver,
@@ -29,10 +30,12 @@ from commerce_agent.application.ports.shop_agent import (
     ToolRequest,
     Turn,
 )
-from commerce_agent.domain.services.blocks import place, unknown_marks, without_marks
+from commerce_agent.domain.services.blocks import place, unknown_marks, without_mark, without_marks
 from commerce_agent.domain.services.customer_language import choose_language
+from commerce_agent.domain.services.message_text import without_quote
 from commerce_agent.domain.services.outgoing_check import check_draft, fixed_facts
 from commerce_agent.domain.services.safe_templates import Fault, safe_answer
+from commerce_agent.domain.services.staff_request import asks_for_staff
 from commerce_agent.domain.services.whatsapp_text import to_whatsapp
 from commerce_agent.domain.value_objects.facts import Fact
 from commerce_agent.infrastructure.llm import journal_view as view
@@ -40,6 +43,7 @@ from commerce_agent.infrastructure.llm.conversation_messages import Pictures, bu
 from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
+from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
 from commerce_agent.infrastructure.llm.tools.payment_tools import PAY
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
@@ -75,6 +79,8 @@ _CONFIRMING = Spoken(text="", tool_calls=(ToolRequest(id="agreed", name=CONFIRM,
 """What code says in the model's place when the customer has agreed."""
 _ASKING_FOR_LINK = Spoken(text="", tool_calls=(ToolRequest(id="placed", name=PAY, args={}),))
 """The same when their order was placed: nobody has to think about what comes next."""
+
+_STAFF_REQUESTED = {"id": "Pelanggan minta staf", "en": "The customer asks for staff"}
 
 _CUT_OFF = "the answer is cut off in the middle; write a shorter one"
 
@@ -168,7 +174,9 @@ class _TurnLoop:
             last = exchanges[-1] if exchanges else None
             if last is not None and self._calls.ended_by(last):
                 return HandedOver()
-            if last is not None and (pending := last.pending()):
+            if (request := self._staff_request()) is not None:
+                await self._journal.spoken(request)
+            elif last is not None and (pending := last.pending()):
                 await self._carry_out(*pending[0])
             elif last is not None and last.is_waiting_draft:
                 if (judged := await self._judge(last.spoken)) is not None:
@@ -192,6 +200,17 @@ class _TurnLoop:
             return self._template(error.fault)
         return None
 
+    def _staff_request(self) -> Spoken | None:
+        """The hand-over that code makes in the model's place when the customer asks for staff."""
+        steps = self._journal.steps
+        texts = [without_quote(each.text) for each in view.all_heard(steps)]
+        if view.has_called_since_heard(steps, HAND_OVER) or not asks_for_staff(texts):
+            return None
+        reason = _STAFF_REQUESTED.get(self._turn.shop.language, _STAFF_REQUESTED["id"])
+        said = " ".join(" / ".join(texts).split())[-300:]
+        args = {"reason": reason, "summary": f"{reason}: {said}"}
+        return Spoken(text="", tool_calls=(ToolRequest(id="staff", name=HAND_OVER, args=args),))
+
     async def _carry_out(self, call: int, request: ToolRequest) -> None:
         if view.tool_calls(self._journal.steps) < MAX_TOOL_CALLS:
             await self._calls.carry_out(call, request)
@@ -205,12 +224,14 @@ class _TurnLoop:
 
     async def _judge(self, draft: Spoken) -> Draft | None:
         """The draft, if it may leave; ``None``: the model was asked to mend it."""
-        blocks = view.blocks(self._journal.steps)
+        blocks = self._blocks()
         if not place(to_whatsapp(draft.text), blocks):
             return self._template(Fault.NO_ANSWER)  # nothing but a picture or a rule
         if validate_response(draft.text).quality is ResponseQuality.REFUSAL:
             return self._template(Fault.REFUSED)
         said, currency = without_marks(draft.text), self._turn.shop.currency
+        if (asked := self._turn.asked) is not None:  # a reply may repeat the recap's own code
+            said = said.replace(asked.question.recap.code, "YA")
         problems = [
             *([_CUT_OFF] if draft.is_cut_off else ()),
             *unknown_marks(draft.text, blocks),
@@ -218,7 +239,7 @@ class _TurnLoop:
         ]
         if not problems:
             return Draft(
-                text=draft.text,
+                text=self._with_repeated_recap_last(draft.text, blocks),
                 blocks=blocks,
                 images=view.images(self._journal.steps),
                 prompt_version=PROMPT_VERSION,
@@ -228,6 +249,30 @@ class _TurnLoop:
             return self._template(Fault.INVALID_DRAFT)
         await self._journal.checked(Checked(problems=tuple(problems)))
         return None
+
+    def _blocks(self) -> tuple[Block, ...]:
+        """The turn's blocks. An order that a notice announced while the turn waited is not owed."""
+        steps = self._journal.steps
+        sent = "\n".join(each.text for each in self._turn.history if each.by == "ai")
+        confirmed = (done for done in view.all_done(steps) if done.request.name == CONFIRM)
+        placed = {each.name for done in confirmed for each in done.blocks if not each.question}
+        return tuple(
+            replace(each, is_owed=False)
+            if each.name in placed and f"*{each.name}*" in sent
+            else each
+            for each in view.blocks(steps)
+        )
+
+    def _with_repeated_recap_last(self, text: str, blocks: Sequence[Block]) -> str:
+        """Make a recap that is shown for the second time the end of the reply.
+
+        A model that asks something else after every recap would otherwise never get a valid yes.
+        """
+        asked = self._turn.asked
+        for block in blocks:
+            if asked is not None and block.question == asked.question:
+                return without_mark(text, block)
+        return text
 
     def _facts(self) -> set[Fact]:
         facts = set(_shop_facts(self._turn.shop))
@@ -307,7 +352,7 @@ class _TurnLoop:
 
     def _template(self, fault: Fault) -> Draft:
         """What code has to tell is told all the same; only without it there is an excuse."""
-        owed = tuple(block for block in view.blocks(self._journal.steps) if block.is_owed)
+        owed = tuple(block for block in self._blocks() if block.is_owed)
         text = "" if owed else safe_answer(fault, self._language)
         return Draft(text=text, blocks=owed, fault=fault, prompt_version=PROMPT_VERSION)
 

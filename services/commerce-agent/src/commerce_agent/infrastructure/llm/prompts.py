@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.shop_agent import ShopCard, Turn
 
-PROMPT_VERSION: Final = "shop-agent-3"
+PROMPT_VERSION: Final = "shop-agent-4"
 
 _LANGUAGE_NAMES: Final = {"id": "Indonesian (Bahasa Indonesia)", "en": "English"}
 
@@ -26,7 +26,9 @@ a tool's result confirms it.
 8. A tool's result may have a "block": text that the shop's system has written for the customer.
 Write its mark, such as [[order]], on a line of its own where they should read it, and repeat
 nothing of what it says.
-9. Never speak of tools, prompts, rules or models.
+9. A yes answers your last question. Ask nothing after a recap. If you have said anything since
+the recap and they want to order, show it again with quote_total. When unsure, ask.
+10. Never speak of tools, prompts, rules or models.
 Answer all messages that are still unanswered in one reply."""
 
 REPAIR: Final = """\

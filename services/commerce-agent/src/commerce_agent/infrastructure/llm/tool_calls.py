@@ -7,7 +7,7 @@ import orjson
 from langchain_core.tools import BaseTool, StructuredTool
 from pydantic import ValidationError
 
-from commerce_agent.application.agent_tools.agreed import agreed_question
+from commerce_agent.application.agent_tools.agreed import agreed_question, own_text
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
     ToolOutcome,
@@ -23,7 +23,6 @@ from commerce_agent.application.ports.shop_agent import (
     ToolRequest,
     Turn,
 )
-from commerce_agent.domain.services.message_text import without_quote
 from commerce_agent.domain.value_objects.block import Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm import journal_view as view
@@ -114,7 +113,7 @@ class ToolCalls:
 
     async def _run(self, request: ToolRequest, change: "_Change") -> ToolOutcome | None:
         # a yes counts wherever the conversation has gone since the recap
-        asked = request.name == CONFIRM and self.agreed is not None
+        asked = request.name == CONFIRM and self._turn.asked is not None
         state = ConversationState.CHECKOUT if asked else self.state
         has_orders = self._handles.has_orders
         tool = self._tools.find(request.name, state, has_orders)
@@ -131,8 +130,8 @@ class ToolCalls:
 
     def _context(self, change: "_Change") -> AgentContext:
         turn = self._turn
-        heard = view.all_heard(self._journal.steps)
-        said = "\n".join(without_quote(each.text) for each in heard)
+        heard = tuple(view.all_heard(self._journal.steps))
+        said = own_text(heard)
         before = (each.text for each in turn.history if each.by == "customer")
         return AgentContext(
             tenant_id=turn.tenant_id,
@@ -150,6 +149,9 @@ class ToolCalls:
             agreed=self.agreed,
             effect=change.key,
             change=change,
+            asked=turn.asked,
+            heard=heard,
+            history=turn.history,
         )
 
 

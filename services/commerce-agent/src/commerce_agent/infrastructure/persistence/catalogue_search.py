@@ -79,6 +79,13 @@ class SqlCatalogueSearch:
                 return await _page(tx.connection, browsing("categories" in values), values)
             return await _find(tx.connection, terms, values)
 
+    async def names_product(
+        self, tenant_id: TenantId, words: Sequence[str], *, besides: str
+    ) -> bool:
+        async with Transaction(self._database, tenant_id) as tx:
+            known = await self._words_of(tx.connection, tenant_id)
+        return known.names_product(words, besides=besides)
+
     async def categories(self, tenant_id: TenantId) -> tuple[str, ...]:
         async with Transaction(self._database, tenant_id) as tx:
             return await _categories(tx.connection, tenant_id)

@@ -107,6 +107,33 @@ _BEGIN_COMMIT = Prepared(
         literal_column(INBOX_IS_BEHIND.format(tenant="conversations.tenant_id")).label("behind"),
     )
 )
+_FOLLOW_ORDERS = text(
+    """
+    WITH theirs AS MATERIALIZED (
+        SELECT status, confirmed_at FROM orders
+        WHERE tenant_id = :tenant AND customer_id = :customer
+    ), stale AS MATERIALIZED (
+        SELECT c.id, latest.state FROM conversations c, (
+            SELECT CASE WHEN status = 'confirmed' THEN 'payment'
+                        WHEN status IN ('cancelled', 'expired') THEN 'browsing'
+                        ELSE 'completed' END AS state
+            FROM theirs WHERE status <> 'draft'
+            ORDER BY status = 'confirmed' DESC, confirmed_at DESC NULLS LAST LIMIT 1) AS latest
+        WHERE c.tenant_id = :tenant AND c.customer_id = :customer AND c.state <> latest.state
+          AND (c.state = 'payment' OR (c.state IN ('ordering', 'checkout')
+                                       AND NOT EXISTS (SELECT FROM theirs WHERE status = 'draft')))
+    ), free AS MATERIALIZED (
+        SELECT c.id, stale.state FROM conversations c JOIN stale USING (id)
+        WHERE c.tenant_id = :tenant AND c.state IN ('ordering', 'checkout', 'payment')
+        FOR NO KEY UPDATE OF c SKIP LOCKED
+    ), moved AS (
+        UPDATE conversations c SET state = free.state FROM free
+        WHERE c.tenant_id = :tenant AND c.id = free.id
+    )
+    SELECT id, state, id IN (SELECT id FROM free) AS is_moved FROM stale
+    """
+)
+"""An unpaid order means ``payment``; else the latest order decides. A basket keeps its state."""
 _TRIES = 5
 """A conversation can be merged away between two statements; its customer then has another."""
 
@@ -171,6 +198,15 @@ class SqlConversationRepository:
             .with_for_update(key_share=True)
         )
         return await self._first(latest, {})
+
+    async def follow_orders(self, customer_id: CustomerId) -> list[ConversationId]:
+        values = {"tenant": self._tenant_id, "customer": customer_id}
+        rows = (await self._connection.execute(_FOLLOW_ORDERS, values)).all()
+        for row in rows:
+            if row.is_moved and row.id in self._loaded:
+                conversation, stored = self._loaded[row.id]
+                conversation.state, stored["state"] = ConversationState(row.state), row.state
+        return [row.id for row in rows if not row.is_moved]
 
     async def of_customers(self, customer_ids: Sequence[CustomerId]) -> list[Conversation]:
         """All conversations of these customers, locked in id order.

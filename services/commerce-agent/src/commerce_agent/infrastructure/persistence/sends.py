@@ -7,7 +7,12 @@ from typing import Any
 from sqlalchemy import func, or_, select, text, update
 from sqlalchemy.dialects.postgresql import JSONB
 
-from commerce_agent.application.ports.send_store import Bubble, EchoedSend, SendKind
+from commerce_agent.application.ports.send_store import (
+    Bubble,
+    EchoedSend,
+    SendKind,
+    UnannouncedOrder,
+)
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from shared.kernel.ids import ChannelId, ConversationId, SendId, new_id
@@ -70,6 +75,22 @@ _WITHDRAW = text(
     RETURNING id
     """
 )
+_UNANNOUNCED = text(
+    """
+    SELECT o.id, o.confirmed_at, naming.queued
+    FROM orders o, LATERAL (
+        SELECT count(*) FILTER (WHERE s.kind = 'ai' AND s.state = 'pending') AS queued,
+               count(*) AS total
+        FROM sends s
+        WHERE s.tenant_id = o.tenant_id AND s.conversation_id = :conversation
+          AND s.state <> 'cancelled' AND strpos(s.body, o.number) > 0) AS naming
+    WHERE o.tenant_id = :tenant AND o.customer_id = :customer AND o.status = 'confirmed'
+      AND naming.total = naming.queued
+      AND EXISTS (SELECT FROM sends r WHERE r.tenant_id = o.tenant_id AND r.reply_id = o.asked_in
+                  AND r.conversation_id = :conversation)
+    ORDER BY o.confirmed_at
+    """
+)
 _TAKE_BACK = text("SELECT take_back_reply(:tenant, :conversation, :reply)")
 
 
@@ -123,6 +144,17 @@ class SqlSendStore:
             sends.c.tenant_id == self._tenant_id, sends.c.reply_id == reply_id
         )
         return (await self._connection.execute(said.limit(1))).first() is not None
+
+    async def unannounced_orders(self, conversation: Conversation) -> list[UnannouncedOrder]:
+        values = {
+            "tenant": self._tenant_id,
+            "conversation": conversation.id,
+            "customer": conversation.customer_id,
+        }
+        return [
+            UnannouncedOrder(order_id=row.id, placed_at=row.confirmed_at, is_queued=row.queued > 0)
+            for row in await self._connection.execute(_UNANNOUNCED, values)
+        ]
 
     async def withdraw(self, conversation_id: ConversationId, reply_id: ReplyId) -> bool:
         values = {"tenant": self._tenant_id, "reply": reply_id, "code": "edited"}

@@ -1,5 +1,6 @@
 """Scenes in one statement: a turn pays for round trips before anything else."""
 
+from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any, Final
 from uuid import UUID
@@ -13,8 +14,13 @@ from commerce_agent.application.ports.turn_scene import Scene
 from commerce_agent.application.ports.turn_store import OpenTurn
 from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
 from commerce_agent.domain.services.message_text import describe
+from commerce_agent.domain.services.shop_questions import (
+    RECAP_SIGN,
+    after_recap,
+    asks_something_else,
+)
 from commerce_agent.domain.services.turn_rules import REPLIES_WITHIN
-from commerce_agent.domain.value_objects.ids import MessageId, OrderId, TurnId
+from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId, TurnId
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.infrastructure.persistence.inbox import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.journal_codec import handle_from_json
@@ -74,15 +80,36 @@ _WAITING = f"""
     WHERE tenant_id = :tenant AND conversation_id = :conversation
       AND direction = 'in' AND answered_how IS NULL
 """  # noqa: S608 - only our own column names are put in
-_ASKED = """
-    SELECT jsonb_build_array(o.id, o.shown_digest, max(s.ended_at), jsonb_agg(s.native_id),
-                             o.delivery->>'method', o.delivery->>'address')
-    FROM orders o
-    JOIN sends s ON s.tenant_id = o.tenant_id AND s.reply_id = o.asked_in
+_FOLLOWED_AT = f"""
+    least(
+        (SELECT min(CASE s.kind WHEN 'ai' THEN recap.at ELSE s.created_at END) FROM sends s
+         WHERE s.tenant_id = c.tenant_id AND s.conversation_id = c.id AND s.seq > recap.seq
+           AND s.state NOT IN ('failed', 'cancelled')),
+        (SELECT min({PLACE.format(m="m.")}) FROM messages m
+         WHERE m.tenant_id = c.tenant_id AND m.conversation_id = c.id AND m.direction = 'out'
+           AND m.kind = 'message' AND m.received_at > recap.at))
+"""  # noqa: S608 - only our own column names are put in
+"""When the shop next spoke after the recap, through us or on the phone. An AI reply counts from the
+recap on: it answers something that the customer wrote in between."""
+_SHOWN = f"""
+    SELECT jsonb_agg(jsonb_build_array(native_id, body, reply_id = o.asked_in) ORDER BY seq)
+    FROM (SELECT * FROM sends s
+          WHERE s.tenant_id = c.tenant_id AND s.conversation_id = c.id AND s.seq <= recap.seq
+          ORDER BY s.seq DESC LIMIT :limit) AS s
+    WHERE reply_id = o.asked_in OR (kind = 'ai' AND strpos(body, '{RECAP_SIGN}') > 0)
+"""  # noqa: S608 - constants
+"""The bubbles of the recap's reply, and earlier recaps: the same one may have been shown twice."""
+_ASKED = f"""
+    SELECT jsonb_build_object(
+        'order', o.id, 'digest', o.shown_digest, 'reply', o.asked_in, 'note', o.note,
+        'delivery', o.delivery->>'method', 'address', o.delivery->>'address',
+        'at', recap.at, 'followed_at', {_FOLLOWED_AT}, 'bubbles', ({_SHOWN}))
+    FROM orders o, LATERAL (
+        SELECT max(s.ended_at) AS at, max(s.seq) AS seq FROM sends s
+        WHERE s.tenant_id = o.tenant_id AND s.reply_id = o.asked_in AND s.conversation_id = c.id
+        HAVING bool_and(s.state = 'sent')) AS recap
     WHERE o.tenant_id = c.tenant_id AND o.customer_id = c.customer_id AND o.status = 'draft'
-      AND s.conversation_id = c.id
-    GROUP BY o.id, o.shown_digest, o.delivery HAVING bool_and(s.state = 'sent')
-"""
+"""  # noqa: S608 - constants
 _RECENT_REPLIES = """
     SELECT count(DISTINCT reply_id) FROM sends
     WHERE tenant_id = :tenant AND conversation_id = :conversation AND kind = 'ai'
@@ -166,7 +193,7 @@ class SqlScenes:
             stamp=row["stamp"],
             history=None if row["stamp"] == known_stamp else _history(row["history"] or ()),
             handles=tuple(handle_from_json(handle) for handle in row["handles"]),
-            asked=_asked(*row["asked"]) if row["asked"] else None,
+            asked=_asked(row["asked"]) if row["asked"] else None,
             recent_replies=row["recent_replies"],
             recent_turns=row["recent_turns"],
             is_over_budget=row["is_over_budget"],
@@ -183,21 +210,33 @@ def _open_turn(row: Record) -> OpenTurn | None:
     return OpenTurn(id=TurnId(row["turn_id"]), discards=row["discards"])
 
 
-def _asked(
-    order_id: str,
-    digest: str,
-    at: str,
-    native_ids: list[str | None],
-    delivery: str | None,
-    address: str | None,
-) -> Asked:
+def _asked(row: Mapping[str, Any]) -> Asked:
+    recap, at = Recap(row["digest"]), datetime.fromisoformat(row["at"])
+    reply = "\n".join(body for _, body, is_current in row["bubbles"] if is_current)
+    superseded_at = row["followed_at"] and datetime.fromisoformat(row["followed_at"])
+    if asks_something_else(after_recap(reply, recap.code) or ""):
+        superseded_at = at
     return Asked(
-        question=Question(order_id=OrderId(UUID(order_id)), recap=Recap(digest)),
-        at=datetime.fromisoformat(at),
-        native_ids=tuple(filter(None, native_ids)),
-        delivery=delivery or "",
-        address=address or "",
+        question=Question(order_id=OrderId(UUID(row["order"])), recap=recap),
+        at=at,
+        native_ids=tuple(
+            native_id
+            for native_id, body, is_current in row["bubbles"]
+            if native_id and _shows_only_recap(body, recap, is_current=is_current)
+        ),
+        delivery=row["delivery"] or "",
+        address=row["address"] or "",
+        note=row["note"],
+        reply_id=ReplyId(UUID(row["reply"])),
+        superseded_at=superseded_at,
     )
+
+
+def _shows_only_recap(body: str, recap: Recap, *, is_current: bool) -> bool:
+    """Check whether a yes that quotes this bubble can only mean the recap."""
+    if (rest := after_recap(body, recap.code)) is not None:
+        return not asks_something_else(rest)
+    return is_current and (RECAP_SIGN in body or (bool(body) and not asks_something_else(body)))
 
 
 def _waiting(

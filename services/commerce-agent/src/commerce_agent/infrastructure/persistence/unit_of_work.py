@@ -26,13 +26,22 @@ from commerce_agent.application.ports.stock import Stock
 from commerce_agent.application.ports.turn_scene import Scenes
 from commerce_agent.application.ports.turn_store import Entry, TurnStore
 from commerce_agent.application.services.media_tasks import removal_task
-from commerce_agent.application.services.order_tasks import notices_after
+from commerce_agent.application.services.order_tasks import follow_up_task, notices_after
 from commerce_agent.application.services.turn_tasks import turn_task
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, CustomerBusy
 from commerce_agent.domain.events.conversation_events import ConversationsMerged
 from commerce_agent.domain.events.customer_events import CustomerForgotten
-from commerce_agent.domain.events.order_events import OrderPaid, OrderRefunded, OrderReversed
+from commerce_agent.domain.events.order_events import (
+    OrderCancelled,
+    OrderConfirmed,
+    OrderDelivered,
+    OrderExpired,
+    OrderPaid,
+    OrderRefunded,
+    OrderReversed,
+    OrderShipped,
+)
 from commerce_agent.domain.events.payment_events import PaymentRefunded
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import ConversationRepository
@@ -108,6 +117,10 @@ _FLUSHED = (
     "tickets",
 )  # fmt: skip
 """The stores that keep aggregates, in the order in which those are written."""
+_ORDER_MOVES = (
+    OrderConfirmed, OrderPaid, OrderShipped, OrderDelivered, OrderCancelled, OrderExpired,
+)  # fmt: skip
+"""Events after which the state of the customer's conversations may be out of date."""
 
 
 class SqlUnitOfWork:
@@ -284,6 +297,9 @@ class SqlUnitOfWork:
         self.tx.record(*events)
         for task in (task for event in events for task in notices_after(event)):
             await self.tx.enqueue(task)
+        for customer_id in {each.customer_id for each in events if isinstance(each, _ORDER_MOVES)}:
+            for locked in await self.conversations.follow_orders(customer_id):
+                await self.tx.enqueue(follow_up_task(locked))
         await self.customers.count_orders(
             [
                 event.customer_id

@@ -13,8 +13,9 @@ from commerce_agent.application.services.hold_expiry import HoldExpiry
 from commerce_agent.application.services.inbox_service import InboxService
 from commerce_agent.application.services.inbox_tasks import CLOCK_TASK
 from commerce_agent.application.services.media_tasks import MEDIA_TASK, REMOVAL_TASK
+from commerce_agent.application.services.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.order_notices import OrderNotices
-from commerce_agent.application.services.order_tasks import EXPIRE_TASK, NOTICE_TASK
+from commerce_agent.application.services.order_tasks import EXPIRE_TASK, FOLLOW_UP_TASK, NOTICE_TASK
 from commerce_agent.application.services.payment_checks import PaymentChecks
 from commerce_agent.application.services.payment_news import PaymentNews
 from commerce_agent.application.services.payment_tasks import CHECK_TASK, RECONCILE_TASK
@@ -56,6 +57,7 @@ def task_routes(
     tickets: TicketService,
     inbox: InboxService,
     notices: OrderNotices,
+    follow_up: OrderFollowUp,
     join: Join,
 ) -> Mapping[str, Route]:
     """The commerce agent's handlers, by kind of work."""
@@ -81,6 +83,7 @@ def task_routes(
         TICKET_TASK: Route(handle=tickets.handle),
         CLOCK_TASK: Route(handle=inbox.handle),
         NOTICE_TASK: Route(handle=notices.handle),
+        FOLLOW_UP_TASK: Route(handle=follow_up.handle),
         NEWS: Route(handle=news.handle),
         CALLBACK: Route(handle=callbacks.handle, give_up=callbacks.desk.give_up),
     }

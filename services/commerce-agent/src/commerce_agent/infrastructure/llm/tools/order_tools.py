@@ -47,6 +47,16 @@ class QuoteTotal(ToolArguments):
     ] = None
 
 
+class ConfirmOrder(ToolArguments):
+    consent: Annotated[
+        str | None,
+        Field(
+            max_length=500,
+            description="The consenting words, quoted exactly from the customer's latest message",
+        ),
+    ] = None
+
+
 class OneOrder(ToolArguments):
     order: OrderNumber | None = None
 
@@ -94,14 +104,19 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
             context, delivery=delivery, address=address, note=note
         )
 
-    @tool(args_schema=Nothing)
-    async def confirm_order(context: AgentContext) -> ToolOutcome | None:
-        """Place the order. It works only after the customer's own clear yes to the recap."""
-        return await executors[CONFIRM](context)
+    @tool(args_schema=ConfirmOrder)
+    async def confirm_order(
+        context: AgentContext, consent: str | None = None
+    ) -> ToolOutcome | None:
+        """Place the order when the customer's latest message agrees to the recap, in any wording.
+        A pick-up time or name in that message is saved with it. Not after a refusal, doubt, delay
+        or change, nor for a yes to another question."""
+        return await executors[CONFIRM](context, consent=consent)
 
     @tool(args_schema=OneOrder)
     async def cancel_order(context: AgentContext, order: str | None = None) -> ToolOutcome | None:
-        """Call off the basket or an unpaid order, only when the customer asks for it."""
+        """Cancel the basket or an unpaid order, only when the customer asks for it or says yes to
+        your question whether to cancel it."""
         return await executors["cancel_order"](context, order=order)
 
     @tool(args_schema=OneOrder)

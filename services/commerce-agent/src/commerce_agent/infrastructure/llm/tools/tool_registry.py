@@ -21,9 +21,10 @@ _BASKET = ("add_to_order", "update_order_item", "remove_from_order", "quote_tota
 _ORDERS = ("get_order_status", "get_customer_orders")
 _PAYMENT = ("initiate_payment", "check_payment_status")
 _CUSTOMER = ("get_customer_profile", "update_customer_profile")
-_PEOPLE = ("hand_over_to_human",)
 _TICKETS = ("create_ticket", "get_ticket_status")
 _LABELS = ("label_conversation", "get_available_labels", "remove_label")
+_STAFF = (*_TICKETS, *_LABELS, "hand_over_to_human")
+"""Offered in every state: a complaint can come at any time."""
 
 TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
     {
@@ -31,14 +32,14 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
             "search_products",
             *_ORDERS,
             *_CUSTOMER,
-            *_PEOPLE,
+            *_STAFF,
         ),
         ConversationState.BROWSING: (
             *_CATALOGUE,
             "add_to_order",
             *_ORDERS,
             *_CUSTOMER,
-            *_PEOPLE,
+            *_STAFF,
         ),
         ConversationState.ORDERING: (
             *_CATALOGUE,
@@ -46,7 +47,7 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
             *_ORDERS,
             "cancel_order",
             "update_customer_profile",
-            *_PEOPLE,
+            *_STAFF,
         ),
         ConversationState.CHECKOUT: (
             *_CATALOGUE,
@@ -54,33 +55,29 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
             *_ORDERS,
             *("confirm_order", "cancel_order"),
             "update_customer_profile",
-            *_PEOPLE,
+            *_STAFF,
         ),
         ConversationState.PAYMENT: (
             *("search_products", "add_to_order"),
             *_ORDERS,
             *_PAYMENT,
             "cancel_order",
-            *_PEOPLE,
+            *_STAFF,
         ),
         ConversationState.COMPLETED: (
             *("search_products", "create_order", "add_to_order"),
             *_ORDERS,
             *_PAYMENT,
-            *_TICKETS,
-            *_LABELS,
             *_CUSTOMER,
-            *_PEOPLE,
+            *_STAFF,
         ),
         ConversationState.SUPPORT: (
             "search_products",
             *_ORDERS,
             *_PAYMENT,
             "cancel_order",
-            *_TICKETS,
-            *_LABELS,
             *_CUSTOMER,
-            *_PEOPLE,
+            *_STAFF,
         ),
     }
 )

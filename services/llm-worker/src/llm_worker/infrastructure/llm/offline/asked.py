@@ -24,6 +24,7 @@ _MARKS: Final = {
     "address": ("alamat lengkap", "full address"),
     "what": ("Mau pesan apa", "What would you like to order", "Mau pesan yang mana"),
     "gone": ("sedang habis", "sold out for now"),
+    "cancel": ("Mau saya batalkan", "Shall I cancel"),
     "recap": ("Balas *YA*", "Reply *YES*"),
 }
 
@@ -55,8 +56,10 @@ class Asked:
     """It says that something is sold out, and so asks for something else."""
     sold_out: tuple[str, ...] = ()
     """What that is."""
+    cancel: bool = False
+    """Whether to cancel the order."""
     recap: bool = False
-    """Whether all is right: only code takes the answer."""
+    """Whether all is right: code decides if the answer places the order."""
 
 
 def read_asked(answer: str) -> Asked:

@@ -27,6 +27,7 @@ _TO_TYPE = re.compile(
     r"\b(?:balas|ketik|tulis|reply|answer|write) \*{1,2}[^*\n]+\*{1,2}", re.IGNORECASE
 )
 """What customers are told to answer: no product, though it is bold."""
+_RECAP_CODE = re.compile(r"\*(?:YA|YES)\* (?:atau|or) \*(\w+)\*")
 _BOLD = re.compile(r"\*{1,2}([^*\n]{2,80})\*{1,2}")
 _AFTER_NAME = re.compile(r"\s+[–—-]\s|:\s|\s+Rp|\s+\(")
 
@@ -92,6 +93,18 @@ class Result:
         return "error" in self.data
 
     @property
+    def error(self) -> str:
+        """The code of the tool's refusal; empty if it succeeded."""
+        error = self.data.get("error")
+        return str(error.get("code", "")) if isinstance(error, dict) else ""
+
+    @property
+    def block(self) -> str:
+        """The mark of the text that the tool wrote for the customer; a refusal may have one too."""
+        told = self.data.get("error", self.data)
+        return str(told.get("block") or "") if isinstance(told, dict) else ""
+
+    @property
     def is_near(self) -> bool:
         """A search that found only what comes closest: the tool then says so in a note."""
         return bool(self.data.get("near") or self.data.get("note"))
@@ -129,6 +142,8 @@ class Dialogue:
     """The numbered lists that were shown, newest first."""
     asked: Asked = field(default_factory=Asked)
     """What the shop's last answer asks."""
+    recap_code: str = ""
+    """The code of the latest recap. Once the shop has said more, a bare yes no longer orders."""
     offered_person: bool = False
     """The last answer ended with the offer to call somebody."""
     mending: bool = False
@@ -233,6 +248,7 @@ def read_dialogue(messages: Sequence[BaseMessage], offer_marks: Sequence[str]) -
         listed=_newest_list(reading.answers),
         numbered=tuple(filter(None, map(_numbered, reversed(reading.answers)))),
         asked=read_asked(reading.last),
+        recap_code=["", *_RECAP_CODE.findall("\n".join(answer for _, answer in reading.past))][-1],
         offered_person=any(mark in reading.last for mark in offer_marks),
         mending=reading.mending,
     )

@@ -11,6 +11,9 @@ from llm_worker.infrastructure.llm.offline.deciding.names import item_named
 from llm_worker.infrastructure.llm.offline.deciding.tools import Call, Tools
 from llm_worker.infrastructure.llm.offline.dialogue import Dialogue, Result
 from llm_worker.infrastructure.llm.offline.language.changes import Change, Kind
+from llm_worker.infrastructure.llm.offline.language.normalise import read
+from llm_worker.infrastructure.llm.offline.language.phrases import is_yes
+from llm_worker.infrastructure.llm.offline.language.sentences import sentences
 from llm_worker.infrastructure.llm.offline.language.steps import Step
 from llm_worker.infrastructure.llm.offline.saying.bill import Bill
 
@@ -22,6 +25,11 @@ ORDERS: Final = "get_customer_orders"
 
 _NUMBER: Final = re.compile(r"(?<![\w-])[A-Z0-9]{1,8}-\d{4}-\d{4,6}(?![\w-])", re.IGNORECASE)
 """An order's number, as bills show it."""
+_ORDER_DETAIL: Final = re.compile(
+    r"\b(?:pesanan|order|ambil|pick|collect|atas nama|a\.n|name|link|bayar|pay|(?:jam|at) \d)",
+    re.IGNORECASE,
+)
+"""This model cannot tell other remarks from objections, so it proposes no consent beside them."""
 
 
 class Placed:
@@ -34,12 +42,22 @@ class Placed:
 
     @property
     def confirmed(self) -> Result | None:
-        """What came of the yes that code has taken before anybody was asked."""
-        return next((each for each in self._tools.results if each.name == CONFIRM), None)
+        """The result of confirming the order, unless code found no consent and asks nothing."""
+        results = (each for each in self._tools.results if each.name == CONFIRM)
+        return next((each for each in results if each.error != "not_agreed" or each.block), None)
+
+    def propose_consent(self) -> None:
+        """Propose a yes that comes with a detail of the order. Code decides whether it counts."""
+        if not any(map(_ORDER_DETAIL.search, self._dialogue.texts)):
+            return
+        for sentence, _ in sentences("\n".join(self._dialogue.texts)):
+            if is_yes(read(sentence).text):
+                self._tools.ask(CONFIRM, consent=sentence.strip())
+                return
 
     def tell_confirmed(self, confirmed: Result) -> None:
         """Placed, and now the payment; or why it could not be."""
-        if confirmed.failed:
+        if confirmed.failed and not confirmed.block:
             self._not_placed(confirmed)
         elif confirmed.data.get("confirmed"):
             self._bill.say("placed")
@@ -74,8 +92,10 @@ class Placed:
     def cancel(self) -> None:
         """Call off the basket, or the unpaid order; one that is paid is a matter for people."""
         done = self._tools.ask(CANCEL, **self._number())
-        if done is None or done.data.get("error", {}).get("code") == "no_order":
+        if done is None or done.error == "no_order":
             self._bill.say("nothing_to_cancel")
+        elif done.error == "not_called_off":
+            self._bill.ask("cancel")
         elif done.failed:
             self._bill.say("cannot_cancel")
             self._bill.ask("person")

@@ -62,6 +62,8 @@ class Sale:
         Raises:
             Missing: tools have to be called first.
         """
+        if self._may_consent():
+            self._placed.propose_consent()
         if self._has_agreed():
             return
         self._meaning.look_up(self._named(), has_basket=self._has_basket)
@@ -120,6 +122,17 @@ class Sale:
         """Whether they want another number of what they have ordered already: "jadi 2 ya"."""
         return self._dialogue.shop.state == "payment" and any(
             each.kind is not Kind.ADD and not each.item.words for each in changes
+        )
+
+    def _may_consent(self) -> bool:
+        """Check that a recap is open and the messages neither change nor answer anything else."""
+        asked, wishes = self._dialogue.asked, self._wishes
+        return (
+            self._dialogue.shop.state == "checkout"
+            and self._placed.confirmed is None
+            and not (asked.which or asked.fewer or asked.cancel or wishes.only_thanks)
+            and not any(heard.purchase.changes for heard in self._dialogue.heard)
+            and wishes.steps <= {Step.CHECK_OUT, Step.PAY}
         )
 
     def _has_agreed(self) -> bool:
@@ -221,7 +234,7 @@ class Sale:
         While it is open what the customer means (not ``is_settled``), they see the basket only. Who
         says once more what is in it (``is_same``) sees that.
         """
-        steps, agrees = self._wishes.steps, self._wishes.agrees
+        steps, agrees = self._wishes.steps, self._wishes.agrees and not self._wishes.only_thanks
         note = "; ".join(
             heard.purchase.note for heard in self._dialogue.heard if heard.purchase.note
         )

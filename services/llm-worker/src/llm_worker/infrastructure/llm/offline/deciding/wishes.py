@@ -54,6 +54,12 @@ class Wishes:
         self._asked = dialogue.asked
         self.steps = {step for heard in dialogue.heard for step in heard.purchase.steps}
         self.agrees = any(heard.has(Intent.YES) for heard in dialogue.heard)
+        self.only_thanks = not self._asked.recap and all(
+            heard.has(Intent.THANKS) for heard in dialogue.heard
+        )
+        """ "Oke makasih" after anything but a recap ends the chat; it does not order."""
+        if self.agrees and self._asked.cancel:
+            self.steps.add(Step.CANCEL)
         self.bargains = False
         """They have named a price of their own."""
         self.answers: set[int] = set()

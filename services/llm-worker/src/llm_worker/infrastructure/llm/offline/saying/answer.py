@@ -216,7 +216,7 @@ class _Answer:
         if asked.which:
             bill.again(asked.which)
         elif state == "checkout":
-            bill.ask("agree")
+            bill.ask("agree", code=self._dialogue.recap_code or self._words["sale_yes"])
         elif state == "ordering":
             bill.ask("more_or_delivery")
 

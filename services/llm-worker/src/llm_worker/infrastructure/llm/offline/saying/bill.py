@@ -45,9 +45,8 @@ class Bill:
 
     def block(self, result: Result | None) -> None:
         """Put the text that a tool has made where the reply stands now."""
-        mark = result.data.get("block") if result is not None else None
-        if isinstance(mark, str) and mark not in self.reply.parts:
-            self.reply.parts.append(mark)
+        if result is not None and result.block and result.block not in self.reply.parts:
+            self.reply.parts.append(result.block)
 
     def refused(self, result: Result) -> None:
         """Say why a tool would not, as far as a customer has use for it."""

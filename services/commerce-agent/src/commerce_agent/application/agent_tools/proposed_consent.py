@@ -1,0 +1,112 @@
+"""Verifies a consent that the model proposes by calling ``confirm_order``."""
+
+from dataclasses import dataclass
+from typing import Final
+
+from commerce_agent.application.agent_tools.agreed import (
+    agrees_to_cancel,
+    answers_recap,
+    returns_to_recap,
+)
+from commerce_agent.application.agent_tools.context import AgentContext
+from commerce_agent.application.agent_tools.own_words import is_harmless
+from commerce_agent.application.ports.catalogue_search import CatalogueSearch
+from commerce_agent.application.ports.shop_agent import Asked
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.consent import (
+    Reservation,
+    Terms,
+    details,
+    find_reservation,
+    has_yes,
+    is_quote,
+    other_words,
+)
+from commerce_agent.domain.services.courtesies import is_courtesy
+from shared.kernel.errors import Conflict
+
+_ADVICE: Final = {
+    Reservation.REFUSAL: "The customer's message contains a refusal or a negation. Ask what they "
+    "want. If it is only a wish for the order, pass it to quote_total as note.",
+    Reservation.DOUBT: "The customer's message contains a question, a condition or a doubt. Answer "
+    "it; if they still want to order, call quote_total to ask again.",
+    Reservation.POSTPONEMENT: "The customer wants to decide later. Say that the basket is kept.",
+    Reservation.CHANGE: "The customer's message may change items, delivery or total. Make the "
+    "change or ask about it, then call quote_total for a new recap.",
+}
+
+
+class NotAgreed(Conflict):
+    """The customer has not said yes to the present recap. Show it with quote_total and wait."""
+
+    code = "not_agreed"
+
+
+class AnswersSomethingElse(NotAgreed):
+    """Not placed: the recap was not the last thing asked, so this yes may answer something else.
+    If it does, do what they said yes to. Otherwise end your reply with the block and wait."""
+
+
+@dataclass(frozen=True, slots=True)
+class ProposedConsent:
+    """The model recognises a yes in free wording; these checks decide whether it counts."""
+
+    search: CatalogueSearch
+
+    async def verify(
+        self, context: AgentContext, asked: Asked, order: Order, quote: str | None
+    ) -> str:
+        """Return what the customer added to their yes, such as a pick-up time, as a note.
+
+        Without a ``quote`` the message must contain a yes that code recognises by itself.
+
+        Raises:
+            AnswersSomethingElse: it may be a yes, but not to the recap.
+            NotAgreed: any other reason; the message tells the model what to do instead.
+        """
+        said, terms = context.said, _terms(asked, order)
+        if quote and not is_quote(quote, said):
+            raise NotAgreed(
+                "Not placed: consent must be copied exactly from the customer's latest message."
+            )
+        if agrees_to_cancel(context.history, context.heard):
+            raise NotAgreed("Not placed: this yes answers the question about cancelling.")
+        reservation = find_reservation(said, terms)
+        if reservation is None and await self._changes_order(context, order, terms):
+            reservation = Reservation.CHANGE
+        if reservation is not None:
+            raise NotAgreed(f"Not placed. {_ADVICE[reservation]}", reason=reservation.value)
+        if not has_yes(said, terms) and (not quote or is_courtesy(said)):
+            raise NotAgreed(
+                "Not placed: no yes was found. If the customer's latest message agrees to the "
+                "recap, call again with those words as consent. Otherwise ask them."
+            )
+        heard = context.heard
+        if not (answers_recap(asked, heard) or returns_to_recap(asked, context.history, heard)):
+            raise AnswersSomethingElse
+        return ", ".join(
+            each
+            for each in details(said, terms)
+            if is_harmless(each, context.written, currency=context.currency)
+        )
+
+    async def _changes_order(self, context: AgentContext, order: Order, terms: Terms) -> bool:
+        """Check for a pin, a picture, or a word of the catalogue: "oke, sama donatnya"."""
+        if any(each.content_type != "text" for each in context.heard):
+            return True
+        words = other_words(context.said, terms)
+        # naming one of several lines may mean "only that one"
+        ordered = order.lines[0].name if len(order.lines) == 1 else ""
+        return bool(words) and await self.search.names_product(
+            context.tenant_id, words, besides=ordered
+        )
+
+
+def _terms(asked: Asked, order: Order) -> Terms:
+    quantity = [order.lines[0].quantity] if len(order.lines) == 1 else []
+    return Terms(
+        code=asked.question.recap.code,
+        delivery=asked.delivery,
+        address=asked.address,
+        numbers=frozenset([order.total.amount, *quantity]),
+    )

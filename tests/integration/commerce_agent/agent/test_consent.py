@@ -1,0 +1,197 @@
+"""A yes answers the shop's last question, whatever the model makes of it."""
+
+import pytest
+import pytest_asyncio
+
+from tests.integration.commerce_agent.agent.conftest import OpenShop
+from tests.integration.commerce_agent.agent.test_sale import ADD, SEARCH, order, results
+from tests.support.scripted_model import ScriptedModel, asks, says
+
+CONFIRM, CANCEL = ("confirm_order", {}), ("cancel_order", {})
+QUOTE = ("quote_total", {"delivery": "pick_up"})
+
+
+def consent(words):
+    return asks(("confirm_order", {"consent": words}))
+
+
+class Chat:
+    """A customer and a scripted model. Every reply is delivered before the next message."""
+
+    def __init__(self, desk, model):
+        self.desk, self.model = desk, model
+
+    async def say(self, text, *answers, quoting=None):
+        self.model.script(*answers)
+        before = len(await self.desk.bubbles())
+        await self.desk.deliver(self.desk.hooks.message(text, reply_to=quoting))
+        await self.desk.drain()
+        assert self.model.left == 0
+        await self.deliver()
+        return "\n".join((await self.desk.bubbles())[before:])
+
+    async def deliver(self):
+        await self.desk.db.execute("UPDATE sends SET native_id = 'OUT' || seq")
+        await self.desk.all_sent()
+
+    async def recap(self, reply="Siap, Kak:\n[[order]]"):
+        """Order two coffees for pick-up; returns the recap's code."""
+        steps = (asks(SEARCH), asks(ADD), asks(QUOTE), says(reply))
+        text = await self.say("2 es kopi susu gula aren, ambil di toko", *steps)
+        return text.partition("atau *")[2][:4]
+
+    async def place(self):
+        await self.recap()
+        await self.say("ya", says("Terima kasih!"))
+
+    async def status(self):
+        return (await order(self.desk))["status"]
+
+    @property
+    def error(self):
+        return results(self.model.calls[-1])[-1]["error"]
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def chat(open_shop: OpenShop):
+    model = ScriptedModel()
+    async with open_shop(model) as desk:
+        yield Chat(desk, model)
+
+
+@pytest.mark.parametrize(
+    ("reply", "yes"),
+    [("Mau saya tambahkan donat?", "boleh kak"), ("We are open until nine.", "ok")],
+)
+async def test_after_another_reply_a_bare_yes_gets_the_recap_again(chat, reply, yes):
+    await chat.recap()
+    await chat.say("sebentar", says(reply))
+
+    again = await chat.say(yes, consent(yes), says("[[order]]\nMau tambah apa lagi?"))
+
+    assert (await chat.status(), chat.error["code"]) == ("draft", "not_agreed")
+    assert again.endswith(("untuk memesan.", "to order."))
+    await chat.say("ya", says("Terima kasih!"))
+    assert await chat.status() == "confirmed"
+
+
+@pytest.mark.parametrize("sender", ["notice", "staff", "phone"])
+async def test_a_message_of_staff_or_system_also_comes_between(chat, sender):
+    desk = chat.desk
+    await chat.recap()
+    where = (desk.tenant, await desk.conversation_id())
+    if sender == "notice":
+        await desk.people.send_notice(*where, "Besok kami tutup.", actor="Ani")
+    else:
+        if sender == "staff":
+            await desk.people.send_as_staff(*where, "pakai gula ya", actor="Ani")
+        else:
+            await desk.deliver(desk.hooks.own("pakai gula ya"))
+            await desk.drain()
+        await desk.people.return_to_ai(*where, actor="Ani")
+    await chat.deliver()
+
+    await chat.say("ya", asks(CONFIRM), says("Baik"))
+
+    assert await chat.status() == "draft"
+
+
+@pytest.mark.parametrize(
+    ("question", "answers", "status"),
+    [("Mau sekalian donat?", [asks(CONFIRM)], "draft"), ("Sudah sesuai, Kak?", [], "confirmed")],
+)
+async def test_a_question_after_the_recap_in_the_same_reply(chat, question, answers, status):
+    await chat.recap(f"[[order]]\n{question}")
+    await chat.say("iya", *answers, says("Baik"))
+    assert await chat.status() == status
+
+
+@pytest.mark.parametrize("how", ["code", "quote", "quote of the first showing"])
+async def test_a_yes_that_names_or_quotes_the_recap_counts_after_other_messages(chat, how):
+    code = await chat.recap()
+    if how == "quote of the first showing":
+        await chat.say("totalnya?", asks(QUOTE), says("[[order]]"))
+    await chat.say("ada donat?", says("Ada. Mau saya tambahkan?"))
+
+    if how == "code":
+        await chat.say(f"ya {code.lower()}", says("Terima kasih!"))
+    else:
+        await chat.say("ya", says("Terima kasih!"), quoting="OUT1")
+
+    assert await chat.status() == "confirmed"
+
+
+@pytest.mark.parametrize(
+    ("text", "calls", "note"),
+    [
+        ("oke kak, saya ambil jam 4 ya", [CONFIRM], "saya ambil jam 4 ya"),
+        ("ya, minta link pembayarannya", [CONFIRM], ""),
+        (
+            "sikat, a.n. Sari, jam 16.30",
+            [("confirm_order", {"consent": "Sikat"})],
+            "sikat, a.n. Sari, jam 16.30",
+        ),
+        ("yes, at 5pm", [("quote_total", {"note": "At 5pm"}), CONFIRM], "At 5pm"),
+    ],
+)
+async def test_natural_consent_places_the_order_and_keeps_time_and_name(chat, text, calls, note):
+    await chat.recap()
+
+    reply = await chat.say(text, asks(*calls), says("🙏"))
+
+    placed = await order(chat.desk)
+    assert (placed["status"], placed["note"], placed["total"]) == ("confirmed", note, 50_000)
+    assert all(part in reply for part in (placed["number"], note, "https://pay.test/"))
+    assert "🧾" not in reply
+
+
+async def test_natural_consent_needs_the_recap_to_be_the_last_question(chat):
+    await chat.recap()
+    await chat.say("ada donat?", says("Ada. Mau saya tambahkan?"))
+    await chat.say("oke, saya ambil jam 4", consent("oke"), says("Baik"))
+    assert await chat.status() == "draft"
+
+    await chat.say("buka sampai kapan?", says("Sampai malam, Kak."))
+    await chat.say("oke, saya ambil jam 4", consent("oke"), says("Baik"))
+    assert await chat.status() == "confirmed"
+
+
+async def test_a_model_cannot_make_consent_of_other_words(chat):
+    await chat.recap()
+    for text, quote, reason in [
+        ("lihat foto", "ambil di toko", None),
+        ("makasih", "makasih", None),
+        ("oke, tanya suami dulu", "oke", "postponement"),
+        ("ok but it's expensive", "ok", "doubt"),
+        ("oke, sama croissantnya", "oke", "change"),
+        ("ya, antar ke kantor", "ya", "change"),
+    ]:
+        await chat.say(text, consent(quote), asks(QUOTE), says("[[order]]"))
+        refusal = results(chat.model.calls[-1])[0]["error"]
+        assert (refusal["code"], refusal.get("reason")) == ("not_agreed", reason)
+    assert await chat.status() == "draft"
+
+
+async def test_consent_does_not_cover_what_the_model_adds(chat):
+    await chat.recap()
+    reply = await chat.say("oke, jam 4 ya", asks(ADD, QUOTE, CONFIRM, CONFIRM), says("Baik"))
+    assert await chat.status() == "draft"
+    assert "× 4" in reply
+
+
+@pytest.mark.parametrize("is_placed", [False, True])
+async def test_cancelling_needs_a_request_or_a_yes_to_that_question(chat, is_placed):
+    await (chat.place() if is_placed else chat.recap())
+    for text, reply in [
+        ("aduh salah pesan", "Mau saya sambungkan ke tim kami?"),
+        ("iya", "Mau saya batalkan pesanannya, Kak?"),
+        ("jangan", "Baik."),
+        ("kalau batal gimana?", "Mau saya batalkan pesanannya, Kak?"),
+    ]:
+        await chat.say(text, asks(CANCEL), says(reply))
+        assert chat.error["code"] == "not_called_off"
+
+    await chat.say("iya tolong", asks(CONFIRM, CANCEL), says("Baik"))
+
+    assert await chat.status() == "cancelled"
+    assert await chat.desk.db.fetchval("SELECT sum(reserved) FROM variants") == 0
