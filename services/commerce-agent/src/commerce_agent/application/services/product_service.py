@@ -158,10 +158,14 @@ class ProductService:
         price: Money | None = None,
         on_hand: int | None = None,
         attributes: Mapping[str, str] | None = None,
+        attribute_changes: Mapping[str, str | None] | None = None,
         active: bool | None = None,
         expected_version: int | None = None,
     ) -> Product:
         """Change what is given of a variant, all or nothing; ``None`` leaves a field as it is.
+
+        ``attributes`` replaces all attributes. ``attribute_changes`` sets those that it names, and
+        removes those whose value is ``None``.
 
         Raises:
             ProductNotFound, VariantNotFound, ChangedMeanwhile, StockBelowReserved,
@@ -170,6 +174,9 @@ class ProductService:
         async with self.uow(tenant_id) as uow:
             product = await _seen(uow, product_id, expected_version)
             at = self.now()
+            if attribute_changes:
+                merged = {**product.variant(variant_id).attributes, **attribute_changes}
+                attributes = {key: value for key, value in merged.items() if value is not None}
             product.change_variant(
                 variant_id, name=name, attributes=attributes, active=active, at=at
             )

@@ -1,6 +1,8 @@
 """Opening shops and changing what they say of themselves."""
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Any
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.tenant import ShopProfile, Tenant
@@ -69,9 +71,12 @@ class TenantService:
         language: str | None = None,
         profile: ShopProfile | None = None,
         llm_config_name: str | None = None,
+        profile_changes: Mapping[str, Any] | None = None,
         expected_version: int | None = None,
     ) -> Tenant:
         """Change what is given; ``None`` leaves a field as it is.
+
+        ``profile`` replaces the whole profile, ``profile_changes`` only the fields that it names.
 
         Raises:
             ChangedMeanwhile: the caller has not seen the latest version.
@@ -80,6 +85,8 @@ class TenantService:
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             expect_version(tenant.version, expected_version)
+            if profile_changes:
+                profile = replace(profile or tenant.profile, **profile_changes)
             tenant.update(
                 at=self.now(),
                 name=name,

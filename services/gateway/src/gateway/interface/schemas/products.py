@@ -61,13 +61,24 @@ class ProductUpdate(RequestBody):
     active: bool | None = None
 
 
+class PriceUpdate(RequestBody):
+    """A new amount; the currency may be left out."""
+
+    amount: int = Field(strict=True, ge=0, le=10**12)
+    currency: str | None = Field(default=None, pattern=r"^[A-Z]{3}$", examples=["IDR"])
+
+
 class VariantUpdate(RequestBody):
     """Fields that are left out stay as they are. ``on_hand`` counts reserved ones too."""
 
     name: str | None = Field(default=None, max_length=100)
-    price: MoneyAmount | None = None
+    price: PriceUpdate | None = None
     on_hand: OnHand | None = None
-    attributes: dict[str, str] | None = Field(default=None, max_length=20)
+    attributes: dict[str, str | None] | None = Field(
+        default=None,
+        max_length=20,
+        description="Those left out stay. Null as a value removes one, `{}` removes all.",
+    )
     active: bool | None = None
 
 

@@ -1,6 +1,6 @@
 """Shops over HTTP."""
 
-from typing import Annotated
+from typing import Annotated, Any
 
 from pydantic import Field
 
@@ -34,6 +34,21 @@ class ProfileBody(RequestBody):
         )
 
 
+class ProfileUpdate(RequestBody):
+    """Fields that are left out stay as they are; null or an empty value clears one."""
+
+    about: Paragraph | None = None
+    address: Line | None = None
+    hours: Line | None = None
+    persona: Paragraph | None = None
+    policies: list[Line] | None = Field(default=None, max_length=30)
+    links: list[Line] | None = Field(default=None, max_length=20)
+
+    def changes(self) -> dict[str, Any]:
+        empty = ShopProfile()
+        return {name: value or getattr(empty, name) for name, value in super().changes().items()}
+
+
 class TenantCreate(RequestBody):
     slug: str = Field(max_length=63, examples=["kopi-senja"])
     name: Line
@@ -50,7 +65,7 @@ class TenantUpdate(RequestBody):
     name: Line | None = None
     timezone: str | None = Field(default=None, max_length=64)
     language: str | None = Field(default=None, max_length=2)
-    profile: ProfileBody | None = None
+    profile: ProfileUpdate | None = None
     llm_config_name: str | None = Field(default=None, max_length=100)
 
 

@@ -31,6 +31,7 @@ from gateway.interface.schemas.products import (
     VariantUpdate,
 )
 from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
 
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/products", tags=["products"], route_class=ApiRoute
@@ -160,7 +161,10 @@ async def update_variant(
     """Set a variant's price, stock on hand, name, attributes, or whether it is sold."""
     changes = body.changes()
     if body.price is not None:
-        changes["price"] = body.price.money()
+        current = (await products.get(tenant, product_id)).variant(variant_id).price
+        changes["price"] = Money(body.price.amount, body.price.currency or current.currency)
+    if body.attributes:
+        changes["attribute_changes"] = changes.pop("attributes")
     product = await products.update_variant(
         tenant, product_id, variant_id, **changes, expected_version=expected
     )

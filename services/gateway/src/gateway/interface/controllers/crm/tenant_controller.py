@@ -63,8 +63,8 @@ async def update_tenant(
 ) -> Tenant:
     """Change what the shop says of itself. The currency stays: prices are written in it."""
     changes = body.changes()
-    if body.profile is not None:
-        changes["profile"] = body.profile.profile()
+    if profile := changes.pop("profile", None):
+        changes["profile_changes"] = profile.changes()
     updated = await tenants.update(tenant, **changes, expected_version=expected)
     tagged(response, updated.version)
     return updated
