@@ -446,8 +446,8 @@ def a_png(width: int, height: int, data: bytes = b"") -> bytes:
 
 
 PICTURES: dict[str, tuple[bytes, str]] = {
-    "pixel bomb": (a_png(60_000, 60_000, zlib.compress(b"\0" * 1_000_000, 9)), "image/png"),
-    "GIF and script": (b"GIF89a=1;alert(document.domain)//" + b"\0" * 20, "image/gif"),
+    "PNG": (a_png(500, 500, zlib.compress(b"\0" * 1_000_000, 9)), "image/png"),
+    "GIF and script": (b"GIF89a\n\n\n\n=1;alert(document.domain)//" + b"\0" * 20, "image/gif"),
     "JPEG and page": (b"\xff\xd8\xff\xe0<html><script>alert(1)</script>", "image/jpeg"),
     "WebP and archive": (b"RIFF\0\0\0\0WEBPPK\x03\x04" + b"\0" * 50, "image/webp"),
     "JPEG with a place in it": (
@@ -456,6 +456,7 @@ PICTURES: dict[str, tuple[bytes, str]] = {
     ),
 }
 NO_PICTURES = {
+    "pixel bomb": a_png(60_000, 60_000),
     "SVG": b"<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/>",
     "page": b"<!doctype html><script>alert(1)</script>",
     "archive": b"PK\x03\x04" + b"\0" * 100,

@@ -1,5 +1,7 @@
 """Pictures of products: taken in by what they are, shown as nothing else."""
 
+import base64
+import struct
 from collections.abc import AsyncIterator
 
 import httpx2
@@ -7,6 +9,7 @@ import pytest
 import pytest_asyncio
 
 from tests.integration.gateway.conftest import Shop, a_key, is_problem, running, settings_for
+from tests.integration.gateway.everything import a_full_shop
 from tests.support.postgres import TestDatabase
 
 JPEG = b"\xff\xd8\xff\xe0 a photo"
@@ -94,3 +97,21 @@ async def test_without_a_folder_there_is_no_place(gateway_db: TestDatabase, shop
             f"{await a_product(bare, shop, key)}/images", content=JPEG, headers=key
         )
         is_problem(answer, 503, "no_media_folder")
+
+
+async def test_a_pixel_bomb_is_refused_on_every_upload_path(http, gateway_db):
+    shop, ids = await a_full_shop(gateway_db)
+    key = await a_key(gateway_db, shop)
+    bomb = b"\x89PNG\r\n\x1a\n" + struct.pack(">I4sII", 13, b"IHDR", 60_000, 60_000)
+    encoded = {"data": base64.b64encode(bomb).decode()}
+    chat = f"/v1/crm/tenants/{shop.slug}/conversations/{ids['conversation_id']}/messages"
+    phone = f"/simulator/api/tenants/{shop.slug}/customers/6281234567890@c.us/messages"
+    await http.post(phone.rsplit("/", 2)[0], json={"phone": "6281234567890"})
+    for url, body, code in (
+        (f"{await a_product(http, shop, key)}/images", {"content": bomb}, "bad_picture"),
+        (chat, {"json": {"file": encoded}}, "bad_file"),
+        (phone, {"json": {"image": encoded}}, "bad_picture"),
+        (phone, {"json": {"file": encoded}}, "bad_file"),
+    ):
+        refused = is_problem(await http.post(url, headers=key, **body), 422, code)
+        assert "60000 x 60000" in refused["detail"]

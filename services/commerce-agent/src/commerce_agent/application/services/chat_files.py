@@ -13,6 +13,7 @@ from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.kernel.errors import Invalid, Unavailable
 from shared.kernel.ids import TenantId
+from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore, NoMediaFolder
 from shared.media.kinds import file_type, kind_of, private_path
 from shared.messaging.port import Claim
@@ -43,6 +44,8 @@ async def keep_file(
     mimetype = file_type(data) if len(data) <= LARGEST else None
     if mimetype is None:
         raise BadFile
+    if reason := oversize_reason(data):
+        raise BadFile(reason)
     path = private_path(tenant_id, file_id, mimetype)
     await store.put(path, data)
     kept = {"type": kind_of(mimetype), "path": path, "mimetype": mimetype, "size": len(data)}

@@ -8,6 +8,7 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId
 from shared.kernel.errors import Invalid, NotFound
 from shared.kernel.ids import TenantId
+from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore
 from shared.media.kinds import ending_of, is_private, picture_type
 
@@ -54,6 +55,8 @@ class ProductPictures:
         mimetype = picture_type(data)
         if mimetype not in PICTURE_TYPES or len(data) > PICTURE_BYTES:
             raise BadPicture
+        if reason := oversize_reason(data):
+            raise BadPicture(reason)
         path = f"{tenant_id}/{hashlib.sha256(data).hexdigest()[:40]}.{ending_of(mimetype)}"
         await self.store.put(path, data)
         return await self.products.add_image(tenant_id, product_id, path)

@@ -19,6 +19,7 @@ from gateway.application.ports.simulated_phone import (
 from gateway.application.waha_shapes import Attached, Said
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Invalid, NotFound
+from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore
 from shared.media.kinds import file_type, kind_of, picture_type
 from shared.waha.addresses import ChatAddress, of_phone, phone_of
@@ -252,11 +253,13 @@ def _decoded(sent: Photo | File) -> bytes:
         raise _refusal(sent) from error
     if not decoded or len(decoded) > (FILE_BYTES if isinstance(sent, File) else PICTURE_BYTES):
         raise _refusal(sent)
+    if reason := oversize_reason(decoded):
+        raise _refusal(sent, reason)
     return decoded
 
 
-def _refusal(sent: Photo | File) -> Invalid:
-    return BadFile() if isinstance(sent, File) else BadPicture()
+def _refusal(sent: Photo | File, detail: str = "") -> Invalid:
+    return BadFile(detail) if isinstance(sent, File) else BadPicture(detail)
 
 
 _GIVEN_NAMES = (
