@@ -5,6 +5,7 @@ Only `main`, `worker` and `bootstrap` modules read them; everything else is give
 """
 
 from datetime import timedelta
+from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
 from pathlib import Path
 from typing import Annotated, Any, Literal
 from urllib.parse import urlsplit
@@ -33,6 +34,21 @@ def _comma_separated(value: Any) -> Any:
     if isinstance(value, str):
         return tuple(part.strip() for part in value.split(",") if part.strip())
     return value
+
+
+def _networks(value: Any) -> Any:
+    return tuple(ip_network(each, strict=False) for each in _comma_separated(value))
+
+
+def is_public_url(url: str | None) -> bool:
+    """Check whether a URL names something other than this machine's loopback interface."""
+    if url is None or not url.strip():
+        return False
+    try:
+        host = urlsplit(url.strip()).hostname or ""
+        return host != "localhost" and not ip_address(host).is_loopback
+    except ValueError:
+        return True
 
 
 def _blank_is_unset(value: Any) -> Any:
@@ -177,6 +193,10 @@ class HttpSettings(Group):
     http_port: int = Field(default=8000, ge=0, le=65535)
     public_base_url: Text = None
     """How the outside reaches the gateway; webhook addresses are made from it."""
+    trusted_proxies: Annotated[
+        tuple[IPv4Network | IPv6Network, ...], NoDecode, BeforeValidator(_networks)
+    ] = ()
+    """Addresses or networks of the proxies whose ``X-Forwarded-For`` names the client."""
     simulator_enabled: bool = False
     """Customers can be played, and a shop without a payment account gets one in the sandbox."""
     demo_enabled: bool = False
@@ -184,6 +204,11 @@ class HttpSettings(Group):
     media_dir: Annotated[Path | None, BeforeValidator(_blank_is_unset)] = None
     """Folder of product pictures and files of chats, shared by all services that show, fetch and
     send them; unset takes none in."""
+
+    @property
+    def is_public(self) -> bool:
+        """True if others reach the gateway; a request from loopback may then be a proxy's."""
+        return is_public_url(self.public_base_url)
 
     @property
     def base_url(self) -> str:

@@ -1,7 +1,9 @@
 """Which addresses may be reached where tenants choose them."""
 
+import socket
 from collections.abc import Iterable, Sequence
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
+from urllib.parse import urlsplit
 
 from shared.kernel.errors import Forbidden
 
@@ -37,6 +39,31 @@ class AllowedHosts:
             raise AddressRefused(
                 f"{host}:{port} is not a public address, nor listed in OUTBOUND_ALLOW_HOSTS"
             )
+
+    def refusal(self, url: str) -> str | None:
+        """Explain why a URL will never be called, where that is clear without resolving it."""
+        try:
+            parts = urlsplit(url)
+            host, port = parts.hostname, parts.port or (80 if parts.scheme == "http" else 443)
+            if host and parts.scheme in ("http", "https"):
+                self.check(host, port, _literal_addresses(host))
+                self.check_scheme(parts.scheme, host, port)
+        except AddressRefused as error:
+            return error.detail
+        except ValueError:  # a malformed URL is the caller's to report
+            return None
+        return None
+
+
+def _literal_addresses(host: str) -> list[str]:
+    """Return the IP address that a host spells out, also as ``127.1`` or ``2130706433``."""
+    name = host.rstrip(".")
+    if name.rpartition(".")[2] == "localhost":
+        return ["127.0.0.1"]
+    try:
+        return [name if ":" in name else socket.inet_ntoa(socket.inet_aton(name))]
+    except OSError:
+        return []
 
 
 def is_public(address: str) -> bool:

@@ -1,6 +1,7 @@
 """Commands on the database that the environment names, as operators of the distributed profile."""
 
 import asyncio
+import json
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from shared.persistence.database import Database
 from shared.security.crypto import new_secret_key
+from tests.support import rows
 from tests.support.postgres import PostgresForTests, TestDatabase
 from tests.support.redis import RedisForTests
 from tests.support.up import ai_platform
@@ -147,3 +149,28 @@ async def test_the_doctor_refuses_a_role_above_row_security(
     code, out, _ = await _run("doctor", "--port", "0", "--data-dir", str(tmp_path), env=env)
     assert code == 1
     assert "failed  Database: DATABASE_URL connects as platform_owner" in out
+
+
+async def test_keys_are_listed_and_revoked(test_database: TestDatabase, tmp_path: Path) -> None:
+    await rows.a_tenant(test_database)
+    slug = await test_database.fetchval("SELECT slug FROM tenants")
+
+    async def keys(*arguments: str, code: int = 0) -> str:
+        env = _environment(test_database)
+        result = await _run("keys", *arguments, "--data-dir", str(tmp_path), env=env)
+        assert result[0] == code, result
+        return result[1].strip()
+
+    operator = await keys("create", "--platform", "--name", "root")
+    till = await keys("create", "--tenant", slug, "--name", "till", "--scope", "*")
+    await keys("revoke", operator, "--tenant", slug, code=1)
+    await keys("revoke", till.split("_")[1])
+
+    listed = json.loads(await keys("list", "--json"))
+    assert [(key["name"], key["tenant"], key["active"]) for key in listed] == [
+        ("root", None, True),
+        ("till", slug, False),
+    ]
+    await keys("revoke", operator)
+    _, line = (await keys("list", "--platform")).splitlines()
+    assert line.split()[:3] == [operator.split("_")[1], "(platform)", "revoked"]

@@ -3,16 +3,21 @@
 from collections.abc import Sequence
 from pathlib import Path
 
+import pytest
 from pydantic import SecretStr
 
-from ai_platform.demo.opening import open_shop
+from ai_platform.demo.opening import close_demo_login, open_shop
 from ai_platform.demo.shop import kopi_braga
 from ai_platform.embedded import credentials
 from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.data_dir import DataDir
+from gateway.application.passwords import Passwords
 from gateway.application.services.authentication import Authentication
+from gateway.application.services.staff_login import StaffLogin
 from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.staff import WrongLogin
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
+from gateway.infrastructure.persistence.staff import SqlSessions
 from shared.kernel.errors import Unauthorized
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, new_secret_key
@@ -112,3 +117,19 @@ async def test_a_new_database_gets_a_new_shop(
     made = await _open(database, tmp_path)
     assert made.tenant_id != stale.tenant_id
     assert await _is_in_force(database, made.api_key)
+
+
+async def test_closing_the_demo_login_ends_its_key_password_and_sessions(database, tmp_path):
+    demo = await _open(database, tmp_path)
+    login = StaffLogin(SqlSessions(database), Passwords(), PEPPER)
+    token = (await login.sign_in(demo.email, demo.password)).token
+
+    assert await close_demo_login(DataDir(tmp_path), database)
+    assert not await close_demo_login(DataDir(tmp_path), database)
+
+    assert not await _is_in_force(database, demo.api_key)
+    assert await login.session(token) is None
+    with pytest.raises(WrongLogin):
+        await login.sign_in(demo.email, demo.password)
+    local_again = await _open(database, tmp_path)
+    await login.sign_in(local_again.email, local_again.password)

@@ -28,6 +28,7 @@ from tests.support.postgres import PostgresForTests, TestDatabase
 MASTER_KEY = SecretStr(base64.b64encode(os.urandom(32)).decode())
 PEPPER = SecretStr(base64.b64encode(os.urandom(32)).decode())
 KEYS = KeyRing(MASTER_KEY)
+NO_PASSWORD = "$argon2id$v=19$m=8,t=1,p=1$c2FsdHNhbHQ$aGFzaGhhc2g"
 
 
 def settings_for(database: TestDatabase, **http: object) -> PlatformSettings:
@@ -194,7 +195,10 @@ async def a_member(
     member = new_id()
     email = f"{member}@example.com"
     await database.execute(
-        "INSERT INTO users (id, email, password_hash) VALUES ($1, $2, 'x')", member, email
+        "INSERT INTO users (id, email, password_hash) VALUES ($1, $2, $3)",
+        member,
+        email,
+        NO_PASSWORD,
     )
     await database.execute(
         "INSERT INTO memberships (tenant_id, id, name, email, role, team, sees)"

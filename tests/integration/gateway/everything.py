@@ -54,6 +54,7 @@ BODIES: dict[str, Any] = {
     "/webhook-endpoints": {"url": "https://example.com"},
     "/replay": {"since": "2026-01-01T00:00:00Z"},
     "/sessions": {"email": "x@example.com", "password": "X"},
+    "/password": {"current_password": "X", "new_password": "0123456789"},
     "/comments": {"text": "X"},
     "/ticket-templates/{template_id}": {"name": "X", "subject": "X"},
 }
@@ -81,7 +82,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         for name in (
             *("product", "variant", "customer", "conversation", "send", "letter", "turn"),
             *("job", "batch", "delivery", "order", "board", "ticket", "template"),
-            *("label", "reply", "account", "member", "endpoint"),
+            *("label", "reply", "account", "member", "endpoint", "key"),
         )
     }
     await gateway_db.execute(
@@ -222,7 +223,13 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         " VALUES (gen_random_uuid(), $1, 'rahasia', 'main', 'rahasia')",
         shop.id,
     )
+    await gateway_db.execute(
+        "INSERT INTO api_keys (id, tenant_id, name, prefix, digest, scopes)"
+        " VALUES ($2, $1, 'rahasia', $3, '', '{*}')",
+        *(shop.id, ids["key"], ids["key"][-12:]),
+    )
     return shop, {
+        "key_id": ids["key"],
         "job_id": ids["job"],
         "batch_id": ids["batch"],
         "delivery_id": ids["delivery"],

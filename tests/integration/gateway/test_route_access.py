@@ -25,7 +25,6 @@ PUBLIC_ROUTES = {
     "GET /favicon.svg",
     "GET /health",
     "GET /ready",
-    "GET /metrics",
     "GET /media/{path:path}",
     "GET /pay/{code}",
     "POST /pay/{code}",

@@ -14,8 +14,8 @@ from shared.jobs import NEWS
 from shared.kernel.ids import new_id
 from shared.messaging.port import Postpone, Queue
 from shared.persistence.unit_of_work import Transaction
-from tests.integration.gateway.conftest import a_key, is_problem
-from tests.integration.gateway.jobs.test_callbacks import Office, open_office
+from tests.integration.gateway.conftest import a_key, is_problem, running
+from tests.integration.gateway.jobs.test_callbacks import Office, open_office, platform
 from tests.support.auditor import Auditor
 from tests.support.postgres import TestDatabase
 from tests.support.receiver import Reply, verified
@@ -225,7 +225,16 @@ async def test_what_would_never_be_told_is_refused(
 async def test_an_address_that_is_not_public_is_never_called(test_database: TestDatabase) -> None:
     async with open_office(test_database) as office:
         office.key = await a_key(test_database, office.shop)
-        endpoint = await an_endpoint(office)
+        body = {"url": office.receiver.url}
+        assert "OUTBOUND_ALLOW_HOSTS" in (await office.post(ENDPOINTS, 422, **body))["detail"]
+
+        # accepted while the operator still allowed the host
+        async with running(platform(test_database, "127.0.0.1")) as earlier:
+            endpoint = (await earlier.post(ENDPOINTS, json=body, headers=office.key)).json()
+        changed = await office.http.patch(
+            f"{ENDPOINTS}/{endpoint['id']}", json=body, headers=office.key
+        )
+        is_problem(changed, 422, "bad_webhook_url")
         await office.post(f"{ENDPOINTS}/{endpoint['id']}/ping", 202)
         await tell(office)
         (delivery,) = (await office.get(f"{ENDPOINTS}/{endpoint['id']}/deliveries"))["data"]

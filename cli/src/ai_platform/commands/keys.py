@@ -1,11 +1,23 @@
 """``ai-platform keys``."""
 
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import asdict
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.errors import CommandFailed
+
+if TYPE_CHECKING:
+    from gateway.application.ports.api_keys import KeyRow
+    from gateway.application.services.api_key_service import ApiKeyService
+    from shared.kernel.ids import TenantId
+
+TenantFilter = Annotated[str | None, typer.Option(help="Only keys of this tenant (slug or id).")]
+PlatformFilter = Annotated[bool, typer.Option("--platform", help="Only operators' keys.")]
 
 _keys = typer.Typer(no_args_is_help=True, help="API keys.")
 
@@ -36,14 +48,90 @@ def create(
     typer.echo(run(_create(tenant, name, scope or ["platform"], data_dir)))
 
 
+@_keys.command("list")
+def list_keys(
+    tenant: TenantFilter = None,
+    platform: PlatformFilter = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON for programs.")] = False,
+    data_dir: DataDirOption = None,
+) -> None:
+    """List keys, including revoked ones. Their secrets are not stored."""
+    import orjson
+
+    found = run(_list(tenant, platform, data_dir))
+    if as_json:
+        rows = [asdict(key) | {"tenant": slug} for slug, key in found]
+        typer.echo(orjson.dumps(rows, default=str).decode())
+        return
+    typer.echo(f"{'PREFIX':12}  {'TENANT':20}  {'STATE':7}  {'LAST USED':10}  {'NAME':20}  SCOPES")
+    for slug, key in found:
+        state = "active" if key.active else "revoked" if key.revoked_at else "expired"
+        used = str(key.last_used_at.date()) if key.last_used_at else "never"
+        typer.echo(
+            f"{key.prefix}  {slug or '(platform)':20}  {state:7}  {used:10}  {key.name:20}  "
+            + ",".join(key.scopes)
+        )
+
+
+@_keys.command("revoke")
+def revoke(
+    key: Annotated[str, typer.Argument(help="The key's prefix or id, or the key itself.")],
+    tenant: TenantFilter = None,
+    platform: PlatformFilter = False,
+    data_dir: DataDirOption = None,
+) -> None:
+    """Revoke a key. It and its open streams stop working within ten seconds."""
+    typer.echo(run(_revoke(key, tenant, platform, data_dir)))
+
+
 async def _create(tenant: str | None, name: str, scopes: list[str], data_dir: Path | None) -> str:
+    async with _open(tenant, tenant is None, data_dir) as (keys, owners):
+        (tenant_id,) = owners
+        return await keys.create(tenant_id, name, scopes)
+
+
+async def _list(
+    tenant: str | None, platform: bool, data_dir: Path | None
+) -> "list[tuple[str | None, KeyRow]]":
+    async with _open(tenant, platform, data_dir) as (keys, owners):
+        return [(slug, key) for owner, slug in owners.items() for key in await keys.list(owner)]
+
+
+async def _revoke(given: str, tenant: str | None, platform: bool, data_dir: Path | None) -> str:
+    wanted = given.strip().removeprefix("aip_").partition("_")[0]
+    async with _open(tenant, platform, data_dir) as (keys, owners):
+        for owner in owners:
+            for key in await keys.list(owner):
+                if wanted in (key.prefix, str(key.id)):
+                    if key.revoked_at is None:
+                        await keys.revoke(owner, key.prefix)
+                    return f"Key {key.prefix} ({key.name}) is revoked"
+    raise CommandFailed("There is no such key; see: ai-platform keys list")
+
+
+@asynccontextmanager
+async def _open(
+    tenant: str | None, platform: bool, data_dir: Path | None
+) -> "AsyncIterator[tuple[ApiKeyService, dict[TenantId | None, str | None]]]":
+    """Yield the service and the selected tenants' slugs by id; ``None`` stands for operators."""
     from ai_platform.targets import find_target
     from commerce_agent.infrastructure.persistence.tenant_queries import SqlTenantQueries
     from gateway.application.services.api_key_service import ApiKeyService
     from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 
+    if platform and tenant is not None:
+        raise typer.BadParameter("give --tenant or --platform, not both")
     target = find_target(data_dir)
     async with target.open() as database:
-        keys = ApiKeyService(SqlApiKeyStore(database), target.api_key_pepper())
-        tenant_id = (await SqlTenantQueries(database).named(tenant)).id if tenant else None
-        return await keys.create(tenant_id, name, scopes)
+        tenants = SqlTenantQueries(database)
+        owners: dict[TenantId | None, str | None] = {None: None}
+        if tenant is not None:
+            named = await tenants.named(tenant)
+            owners = {named.id: named.slug}
+        elif not platform:
+            page = await tenants.list()
+            owners |= {row.id: row.slug for row in page.data}
+            while page.next_cursor is not None:
+                page = await tenants.list(cursor=page.next_cursor)
+                owners |= {row.id: row.slug for row in page.data}
+        yield ApiKeyService(SqlApiKeyStore(database), target.api_key_pepper()), owners

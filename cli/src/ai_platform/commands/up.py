@@ -1,5 +1,6 @@
 """``ai-platform up``: everything in one command."""
 
+import os
 import sys
 from typing import Annotated
 
@@ -48,6 +49,7 @@ def up(
         port=free_port(host, port),
         demo=not no_demo,
         verbose=verbose,
+        public_base_url=os.environ.get("PUBLIC_BASE_URL"),
     )
     screen = Screen()
     if env_file := load_env_file():

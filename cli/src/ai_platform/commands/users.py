@@ -48,12 +48,16 @@ def show(tenant: TenantOption, data_dir: DataDirOption = None) -> None:
 
 @_users.command("set-password")
 def set_password(
-    email: Annotated[str, typer.Argument(help="Whose password.")], data_dir: DataDirOption = None
+    email: Annotated[str, typer.Argument(help="Whose password.")],
+    tenant: Annotated[
+        str | None, typer.Option(help="Slug or id of one shop; by default all of their shops.")
+    ] = None,
+    data_dir: DataDirOption = None,
 ) -> None:
     """Give somebody a new password; wherever they are signed in, they are not any more."""
     password = _new_password()
-    run(_set_password(email, password, data_dir))
-    typer.echo(f"{email} has a new password")
+    shops = run(_set_password(email, password, tenant, data_dir))
+    typer.echo(f"{email} has a new password" + (f" in {shops} shops" if shops > 1 else ""))
 
 
 def _new_password() -> str:
@@ -80,15 +84,21 @@ async def _list(tenant: str, data_dir: Path | None) -> list[str]:
     return [
         f"{member.role.value:6} {member.email:32} {member.name}"
         + ("" if member.active else " (left)")
+        + ("" if member.has_password else " (needs a password)")
         for member in members
     ]
 
 
-async def _set_password(email: str, password: str, data_dir: Path | None) -> None:
+async def _set_password(
+    email: str, password: str, tenant: str | None, data_dir: Path | None
+) -> int:
     from ai_platform.targets import find_target
 
+    if tenant is not None:
+        async with _staff(tenant, data_dir) as (staff, tenant_id):
+            return await staff.set_password(email, password, tenant_id)
     async with find_target(data_dir).open() as database:
-        await _service(database).set_password(email, password)
+        return await _service(database).set_password(email, password)
 
 
 @asynccontextmanager

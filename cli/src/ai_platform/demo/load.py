@@ -167,7 +167,7 @@ class DemoLoader:
             return known
         password = secrets.token_urlsafe(9)
         if is_there:
-            await self.staff.set_password(email, password)
+            await self.staff.set_password(email, password, tenant_id)
         elif login:
             await self.staff.add(
                 tenant_id, email=email, name="Demo", password=password, role=Role.OWNER

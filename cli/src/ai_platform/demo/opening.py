@@ -1,5 +1,9 @@
 """The demo shop of one installation: laying it out when it is missing, knowing how to enter it."""
 
+import secrets
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from uuid import UUID
 
@@ -10,10 +14,12 @@ from ai_platform.demo.shop import kopi_braga
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.data_dir import DataDir
+from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
+from shared.security import api_keys
 from shared.security.crypto import KeyRing
 
 
@@ -37,6 +43,29 @@ async def open_shop(
     demo = await loader.load(kopi_braga(), known=known, login=login)
     stored.save_demo(data_dir, demo)
     return demo
+
+
+async def close_demo_login(data_dir: DataDir, database: Database) -> bool:
+    """Invalidate the demo key and password of an earlier start; return whether there were any."""
+    demo = stored.load_demo(data_dir)
+    if demo is None or (demo.api_key is None and demo.password is None):
+        return False
+    # most starts do without the time that these imports take
+    from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+    from gateway.application.passwords import Passwords
+    from gateway.application.services.staff_service import StaffService
+    from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
+    from gateway.infrastructure.persistence.staff import SqlAccounts
+
+    tenant_id = TenantId(UUID(demo.tenant_id))
+    staff = StaffService(partial(SqlUnitOfWork, database), SqlAccounts(database), Passwords())
+    with suppress(NotFound):  # revoked by hand, or the database is new
+        await SqlApiKeyStore(database).revoke(tenant_id, api_keys.split(demo.api_key or "") or "")
+    if demo.email:
+        with suppress(NotFound):
+            await staff.set_password(demo.email, secrets.token_urlsafe(32), tenant_id)
+    stored.save_demo(data_dir, replace(demo, api_key=None, password=None))
+    return True
 
 
 async def _is_complete(

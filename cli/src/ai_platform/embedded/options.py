@@ -6,6 +6,7 @@ from ipaddress import ip_address
 
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.errors import CommandFailed
+from shared.config.settings import is_public_url
 
 _WILDCARDS = {"0.0.0.0": "127.0.0.1", "::": "::1", "": "127.0.0.1"}  # noqa: S104
 
@@ -19,10 +20,13 @@ class UpOptions:
     port: int = 8000
     demo: bool = True
     verbose: bool = False
+    public_base_url: str | None = None
 
     @property
     def is_private(self) -> bool:
         """Whether only this machine reaches the server. If not there is no demo login."""
+        if is_public_url(self.public_base_url):
+            return False
         if self.host == "localhost":
             return True
         try:

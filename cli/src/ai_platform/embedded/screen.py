@@ -79,9 +79,8 @@ def _without_login(options: UpOptions) -> str:
         f"{_own_command()} keys create --tenant SLUG --name NAME --data-dir {options.data_dir.path}"
     )
     if options.demo and not options.is_private:
-        return (
-            f"Others can reach {options.host}, so there is no demo login; make a key with: {create}"
-        )
+        address = options.public_base_url or options.host
+        return f"Others can reach {address}, so there is no demo login; make a key with: {create}"
     return f"Make an API key with: {create}"
 
 

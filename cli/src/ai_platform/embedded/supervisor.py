@@ -19,7 +19,7 @@ from typing import Any
 
 from pydantic import SecretStr
 
-from ai_platform.demo.opening import open_shop
+from ai_platform.demo.opening import close_demo_login, open_shop
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import Credentials, DemoCredentials
 from ai_platform.embedded.data_dir import RunningServer, runtime_dir
@@ -85,6 +85,8 @@ class Supervisor:
             credentials = stored.load_or_generate(self._options.data_dir)
             addresses = await self._start_servers()
             environment = self._environment(addresses, credentials)
+            if not self._options.is_private:
+                await self._close_demo_login(environment)
             await self._start_services(environment)
             demo = await self._open_shop(environment)
             await self._until_ready()
@@ -134,6 +136,15 @@ class Supervisor:
             await part.start()
             self._watch(part)
             self._spawn(self._follow(tail))
+
+    async def _close_demo_login(self, environment: Mapping[str, str]) -> None:
+        """Runs before the gateway listens, and with --no-demo too."""
+        url = SecretStr(environment["DATABASE_URL"])
+        async with open_database(DatabaseSettings(database_url=url)) as database:
+            if await close_demo_login(self._options.data_dir, database):
+                self._screen.note(
+                    "Others can reach this server: the demo key and password no longer work"
+                )
 
     async def _open_shop(self, environment: Mapping[str, str]) -> DemoCredentials | None:
         if not self._options.demo:

@@ -77,6 +77,7 @@ from gateway.application.passwords import Passwords
 from gateway.application.ports.idempotency import IdempotencyStore
 from gateway.application.ports.llm_work import OpenLLMWork
 from gateway.application.services.agent_configs import AgentConfigs
+from gateway.application.services.api_key_service import ApiKeyService
 from gateway.application.services.authentication import Authentication
 from gateway.application.services.chat_files import FilesOfMessages
 from gateway.application.services.dead_letter_service import DeadLetterService
@@ -130,6 +131,7 @@ from shared.media.folder import MediaFolder, MediaStore
 from shared.messaging.waker import open_waker
 from shared.observability.heartbeat import is_alive
 from shared.persistence.database import Database, connection, open_database
+from shared.security.addresses import AllowedHosts
 from shared.security.crypto import KeyRing
 from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
@@ -170,6 +172,7 @@ class Container:
     webhook_access: WebhookAccess
     payment_webhook_access: PaymentWebhookAccess
     authentication: Authentication
+    api_keys: ApiKeyService
     login: StaffLogin
     staff: StaffService
     idempotency: IdempotencyStore
@@ -209,6 +212,7 @@ class Container:
     webhook_deliveries: WebhookDeliveries
     webhook_endpoints: WebhookEndpoints
     webhook_secrets: WebhookSecrets
+    callback_hosts: AllowedHosts
     open_models: OpenLLMWork
     llm_configs: LLMConfigs
     prompt_templates: PromptTemplates
@@ -286,6 +290,7 @@ def _assemble(
         ttl=settings.cache.redis_job_ttl,
         default_max_retries=settings.llm.job_default_max_retries,
     )
+    callback_hosts = AllowedHosts(settings.security.outbound_allow_hosts)
     checks = PaymentChecks(uow, gateways)
     looks = JobLooks(open_jobs, partial(JobCache, cache, ttl=settings.cache.redis_job_ttl))
     return Container(
@@ -298,6 +303,7 @@ def _assemble(
             StoredPaymentEndpoints(partial(SqlUnitOfWork, endpoints), keys, gateways.providers)
         ),
         authentication=Authentication(key_store, pepper, staff=login),
+        api_keys=ApiKeyService(key_store, pepper),
         login=login,
         staff=StaffService(uow, SqlAccounts(database), passwords),
         idempotency=SqlIdempotencyStore(database, ciphers),
@@ -335,6 +341,7 @@ def _assemble(
             open_jobs,
             JobNames(partial(names_of, database)),
             partial(accept_freely, database),
+            callback_hosts=callback_hosts,
             default_max_retries=settings.llm.job_default_max_retries,
         ),
         job_looks=looks,
@@ -342,6 +349,7 @@ def _assemble(
         webhook_deliveries=SqlWebhookDeliveries(database),
         webhook_endpoints=SqlWebhookEndpoints(database, keys),
         webhook_secrets=SqlWebhookSecrets(database, keys),
+        callback_hosts=callback_hosts,
         open_models=open_models,
         llm_configs=LLMConfigs(open_setups, open_models, cache),
         prompt_templates=PromptTemplates(open_setups),

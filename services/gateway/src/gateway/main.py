@@ -19,6 +19,7 @@ from gateway.interface.http.limits import RequestLimits
 from gateway.interface.http.protocol import BoundedHttp, most_connections
 from gateway.interface.http.route_access import close_routes
 from gateway.interface.http.shortcut import ShortcutHttp
+from gateway.interface.http.stream_guard import StreamGuard
 from gateway.interface.pages import VendoredFiles
 from gateway.interface.routes.api import include_routes
 from shared.config.env_file import load_env_file
@@ -81,7 +82,7 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
         webhook_controller.PREFIX: webhook,
         payment_webhook_controller.PREFIX: payment_webhook,
     }
-    return _Doors(webhooks, RequestContext(RequestLimits(api)))
+    return _Doors(webhooks, RequestContext(RequestLimits(StreamGuard(api))))
 
 
 class _Doors:

@@ -121,7 +121,7 @@ async def test_the_fifth_wrong_password_closes_the_account_for_a_while(
     assert await _failures(gateway_db, sari.id) == 0
 
 
-async def test_a_person_of_two_shops_enters_the_one_they_name(
+async def test_a_password_opens_only_the_shop_that_set_it(
     staff: StaffService, login: StaffLogin, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     other, foreign = await a_shop(gateway_db), await a_shop(gateway_db)
@@ -130,13 +130,17 @@ async def test_a_person_of_two_shops_enters_the_one_they_name(
         other.id, email=sari.email, name="Somebody", password="another password", role=Role.AGENT
     )
     assert (again.id, again.name, again.role) == (sari.id, "Somebody", Role.AGENT)
-    with pytest.raises(WrongLogin):
-        await login.sign_in(sari.email, "another password")
-
-    entered = await login.sign_in(sari.email, PASSWORD, tenant=other.slug)
-    assert entered.session.tenant_id == other.id
-    with pytest.raises(NoShop):
-        await login.sign_in(sari.email, PASSWORD, tenant=foreign.slug)
+    for password, own in ((PASSWORD, shop), ("another password", other)):
+        for tenant in (None, own.slug):
+            entered = await login.sign_in(sari.email, password, tenant=tenant)
+            assert entered.session.tenant_id == own.id
+    for password, slug in (
+        (PASSWORD, other.slug),
+        ("another password", shop.slug),
+        (PASSWORD, foreign.slug),
+    ):
+        with pytest.raises(WrongLogin):
+            await login.sign_in(sari.email, password, tenant=slug)
 
 
 async def test_who_is_removed_is_out_at_once_and_colleagues_of_other_shops_are_not_seen(

@@ -57,6 +57,10 @@ class Recent(Generic[K, V]):
         """What was read within ``than``: for one who has reason to believe it has changed."""
         return await self._not_older_than(than.total_seconds(), key)
 
+    def clear(self) -> None:
+        """Drop everything, including the results of reads in progress."""
+        self._entries.clear()
+
     async def _not_older_than(self, seconds: float, key: K) -> V:
         entry = self._entry(key)
         if self._now() - entry.read_at >= seconds:

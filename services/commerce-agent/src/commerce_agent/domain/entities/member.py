@@ -1,7 +1,7 @@
 """A person who works in a shop."""
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Final
 
@@ -59,6 +59,8 @@ class Member(Aggregate):
     """Whether new conversations may be given to them while they are online."""
     active: bool = True
     """Who is not has no access, but what they did keeps their name."""
+    password_hash: str | None = field(default=None, repr=False)
+    """Opens this shop only. Without one the member cannot sign in."""
     seen_at: datetime | None = None
     version: int = 1
 
@@ -74,6 +76,7 @@ class Member(Aggregate):
         at: datetime,
         team: str = "",
         sees: Sight = Sight.ALL,
+        password_hash: str | None = None,
     ) -> "Member":
         """Raises `BadText`, `BadEmail`."""
         member = cls(
@@ -84,6 +87,7 @@ class Member(Aggregate):
             role=role,
             team=optional_line(team, field="team", longest=80),
             sees=sees,
+            password_hash=password_hash,
         )
         member._record(
             MemberAdded(tenant_id=tenant_id, occurred_at=at, user_id=user_id, role=role.value)
@@ -93,6 +97,10 @@ class Member(Aggregate):
     @property
     def is_owner(self) -> bool:
         return self.active and self.role is Role.OWNER
+
+    @property
+    def has_password(self) -> bool:
+        return self.password_hash is not None
 
     def is_online(self, at: datetime) -> bool:
         return self.active and self.seen_at is not None and at - self.seen_at < ONLINE_FOR
@@ -118,12 +126,12 @@ class Member(Aggregate):
             "active": active,
         }
         changes = {
-            field: value
-            for field, value in wanted.items()
-            if value is not None and value != getattr(self, field)
+            key: value
+            for key, value in wanted.items()
+            if value is not None and value != getattr(self, key)
         }
-        for field, value in changes.items():
-            setattr(self, field, value)
+        for key, value in changes.items():
+            setattr(self, key, value)
         if changes:
             self._record(
                 MemberChanged(
@@ -133,6 +141,15 @@ class Member(Aggregate):
                     fields=tuple(changes),
                 )
             )
+
+    def set_password(self, password_hash: str, *, at: datetime) -> None:
+        """Replace the member's password for this shop."""
+        self.password_hash = password_hash
+        self._record(
+            MemberChanged(
+                tenant_id=self.tenant_id, occurred_at=at, user_id=self.id, fields=("password",)
+            )
+        )
 
 
 def normal_email(text: str) -> str:

@@ -75,6 +75,7 @@ def _to_row(member: Member) -> Row:
         "sees": member.sees.value,
         "available": member.available,
         "active": member.active,
+        "password_hash": member.password_hash,
     }
 
 
@@ -89,6 +90,7 @@ def to_member(row: RowMapping) -> Member:
         sees=Sight(row["sees"]),
         available=row["available"],
         active=row["active"],
+        password_hash=row["password_hash"],
         seen_at=row["seen_at"],
         version=row["version"],
     )

@@ -29,6 +29,7 @@ memberships = Table(
     Column("sees", Text, nullable=False, server_default="all"),
     Column("available", Boolean, nullable=False, server_default=text("true")),
     Column("active", Boolean, nullable=False, server_default=text("true")),
+    Column("password_hash", Text),
     moment("seen_at"),
     moment("given_at"),
     Column("version", Integer, nullable=False, server_default="1"),

@@ -1,6 +1,6 @@
 """Where API keys are kept."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
@@ -37,6 +37,21 @@ class NewKey:
     expires_at: datetime | None = None
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class KeyRow:
+    """A key as it is listed, without its secret."""
+
+    id: UUID
+    name: str
+    prefix: str
+    scopes: Sequence[str]
+    active: bool
+    created_at: datetime
+    last_used_at: datetime | None
+    expires_at: datetime | None
+    revoked_at: datetime | None
+
+
 class ApiKeyStore(Protocol):
     async def find(self, prefix: str) -> StoredKey | None:
         """Look a key up before its tenant is known, and note that it is in use."""
@@ -44,6 +59,10 @@ class ApiKeyStore(Protocol):
 
     async def add(self, key: NewKey) -> None:
         """Raises NotFound when the tenant does not exist."""
+        ...
+
+    async def list(self, tenant_id: TenantId | None) -> Sequence[KeyRow]:
+        """Return the keys of a tenant, or the operators' keys, oldest first."""
         ...
 
     async def revoke(self, tenant_id: TenantId | None, prefix: str) -> None:

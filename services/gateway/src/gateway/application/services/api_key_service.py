@@ -1,12 +1,12 @@
-"""Making and revoking API keys."""
+"""Making, listing and revoking API keys."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
 from pydantic import SecretStr
 
-from gateway.application.ports.api_keys import ApiKeyStore, NewKey
+from gateway.application.ports.api_keys import ApiKeyStore, KeyRow, NewKey
 from gateway.domain.entities.api_key import checked_scopes
 from shared.kernel.ids import TenantId, new_id
 from shared.security import api_keys
@@ -48,10 +48,15 @@ class ApiKeyService:
         )
         return minted.plaintext
 
+    async def list(self, tenant_id: TenantId | None) -> Sequence[KeyRow]:
+        """Return the keys of a tenant, or the operators' keys, including revoked ones."""
+        return await self.store.list(tenant_id)
+
     async def revoke(self, tenant_id: TenantId | None, prefix: str) -> None:
-        """End a key. Gateways that have just used it notice within ten seconds.
+        """Revoke a key, named by its prefix or id. Gateways notice within ten seconds.
 
         Raises:
-            NotFound: this tenant has no such key.
+            NotFound: this tenant has no such key, or it is revoked already.
         """
-        await self.store.revoke(tenant_id, prefix)
+        by_id = {str(key.id): key.prefix for key in await self.store.list(tenant_id)}
+        await self.store.revoke(tenant_id, by_id.get(prefix, prefix))

@@ -41,8 +41,8 @@ class Authentication:
         self._staff = staff
         self._keys: Recent[str, StoredKey | None] = Recent(store.find, ttl=KEYS_STAY, now=now)
 
-    async def caller(self, authorization: str | None) -> Caller:
-        """Who sends this ``Authorization`` header.
+    async def caller(self, authorization: str | None, max_age: timedelta = KEYS_STAY) -> Caller:
+        """Identify the sender of an ``Authorization`` header, from data at most ``max_age`` old.
 
         Raises:
             Unauthorized: no key, or none that is in force; which of the two is not said.
@@ -51,12 +51,12 @@ class Authentication:
         plaintext = bearer(authorization)
         prefix = api_keys.split(plaintext) if plaintext else None
         if prefix is None and self._staff is not None:
-            session = await self._staff.session(plaintext)
+            session = await self._staff.session(plaintext, max_age)
             if session is not None:
                 return caller_of(session)
         if plaintext is None or prefix is None:
             raise Unauthorized("send an API key as 'Authorization: Bearer aip_…'")
-        return self._holder(await self._keys.get(prefix), plaintext)
+        return self._holder(await self._keys.get_newer(prefix, max_age), plaintext)
 
     def recognise(self, authorization: str) -> Caller | None:
         """The same for an API key that is in memory and in force; else ``None``."""
@@ -66,6 +66,10 @@ class Authentication:
             return None if key is None else self._holder(key, plaintext)
         except (Unauthorized, TenantSuspended):
             return None
+
+    def clear_cache(self) -> None:
+        """Make a revocation take effect in this process at once."""
+        self._keys.clear()
 
     def _holder(self, key: StoredKey | None, plaintext: str) -> Caller:
         given = api_keys.digest(plaintext, self._pepper)

@@ -6,11 +6,12 @@ from typing import Any, TypeAlias
 from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
 from gateway.application.services.job_names import JobNames
 from gateway.application.services.job_service import InvalidBatch, OpenJobWork
-from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, Job
+from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, InvalidJob, Job
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.gathered import Gathered
 from shared.kernel.ids import TenantId
+from shared.security.addresses import AllowedHosts
 
 AcceptFreely: TypeAlias = Callable[[TenantId, Sequence[Job]], Awaitable[bool]]
 """Commits new jobs with their events and their work, without a unit of work's round trips. False:
@@ -28,7 +29,9 @@ class JobSubmissions:
         *,
         default_max_retries: int = DEFAULT_MAX_RETRIES,
         now: Clock = utc_now,
+        callback_hosts: AllowedHosts | None = None,
     ) -> None:
+        self._callback_hosts = callback_hosts
         self._accept_freely = accept_freely
         self._default_max_retries = default_max_retries
         self._now = now
@@ -41,7 +44,7 @@ class JobSubmissions:
 
         Raises: as `JobNames.check` and `JobService.submit_job`.
         """
-        await self._names.check(tenant_id, dto)
+        await self._check(tenant_id, dto)
         return await self._gathered.one(tenant_id, dto)
 
     async def submit_batch(
@@ -53,13 +56,19 @@ class JobSubmissions:
         """
         for index, dto in enumerate(dtos):
             try:
-                await self._names.check(tenant_id, dto)
+                await self._check(tenant_id, dto)
             except Invalid as error:
                 raise InvalidBatch.by(error, index) from error
         async with self._open_work(tenant_id) as work:
             batch = await work.jobs.submit_batch(dtos, metadata)
             await work.commit()
         return batch
+
+    async def _check(self, tenant_id: TenantId, dto: JobDTO) -> None:
+        hosts = self._callback_hosts
+        if dto.callback_url and hosts and (reason := hosts.refusal(dto.callback_url)):
+            raise InvalidJob(reason, field="callback_url")
+        await self._names.check(tenant_id, dto)
 
     async def _submit(
         self, tenant_id: TenantId, dtos: Sequence[JobDTO]

@@ -10,7 +10,7 @@ from commerce_agent.domain.value_objects.role import Role, Sight
 from gateway.application.passwords import Passwords
 from gateway.application.ports.staff import Accounts
 from gateway.domain.entities.api_key import Caller, Scope
-from gateway.domain.entities.staff import OwnersOnly, check_password
+from gateway.domain.entities.staff import CurrentPasswordRequired, OwnersOnly, check_password
 from shared.kernel.ids import TenantId
 
 
@@ -39,7 +39,7 @@ class StaffService:
         sees: Sight = Sight.ALL,
         by: Caller | None = None,
     ) -> Member:
-        """Let somebody in. Who has an account already, from another shop, keeps their password.
+        """Add a member. The password opens this shop only.
 
         Raises:
             BadEmail, BadPassword, BadText: nobody could sign in with these.
@@ -60,6 +60,7 @@ class StaffService:
                 role=role,
                 team=team,
                 sees=sees,
+                password_hash=hashed,
                 at=at,
             )
             uow.members.add(member)
@@ -77,13 +78,19 @@ class StaffService:
         sees: Sight | None = None,
         available: bool | None = None,
         active: bool | None = None,
+        password: str | None = None,
         by: Caller | None = None,
     ) -> Member:
-        """Change what is given; ``active=False`` shuts them out within ten seconds.
+        """Change what is given. ``active=False`` or a new password ends the member's sessions.
 
         Raises:
             MemberNotFound, LastOwner, OwnersOnly, BadText: nothing has changed then.
+            BadPassword, CurrentPasswordRequired: the same.
         """
+        hashed = None
+        if password is not None:
+            _check_may_reset_password(by, user_id)
+            hashed = await self.passwords.hash(check_password(password))
         async with self.uow(tenant_id) as uow:
             owners = await uow.members.owners()
             member = await uow.members.get(user_id)
@@ -100,13 +107,30 @@ class StaffService:
             )
             if was_owner and not member.is_owner and owners <= 1:
                 raise LastOwner
+            if hashed is not None:
+                member.set_password(hashed, at=await uow.now())
             await uow.commit()
+        if hashed is not None:
+            await self.accounts.unlock(user_id)
         return member
 
-    async def set_password(self, email: str, password: str) -> None:
-        """The operator's way to let somebody in again. Raises `BadPassword`, `MemberNotFound`."""
+    async def set_password(
+        self, email: str, password: str, tenant_id: TenantId | None = None
+    ) -> int:
+        """Set a password as the operator, in one shop or in all; return how many shops.
+
+        Raises:
+            BadPassword, MemberNotFound: nothing has changed.
+        """
         hashed = await self.passwords.hash(check_password(password))
-        await self.accounts.set_password(normal_email(email), hashed)
+        return await self.accounts.set_password(normal_email(email), hashed, tenant_id)
+
+
+def _check_may_reset_password(by: Caller | None, user_id: UserId) -> None:
+    if by is not None and by.member_id == user_id:
+        raise CurrentPasswordRequired  # a stolen session must not be enough to take the account
+    if by is not None and Scope.ALL not in by.scopes:
+        raise OwnersOnly("Only an owner sets another member's password.")
 
 
 def _only_owners(by: Caller | None, *roles: Role | None) -> None:

@@ -18,13 +18,31 @@ class BadPassword(Invalid):
 
 
 class WrongLogin(Unauthorized):
-    """E-mail and password do not belong together."""
+    """Wrong e-mail or password."""
 
     code = "wrong_login"
 
 
+class PasswordNotSet(Unauthorized):
+    """You have no password for this shop yet. Ask its owner or the operator to set one."""
+
+    code = "password_not_set"
+
+
+class WrongPassword(Forbidden):
+    """The current password is wrong."""
+
+    code = "wrong_password"
+
+
+class CurrentPasswordRequired(Forbidden):
+    """Change your own password with PUT /v1/sessions/current/password."""
+
+    code = "current_password_required"
+
+
 class TooManyLogins(TooMany):
-    """Too many wrong passwords for this account. Try again later."""
+    """Too many wrong passwords. Try again later."""
 
     code = "too_many_logins"
 

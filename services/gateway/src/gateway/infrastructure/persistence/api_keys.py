@@ -1,8 +1,10 @@
 """API keys in PostgreSQL. A key is looked up before its tenant is known, so as `ingest`."""
 
-from sqlalchemy import insert, select, text, update
+from collections.abc import Sequence
 
-from gateway.application.ports.api_keys import NewKey, StoredKey
+from sqlalchemy import insert, or_, select, text, update
+
+from gateway.application.ports.api_keys import KeyRow, NewKey, StoredKey
 from gateway.infrastructure.persistence.tables import api_keys
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
@@ -40,7 +42,8 @@ class SqlApiKeyStore:
             row = (await connection.execute(_FIND, {"prefix": prefix})).one_or_none()
             if row is None:
                 return None
-            await connection.execute(_NOTE_USE, {"id": row.id})
+            if row.usable:
+                await connection.execute(_NOTE_USE, {"id": row.id})
         return StoredKey(
             id=row.id,
             name=row.name,
@@ -74,6 +77,26 @@ class SqlApiKeyStore:
                 raise NotFound("there is no such tenant")
             await tx.connection.execute(insert(api_keys).values(row))
             await tx.commit()
+
+    async def list(self, tenant_id: TenantId | None) -> Sequence[KeyRow]:
+        key = api_keys.c
+        active = key.revoked_at.is_(None) & or_(key.expires_at.is_(None), key.expires_at > NOW)
+        statement = (
+            select(
+                *key["id", "name", "prefix", "scopes"],
+                *key["created_at", "last_used_at", "expires_at", "revoked_at"],
+                active.label("active"),
+            )
+            .where(key.tenant_id == tenant_id)
+            .order_by(key.created_at, key.id)
+        )
+        if tenant_id is None:
+            async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
+                found = await connection.execute(statement)
+        else:
+            async with Transaction(self._database, tenant_id) as tx:
+                found = await tx.connection.execute(statement)
+        return [KeyRow(**row) for row in found.mappings()]
 
     async def revoke(self, tenant_id: TenantId | None, prefix: str) -> None:
         statement = (

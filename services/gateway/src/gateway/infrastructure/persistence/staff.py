@@ -7,39 +7,40 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Role, Sight
-from gateway.application.ports.staff import Account, Session
+from gateway.application.ports.staff import Account, Membership, Session
+from gateway.infrastructure.persistence.login_throttle import SqlLoginThrottle
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database, SystemRole, system_transaction
+from shared.persistence.unit_of_work import Transaction
 
 _FIND_ACCOUNT = text(
     """
-    SELECT id, password_hash, active,
-           CASE WHEN locked_until > platform_now() THEN locked_until - platform_now() END AS locked
-    FROM users WHERE email = :email
+    SELECT u.id, u.password_hash AS first_hash, u.active, m.tenant_id, t.slug, m.password_hash
+    FROM users u LEFT JOIN memberships m ON m.id = u.id LEFT JOIN tenants t ON t.id = m.tenant_id
+    WHERE u.email = :email
+    ORDER BY m.active AND t.status = 'active' DESC, m.password_hash IS NULL, t.name, t.id
     """
 )
-_NOTE_FAILURE = text(
-    """
-    UPDATE users SET failures = failures + 1,
-        locked_until = CASE WHEN failures >= 4 THEN platform_now()
-            + least(interval '15 minutes', interval '15 seconds' * power(2, failures - 4)) END
-    WHERE id = :id
-    """
-)
-_FORGIVE = text("UPDATE users SET failures = 0, locked_until = NULL WHERE id = :id")
+# the UPDATE locks the membership: a deactivation or a new password comes wholly before or after
 _BEGIN = text(
     """
+    WITH member AS (
+        UPDATE memberships m SET seen_at = platform_now() FROM tenants t
+        WHERE m.tenant_id = :tenant AND m.id = :user AND m.active AND m.password_hash = :hash
+          AND t.id = m.tenant_id AND t.status = 'active'
+        RETURNING m.id, m.tenant_id
+    )
     INSERT INTO login_sessions (digest, user_id, tenant_id, ends_at)
-    SELECT :digest, m.id, m.tenant_id, platform_now() + interval '14 days'
-    FROM memberships m JOIN tenants t ON t.id = m.tenant_id
-    WHERE m.id = :user AND m.active AND t.status = 'active'
-      AND (CAST(:tenant AS text) IS NULL OR t.slug = :tenant)
-    ORDER BY t.name, t.id LIMIT 1
+    SELECT :digest, id, tenant_id, platform_now() + interval '14 days' FROM member
     """
+)
+_REPLACE_PASSWORD = text(
+    "UPDATE memberships SET password_hash = :new, version = version + 1"
+    " WHERE tenant_id = :tenant AND id = :user AND active AND password_hash = :hash"
 )
 _FIND = text(
     """
-    SELECT s.user_id, s.tenant_id, s.ends_at, m.name, m.role, m.team, m.sees,
+    SELECT s.user_id, s.tenant_id, s.ends_at, m.name, m.email, m.role, m.team, m.sees,
            t.slug, t.name AS tenant_name
     FROM login_sessions s
     JOIN users u ON u.id = s.user_id AND u.active
@@ -49,19 +50,17 @@ _FIND = text(
       AND s.seen_at > platform_now() - interval '24 hours'
     """
 )
+# membership before session, the order in which a deactivation locks them
 _SEEN = text(
     """
-    WITH session AS (
-        UPDATE login_sessions SET seen_at = platform_now()
-        WHERE digest = :digest AND seen_at < platform_now() - interval '1 minute'
-        RETURNING tenant_id, user_id
+    WITH member AS (
+        UPDATE memberships m SET seen_at = platform_now() FROM login_sessions s
+        WHERE s.digest = :digest AND s.seen_at < platform_now() - interval '1 minute'
+          AND m.tenant_id = s.tenant_id AND m.id = s.user_id
+        RETURNING m.id
     )
-    UPDATE memberships m SET seen_at = platform_now()
-    FROM session s WHERE m.tenant_id = s.tenant_id AND m.id = s.user_id
+    UPDATE login_sessions SET seen_at = platform_now() FROM member WHERE digest = :digest
     """
-)
-_ARRIVED = text(
-    "UPDATE memberships SET seen_at = platform_now() WHERE tenant_id = :tenant AND id = :user"
 )
 _END = text("DELETE FROM login_sessions WHERE digest = :digest")
 _FORGET_OLD = text(
@@ -74,8 +73,16 @@ _ENSURE = text(
     " ON CONFLICT (email) DO NOTHING"
 )
 _SET_PASSWORD = text(
-    "UPDATE users SET password_hash = :hash, failures = 0, locked_until = NULL"
-    " WHERE email = :email RETURNING id"
+    """
+    UPDATE memberships m SET password_hash = :hash, version = m.version + 1 FROM users u
+    WHERE u.email = :email AND m.id = u.id
+      AND (CAST(:tenant AS uuid) IS NULL OR m.tenant_id = :tenant)
+    """
+)
+_UNLOCK = text("UPDATE users SET failures = 0, locked_until = NULL WHERE email = :email")
+_UNLOCK_IF_ONE_SHOP = text(
+    "UPDATE users SET failures = 0, locked_until = NULL"
+    " WHERE id = :user AND (SELECT count(id) FROM memberships WHERE id = :user) = 1"
 )
 
 
@@ -84,32 +91,41 @@ class SqlSessions:
 
     def __init__(self, database: Database) -> None:
         self._database = database
+        self.throttle = SqlLoginThrottle(database)
 
     async def find_account(self, email: str) -> Account | None:
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
-            row = (await connection.execute(_FIND_ACCOUNT, {"email": email})).one_or_none()
-        if row is None:
+            rows = (await connection.execute(_FIND_ACCOUNT, {"email": email})).all()
+        if not rows:
             return None
         return Account(
-            id=UserId(row.id),
-            password_hash=row.password_hash,
-            active=row.active,
-            locked_for=row.locked,
+            id=UserId(rows[0].id),
+            password_hash=rows[0].first_hash,
+            active=rows[0].active,
+            memberships=[
+                Membership(
+                    user_id=row.id,
+                    tenant_id=row.tenant_id,
+                    tenant_slug=row.slug,
+                    password_hash=row.password_hash,
+                )
+                for row in rows
+                if row.tenant_id is not None
+            ],
         )
 
-    async def note_failure(self, user_id: UserId) -> None:
+    async def begin(self, membership: Membership, digest: bytes) -> Session | None:
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
-            await connection.execute(_NOTE_FAILURE, {"id": user_id})
+            await connection.execute(_BEGIN, _parameters(membership) | {"digest": digest})
+            await connection.execute(_FORGET_OLD, {"user": membership.user_id})
+            return await _session(connection, digest)
 
-    async def begin(self, user_id: UserId, digest: bytes, *, tenant: str | None) -> Session | None:
-        async with system_transaction(self._database, SystemRole.INGEST) as connection:
-            await connection.execute(_FORGIVE, {"id": user_id})
-            await connection.execute(_FORGET_OLD, {"user": user_id})
-            await connection.execute(_BEGIN, {"digest": digest, "user": user_id, "tenant": tenant})
-            begun = await _session(connection, digest)
-            if begun is not None:
-                await connection.execute(_ARRIVED, {"tenant": begun.tenant_id, "user": user_id})
-        return begun
+    async def replace_password(self, membership: Membership, password_hash: str) -> bool:
+        async with Transaction(self._database, membership.tenant_id) as tx:
+            parameters = _parameters(membership) | {"new": password_hash}
+            result = await tx.connection.execute(_REPLACE_PASSWORD, parameters)
+            await tx.commit()
+        return result.rowcount == 1
 
     async def find(self, digest: bytes) -> Session | None:
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
@@ -139,15 +155,28 @@ class SqlAccounts:
             )
         return UserId(user_id)
 
-    async def set_password(self, email: str, password_hash: str) -> None:
+    async def set_password(
+        self, email: str, password_hash: str, tenant_id: TenantId | None = None
+    ) -> int:
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
-            changed = {"email": email, "hash": password_hash}
-            user_id = await connection.scalar(_SET_PASSWORD, changed)
-            if user_id is None:
-                raise MemberNotFound("nobody has this e-mail address")
-            await connection.execute(
-                text("DELETE FROM login_sessions WHERE user_id = :user"), {"user": user_id}
-            )
+            parameters = {"email": email, "hash": password_hash, "tenant": tenant_id}
+            shops = (await connection.execute(_SET_PASSWORD, parameters)).rowcount
+            if not shops:
+                raise MemberNotFound("no member has this e-mail address")
+            await connection.execute(_UNLOCK, {"email": email})
+        return shops
+
+    async def unlock(self, user_id: UserId) -> None:
+        async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
+            await connection.execute(_UNLOCK_IF_ONE_SHOP, {"user": user_id})
+
+
+def _parameters(membership: Membership) -> dict[str, object]:
+    return {
+        "tenant": membership.tenant_id,
+        "user": membership.user_id,
+        "hash": membership.password_hash,
+    }
 
 
 async def _session(connection: AsyncConnection, digest: bytes) -> Session | None:
@@ -164,4 +193,5 @@ async def _session(connection: AsyncConnection, digest: bytes) -> Session | None
         tenant_slug=row.slug,
         tenant_name=row.tenant_name,
         ends_at=row.ends_at,
+        email=row.email,
     )

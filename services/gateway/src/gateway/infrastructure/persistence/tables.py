@@ -74,11 +74,23 @@ users = Table(
     Column("active", Boolean, nullable=False, server_default="true"),
     Column("failures", Integer, nullable=False, server_default="0"),
     moment("locked_until"),
+    moment("failures_expire_at"),
     moment("created_at", now=True),
     CheckConstraint("email = lower(email)", name="email"),
 )
-"""How people sign in, whichever shops they work in. ``failures``: wrong
-passwords since the last right one."""
+"""One row per e-mail address, whichever shops the person works in. ``password_hash`` opens no shop:
+each membership has its own."""
+
+login_failures = Table(
+    "login_failures",
+    metadata,
+    Column("key", LargeBinary, primary_key=True),
+    Column("failures", Integer, nullable=False, server_default="0"),
+    moment("locked_until"),
+    moment("failures_expire_at"),
+    Index("ix_login_failures_failures_expire_at", "failures_expire_at"),
+)
+"""``key``: HMAC of a client's address, or of an e-mail address that has no account."""
 
 login_sessions = Table(
     "login_sessions",

@@ -4,6 +4,7 @@ On plain http a password would travel readably, so beyond this machine signing i
 """
 
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Annotated
 
 from fastapi import Depends, Request
@@ -13,8 +14,9 @@ from gateway.application.ports.staff import Session
 from gateway.application.services.staff_login import caller_of
 from gateway.crm.dependencies import container_of
 from gateway.domain.entities.api_key import Caller, Scope
-from gateway.interface.http.origin import host_of, is_loopback
+from gateway.interface.http.origin import client_address, host_of, is_loopback
 from gateway.interface.http.route_access import controls_access
+from gateway.interface.http.stream_guard import set_caller
 from shared.kernel.errors import Forbidden
 from shared.kernel.ids import TenantId
 
@@ -63,6 +65,11 @@ def may_sign_in(request: Request) -> bool:
     return is_secure(request) or is_loopback(host_of(request.headers.get("host", "")))
 
 
+def client_of(request: Request) -> str | None:
+    """Return the client address that failed sign-ins are counted against."""
+    return client_address(request, container_of(request).settings.http.trusted_proxies)
+
+
 def cookie_name(request: Request) -> str:
     """``__Host-`` binds a cookie to this host and to TLS; browsers refuse it on plain http."""
     return "__Host-session" if is_secure(request) else "session"
@@ -99,8 +106,13 @@ async def at_desk(request: Request) -> Desk:
         token, request.headers.get(_FORM_TOKEN)
     ):
         raise ForeignForm
+
+    async def reauthenticate(max_age: timedelta) -> Caller | None:
+        current = await login.session(token, max_age)
+        return caller_of(current) if current else None
+
     caller = caller_of(session)
-    request.state.caller = caller
+    set_caller(request, caller, reauthenticate)
     return Desk(session=session, caller=caller, form_token=login.form_token(token))
 
 

@@ -6,16 +6,18 @@ from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
 from gateway.crm.dependencies import container_of
-from gateway.domain.entities.staff import NoShop, TooManyLogins, WrongLogin
+from gateway.domain.entities.staff import NoShop, PasswordNotSet, TooManyLogins, WrongLogin
 from gateway.interface.console.access import (
     LOGIN,
     AtDesk,
     ForeignForm,
+    client_of,
     cookie_name,
     forget_session,
     keep_session,
     may_sign_in,
 )
+from gateway.interface.http.origin import origin_of
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from shared.kernel.clock import utc_now
@@ -27,9 +29,9 @@ _DEMO = "The demo shop's login stands in the terminal where the platform runs."
 
 
 @router.get(LOGIN, dependencies=PUBLIC)
-async def login_page(request: Request, shop: str = "") -> Response:
+async def login_page(request: Request, shop: str = "", password_changed: bool = False) -> Response:
     """Where staff enter; beyond this machine only by TLS."""
-    return _card(request, shop=shop[:63])
+    return _card(request, shop=shop[:63], password_changed=password_changed)
 
 
 @router.post(LOGIN, dependencies=PUBLIC)
@@ -42,8 +44,10 @@ async def sign_in(request: Request) -> Response:
     email, shop = given.get("email", ""), given.get("shop", "")
     login = container_of(request).login
     try:
-        signed_in = await login.sign_in(email, given.get("password", ""), tenant=shop or None)
-    except (WrongLogin, TooManyLogins, NoShop) as error:
+        signed_in = await login.sign_in(
+            email, given.get("password", ""), tenant=shop or None, client=client_of(request)
+        )
+    except (WrongLogin, TooManyLogins, NoShop, PasswordNotSet) as error:
         answer = _card(request, email=email, shop=shop, refusal=error.detail)
         answer.status_code = 429 if isinstance(error, TooManyLogins) else 403
         return answer
@@ -71,15 +75,22 @@ async def form_of(request: Request) -> dict[str, str]:
 
 
 def _card(
-    request: Request, *, email: str = "", shop: str = "", refusal: str | None = None
+    request: Request,
+    *,
+    email: str = "",
+    shop: str = "",
+    refusal: str | None = None,
+    password_changed: bool = False,
 ) -> Response:
-    has_demo = container_of(request).settings.http.demo_enabled
+    settings = container_of(request).settings.http
+    has_demo = settings.demo_enabled and not settings.is_public
     return page(
         "console/login.html",
         open=may_sign_in(request),
         email=email,
         shop=shop,
         refusal=refusal,
+        password_changed=password_changed,
         hint=_DEMO if has_demo else "",
     )
 
@@ -87,5 +98,7 @@ def _card(
 def _refuse_other_sites(request: Request) -> None:
     """Another site must not sign a browser in to an account of its own."""
     asked = request.headers.get("host", "")
-    if request.headers.get("origin") not in (None, f"http://{asked}", f"https://{asked}"):
+    # behind a proxy that does not pass the Host header on, only PUBLIC_BASE_URL names the origin
+    public = origin_of(container_of(request).settings.http.base_url)
+    if request.headers.get("origin") not in (None, public, f"http://{asked}", f"https://{asked}"):
         raise ForeignForm

@@ -1,13 +1,16 @@
 """Whether the gateway lives, whether the platform can work, and its figures."""
 
-from fastapi import APIRouter, Request
+from fastapi import APIRouter, Depends, Request
 from prometheus_client import CONTENT_TYPE_LATEST
 from pydantic import BaseModel
 from starlette.responses import Response
 
 from gateway.crm.dependencies import Readiness, container_of
+from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
-from gateway.interface.http.route_access import PUBLIC
+from gateway.interface.http.api_route import authenticate
+from gateway.interface.http.origin import is_local
+from gateway.interface.http.route_access import PUBLIC, controls_access
 from shared.observability import merged_metrics
 
 router = APIRouter(tags=["operations"])
@@ -47,7 +50,14 @@ async def ready(request: Request, readiness: Readiness) -> Ready | Response:
     return errors.response(problem, request.scope)
 
 
-@router.get("/metrics", include_in_schema=False, dependencies=PUBLIC)
+@controls_access
+async def operator_unless_local(request: Request) -> None:
+    """Require an operator's key, except from this machine while it has no public address."""
+    if container_of(request).settings.http.is_public or not is_local(request):
+        (await authenticate(request)).require(Scope.PLATFORM)
+
+
+@router.get("/metrics", include_in_schema=False, dependencies=[Depends(operator_unless_local)])
 async def metrics(request: Request) -> Response:
     """The metrics of this process and of those beside it, in Prometheus' text format."""
     run_dir = container_of(request).settings.observability.run_dir

@@ -6,14 +6,18 @@ from fastapi import APIRouter, Request, Response
 from gateway.application.ports.staff import Session
 from gateway.crm.dependencies import CurrentCaller, container_of
 from gateway.domain.entities.staff import MembersOnly, TlsNeeded
-from gateway.interface.console.access import may_sign_in
+from gateway.interface.console.access import client_of, may_sign_in
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute, bearer
+from gateway.interface.http.api_route import bearer
 from gateway.interface.http.route_access import PUBLIC
-from gateway.interface.schemas.sessions import NewSessionAnswer, SessionCreate, StaffSessionAnswer
+from gateway.interface.schemas.sessions import (
+    NewSessionAnswer,
+    PasswordChange,
+    SessionCreate,
+    StaffSessionAnswer,
+)
 
 router = APIRouter(tags=["members"])
-own = APIRouter(tags=["members"], route_class=ApiRoute)
 
 
 @router.post("/v1/sessions", status_code=201, responses=errors(401, 403, 429), dependencies=PUBLIC)
@@ -22,11 +26,13 @@ async def sign_in(body: SessionCreate, request: Request) -> NewSessionAnswer:
     if not may_sign_in(request):
         raise TlsNeeded
     login = container_of(request).login
-    signed_in = await login.sign_in(body.email, body.password, tenant=body.tenant)
+    signed_in = await login.sign_in(
+        body.email, body.password, tenant=body.tenant, client=client_of(request)
+    )
     return NewSessionAnswer.of(signed_in.session, signed_in.token)
 
 
-@own.get("/v1/sessions/current", response_model=StaffSessionAnswer, name="get_current_session")
+@router.get("/v1/sessions/current", response_model=StaffSessionAnswer, name="get_current_session")
 async def get_session(request: Request, caller: CurrentCaller) -> Session:
     """Who has signed in, in which shop."""
     login = container_of(request).login
@@ -36,11 +42,25 @@ async def get_session(request: Request, caller: CurrentCaller) -> Session:
     return session
 
 
-@own.delete("/v1/sessions/current", status_code=204)
+@router.delete("/v1/sessions/current", status_code=204)
 async def sign_out(request: Request, caller: CurrentCaller) -> Response:
     """End the session everywhere."""
     token = bearer(request)
     if caller.member_id is None or token is None:
         raise MembersOnly
     await container_of(request).login.sign_out(token)
+    return Response(status_code=204)
+
+
+@router.put("/v1/sessions/current/password", status_code=204, responses=errors(429))
+async def change_password(
+    body: PasswordChange, request: Request, caller: CurrentCaller
+) -> Response:
+    """Change your own password for this shop. Ends all your sessions there, this one too."""
+    session = await get_session(request, caller)
+    if not may_sign_in(request):
+        raise TlsNeeded
+    await container_of(request).login.change_password(
+        session, body.current_password, body.new_password, client=client_of(request)
+    )
     return Response(status_code=204)

@@ -3,6 +3,7 @@
 import hashlib
 import re
 from collections.abc import Callable, Coroutine
+from functools import partial
 from typing import Annotated, Any, Final, TypeAlias
 
 import structlog
@@ -18,6 +19,7 @@ from gateway.crm.dependencies import container_of
 from gateway.domain.entities.api_key import Caller
 from gateway.interface import errors
 from gateway.interface.http.query_parameters import QueryParameters
+from gateway.interface.http.stream_guard import set_caller
 from shared.kernel.errors import DomainError, Unavailable
 from shared.persistence.database import CommitUnclear
 
@@ -83,8 +85,9 @@ async def authenticate(request: Request) -> Caller:
     Raises: as `Authentication.caller`.
     """
     authorization = request.headers.get("authorization")
-    caller = await container_of(request).authentication.caller(authorization)
-    request.scope["state"]["caller"] = caller
+    identify = partial(container_of(request).authentication.caller, authorization)
+    caller = await identify()
+    set_caller(request, caller, identify)
     if caller.tenant_id is not None:
         structlog.contextvars.bind_contextvars(tenant_id=str(caller.tenant_id))
     return caller

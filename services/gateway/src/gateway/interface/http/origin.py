@@ -1,8 +1,14 @@
-"""Where a request was addressed to, by its Host header."""
+"""Where a request came from, and where it was addressed to."""
 
 import re
-from ipaddress import ip_address
+from collections.abc import Sequence
+from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address
+from urllib.parse import urlsplit
 
+from starlette.requests import Request
+
+_FORWARDED = ("forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip")
+_DEFAULT_PORTS = {"http": ":80", "https": ":443"}
 _HOST = re.compile(r"(\[[0-9a-f:.]+\]|[0-9a-z.-]+)(?::[0-9]{1,5})?", re.IGNORECASE)
 """All of a Host header: ``urlsplit`` finds ``::1`` in ``[::1].evil.example``."""
 
@@ -21,3 +27,45 @@ def is_loopback(host: str) -> bool:
         return ip_address(host.strip("[]")).is_loopback
     except ValueError:
         return False
+
+
+def is_local(request: Request) -> bool:
+    """Check that the request came from this machine and names no proxy."""
+    peer = request.client.host if request.client else ""
+    return is_loopback(peer) and not any(name in request.headers for name in _FORWARDED)
+
+
+def origin_of(url: str) -> str:
+    """Return a URL's origin as browsers write it in the ``Origin`` header."""
+    parts = urlsplit(url.strip())
+    host = parts.netloc.lower().removesuffix(_DEFAULT_PORTS.get(parts.scheme, ""))
+    return f"{parts.scheme}://{host.encode('idna').decode()}"
+
+
+def client_address(
+    request: Request, trusted_proxies: Sequence[IPv4Network | IPv6Network]
+) -> str | None:
+    """Return the client's IPv4 address, or its IPv6 /64, within which it can choose any address.
+
+    ``X-Forwarded-For`` is read from the right, and only as far as trusted proxies wrote it.
+    """
+    address = _parse_address(request.client.host) if request.client else None
+    if address is None:
+        return None
+    for hop in reversed(",".join(request.headers.getlist("x-forwarded-for")).split(",")):
+        forwarded = _parse_address(hop)
+        if forwarded is None or not any(address in network for network in trusted_proxies):
+            break
+        address = forwarded
+    if isinstance(address, IPv6Address):
+        return str(IPv6Network((int(address), 64), strict=False))
+    return str(address)
+
+
+def _parse_address(text: str) -> IPv4Address | IPv6Address | None:
+    """Parse an IP address, to which some proxies append a port."""
+    try:
+        address = ip_address(host_of(text.strip()).strip("[]") or text.strip())
+    except ValueError:
+        return None
+    return (address.ipv4_mapped or address) if isinstance(address, IPv6Address) else address

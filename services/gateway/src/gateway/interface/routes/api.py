@@ -2,7 +2,7 @@
 
 from fastapi import FastAPI
 
-from gateway.interface.console import inbox, login, people, tickets
+from gateway.interface.console import inbox, login, password, people, tickets
 from gateway.interface.console import stream as console_stream
 from gateway.interface.controllers import (
     agent_config_controller,
@@ -41,12 +41,12 @@ def include_routes(app: FastAPI) -> None:
         prompt_template_controller.router,
         agent_config_controller.router,
         llm_budget_controller.router,
-        session_controller.own,
         session_controller.router,
         media_controller.router,
         page_controller.router,
         health_controller.router,
         login.router,
+        password.router,
         console_stream.router,
         inbox.router,
         people.router,

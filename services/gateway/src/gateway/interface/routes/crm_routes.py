@@ -1,6 +1,7 @@
 """Everything below ``/v1/crm`` that needs a key."""
 
 from gateway.interface.controllers.crm import (
+    api_key_controller,
     channel_controller,
     conversation_controller,
     customer_controller,
@@ -40,6 +41,7 @@ CRM_ROUTERS = tuple(
         ticket_board_controller,
         payment_account_controller,
         member_controller,
+        api_key_controller,
         dead_letter_controller,
         webhook_endpoint_controller,
     )

@@ -11,6 +11,7 @@ from gateway.domain.entities.staff import LONGEST_PASSWORD, SHORTEST_PASSWORD
 from gateway.interface.schemas.common import Answer, RequestBody
 
 Name = Annotated[str, Field(min_length=1, max_length=80)]
+Password = Annotated[str, Field(min_length=SHORTEST_PASSWORD, max_length=LONGEST_PASSWORD)]
 Team = Annotated[str, Field(max_length=80)]
 
 
@@ -23,6 +24,7 @@ class MemberAnswer(Answer):
     sees: Sight
     available: bool
     active: bool
+    has_password: bool = Field(description="False: cannot sign in until an owner sets one.")
     seen_at: datetime | None
     version: int
 
@@ -30,11 +32,7 @@ class MemberAnswer(Answer):
 class MemberCreate(RequestBody):
     email: str = Field(max_length=254)
     name: Name
-    password: str = Field(
-        min_length=SHORTEST_PASSWORD,
-        max_length=LONGEST_PASSWORD,
-        description="Who has an account already, from another shop, keeps the password they have.",
-    )
+    password: Password = Field(description="Opens this shop only.")
     role: Role = Role.AGENT
     team: Team = ""
     sees: Sight = Sight.ALL
@@ -47,3 +45,6 @@ class MemberUpdate(RequestBody):
     sees: Sight | None = None
     available: bool | None = None
     active: bool | None = Field(default=None, description="Who is not is shut out.")
+    password: Password | None = Field(
+        default=None, description="Only an owner sets it. Ends the member's sessions."
+    )

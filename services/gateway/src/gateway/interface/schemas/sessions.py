@@ -8,6 +8,7 @@ from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Role, Sight
 from gateway.application.ports.staff import Session
 from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.interface.schemas.members import Password
 from shared.kernel.ids import TenantId
 
 
@@ -15,8 +16,15 @@ class SessionCreate(RequestBody):
     email: str = Field(max_length=254)
     password: str = Field(max_length=1000)
     tenant: str | None = Field(
-        default=None, max_length=63, description="The shop's slug; else the first by its name."
+        default=None,
+        max_length=63,
+        description="The shop's slug; else the first that the password opens.",
     )
+
+
+class PasswordChange(RequestBody):
+    current_password: str = Field(max_length=1000)
+    new_password: Password
 
 
 class StaffSessionAnswer(Answer):

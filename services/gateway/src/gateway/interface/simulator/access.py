@@ -8,11 +8,10 @@ from gateway.application.ports.simulated_phone import SimulatedShop
 from gateway.application.services.simulator_service import NoSimulator, SimulatorService
 from gateway.crm.dependencies import container_of
 from gateway.domain.entities.api_key import Caller, Scope
-from gateway.interface.http.origin import host_of, is_loopback
+from gateway.interface.http.api_route import authenticate
+from gateway.interface.http.origin import host_of, is_local, is_loopback
 from gateway.interface.http.route_access import controls_access
 from shared.kernel.errors import NotFound
-
-_FORWARDED = ("forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip")
 
 
 class SimulatorOff(NotFound):
@@ -22,14 +21,11 @@ class SimulatorOff(NotFound):
 
 
 def is_open(request: Request) -> bool:
-    """Whether no key is needed: the server listens on loopback only and the caller is on this
-    machine, came directly, and is not another site's page in this machine's browser."""
+    """Whether no key is needed: the server has no public address and listens on loopback only, and
+    the caller is on this machine and is not another site's page in this machine's browser."""
     settings = container_of(request).settings.http
-    host = request.client.host if request.client else ""
-    if not (is_loopback(settings.http_host) and is_loopback(host)):
+    if settings.is_public or not is_loopback(settings.http_host) or not is_local(request):
         return False
-    if any(name in request.headers for name in _FORWARDED):
-        return False  # a proxy on this machine speaks for somebody who is not
     # a name that was rebound to 127.0.0.1 still stands in the Host header
     asked = request.headers.get("host", "")
     if not is_loopback(host_of(asked)):
@@ -53,8 +49,7 @@ async def caller_unless_open(request: Request, _: Simulator) -> Caller | None:
     """The key's caller; ``None`` when none is needed. Raises Unauthorized, ScopeMissing."""
     if is_open(request):
         return None
-    authentication = container_of(request).authentication
-    caller = await authentication.caller(request.headers.get("authorization"))
+    caller = await authenticate(request)
     caller.require(Scope.SIMULATOR)
     return caller
 

@@ -27,9 +27,9 @@ async def choose(request: Request, simulator: Simulator) -> HTMLResponse:
 
 
 @router.get("/simulator/{tenant}", dependencies=PUBLIC)
-async def simulate(tenant: str, simulator: Simulator) -> HTMLResponse:
-    """A tenant's simulator."""
-    return _page(await simulator.shop(tenant))
+async def simulate(tenant: str, request: Request, simulator: Simulator) -> HTMLResponse:
+    """Show a tenant's simulator. Where a key is needed, the page names no shop until it has one."""
+    return _page(await simulator.shop(tenant) if is_open(request) else None)
 
 
 def _page(shop: SimulatedShop | None) -> HTMLResponse:

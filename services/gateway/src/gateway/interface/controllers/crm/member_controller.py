@@ -2,11 +2,11 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import APIRouter, Depends, Request
 
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.crm.dependencies import CurrentCaller, Staff, TenantFor
+from gateway.crm.dependencies import CurrentCaller, Staff, TenantFor, container_of
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -37,7 +37,14 @@ async def add_member(
 
 @router.patch("/{user_id}", response_model=MemberAnswer, responses=errors(403, 409))
 async def change_member(
-    user_id: UserId, body: MemberUpdate, tenant: Writer, staff: Staff, caller: CurrentCaller
+    user_id: UserId,
+    body: MemberUpdate,
+    tenant: Writer,
+    staff: Staff,
+    caller: CurrentCaller,
+    request: Request,
 ) -> Member:
-    """Change a role or a team, or shut somebody out: `active: false`. A shop keeps an owner."""
-    return await staff.change(tenant, user_id, **body.changes(), by=caller)
+    """Change a member. `active: false` or a new `password` ends their sessions and streams."""
+    member = await staff.change(tenant, user_id, **body.changes(), by=caller)
+    container_of(request).login.clear_cache()
+    return member
