@@ -110,6 +110,10 @@ def test_a_menu_without_codes_gets_them_from_its_names():
     assert parsed.values("sku") == ["OTAK-OTAK-BEKU", "ES-TEH.JUMBO"]
 
 
+def test_a_row_of_such_a_menu_needs_a_name():
+    assert products("Nama,Ukuran,Harga\nTeh,S,4000\n,L,6000").faults == [(3, "missing_cell")]
+
+
 def test_different_names_get_different_valid_skus():
     names = ["Kopi", "Kopi+", "Kopi ☕", "Café", "Cafe", "ชา", "茶", "x" * 99, "x" * 100]
     skus = {make_sku(name) for name in names}

@@ -33,6 +33,11 @@ def test_a_number_that_cannot_be_known_is_a_fault(written):
     assert [row for row, _ in customers(f"nama\tno hp\nSari\t{written}").faults] == [2]
 
 
+def test_doubtful_numbers_are_pointed_out():
+    parsed = customers("hp\n6281360000000\n022 4205555")
+    assert parsed.warnings == {"phone_rounded": [2], "not_a_mobile_number": [3]}
+
+
 def test_languages_by_name():
     parsed = customers("hp,bahasa\n081355501201,Indonesia\n081355501202,en-US\n081355501203,Sunda")
     assert (parsed.values("language"), parsed.faults) == (["id", "en"], [(4, "unknown_language")])

@@ -24,6 +24,12 @@ def test_shopify():
     assert parsed.warnings["negative_stock"] == [3]
 
 
+def test_markup_pasted_from_word_does_not_stop_the_import():
+    body = "<!--[if mso]><xml>x</xml><![endif]--><p>Katun<![odd]></p>"
+    parsed = products(f"Handle,Title,Body (HTML),Variant Price\nkaos,Kaos,{body},50000")
+    assert parsed.values("description") == ["Katun"]
+
+
 def test_two_products_with_one_title_stay_apart():
     parsed = products("Handle,Title,Variant Price\nkaos,Kaos,50000\nkaos-1,Kaos,70000")
     assert parsed.values("sku", "name") == [("KAOS", "Kaos"), ("KAOS-1", "Kaos (kaos-1)")]

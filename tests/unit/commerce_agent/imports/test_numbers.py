@@ -23,7 +23,7 @@ def listed(prices, stock=None, **options):
         (["Rp 50.000", "50,000", "1.234,00", "50000.0"], [50_000, 50_000, 1_234, 50_000]),
         (["15rb", "1,2jt", "5K", "Rp18.000.-"], [15_000, 1_200_000, 5_000, 18_000]),
         (["Rp 12,5 ribu", "1.250 juta", "１８０００"], [12_500, 1_250_000, 18_000]),
-        (["16500.000000000004", "89000.00 IDR"], [16_500, 89_000]),
+        (["16500.000000000004", "89000.00 IDR", "15rb/porsi"], [16_500, 89_000, 15_000]),
     ],
 )
 def test_rupiah_prices(written, read):
@@ -74,6 +74,10 @@ def test_stock_that_can_mean_two_things_is_a_fault(stock):
 
 def test_one_edited_cell_does_not_turn_a_tills_quantities_into_thousands():
     assert listed(["3500"] * 3, ["24.000", "3.000", "12"]).values("on_hand") == [12]
+
+
+def test_a_currency_with_three_decimals_is_read_as_it_is_exported():
+    assert listed(["1.250"], currency="KWD").values("price") == [Decimal("1.25")]
 
 
 def test_prices_that_can_mean_two_things_are_faults():

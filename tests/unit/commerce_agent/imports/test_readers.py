@@ -32,8 +32,8 @@ def test_a_file_cut_off_inside_a_quote():
 
 
 def test_a_cell_may_have_line_breaks_and_separators():
-    parsed = products('sku,deskripsi,harga\nA,"satu, dua\ntiga, 4",5000\n')
-    assert parsed.values("description") == ["satu, dua\ntiga, 4"]
+    parsed = products('sku,deskripsi,harga\nA,"satu, dua \n tiga, 4\n```",5000\n')
+    assert parsed.values("description") == ["satu, dua \n tiga, 4\n```"]
 
 
 def test_a_code_fence_padding_and_a_full_stop_do_not_count():

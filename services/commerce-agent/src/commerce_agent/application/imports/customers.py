@@ -64,6 +64,9 @@ def _phone(row: Row, warnings: Warnings) -> Phone | None:
     if phones and not mobile:
         detail = "this is not a valid mobile number, so it may not be on WhatsApp"
         warnings.add("not_a_mobile_number", detail, row.number)
+    if mobile and mobile.endswith("000000"):
+        detail = "the number ends in many zeros: check that Excel has not rounded it"
+        warnings.add("phone_rounded", detail, row.number)
     return mobile or next(iter(phones), None)
 
 

@@ -6,7 +6,7 @@ from itertools import islice, zip_longest
 from typing import Final
 
 from commerce_agent.application.imports.columns import Column, detect_layout, match_columns
-from commerce_agent.application.imports.layouts import GENERIC, Layout, split_aliases
+from commerce_agent.application.imports.layouts import Layout
 from commerce_agent.application.imports.options import BadImportOption, ListKind, ParseRequest
 from commerce_agent.application.imports.table import MAX_COLUMNS, Record, Table
 from commerce_agent.application.ports.sheets import UnreadableFile
@@ -19,6 +19,17 @@ _REQUIRED: Final = {
     ListKind.CUSTOMERS: ({"phone"},),
 }
 """A header needs all the fields of one of these sets."""
+_ADVICE: Final = {
+    ListKind.PRODUCTS: (
+        "sku",
+        "Products need a code ('sku', 'kode', 'kode produk'), or else both a name ('name', 'nama', "
+        "'menu') and a price ('price', 'harga').",
+    ),
+    ListKind.CUSTOMERS: (
+        "phone",
+        "Customers need a phone number ('phone', 'no hp', 'whatsapp', 'telepon', 'mobile').",
+    ),
+}
 _MAX_NAMES_SHOWN: Final = 30
 
 
@@ -60,28 +71,18 @@ def find_header(table: Table, request: ParseRequest) -> Header | None:
     return max(candidates, key=_likelihood, default=None)
 
 
-def explain_incomplete(header: Header, request: ParseRequest) -> Invalid:
+def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[str]) -> Invalid:
     """The error for a file without a complete header: what was found, and what would do."""
     found = [column.title for column in header.columns if column.title]
     listed = f"Row {header.row} has the columns {_quoted(found)}."
+    if len(sheets) > 1:
+        listed += f" The sheets are {_quoted(sheets)}; a hidden one is read only if it is named."
     if unknown := _unmatched(header.columns, request):
         return BadImportOption(f"the mapped column {unknown[0]!r} is not in the file. {listed}")
-    aliases = GENERIC[request.kind].aliases
-
-    def names(field: str) -> str:
-        return _quoted(split_aliases(aliases[field])[:8])
-
-    if request.kind is ListKind.CUSTOMERS:
-        field, needed = "phone", f"Name the column of phone numbers one of {names('phone')}"
-    else:
-        field = "sku"
-        needed = (
-            f"Products need a column of codes ({names('sku')}), or else both a name "
-            f"({names('name')}) and a price ({names('price')}). Rename the columns"
-        )
+    field, needed = _ADVICE[request.kind]
     return MissingColumn(
-        f"the file names no column {field!r}. {listed} {needed}, or pass a column mapping "
-        f"such as 'HEADER={field}'.",
+        f"the file names no column {field!r}. {listed} {needed} Rename the columns, or map "
+        f"them as in 'HEADER={field}'.",
         column=field,
         found=found[:_MAX_NAMES_SHOWN],
     )

@@ -66,7 +66,8 @@ def parse_tables(
         header_row=header.row,
         sheets_not_read=[
             NotRead(
-                other.name or "", "it is hidden" if other.hidden else "one sheet is read at a time"
+                other.name or "",
+                "it is hidden" if other.hidden else "name it as the sheet to import it",
             )
             for other in tables
             if other is not table
@@ -107,7 +108,8 @@ def _pick_table(tables: Sequence[Table], request: ParseRequest) -> tuple[Table, 
             headers.append(header)
     if not headers:
         raise UnreadableFile("the file or sheet is empty")
-    raise explain_incomplete(max(headers, key=lambda header: len(header.fields)), request)
+    closest = max(headers, key=lambda header: len(header.fields))
+    raise explain_incomplete(closest, request, [table.name or "" for table in tables])
 
 
 def _bounded(row: SheetRow) -> SheetRow:

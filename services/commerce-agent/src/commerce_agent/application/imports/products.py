@@ -12,7 +12,7 @@ from commerce_agent.application.imports.layouts import PRODUCTS, SHOPIFY, WOOCOM
 from commerce_agent.application.imports.options import ParseRequest
 from commerce_agent.application.imports.product_numbers import ProductNumbers
 from commerce_agent.application.imports.report import Warnings
-from commerce_agent.application.imports.rows import Row, Rows
+from commerce_agent.application.imports.rows import MissingCell, Row, Rows
 from commerce_agent.application.imports.table import DateText
 from commerce_agent.application.ports.sheets import SheetRow
 from commerce_agent.domain.imports.html_text import html_to_text
@@ -116,6 +116,8 @@ class ProductRows:
             if attributes
             else row.text("attributes"),
         }
+        if not sku and not self._has_skus and not row.faults:
+            row.fail(MissingCell("a row without a SKU needs a name", field="name"))
         if generated and not row.faults:
             detail = "rows without a SKU got one made from their name, the same on every import"
             self._warnings.add("sku_generated", detail, row.number)
@@ -154,12 +156,14 @@ class ProductRows:
 
     def _description(self, row: Row) -> str:
         text = row.text("description")
+        if not self._is_export:
+            return text
         if self._rows.layout is WOOCOMMERCE:
             text = text.replace("\\n", "\n")
         if self._rows.layout.html:
             text = html_to_text(text)
         text = "\n".join(tidy_line(line, longest=len(text)) for line in text.splitlines())
-        if self._is_export and len(text) > PARAGRAPH_LENGTH:
+        if len(text) > PARAGRAPH_LENGTH:
             detail = f"the description was cut to {PARAGRAPH_LENGTH} characters"
             self._warnings.add("description_shortened", detail, row.number)
             return text[: PARAGRAPH_LENGTH - 1] + "…"

@@ -18,15 +18,25 @@ from commerce_agent.application.imports.table import (
 from commerce_agent.application.ports.sheets import SheetRow
 from commerce_agent.domain.services.cells import BadCell, Cell, read_text
 from commerce_agent.domain.value_objects.text import tidy_line
-from shared.kernel.errors import DomainError
+from shared.kernel.errors import DomainError, Invalid
 
 T = TypeVar("T")
 
 _MAX_HINT_ROWS: Final = 6
 _HINT: Final = re.compile(r"wajib|opsional|required|optional|mandatory|hanya baca", re.IGNORECASE)
-_TOTAL: Final = re.compile(r"(?:(?:grand|sub) ?)?(?:total|jumlah)(?: total)? ?:?", re.IGNORECASE)
+_TOTAL: Final = re.compile(
+    r"(?:(?:grand|sub) ?)?(?:total|jumlah)"
+    r"(?: (?:total|harga|stok|stock|nilai|barang|produk|items?|semua|keseluruhan))? ?:?",
+    re.IGNORECASE,
+)
 _SPLIT_NUMBER: Final = re.compile(r"\D*\d{1,3},(\d{3})(?:\.\d+)?")
 _KEYS: Final = ("sku", "name", "handle", "phone", "first_name")
+
+
+class MissingCell(Invalid):
+    """This row cannot do without that cell."""
+
+    code = "missing_cell"
 
 
 @dataclass(slots=True)

@@ -6,18 +6,15 @@ from typing import Any, Self, TypeAlias
 from commerce_agent.application.imports.header import MissingColumn
 from commerce_agent.application.imports.layouts import Layout, split_aliases
 from commerce_agent.application.imports.report import RowFault
+from commerce_agent.application.imports.rows import MissingCell
 from commerce_agent.application.ports.sheets import SheetRow
 from commerce_agent.domain.services.cells import Cell, read_text
-from shared.kernel.errors import DomainError, Invalid
+from shared.kernel.errors import DomainError
+
+__all__ = ["Columns", "MissingCell", "MissingColumn", "Readers", "checked_text"]
 
 Readers: TypeAlias = Mapping[str, Callable[[Cell], Any]]
 """What turns a column's cells into values."""
-
-
-class MissingCell(Invalid):
-    """This row cannot do without that cell."""
-
-    code = "missing_cell"
 
 
 def checked_text(cell: Cell) -> str:

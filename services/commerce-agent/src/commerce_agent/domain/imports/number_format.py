@@ -119,7 +119,8 @@ class NumberColumn:
         if separates:
             return ""
         if self.currency:
-            return "." if sign == "," and minor_digits(self.currency) < 3 else hint
+            # 1,250 dollars are thousands and 1.250 dinars have three decimals; the rest is open
+            return "." if (sign == ",") == (minor_digits(self.currency) < 3) else hint
         # A program that writes three decimals writes them in every cell, unless a few were edited.
         is_typed = self._small_integers >= max(self._round_thousands, 1) and not self._has_ungrouped
         if is_typed:

@@ -26,10 +26,9 @@ _NUMBER: Final = {
 """How a number is written, by its decimal sign."""
 _SCALES: Final = {"k": 1000, "rb": 1000, "ribu": 1000, "jt": 10**6, "juta": 10**6}
 _SCALED: Final = re.compile(rf"(.*\d) ?({'|'.join(_SCALES)})", re.IGNORECASE)
-_PIECES: Final = re.compile(
-    r"(?<=\d) ?(?:pcs?|pieces?|units?|buah|bh|biji|porsi|botol|bungkus|pasang|lembar|ea)\.?$",
-    re.IGNORECASE,
-)
+_PIECE: Final = r"(?:pcs?|pieces?|units?|buah|bh|biji|porsi|botol|bungkus|pasang|lembar|ea)\.?$"
+_PIECES: Final = re.compile(rf"(?<=\d) ?{_PIECE}", re.IGNORECASE)
+_PER_PIECE: Final = re.compile(rf" ?(?:/|per) ?{_PIECE}", re.IGNORECASE)
 _CURRENCY_SIGNS: Final = {
     "IDR": r"rp\.?|rupiah",
     "USD": r"us\$|\$",
@@ -128,6 +127,7 @@ def bare_number(text: str, currency: str = "") -> str:
     plain = plain.removeprefix("'")
     if not currency:
         return _PIECES.sub("", plain)
+    plain = _PER_PIECE.sub("", plain)
     names = f"{_CURRENCY_SIGNS.get(currency, currency)}|{currency}"
     inner = re.fullmatch(rf"(?:{names})? ?(.*?) ?(?:[.,]-+)? ?(?:{names})?", plain, re.IGNORECASE)
     return inner[1] if inner else plain

@@ -23,9 +23,8 @@ def read_csv(text: str) -> Table:
     """The table in a CSV text."""
     csv.field_size_limit(_MAX_FIELD_LENGTH)
     lines = io.StringIO(text, newline="").readlines()
-    for end in (0, -1):  # the code fence of a table copied from a chat
-        if lines and lines[end].startswith("```"):
-            lines[end] = "\n"
+    if text.startswith("```"):  # a table copied from a chat, with its code fence
+        lines = ["\n" if line.startswith("```") else line for line in lines]
     # Excel shows no row for a line that only names the separator
     if lines and (declared := re.fullmatch(r'"?sep=([^"\r\n])"?[\r\n]*', lines[0], re.IGNORECASE)):
         separator, lines = declared[1], lines[1:]
