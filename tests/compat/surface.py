@@ -1,0 +1,200 @@
+"""Describe what this source tree offers to other programs: Python names, routes, flags, variables
+and events.
+
+    python -m tests.compat.surface tests/compat/releases/<commit>
+
+records the tree as a release. `test_releases.py` compares every recorded release with today's.
+"""
+
+import ast
+import dataclasses
+import enum
+import importlib
+import inspect
+import json
+import pkgutil
+import sys
+from pathlib import Path
+
+import typer
+from fastapi import FastAPI
+
+from ai_platform.main import cli
+from commerce_agent.domain.value_objects.event_names import EVENTS
+from gateway.interface import openapi
+from gateway.interface.routes.api import include_routes
+from shared.config.settings import PlatformSettings
+from shared.kernel.errors import DomainError
+from shared.kernel.events import DomainEvent
+
+PACKAGES = ("shared", "llm_worker", "commerce_agent", "gateway", "messenger", "ai_platform")
+NOT_OFFERED = (
+    "llm_worker.infrastructure.llm.offline.",
+    "llm_worker.infrastructure.llm.providers.",
+    "shared.persistence.migrations.",
+)
+
+
+def modules():
+    for package in map(importlib.import_module, PACKAGES):
+        for found in pkgutil.walk_packages(package.__path__, f"{package.__name__}."):
+            if not f"{found.name}.".startswith(NOT_OFFERED):
+                yield importlib.import_module(found.name)
+
+
+def python_names():
+    """Return module → public name → its parameters, or ``None`` if it is not called."""
+    return {module.__name__: dict(_names_of(module)) for module in modules()}
+
+
+def _names_of(module):
+    for name, node in _defined(ast.parse(inspect.getsource(module) if _has_code(module) else "")):
+        value = getattr(module, name)
+        is_definition = isinstance(node, ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef)
+        yield name, parameters(value) if is_definition else None
+        if isinstance(node, ast.ClassDef):
+            for member, inner in _defined(node):
+                is_method = isinstance(inner, ast.FunctionDef | ast.AsyncFunctionDef)
+                found = inspect.getattr_static(value, member) if is_method else None
+                yield f"{name}.{member}", parameters(found)
+
+
+def _has_code(module):
+    return Path(module.__file__).stat().st_size > 0
+
+
+def _defined(scope):
+    for node in scope.body:
+        targets = getattr(node, "targets", None) or [getattr(node, "target", None)]
+        names = [target.id for target in targets if isinstance(target, ast.Name)]
+        if isinstance(node, ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef):
+            names = [node.name]
+        if not isinstance(node, ast.For):
+            yield from ((name, node) for name in names if not name.startswith("_"))
+
+
+def parameters(value):
+    """Return a signature such as ``a b= * c **``, where ``=`` marks a default."""
+    value = getattr(value, "__func__", value)
+    if isinstance(value, enum.EnumType) or not (inspect.isroutine(value) or inspect.isclass(value)):
+        return None
+    try:
+        signature = inspect.signature(value)
+    except ValueError:  # an exception class without a constructor of its own
+        return None
+    words = []
+    for each in signature.parameters.values():
+        if each.kind is each.VAR_KEYWORD:
+            words.append("**")
+        elif each.kind is each.VAR_POSITIONAL:
+            words.append("*")
+        else:
+            if each.kind is each.KEYWORD_ONLY and "*" not in words:
+                words.append("*")
+            name = "_" if each.kind is each.POSITIONAL_ONLY else each.name
+            words.append(name + ("" if each.default is each.empty else "="))
+    return " ".join(words)
+
+
+def routes():
+    """Return operation → the inputs it accepts and requires, and the fields it returns."""
+    api = FastAPI()
+    openapi.install(api)
+    include_routes(api)
+    document = api.openapi()
+    schemas = document["components"]["schemas"]
+    return {
+        f"{method.upper()} {path}": _operation(operation, schemas)
+        for path, methods in document["paths"].items()
+        for method, operation in methods.items()
+    }
+
+
+def _operation(operation, schemas):
+    inputs = {
+        f"{each['in']}:{each['name']}": each.get("required", False)
+        for each in operation.get("parameters", ())
+    }
+    for media in operation.get("requestBody", {}).get("content", {}).values():
+        inputs |= _fields(media.get("schema", {}), schemas, "body")
+    returns = set()
+    for status, response in operation["responses"].items():
+        if status.startswith("2"):
+            returns.add(status)
+            for media in response.get("content", {}).values():
+                returns |= _fields(media.get("schema", {}), schemas, "").keys()
+    return {
+        "accepts": sorted(inputs),
+        "requires": sorted(name for name, required in inputs.items() if required),
+        "returns": sorted(returns),
+    }
+
+
+def _fields(schema, schemas, path, seen=()):
+    """Flatten a schema into dotted path → whether it is required."""
+    if ref := schema.get("$ref"):
+        inner = {} if ref in seen else schemas[ref.rpartition("/")[2]]
+        return _fields(inner, schemas, path, (*seen, ref))
+    found = {}
+    for option in (*schema.get("anyOf", ()), *schema.get("oneOf", ())):
+        found |= _fields(option, schemas, path, seen)
+    if "items" in schema:
+        found |= _fields(schema["items"], schemas, path, seen)
+    for name, inner in schema.get("properties", {}).items():
+        found[f"{path}.{name}"] = name in schema.get("required", ())
+        found |= _fields(inner, schemas, f"{path}.{name}", seen)
+    return found
+
+
+def commands(command=None, path="ai-platform"):
+    """Return command → the flags and arguments it accepts and requires."""
+    command = command or typer.main.get_command(cli)
+    found = {
+        path: {
+            "accepts": sorted(name for each in command.params for name in each.opts),
+            "requires": sorted(each.opts[0] for each in command.params if each.required),
+        }
+    }
+    for name, inner in getattr(command, "commands", {}).items():
+        found |= commands(inner, f"{path} {name}")
+    return found
+
+
+def variables():
+    groups = [field.annotation for field in PlatformSettings.model_fields.values()]
+    return {"settings": {"accepts": sorted(n.upper() for g in groups for n in g.model_fields)}}
+
+
+def events():
+    """Return event → its fields; also the names one can subscribe to, and the error codes."""
+    list(modules())
+    found = {
+        kind.name: {"returns": sorted(field.name for field in dataclasses.fields(kind))}
+        for kind in _subclasses(DomainEvent)
+        if isinstance(getattr(kind, "name", None), str)
+    }
+    found["subscribable"] = {"accepts": sorted(EVENTS)}
+    found["error codes"] = {"returns": sorted({kind.code for kind in _subclasses(DomainError)})}
+    return found
+
+
+def _subclasses(base):
+    for kind in base.__subclasses__():
+        if kind.__module__.startswith(PACKAGES):
+            yield kind
+            yield from _subclasses(kind)
+
+
+CONTRACTS = {"routes": routes, "commands": commands, "variables": variables, "events": events}
+
+
+def record(folder):
+    folder.mkdir(parents=True)
+    for name, describe in {"python": python_names, **CONTRACTS}.items():
+        entries = sorted(describe().items())
+        lines = ",\n".join(f"{json.dumps(key)}: {json.dumps(value)}" for key, value in entries)
+        (folder / f"{name}.json").write_text(f"{{\n{lines}\n}}\n")
+
+
+if __name__ == "__main__":
+    record(Path(sys.argv[1]))

@@ -1,0 +1,103 @@
+"""A program written against a release keeps working: nothing it offered is gone or stricter."""
+
+import importlib
+import inspect
+import json
+from pathlib import Path
+
+import pytest
+
+from tests.compat import surface
+
+RELEASES = sorted((Path(__file__).parent / "releases").iterdir())
+pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
+each_release = pytest.mark.parametrize("release", RELEASES, ids=lambda path: path.name)
+
+
+def _recorded(release, name):
+    return json.loads((release / f"{name}.json").read_text())
+
+
+@each_release
+@pytest.mark.parametrize("package", surface.PACKAGES)
+def test_python_names_resolve_and_take_the_same_arguments(release, package):
+    problems = [
+        f"{module}:{name} {problem}"
+        for module, names in _recorded(release, "python").items()
+        if module.startswith(f"{package}.")
+        for name, old in names.items()
+        if (problem := _check_name(module, name, old))
+    ]
+    assert not problems, "\n".join(problems)
+
+
+def _check_name(module, name, old):
+    owner, _, member = name.partition(".")
+    try:
+        value = getattr(importlib.import_module(module), owner)
+        if member and not _is_field(value, member):
+            value = inspect.getattr_static(value, member)
+    except (ImportError, AttributeError):
+        return "is gone"
+    if old is None:
+        return None
+    new = surface.parameters(value)
+    return None if new is not None and accepts(new, old) else f"took ({old}), now takes ({new})"
+
+
+def _is_field(kind, name):
+    return any(name in inspect.get_annotations(base) for base in kind.__mro__)
+
+
+def accepts(new, old):
+    """Return whether every call that fits the old signature fits the new one."""
+    new_words, old_words = new.split(), old.split()
+    old_order, new_order = (
+        [word.rstrip("=") for word in signature.partition("*")[0].split()]
+        for signature in (old, new)
+    )
+    same_order = len(new_order) >= len(old_order) and all(
+        was in ("_", now) for was, now in zip(old_order, new_order, strict=False)
+    )
+    names = {word.rstrip("=") for word in new_words}
+    none_gone = "**" in new_words or all(w.rstrip("=") in names | {"_", "*"} for w in old_words)
+    required = {word for word in new_words if not word.endswith(("=", "*"))}
+    return same_order and none_gone and required <= set(old_words)
+
+
+@pytest.mark.parametrize(
+    ("new", "fits"),
+    [
+        ("a b= * c", True),
+        ("a= b= d= * c= e=", True),
+        ("a b= c=", True),
+        ("b a= * c", False),
+        ("a b * c", False),
+        ("a b= * c d", False),
+        ("a b=", False),
+        ("a * b= c", False),
+    ],
+)
+def test_the_signature_rule(new, fits):
+    assert accepts(new, "a b= * c") is fits
+
+
+@each_release
+@pytest.mark.parametrize("contract", surface.CONTRACTS)
+def test_routes_commands_variables_and_events_only_grow(release, contract):
+    today = surface.CONTRACTS[contract]()
+    problems = []
+    for name, old in _recorded(release, contract).items():
+        new = today.get(name)
+        if new is None:
+            problems.append(f"{name} is gone")
+            continue
+        for kind in ("accepts", "returns"):
+            gone = set(old.get(kind, ())) - set(new.get(kind, ()))
+            problems += [f"{name} no longer {kind} {each}" for each in sorted(gone)]
+        for each in set(new.get("requires", ())) - set(old.get("requires", ())):
+            # a required field inside a new, optional object asks nothing of an old caller
+            parent = each.rpartition(".")[0]
+            if parent in ("", "body") or parent in old["accepts"]:
+                problems.append(f"{name} now requires {each}")
+    assert not problems, "\n".join(problems)
