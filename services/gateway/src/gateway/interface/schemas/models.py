@@ -167,8 +167,8 @@ class LLMConfigAnswer(Answer):
     base_url: str | None
     has_key: bool = Field(description="Whether a key of yours is kept for it.")
     temperature: float | None
-    reasoning_effort: ReasoningEffort | None
-    preset: Preset | None
+    reasoning_effort: ReasoningEffort | None = None
+    preset: Preset | None = None
     max_tokens: int
     timeout_seconds: float | None
     min_answer_length: int

@@ -40,11 +40,12 @@ class PaymentAnswer(Answer):
     received: MoneyAmount
     refunded: MoneyAmount
     unapplied: MoneyAmount = Field(description="Money that pays for nothing: refund it.")
-    customer_fee: MoneyAmount = Field(
-        description="The provider's fee that the customer paid on top of `received`."
+    customer_fee: MoneyAmount | None = Field(
+        default=None, description="The provider's fee that the customer paid on top of `received`."
     )
     is_unconfirmed: bool = Field(
-        description="The provider reported a payment that its status has not confirmed."
+        default=False,
+        description="The provider reported a payment that its status has not confirmed.",
     )
     created_at: datetime
     closes_at: datetime

@@ -7,7 +7,7 @@ So each *document*, a whole answer or one event of a stream, is judged before th
 
 import asyncio
 import re
-from collections.abc import AsyncIterable, AsyncIterator, Callable
+from collections.abc import AsyncIterable, AsyncIterator, Callable, Sequence
 from typing import Final, TypeAlias
 
 import httpx2
@@ -48,6 +48,14 @@ class BoundedTransport(httpx2.AsyncBaseTransport):
         assert isinstance(response.stream, httpx2.AsyncByteStream)
         response.stream = _Body(response.stream, _reading(request, response))
         return response
+
+    async def post(self, address: str, headers: Sequence[tuple[str, str]], body: bytes) -> bytes:
+        """Deprecated: use an `httpx2.AsyncClient` over this transport. Sets no timeout."""
+        request = httpx2.Request("POST", address, headers=list(headers), content=body)
+        response = await self.handle_async_request(request)
+        response.request = request
+        await response.aread()
+        return response.raise_for_status().content
 
     async def aclose(self) -> None:
         await self._inner.aclose()
