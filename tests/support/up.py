@@ -80,13 +80,16 @@ class Up:
         *arguments: str,
         through_make: bool = False,
         env: Mapping[str, str] | None = None,
+        command: Path = COMMAND,
+        cwd: Path | None = None,
     ) -> None:
         self.data_dir = data_dir
         self.began = time.monotonic()
         told = ["--port", "0", "--data-dir", str(data_dir), *arguments]
         with _signals_of_a_terminal():
             self.process = subprocess.Popen(
-                _make_run(told) if through_make else [COMMAND, "up", *told],
+                _make_run(told) if through_make else [command, "up", *told],
+                cwd=cwd,
                 start_new_session=True,
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.PIPE,
