@@ -281,7 +281,7 @@ async def test_18_a_wait_that_fits_into_the_turn_is_waited_for(
     await path.assert_clean()
 
 
-@pytest.mark.parametrize(("told", "kept"), [("120", 120), ("1000000000", 600), ("1e999", 600)])
+@pytest.mark.parametrize(("told", "kept"), [("35", 35), ("1000000000", 600), ("1e999", 600)])
 async def test_18_a_longer_wait_is_kept_up_to_ten_minutes_without_holding_anything(
     path: WholePath, told: str, kept: int
 ) -> None:
@@ -410,28 +410,95 @@ async def test_19_refused_content_is_asked_once_more_without_the_past_and_then_e
     await path.assert_clean()
 
 
-async def test_19_a_refused_key_is_asked_once_tells_staff_and_opens_the_circuit(
-    path: WholePath,
-) -> None:
-    llm = _llm(path)
+async def _is_handed_over(path: WholePath, cause: str, *, chat: str = CUSTOMER) -> str:
+    """A person has the conversation and the customer knows; returns what staff read."""
+    assert path.said(chat)[-1] == hand_over_line("id")
+    conversation = await path.conversation(chat)
+    assert (conversation["owner"], conversation["trouble"]) == ("person", cause)
+    handover = json.loads(conversation["handover"])
+    assert handover["reason"] == cause
+    assert await path.count("queue_messages", "kind = 'conversation.turn'") == 0
+    return str(handover["summary"])
+
+
+async def _is_clean_with_a_ticket(path: WholePath) -> None:
+    await path.rest(step=7 * 86_400)  # the ticket's clocks are planned work
+    await path.assert_clean()
+
+
+async def test_19_a_refused_key_is_asked_once_and_a_person_takes_over(path: WholePath) -> None:
+    llm, other = _llm(path), "6281230000500@c.us"
     llm.rule = lambda request: Fault(401, message="invalid api key sk-canary-1")
     path.auditor.secret("sk-canary-1")
     await _asks(path)
 
-    await _waits(path, "model_key_invalid")
-    assert len(llm.requests) == 1
-    told = await path.fetch(
-        "SELECT body->>'cause' AS cause FROM domain_events"
-        " WHERE name = 'conversation.answer_delayed'"
-    )
-    assert [row["cause"] for row in told] == ["model_key_invalid"]
+    assert path.said() == [hand_over_line("id")]
+    assert "Set a valid key" in await _is_handed_over(path, "model_key_invalid")
+    assert await path.answered() == {"halo": "handed_over"}
     assert path.circuits.states()[_circuit(path)] is CircuitState.OPEN
-    await path.jump(20)
-    await _asks(path, "halo?")
+
+    await _asks(path, "halo?", chat=other)  # behind the open circuit the cause is the same
+    assert "Set a valid key" in await _is_handed_over(path, "model_key_invalid", chat=other)
     assert len(llm.requests) == 1
+    [ticket] = await path.fetch("SELECT priority, customer_id, description FROM tickets")
+    assert (ticket["priority"], ticket["customer_id"]) == ("urgent", None)
+    assert path.model in ticket["description"]
+    await _is_clean_with_a_ticket(path)
+
+
+PERMANENT = {
+    "model_not_found": Fault(404, message="The model `old-1` does not exist"),
+    "model_quota_spent": Fault(400, message="Your credit balance is too low"),
+}
+
+
+@pytest.mark.parametrize("cause", PERMANENT)
+async def test_19_staff_read_the_providers_own_message(path: WholePath, cause: str) -> None:
+    _llm(path).rule = lambda request: PERMANENT[cause]
+    await _asks(path)
+
+    assert path.said() == [hand_over_line("id")]
+    assert PERMANENT[cause].message in await _is_handed_over(path, cause)
+    assert PERMANENT[cause].message in await path.db.fetchval("SELECT description FROM tickets")
+    assert len(_llm(path).requests) == 1
+    await _is_clean_with_a_ticket(path)
+
+
+async def test_19_a_request_that_is_rejected_twice_goes_to_a_person(path: WholePath) -> None:
+    """The first call works and the one after its tool call does not, as with a lost signature."""
+    llm = _llm(path)
+    llm.script(CallTools(SEARCH))
+    llm.rule = lambda request: Fault(400, message="Function call is missing a thought_signature")
+    await _asks(path)
     assert path.said() == [HOLDING]
+    await path.later(10)
+
+    assert path.said() == [HOLDING, hand_over_line("id")]
+    assert "thought_signature" in await _is_handed_over(path, "model_request_invalid")
+    assert len(llm.requests) == 3
+    await _is_clean_with_a_ticket(path)
+
+
+async def test_19_a_single_rejected_request_is_answered_by_the_next_try(path: WholePath) -> None:
+    _llm(path).script(Fault(400))
+    await _asks(path)
+
+    await _waits(path, "model_request_invalid")
     await _recovers(path)
+    assert await path.count("tickets") == 0
     await path.assert_clean()
+
+
+async def test_19_when_the_fallback_is_refused_too_staff_read_both_causes(path: WholePath) -> None:
+    second = await path.use_model()
+    first = await path.use_model(fallbacks=[second])
+    _llm(path).rule = lambda request: Fault(404 if request.body["model"] == first else 402)
+    await _asks(path)
+
+    about_first, about_second = (await _is_handed_over(path, "model_not_found")).splitlines()
+    assert about_first.startswith(f"{first} ({first}): The provider does not offer this model")
+    assert about_second.startswith(f"{second} ({second}): The provider account is out of credit")
+    await _is_clean_with_a_ticket(path)
 
 
 # -- 20: answers that are none ---------------------------------------------------------------------
@@ -612,17 +679,20 @@ async def test_44_a_bad_key_opens_the_circuit_of_that_key_alone(path: WholePath)
         await path.jump(10)
 
     assert [request.key for request in llm.requests].count("sk-bad") == 1
-    assert await _owner_and_trouble(path, bad) == ("ai", "model_circuit_open")
+    assert await _owner_and_trouble(path, bad) == ("person", "model_key_invalid")
     assert await _owner_and_trouble(path, good) == ("ai", None)
     said = [(sent.session, sent.text) for sent in path.waha.sent[CUSTOMER]]
-    assert [text for session, text in said if session == bad.hooks.session] == [HOLDING]
+    assert [text for session, text in said if session == bad.hooks.session] == [
+        hand_over_line("id")
+    ]
     assert [text for session, text in said if session == good.hooks.session] == [ANSWER] * 3
 
     await _give_key(path, bad, "sk-better")  # its own circuit: nothing to wait for
-    await path.later(61)
-    assert [request.key for request in llm.requests].count("sk-bad") <= 1
-    assert await _owner_and_trouble(path, bad) == ("ai", None)
-    await path.assert_clean()
+    other = "6281230000501@c.us"
+    await path.receives(bad.hooks.message("halo", chat=other), to=bad)
+    await path.settle()
+    assert path.said(other) == [ANSWER]
+    await _is_clean_with_a_ticket(path)
 
 
 async def _a_shop_with_key(path: WholePath, key: str) -> Shop:

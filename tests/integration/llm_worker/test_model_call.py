@@ -339,6 +339,82 @@ async def test_the_next_model_answers_when_the_first_cannot(
     assert [request.body["model"] for request in provider.llm.requests][-1] == "second"
 
 
+def _two_models(provider: Provider, first: Any, second: Any) -> list[LLMConfig]:
+    provider.llm.rule = lambda request: first if request.body["model"] == "first" else second
+    return [provider.config(name=name, model=ModelName(name)) for name in ("first", "second")]
+
+
+@pytest.mark.parametrize("chat", [True, False])
+@pytest.mark.parametrize(
+    "fault",
+    [
+        *(Fault(status) for status in (400, 401, 402, 404)),
+        *(Fault(429, {"retry-after": seconds}) for seconds in ("1", "35", "7200")),
+        Fault(503, {"retry-after": "10"}),
+        Fault(429, message="Rate limit reached. Please try again in 4.77s. See /settings/billing"),
+    ],
+)
+async def test_a_refusal_or_a_delay_goes_to_the_fallback_at_once(
+    caller: ModelCaller, provider: Provider, time: FakeTime, fault: Fault, chat: bool
+) -> None:
+    chain = _two_models(provider, fault, Say("Ada!"))
+    reply = await caller.call_recorded(chain, QUESTION, deadline=timedelta(minutes=20), chat=chat)
+    assert (reply.record.config_name, reply.record.attempts, time.slept) == ("second", 2, [])
+
+
+@pytest.mark.parametrize(
+    ("chat", "seconds", "slept"),
+    [(True, 35, []), (True, 15, [15]), (False, 5, []), (False, 2, [2])],
+)
+async def test_a_long_delay_is_left_to_the_queue(
+    caller: ModelCaller, provider: Provider, time: FakeTime, chat: bool, seconds: int, slept: Any
+) -> None:
+    provider.llm.rule = lambda _: Fault(429, {"retry-after": str(seconds)})
+    with pytest.raises(ModelUnavailable) as caught:
+        await caller.call([provider.config()], QUESTION, deadline=timedelta(minutes=20), chat=chat)
+    assert (caught.value.retry_after, time.slept) == (timedelta(seconds=seconds), slept)
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "seconds"),
+    [
+        (Fault(429, {"retry-after": "2"}), Fault(429, {"retry-after": "15"}), 2),
+        (Fault(429, {"retry-after": "600"}), Fault(500), 30),
+    ],
+)
+async def test_no_model_is_left_idle_for_the_delay_of_another(
+    caller: ModelCaller, provider: Provider, time: FakeTime, first: Any, second: Any, seconds: int
+) -> None:
+    with pytest.raises(ModelUnavailable) as caught:
+        await caller.call(_two_models(provider, first, second), QUESTION, deadline=TURN)
+    assert caught.value.retry_after == timedelta(seconds=seconds)
+    assert sum(time.slept) < 15
+
+
+async def test_a_dead_key_of_one_model_does_not_hide_that_the_other_may_recover(
+    caller: ModelCaller, provider: Provider
+) -> None:
+    chain = _two_models(provider, Fault(401), Fault(429, {"retry-after": "300"}))
+    for _ in range(2):  # the second time, the first model's circuit is open
+        with pytest.raises(ModelUnavailable) as caught:
+            await caller.call(chain, QUESTION, deadline=TURN)
+        assert caught.value.code == "model_unavailable"
+
+
+async def test_a_malformed_tool_call_is_asked_again_at_once(
+    caller: ModelCaller, llm: FakeLlm, time: FakeTime, circuits: CircuitBreakerRegistry
+) -> None:
+    slip = Fault(400, message="The function call could not be parsed.", code="tool_use_failed")
+    chain = [Provider(llm, "openai").config()]
+    for _ in range(6):  # more often than the budget of retries allows
+        llm.script(slip, Say("Ada!"))
+        assert (await caller.call(chain, QUESTION, tools=[SEARCH], deadline=TURN)).text == "Ada!"
+    llm.script(slip, slip)
+    with pytest.raises(InvalidResponse):
+        await caller.call(chain, QUESTION, tools=[SEARCH], deadline=TURN)
+    assert (time.slept, set(circuits.states().values())) == ([], {CircuitState.CLOSED})
+
+
 async def test_the_record_is_that_of_who_answered(caller: ModelCaller, provider: Provider) -> None:
     """What an unusable answer of another model cost stands in its own attempts."""
     provider.llm.rule = lambda request: Say("" if request.body["model"] == "first" else "Ada!")

@@ -322,6 +322,22 @@ class AgentUnavailable(Unavailable):
     code = "agent_unavailable"
 
 
+class AgentMisconfigured(AgentUnavailable):
+    """No model can answer until someone fixes a key, an account or a model's settings.
+
+    The detail tells staff what to fix. ``owed`` is what the customer must still be told, such as an
+    order that this turn has placed. ``may_pass``: the cause is unclear, so one more try is made.
+    """
+
+    def __init__(
+        self, detail: str, /, *, cause: str, owed: tuple[Block, ...] = (), may_pass: bool = False
+    ) -> None:
+        super().__init__(detail, cause=cause)
+        self.cause = cause
+        self.owed = owed
+        self.may_pass = may_pass
+
+
 class ShopAgent(Protocol):
     """Answers a turn."""
 
@@ -329,7 +345,8 @@ class ShopAgent(Protocol):
         """Think, use tools, and come back with a draft that may be sent.
 
         Raises:
-            AgentUnavailable: breaker open, rate limit, provider away, key refused: defer the turn.
+            AgentUnavailable: breaker open, rate limit, provider away: defer the turn.
+            AgentMisconfigured: unknown model, refused key or request: hand over to staff.
             Fenced: the conversation is no longer ours.
         """
         ...

@@ -9,6 +9,7 @@ from structlog.contextvars import bound_contextvars
 from commerce_agent.application.ports.announcements import Announcements
 from commerce_agent.application.ports.send_store import Bubble, SendKind
 from commerce_agent.application.ports.shop_agent import (
+    AgentMisconfigured,
     AgentUnavailable,
     Draft,
     Fenced,
@@ -18,6 +19,7 @@ from commerce_agent.application.ports.shop_agent import (
 from commerce_agent.application.services.hand_over import language_for
 from commerce_agent.application.services.lease_keeper import HeldLease, OutOfTime
 from commerce_agent.application.services.placed_notice import announce_placed
+from commerce_agent.application.services.model_hand_over import hand_over_for_model
 from commerce_agent.application.services.turn_journal import TurnJournal, fenced
 from commerce_agent.application.services.turn_reader import TurnReader
 from commerce_agent.application.services.turn_reading import Reading
@@ -107,20 +109,32 @@ class TurnRun:
         return committed
 
     def _ids(self, reading: Reading) -> dict[str, str]:
+        return {**self._conversation_ids(), "turn_id": str(reading.turn_id)}
+
+    def _conversation_ids(self) -> dict[str, str]:
         return {
             "tenant_id": str(self.tenant_id),
             "conversation_id": str(self.lease.conversation_id),
-            "turn_id": str(reading.turn_id),
         }
 
     async def _defer(self, error: AgentUnavailable) -> None:
-        """Wait for a model. The customer hears so once per outage, staff see the cause."""
+        """Wait for a model, or hand over to staff where waiting cannot help.
+
+        The customer gets one holding line per outage, and staff see the cause.
+        """
         cause = str(error.data.get("cause", error.code))
         async with self.uow(self.tenant_id) as uow:
             conversation = await fenced(uow, self.lease)
             if conversation.owner is not Owner.AI:
                 await self.reader.close(uow, self.lease)
                 self.held.given_back = True
+                return
+            is_first_failure = conversation.incident_since is None
+            if isinstance(error, AgentMisconfigured) and not (error.may_pass and is_first_failure):
+                await hand_over_for_model(uow, conversation, error)
+                await self.reader.close(uow, self.lease)
+                self.held.given_back = True
+                log.warning("turn_handed_over", cause=cause, **self._conversation_ids())
                 return
             now = await uow.now()
             if conversation.state is ConversationState.PAYMENT:
@@ -137,12 +151,7 @@ class TurnRun:
             await uow.conversations.release_lease(self.lease)
             await uow.commit()
         self.held.given_back = True
-        log.warning(
-            "turn_deferred",
-            cause=cause,
-            tenant_id=str(self.tenant_id),
-            conversation_id=str(self.lease.conversation_id),
-        )
+        log.warning("turn_deferred", cause=cause, **self._conversation_ids())
         await self.announcements.conversation_changed(self.tenant_id, self.lease.conversation_id)
         raise Postpone(
             next_try(incident_since=since, now=now, asked=error.retry_after, rng=self.rng)

@@ -19,7 +19,6 @@ from functools import lru_cache, partial
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.shop_agent import (
     AgentOutcome,
-    AgentUnavailable,
     Block,
     Checked,
     Draft,
@@ -40,6 +39,7 @@ from commerce_agent.domain.services.whatsapp_text import to_whatsapp
 from commerce_agent.domain.value_objects.facts import Fact
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.conversation_messages import Pictures, build_messages
+from commerce_agent.infrastructure.llm.model_errors import agent_error
 from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
@@ -58,7 +58,7 @@ from llm_worker.infrastructure.llm.response_validator import (
     ResponseQuality,
     validate_response,
 )
-from shared.kernel.errors import DomainError, Unavailable
+from shared.kernel.errors import DomainError
 from shared.media.folder import MediaStore
 from shared.media.kinds import picture_type
 
@@ -291,8 +291,7 @@ class _TurnLoop:
         except (ContextTooLong, NoModelFits) as error:  # waiting makes nothing shorter
             raise _NoAnswer(Fault.CAPS) from error
         except DomainError as error:
-            wait = error.retry_after if isinstance(error, Unavailable) else None
-            raise AgentUnavailable(error.detail, retry_after=wait, cause=error.code) from error
+            raise agent_error(error, self._journal.steps) from error
         if reply.answer.is_empty:
             raise await self._unanswered(Fault.NO_ANSWER, attempts)
         spoken = _spoken(reply, attempts)

@@ -114,6 +114,7 @@ async def retry_with_backoff(
     *,
     deadline: timedelta | None = None,
     budget: RetryBudget | None = None,
+    max_retry_after: timedelta = timedelta.max,
     sleep: Sleep = asyncio.sleep,
     dice: random.Random = _DICE,
     monotonic: Monotonic = time.monotonic,
@@ -122,7 +123,8 @@ async def retry_with_backoff(
 
     Only ``retryable_exceptions`` are tried again (`ModelUnavailable` unless given), and
     `ModelNotCalled` never. A wait that would reach past ``deadline``, or one that ``budget`` does
-    not allow, is not begun. Whatever ends the tries, the last error is raised as it came.
+    not allow, is not begun, and the server's Retry-After is waited for only up to
+    ``max_retry_after`` in total. Whatever ends the tries, the last error is raised as it came.
     """
     config = backoff_config or BackoffConfig()
     retryable = retryable_exceptions or (ModelUnavailable,)
@@ -137,7 +139,12 @@ async def retry_with_backoff(
             retry += 1
             if isinstance(error, ModelNotCalled) or retry > max_retries:
                 raise
-            wait = config.delay(retry, dice, getattr(error, "retry_after", None))
+            told = getattr(error, "retry_after", None)
+            if told is not None:
+                if told > max_retry_after:
+                    raise
+                max_retry_after -= told
+            wait = config.delay(retry, dice, told)
             if end is not None and monotonic() + wait >= end:
                 raise
             if budget is not None and not budget.take():

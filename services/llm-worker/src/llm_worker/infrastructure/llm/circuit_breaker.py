@@ -47,8 +47,17 @@ class CircuitOpenError(ModelNotCalled):
 
     code = "model_circuit_open"
 
-    def __init__(self, name: str, *, retry_after: timedelta, cause: str | None) -> None:
-        super().__init__(retry_after=retry_after, cause=cause)
+    def __init__(
+        self,
+        name: str,
+        *,
+        retry_after: timedelta,
+        cause: str | None,
+        refusal: ModelKeyInvalid | None = None,
+    ) -> None:
+        super().__init__(refusal.detail if refusal else "", retry_after=retry_after, cause=cause)
+        self.refusal = refusal
+        """The refused key or empty account that keeps the circuit open: waiting does not help."""
         self.name = name
         self.cause = cause
         """The code of the error that opened the circuit."""
@@ -105,6 +114,7 @@ class CircuitBreaker:
         self._open_until = 0.0
         self._probing = False
         self._cause: str | None = None
+        self._refusal: ModelKeyInvalid | None = None
         # outcomes of calls that began before the last change of state say nothing about now
         self._era = 0
         self._counts = dict.fromkeys(("calls", "failures", "refused", "opened"), 0)
@@ -160,7 +170,9 @@ class CircuitBreaker:
         state = self.state
         if state is CircuitState.OPEN:
             rest = timedelta(seconds=self._open_until - self._monotonic())
-            raise CircuitOpenError(self.name, retry_after=rest, cause=self._cause)
+            raise CircuitOpenError(
+                self.name, retry_after=rest, cause=self._cause, refusal=self._refusal
+            )
         if state is CircuitState.HALF_OPEN:
             if self._state is CircuitState.OPEN:
                 self._become(CircuitState.HALF_OPEN)
@@ -194,6 +206,8 @@ class CircuitBreaker:
             wait = max(wait, told.total_seconds())
         self._open_until = self._monotonic() + wait
         self._cause = error.code
+        # a copy: the error's traceback holds the request, with its key and prompt
+        self._refusal = type(error)(error.detail) if isinstance(error, ModelKeyInvalid) else None
         self._counts["opened"] += 1
         self._become(CircuitState.OPEN)
 

@@ -7,15 +7,14 @@ they share, so a process that uses one provider never loads the other's.
 import json
 import re
 from collections.abc import Callable, Mapping
-from contextlib import suppress
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any, ClassVar
 
+from llm_worker.infrastructure.llm.error_response import RETRY_AFTER_CAP as RETRY_AFTER_CAP
+from llm_worker.infrastructure.llm.error_response import ErrorResponse, redacted
+from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import DomainError, Invalid, Unavailable
-from shared.kernel.retry_after import read_retry_after
-
-RETRY_AFTER_CAP = timedelta(minutes=10)
 
 
 class ModelUnavailable(Unavailable):
@@ -70,25 +69,61 @@ class ContextTooLong(ModelRequestInvalid):
     code = "model_context_too_long"
 
 
+class MalformedToolCall(InvalidResponse):
+    """The model wrote a tool call or JSON that its provider could not parse."""
+
+    code = "model_tool_call_malformed"
+
+
 class ModelCallFailed(DomainError):
     """The call failed in a way nobody has met before; the cause is attached."""
 
     code = "model_call_failed"
 
 
-_RETRYABLE_STATUS = frozenset({408, 409, 425, 429, 529})
-_CONTEXT = re.compile(
-    r"context[_ ]?(length|window|size)|exceeds?(\s+\w+){0,4}\s+context|prompt is too long"
-    r"|too many (input )?tokens|maximum (number of )?(input )?tokens|input tokens exceed"
-    r"|reduce the length of",
-    re.IGNORECASE,
+def _any_of(*patterns: str) -> re.Pattern[str]:
+    return re.compile("|".join(patterns), re.IGNORECASE)
+
+
+_RETRYABLE_STATUS = frozenset({408, 409, 425, 429, 498, 499})
+"""Besides 5xx. 498 and 499 are Groq's: no capacity, and cancelled."""
+_CONTEXT = _any_of(
+    r"context[_ ]?(length|window|size)|exceeds?(\s+\w+){0,4}\s+context|prompt is too long",
+    r"too many (input )?tokens|maximum (number of )?(input )?tokens|input tokens exceed",
+    r"reduce the length of",
 )
-_REFUSED = re.compile(r"content[_ ](filter|policy|management)|safety system|refus", re.IGNORECASE)
-_QUOTA = re.compile(
-    r"insufficient_quota|exceeded your current quota|credit balance is too low|billing",
-    re.IGNORECASE,
+_OVER_RATE_LIMIT = _any_of(r"request too large")
+"""One request is larger than the account's tokens per minute (OpenAI, Groq): no wait helps."""
+_REFUSED = _any_of(
+    r"content[_ ](filter|policy|management)|safety system|requires moderation|was flagged",
+    r"content exists risk|prohibited_content|refus\w+ to (answer|respond|generate)",
 )
-_BUSY = re.compile(r"rate[_ ]?limit|overloaded|too many requests|try again", re.IGNORECASE)
+_MALFORMED = _any_of(
+    r"tool_use_failed|json_validate_failed|output_parse_failed",  # Groq
+    r"(error parsing|failed to parse) tool call|failed to parse input at pos",  # Ollama, llama.cpp
+    r"malformed_function_call",  # Gemini
+)
+_NO_CREDIT = _any_of(
+    r"insufficient[_ ](quota|balance|credits)|credit balance is too low|credits are depleted",
+    r"billing_(error|hard_limit|not_active)|specified API usage limits|spend(ing)?[_ ](cap|limit)",
+    r"key limit exceeded",  # OpenRouter
+    r"limit: 0\b|PerDay|free-models-per-day",  # Gemini names a delay of seconds even for these
+)
+_BILLING = _any_of(r"exceeded your current quota|billing")
+"""Said of an empty account, but also of Groq's and Gemini's limits per minute."""
+_RATE_LIMIT = _any_of(r"rate[_ -]?limit|resource_exhausted|per ?min|too many requests")
+_BUSY = _any_of(r"overloaded|try again")
+_BAD_KEY = _any_of(
+    r"invalid[_ ](x-)?api[_ -]key|incorrect api key|authentication_error",
+    r"api[_ ]key[_ ](invalid|not valid|expired)|pass a valid api key",  # Gemini, with a 400
+)
+_NO_SUCH_MODEL = _any_of(
+    r"model_(not_found|decommissioned|deprecated)|not_found_error|DeploymentNotFound",
+    r"(unknown|invalid)[_ ]model\b|not a valid model|model not exist|supported API model names",
+    r"\bmodel\W+\S+ (does not exist|(is |was )?not found|has been (decommissioned|deprecated))",
+)
+_UNSUPPORTED = _any_of(r"not_supported_error|requires --jinja")
+"""llama.cpp answers 5xx to a request that its start-up flags rule out."""
 _TIMEOUT_NAMES = frozenset(
     {"APITimeoutError", "ModelTimeoutError", "TimeoutException", "StreamChunkTimeoutError"}
 )
@@ -102,16 +137,16 @@ def as_platform_error(exc: Exception, *, now: Callable[[], datetime] = utc_now) 
     """Translate an error of a model call.
 
     `ModelUnavailable` is worth another try after its ``retry_after``; every other kind would fail
-    again. The provider's own words stay in the cause and never enter the detail: they may repeat
-    the prompt or the key.
+    again. The detail of a permanent refusal says what to fix and quotes the provider's message,
+    without keys and without what it repeats of the prompt.
     """
     ours = _ours(exc)
     if ours is not None:
         return ours
     names = {kind.__name__ for kind in type(exc).__mro__}
-    status, text = _status(exc), _text(exc)
-    if status is not None:
-        return _by_status(status, text, _retry_after(exc, now))
+    response = ErrorResponse.of_exception(exc, now=now())
+    if response.status is not None:
+        return _classify(response)
     if "ContextOverflowError" in names:
         return ContextTooLong()
     if "ModelRefusalError" in names:
@@ -121,11 +156,15 @@ def as_platform_error(exc: Exception, *, now: Callable[[], datetime] = utc_now) 
     if isinstance(exc, OSError) or names & _CONNECTION_NAMES:
         return ModelUnavailable("The model cannot be reached")
     if "APIError" in names or names & _PAYLOAD_NAMES:  # an error inside a stream that began well
-        return _by_text(text)
-    if isinstance(exc, ValueError | KeyError | TypeError | IndexError | AttributeError):
+        return _classify(response)
+    is_builtin = isinstance(exc, ValueError | KeyError | TypeError | IndexError | AttributeError)
+    if is_builtin and _speaks_of_an_answer(exc, response.text):
         # how LangChain says that a 200 held an error, no choices or no JSON
-        return _by_text(text) if _speaks_of_an_answer(exc, text) else ModelCallFailed()
-    return ModelCallFailed()
+        held = exc.args[0] if exc.args else None
+        return error_in_answer(held) if isinstance(held, Mapping) else _classify(response)
+    if type(exc) is ValueError:  # how LangChain rejects a setting that the model does not take
+        return ModelCallFailed(f"The request could not be made: {redacted(response.text)}")
+    return ModelCallFailed(f"The call failed in a way nobody has met before: {type(exc).__name__}")
 
 
 def _ours(exc: BaseException) -> DomainError | None:
@@ -140,52 +179,101 @@ def _ours(exc: BaseException) -> DomainError | None:
 
 def error_in_answer(error: Any) -> DomainError:
     """Translate the ``error`` of a body that came with a 200; any JSON value, or nothing."""
-    code = error.get("code") or error.get("status") if isinstance(error, Mapping) else None
-    told = error if isinstance(error, str) else json.dumps(error, default=str)
-    if isinstance(code, int) and code >= 400:
-        return _by_status(code, told, None)
-    return _by_text(told)
+    return _classify(ErrorResponse.of_body(error, now=utc_now()))
 
 
-def _by_status(status: int, text: str, wait: timedelta | None) -> DomainError:
-    if status in (402, 429) and _QUOTA.search(text):
-        return ModelQuotaSpent()
-    if status < 300:
-        return _by_text(text)
-    if status in _RETRYABLE_STATUS or status >= 500:
-        if status != 429 and _CONTEXT.search(text):
-            return ContextTooLong()  # several servers say "exceeds context" as a 500
-        return ModelUnavailable(f"The model's provider answered {status}", retry_after=wait)
-    if status == 402:
-        return ModelQuotaSpent()
-    if status in (401, 403):
-        return ModelRefused() if _REFUSED.search(text) else ModelKeyInvalid()
-    if status == 413 or _CONTEXT.search(text):
+def _classify(response: ErrorResponse) -> DomainError:
+    status = response.status
+    if _MALFORMED.search(response.text):
+        return MalformedToolCall()
+    if status is None or status < 300:
+        return _without_status(response)
+    if status in (402, 429):
+        return _over_limit(response)
+    if status not in _RETRYABLE_STATUS and status < 500:
+        return _refusal(response) or _invalid_request(response)
+    if _CONTEXT.search(response.text):  # several servers say "exceeds context" as a 500
         return ContextTooLong()
-    if _REFUSED.search(text):
-        return ModelRefused()
-    if _QUOTA.search(text):
-        return ModelQuotaSpent()
-    if status == 404:
-        return ModelNotFound()
-    return ModelRequestInvalid(f"The model's provider answered {status}")
+    if _UNSUPPORTED.search(response.text):
+        return _invalid_request(response)
+    return _unavailable(response)
 
 
-def _by_text(text: str) -> DomainError:
-    """For errors that carry no status: what they say decides, and silence means "try again"."""
+def _over_limit(response: ErrorResponse) -> DomainError:
+    """Tell a limit that passes by itself from an account that someone has to top up."""
+    text = response.text
+    if _NO_CREDIT.search(text):
+        return _no_credit(response)
+    if _OVER_RATE_LIMIT.search(text):
+        return _too_large(response)
+    if response.retry_after is not None:
+        return _unavailable(response)
+    if response.status == 402 or (_BILLING.search(text) and not _RATE_LIMIT.search(text)):
+        return _no_credit(response)
+    return _unavailable(response)
+
+
+def _without_status(response: ErrorResponse) -> DomainError:
+    """Classify by the text alone; one that names no known cause means "try again"."""
+    text = response.text
     if _CONTEXT.search(text):
         return ContextTooLong()
-    if _QUOTA.search(text):
-        return ModelQuotaSpent()
-    if _BUSY.search(text):
-        return ModelUnavailable("The model's provider is busy")
+    if _NO_CREDIT.search(text):
+        return _no_credit(response)
+    if _RATE_LIMIT.search(text) or _BUSY.search(text):
+        return ModelUnavailable("The model's provider is busy", retry_after=response.retry_after)
+    if (refusal := _refusal(response)) is not None:
+        return refusal
+    if "invalid_request_error" in text:
+        return _invalid_request(response)
+    return ModelUnavailable("The model's provider sent no readable answer")
+
+
+def _refusal(response: ErrorResponse) -> DomainError | None:
+    """Return the permanent refusal that the status or the text names, if any."""
+    status, text = response.status, response.text
+    if status == 401 or _BAD_KEY.search(text):  # not quoted: such a message repeats the key
+        return ModelKeyInvalid("The provider does not accept the API key. Set a valid key.")
     if _REFUSED.search(text):
         return ModelRefused()
-    if re.search(r"invalid_api_key|authentication_error|invalid x-api-key", text, re.IGNORECASE):
-        return ModelKeyInvalid()
-    if "invalid_request_error" in text:
-        return ModelRequestInvalid()
-    return ModelUnavailable("The model's provider sent no readable answer")
+    if _OVER_RATE_LIMIT.search(text):
+        return _too_large(response)
+    if status == 413 or _CONTEXT.search(text):
+        return ContextTooLong()
+    if _NO_CREDIT.search(text) or _BILLING.search(text):
+        return _no_credit(response)
+    if status in (404, 410) or _NO_SUCH_MODEL.search(text):
+        advice = "The provider does not offer this model. Check the model's name and base URL."
+        return ModelNotFound(_quoting(response, advice))
+    if status == 403:
+        advice = "The provider denies access. Check the API key and its permissions."
+        return ModelKeyInvalid(_quoting(response, advice))
+    return None
+
+
+def _unavailable(response: ErrorResponse) -> DomainError:
+    detail = f"The model's provider answered {response.status}"
+    return ModelUnavailable(detail, retry_after=response.retry_after)
+
+
+def _no_credit(response: ErrorResponse) -> DomainError:
+    advice = "The provider account is out of credit or quota. Top it up or raise its limit."
+    return ModelQuotaSpent(_quoting(response, advice))
+
+
+def _too_large(response: ErrorResponse) -> DomainError:
+    advice = "The request is larger than the account allows. Lower max_tokens or raise the limit."
+    return ContextTooLong(_quoting(response, advice))
+
+
+def _invalid_request(response: ErrorResponse) -> DomainError:
+    status = f" with status {response.status}" if response.status else ""
+    advice = f"The provider rejected the request{status}. Check the model's settings."
+    return ModelRequestInvalid(_quoting(response, advice))
+
+
+def _quoting(response: ErrorResponse, advice: str) -> str:
+    return f"{advice} The provider says: {response.message}" if response.message else advice
 
 
 def _speaks_of_an_answer(exc: BaseException, text: str) -> bool:
@@ -198,30 +286,3 @@ def _speaks_of_an_answer(exc: BaseException, text: str) -> bool:
         or "'NoneType' object is not iterable" in text  # an object without content
         or bool(exc.args and isinstance(exc.args[0], Mapping))
     )
-
-
-def _status(exc: BaseException) -> int | None:
-    for holder in (exc, getattr(exc, "response", None)):
-        status = getattr(holder, "status_code", None)
-        if isinstance(status, int):
-            return status
-    return None
-
-
-def _text(exc: BaseException) -> str:
-    body: Any = getattr(exc, "body", None)
-    try:
-        told = "" if body is None else json.dumps(body, default=str)
-    except ValueError:
-        told = ""
-    return f"{exc} {told}"
-
-
-def _retry_after(exc: BaseException, now: Callable[[], datetime]) -> timedelta | None:
-    headers: Any = getattr(getattr(exc, "response", None), "headers", None)
-    if headers is None:
-        return None
-    said = headers.get("retry-after")
-    with suppress(ValueError):  # OpenAI's own header is the more exact one, where it is there
-        said = str(float(headers.get("retry-after-ms", "")) / 1000)
-    return read_retry_after(said, now=now(), longest=RETRY_AFTER_CAP)

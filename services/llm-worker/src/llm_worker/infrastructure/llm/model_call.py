@@ -22,7 +22,6 @@ from langchain_core.messages.utils import count_tokens_approximately
 from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.services.processing_service import TextStream
 from llm_worker.domain.entities.llm_config import LLMConfig
-from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
 from llm_worker.infrastructure.llm.answers import Answer
 from llm_worker.infrastructure.llm.backoff import (
     BackoffConfig,
@@ -39,7 +38,8 @@ from llm_worker.infrastructure.llm.circuit_breaker import (
     Monotonic,
 )
 from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
-from llm_worker.infrastructure.llm.errors import ModelRefused, as_platform_error
+from llm_worker.infrastructure.llm.errors import MalformedToolCall, ModelRefused, as_platform_error
+from llm_worker.infrastructure.llm.fallback import Failure, chain_error, max_retry_after
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.metrics import meters_of
 from llm_worker.infrastructure.llm.pictures import seen_by
@@ -58,7 +58,7 @@ from llm_worker.infrastructure.llm.response_validator import (
 from llm_worker.infrastructure.llm.timeout import DeadlinePassed, LLMTimeoutError, with_timeout
 from shared.config.settings import LlmSettings
 from shared.kernel.clock import utc_now
-from shared.kernel.errors import DomainError, Unavailable
+from shared.kernel.errors import DomainError
 from shared.kernel.record import record
 
 if TYPE_CHECKING:
@@ -178,7 +178,8 @@ class ModelCaller:
         stream: TextStream | None = None,
     ) -> ModelReply:
         """Ask the first of ``configs`` that answers, within ``deadline`` altogether. Retries of one
-        and waits for a place among its calls in flight leave the next one the time for a call.
+        and waits for a place among its calls in flight leave the next one the time for a call. A
+        permanent refusal or a Retry-After goes to the next one at once.
 
         ``chat`` says that a customer waits: no attempt then takes longer than
         LLM_CHAT_TIMEOUT_SECONDS. ``must_call``: the answer has to be a call of one of the tools;
@@ -199,15 +200,16 @@ class ModelCaller:
         retries = self._settings.llm_max_retries if max_retries is None else max_retries
         kept = [] if attempts is None else attempts
         run = _Run(self, list(messages), tool_set, deadline, chat, retries, kept, speaker, stream)
-        failures: list[DomainError] = []
+        failures: list[Failure] = []
         for config, following in zip_longest(configs, configs[1:]):
+            max_wait = max_retry_after(failures, has_fallback=following is not None, chat=chat)
             try:
-                return await run.ask(config, following)
+                return await run.ask(config, following, max_wait)
             except ModelRefused:
                 raise
             except DomainError as error:
-                failures.append(error)
-        raise _worst(failures)
+                failures.append(Failure(config, error))
+        raise chain_error(failures)
 
     def _circuit(self, config: LLMConfig, account: str) -> tuple[CircuitBreaker, RetryBudget]:
         breaker = self._registry.get_or_create(f"{config.provider}:{config.model}:{account}")
@@ -242,12 +244,19 @@ class _Run:
         self._attempts = 0
         self._tokens_in = self._tokens_out = 0
 
-    async def ask(self, config: LLMConfig, following: LLMConfig | None) -> ModelReply:
+    async def ask(
+        self, config: LLMConfig, following: LLMConfig | None, max_wait: timedelta
+    ) -> ModelReply:
         """Ask one configuration; its retries end in time for a call to ``following``."""
         caller = self._caller
         self._tokens_in = self._tokens_out = 0
         await caller._factory.load(config.provider)
-        model, account = caller._factory.ready(config)
+        try:
+            model, account = caller._factory.ready(config)
+        except DomainError:
+            raise
+        except ValueError as exc:  # the integration rejects a setting: a fallback may still answer
+            raise as_platform_error(exc) from exc
         breaker, budget = caller._circuit(config, account)
         end = self._end if following is None else self._end - self._longest(following)
         once = partial(self._once, config, model, breaker, end)
@@ -257,6 +266,7 @@ class _Run:
             caller._backoff,
             deadline=self._until(end),
             budget=budget,
+            max_retry_after=max_wait,
             sleep=caller._sleep,
             dice=caller._dice,
             monotonic=caller._monotonic,
@@ -376,7 +386,10 @@ async def _readable(
     once: Callable[[], Awaitable[ModelReply]], config: LLMConfig, budget: RetryBudget
 ) -> ModelReply:
     """Ask once more after what is no answer, if the budget of retries has room."""
-    reply = await once()
+    try:
+        reply = await once()
+    except MalformedToolCall:  # outside the budget: the provider is well, the model slipped
+        reply = await once()
     if _is_no_answer(reply.answer, config):
         if budget.take():
             reply = await once()
@@ -422,11 +435,3 @@ def _ended_with(message: AIMessage) -> str | None:
     metadata = message.response_metadata
     ended = metadata.get("finish_reason") or metadata.get("stop_reason")
     return ended if isinstance(ended, str) else None
-
-
-def _worst(failures: Sequence[DomainError]) -> DomainError:
-    """What to tell the caller: that waiting helps, if waiting helps with any of them."""
-    away = [error for error in failures if isinstance(error, Unavailable)]
-    if away:
-        return min(away, key=lambda error: error.retry_after or timedelta.max)
-    return failures[0] if failures else LLMConfigNotFound()
