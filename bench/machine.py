@@ -80,15 +80,14 @@ def resident_mib(pids: Iterable[int]) -> float:
     """Memory of these processes alone: the sum of their proportional shares."""
     total = 0
     for pid in pids:
-        text = Path(f"/proc/{pid}/smaps_rollup").read_text()
-        found = re.search(r"^Pss:\s+(\d+)", text, re.MULTILINE)
+        found = re.search(r"^Pss:\s+(\d+)", _read(pid, "smaps_rollup"), re.MULTILINE)
         total += int(found[1]) if found else 0
     return total / 1024
 
 
 def resident_kib(pid: int) -> float:
     """All memory that the process holds, shared pages too."""
-    found = re.search(r"^VmRSS:\s+(\d+)", Path(f"/proc/{pid}/status").read_text(), re.MULTILINE)
+    found = re.search(r"^VmRSS:\s+(\d+)", _read(pid, "status"), re.MULTILINE)
     return float(found[1]) if found else 0.0
 
 
@@ -108,10 +107,15 @@ def _ticks(pid: int) -> int:
 
 def _stat(pid: int) -> list[str]:
     """The fields after the name, from the state on; empty when it has ended."""
+    return _read(pid, "stat").rpartition(")")[2].split()
+
+
+def _read(pid: int, name: str) -> str:
+    """Read a file of the process in /proc; empty if the process has ended, even while reading."""
     try:
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+        return Path(f"/proc/{pid}/{name}").read_text()
     except (FileNotFoundError, ProcessLookupError):
-        return []
+        return ""
 
 
 class CpuMeter:
