@@ -285,6 +285,15 @@ async def test_18_retry_after_is_kept_up_to_ten_minutes_and_no_retry_counts(
     await _recovers(jobs, job_id)
 
 
+async def test_18_a_job_is_retrying_instead_of_sleeping_in_its_worker(jobs: JobPath) -> None:
+    jobs.llm.script(Fault(429, {"retry-after": "35"}))
+    job_id = await jobs.submit()
+    await jobs.settle()
+    await _waits(jobs, job_id, "model_unavailable", counted=0)
+    assert jobs.waits.slept == []
+    await _recovers(jobs, job_id)
+
+
 async def test_18_those_who_were_told_the_same_come_back_apart(jobs: JobPath) -> None:
     jobs.worker = jobs.a_worker(llm_max_retries=0, circuit_breaker_failure_threshold=99)
     jobs.llm.rule = lambda request: Fault(429, {"retry-after": "60"})

@@ -475,7 +475,9 @@ async def test_19_a_request_that_is_rejected_twice_goes_to_a_person(path: WholeP
 
     assert path.said() == [HOLDING, hand_over_line("id")]
     assert "thought_signature" in await _is_handed_over(path, "model_request_invalid")
-    assert len(llm.requests) == 3
+    asked = len(llm.requests)
+    await path.later(600)
+    assert len(llm.requests) == asked
     await _is_clean_with_a_ticket(path)
 
 

@@ -115,8 +115,28 @@ async def test_the_doctor_finds_a_whole_installation_healthy(
     env = _environment(test_database, REDIS_URL=redis_server.url)
     code, out, _ = await _run("doctor", "--port", "0", "--data-dir", str(tmp_path), env=env)
     assert code == 0, out
-    for subject in ("Keys", "Database", "Schema", "Redis"):
+    for subject in ("Keys", "Database", "Schema", "Models", "Redis"):
         assert f"ok      {subject}" in out
+
+
+async def test_the_doctor_warns_of_retired_models_and_unknown_prices(
+    test_database: TestDatabase, tmp_path: Path
+) -> None:
+    shop = await rows.a_tenant(test_database, name="Kopi Senja")
+    await test_database.execute("UPDATE llm_configs SET model = 'o1' WHERE name = 'default-fast'")
+    await test_database.execute(
+        "INSERT INTO llm_configs (id, tenant_id, name, provider, model, api_key_ciphertext)"
+        " VALUES (gen_random_uuid(), $1, 'old', 'anthropic', 'claude-3-5-haiku-latest', 'x'),"
+        " (gen_random_uuid(), $1, 'new', 'openai', 'unheard-of', 'x')",
+        shop,
+    )
+    env = _environment(test_database)
+    code, out, _ = await _run("doctor", "--port", "0", "--data-dir", str(tmp_path), env=env)
+    assert code == 0, out
+    assert "note    Models: default-fast of the platform uses o1, which was retired on" in out
+    assert 'old of the shop "Kopi Senja" uses claude-3-5-haiku-latest, which was retired' in out
+    assert 'new of the shop "Kopi Senja" uses unheard-of, whose price is unknown' in out
+    assert out.count("Models:") == 3
 
 
 async def test_the_doctor_says_what_is_missing(postgres: PostgresForTests, tmp_path: Path) -> None:

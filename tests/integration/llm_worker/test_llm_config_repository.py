@@ -29,6 +29,7 @@ from llm_worker.infrastructure.persistence.llm_config_repository import (
     SqlLLMConfigRepository,
     models_of,
 )
+from llm_worker.infrastructure.price_list import prices_of, retires_on
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -90,9 +91,9 @@ async def test_the_platforms_models_are_there_for_everybody(
         for name, each in found.items()
     } == {
         "offline": ("offline", "offline-demo", None),
-        "default-smart": ("openai", "gpt-5", "OPENAI_API_KEY"),
-        "default-fast": ("openai", "gpt-5-mini", "OPENAI_API_KEY"),
-        "claude-smart": ("anthropic", "claude-sonnet-4-5", "ANTHROPIC_API_KEY"),
+        "default-smart": ("openai", "gpt-5.4", "OPENAI_API_KEY"),
+        "default-fast": ("openai", "gpt-5.4-mini", "OPENAI_API_KEY"),
+        "claude-smart": ("anthropic", "claude-sonnet-4-6", "ANTHROPIC_API_KEY"),
         "claude-fast": ("anthropic", "claude-haiku-4-5", "ANTHROPIC_API_KEY"),
     }
     assert {
@@ -100,10 +101,14 @@ async def test_the_platforms_models_are_there_for_everybody(
         for name, each in found.items()
     } == {
         "offline": (0, 0, ()),
-        "default-smart": (Decimal("1.25"), 10, ("default-fast",)),
-        "default-fast": (Decimal("0.25"), 2, ()),
-        "claude-smart": (3, 15, ("claude-fast",)),
-        "claude-fast": (1, 5, ()),
+        "default-smart": (None, None, ("default-fast",)),
+        "default-fast": (None, None, ()),
+        "claude-smart": (None, None, ("claude-fast",)),
+        "claude-fast": (None, None, ()),
+    }
+    remote = [each for each in found.values() if each.provider.is_remote]
+    assert {(each.temperature, retires_on(each), prices_of(each).is_known) for each in remote} == {
+        (None, None, True)
     }
     assert all(each.tenant_id is None and each.api_key is None for each in found.values())
 
@@ -289,7 +294,7 @@ async def test_a_provider_that_this_version_does_not_know_keeps_only_its_own_row
 
 async def _setup(tx: Transaction, tenant: Tenant) -> Setup:
     models, unusable = await models_of(tx.connection, tenant.id, KEYS)
-    return Setup(models=models, unusable=unusable, templates={}, agents=())
+    return Setup(models=models, unusable=unusable, templates={}, agents=(), price_list=prices_of)
 
 
 async def _with_a_row(test_database: TestDatabase) -> Tenant:

@@ -96,6 +96,22 @@ async def test_an_answer_comes_with_its_record(caller: ModelCaller, provider: Pr
     assert (record.attempts, record.tokens_in, record.tokens_out) == (1, 19, 10)
 
 
+async def test_cached_tokens_are_priced_from_the_list(caller: ModelCaller, llm: FakeLlm) -> None:
+    usage = {
+        "input_tokens": 100,
+        "output_tokens": 10,
+        "cache_read_input_tokens": 2000,
+        "cache_creation_input_tokens": 400,
+        "cache_creation": {"ephemeral_5m_input_tokens": 400, "ephemeral_1h_input_tokens": 0},
+    }
+    text = [{"type": "text", "text": "Ada!"}]
+    llm.script(Raw({"type": "message", "role": "assistant", "content": text, "usage": usage}))
+    config = Provider(llm, "anthropic").config(model=ModelName("claude-haiku-4-5"))
+    record = (await caller.call_recorded([config], QUESTION, deadline=TURN)).record
+    assert record.tokens_in == 2500
+    assert record.cost_nanos == 100 * 1000 + 2000 * 100 + 400 * 1250 + 10 * 5000
+
+
 async def test_tools_are_offered_and_their_calls_read(
     caller: ModelCaller, provider: Provider
 ) -> None:

@@ -99,7 +99,7 @@ def test_the_status_looks_as_the_guide_shows_it() -> None:
         )
     ]
     breaker = BreakerPicture(
-        name="openai:gpt-5:2c26b46b68ff",
+        name="openai:gpt-5.4:2c26b46b68ff",
         state="open",
         calls=93,
         failures=9,

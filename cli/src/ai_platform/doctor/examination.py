@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 from pydantic import ValidationError
 
 from ai_platform.commands.arguments import settings_problem
-from ai_platform.doctor import machine, services
+from ai_platform.doctor import machine, models, services
 from ai_platform.doctor.report import Finding, failed, note, ok
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir
@@ -52,6 +52,8 @@ async def _distributed(settings: PlatformSettings) -> AsyncIterator[Finding]:
     )
     yield await services.check_database(url.get_secret_value())
     yield await services.check_schema(owner.get_secret_value() if owner else None)
+    async for finding in models.check_models(url.get_secret_value()):
+        yield finding
     redis = settings.cache.redis_url
     yield await services.check_redis(redis.get_secret_value() if redis else None)
 
@@ -70,5 +72,7 @@ async def _embedded(data_dir: DataDir) -> AsyncIterator[Finding]:
     if server.database_url is not None:
         yield await services.check_database(server.database_url)
         yield await services.check_schema(server.database_migration_url)
+        async for finding in models.check_models(server.database_url):
+            yield finding
     if server.redis_url is not None:
         yield await services.check_redis(server.redis_url)

@@ -199,6 +199,48 @@ async def test_seeded_models_get_room_for_long_answers_unless_somebody_chose(
     assert [tuple(row) for row in rows] == [("claude-fast", 2000), ("claude-smart", 8192)]
 
 
+SEEDS = "SELECT name, model, price_in_per_million FROM llm_configs WHERE api_key_env IS NOT NULL"
+
+
+async def test_untouched_seed_rows_move_to_current_models(postgres: PostgresForTests) -> None:
+    database = await postgres.database(migrated=False)
+    await migrate(database.owner_url, "0033")
+
+    await migrate(database.owner_url)
+
+    assert {tuple(row) for row in await database.fetch(SEEDS)} == {
+        ("default-smart", "gpt-5.4", None),
+        ("default-fast", "gpt-5.4-mini", None),
+        ("claude-smart", "claude-sonnet-4-6", None),
+        ("claude-fast", "claude-haiku-4-5", None),
+    }
+    # the previous version cannot read a row without a temperature
+    assert await database.fetch("SELECT FROM llm_configs WHERE temperature IS NULL") == []
+    await postgres.drop(database)
+
+
+async def test_seed_rows_that_an_operator_changed_stay(postgres: PostgresForTests) -> None:
+    database = await postgres.database(migrated=False)
+    await migrate(database.owner_url, "0033")
+    await database.execute(
+        """
+        UPDATE llm_configs SET model = 'gpt-5.2' WHERE name = 'default-smart';
+        UPDATE llm_configs SET price_in_per_million = 0.2 WHERE name = 'default-fast';
+        UPDATE llm_configs SET temperature = 0.7 WHERE name = 'claude-fast';
+        INSERT INTO llm_configs (id, name, version, provider, model, api_key_env)
+        VALUES (gen_random_uuid(), 'claude-smart', 2, 'anthropic', 'claude-sonnet-4-5',
+                'ANTHROPIC_API_KEY');
+        """
+    )
+    before = {tuple(row) for row in await database.fetch(SEEDS)}
+
+    await migrate(database.owner_url)
+
+    assert {tuple(row) for row in await database.fetch(SEEDS)} == before
+    assert await database.fetch("SELECT FROM llm_configs WHERE omit_temperature") == []
+    await postgres.drop(database)
+
+
 async def test_the_clock_uses_an_index(migrated: TestDatabase) -> None:
     """A VOLATILE clock would be asked for every row."""
     assert (

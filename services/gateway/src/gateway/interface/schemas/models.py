@@ -16,10 +16,12 @@ from llm_worker.domain.repositories.llm_config_repository import LLMConfigVersio
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.preset import Preset
+from llm_worker.domain.value_objects.prices import Prices
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
+from llm_worker.infrastructure.price_list import prices_of, retires_on
 from shared.kernel.ids import TenantId
 
 NewName = Annotated[
@@ -91,9 +93,14 @@ class LLMConfigBody(RequestBody):
     timeout_seconds: float | None = Field(default=None, gt=0, le=3600, allow_inf_nan=False)
     min_answer_length: int = Field(default=1, strict=True, ge=1, le=10_000)
     price_in_per_million: Price | None = Field(
-        default=None, description="US dollars for a million tokens of prompt."
+        default=None,
+        description="US dollars for a million tokens of prompt. Null: the provider's list price.",
     )
     price_out_per_million: Price | None = None
+    price_cache_read_per_million: Price | None = Field(
+        default=None, description="Null: `price_in_per_million` if set, else the list price."
+    )
+    price_cache_write_per_million: Price | None = None
     fallbacks: list[Annotated[str, Field(min_length=1, max_length=100)]] = Field(
         default=[], max_length=5, description="Models to ask in this order instead."
     )
@@ -147,6 +154,8 @@ class LLMConfigBody(RequestBody):
             min_answer_length=self.min_answer_length,
             price_in_per_million=self.price_in_per_million,
             price_out_per_million=self.price_out_per_million,
+            price_cache_read_per_million=self.price_cache_read_per_million,
+            price_cache_write_per_million=self.price_cache_write_per_million,
             fallbacks=tuple(self.fallbacks),
             structured_output=self.structured_output,
             context_tokens=self.context_tokens,
@@ -156,6 +165,26 @@ class LLMConfigBody(RequestBody):
 
 class LLMConfigCreate(LLMConfigBody):
     name: NewName
+
+
+class EffectivePrices(Answer):
+    """The prices that calls are counted with now, in US dollars per million tokens."""
+
+    known: bool = Field(description="False: costs and budgets count the missing price as 0.")
+    input: str | None
+    output: str | None
+    cache_read: str | None = Field(description="Null: as `input`.")
+    cache_write: str | None = Field(description="Null: as `input`.")
+
+    @classmethod
+    def of(cls, prices: Prices) -> "EffectivePrices":
+        return cls(
+            known=prices.is_known,
+            input=_plain(prices.input),
+            output=_plain(prices.output),
+            cache_read=_plain(prices.cache_read),
+            cache_write=_plain(prices.cache_write),
+        )
 
 
 class LLMConfigAnswer(Answer):
@@ -174,6 +203,12 @@ class LLMConfigAnswer(Answer):
     min_answer_length: int
     price_in_per_million: str | None
     price_out_per_million: str | None
+    price_cache_read_per_million: str | None = None
+    price_cache_write_per_million: str | None = None
+    effective_prices: EffectivePrices | None = None
+    retires_on: date | None = Field(
+        default=None, description="The day on which the provider switches the model off, if known."
+    )
     fallbacks: list[str]
     structured_output: StructuredOutput
     context_tokens: int | None
@@ -198,6 +233,10 @@ class LLMConfigAnswer(Answer):
             min_answer_length=config.min_answer_length,
             price_in_per_million=_plain(config.price_in_per_million),
             price_out_per_million=_plain(config.price_out_per_million),
+            price_cache_read_per_million=_plain(config.price_cache_read_per_million),
+            price_cache_write_per_million=_plain(config.price_cache_write_per_million),
+            effective_prices=EffectivePrices.of(prices_of(config)),
+            retires_on=retires_on(config),
             fallbacks=list(config.fallbacks),
             structured_output=config.structured_output,
             context_tokens=config.context_tokens,

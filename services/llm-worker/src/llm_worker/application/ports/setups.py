@@ -8,7 +8,7 @@ from llm_worker.domain.entities.agent_config import DEFAULT_AGENTS, AgentConfig,
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.entities.prompt_template import PromptTemplate
 from llm_worker.domain.repositories.prompt_template_repository import PromptTemplateNotFound
-from llm_worker.domain.services.llm_selector import select_models
+from llm_worker.domain.services.llm_selector import PriceList, select_models
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 
@@ -32,6 +32,7 @@ class Setup:
     """Models whose row cannot be used, and why."""
     templates: Mapping[str, PromptTemplate]
     agents: Sequence[AgentConfig]
+    price_list: PriceList | None = None
 
     def has(self, config_name: str, template_name: str | None) -> bool:
         """Whether there is a model and a template by these names."""
@@ -48,7 +49,9 @@ class Setup:
         """
         if name in self.unusable:
             raise self.unusable[name]
-        return select_models(name, self.models, prompt_tokens=prompt_tokens)
+        return select_models(
+            name, self.models, prompt_tokens=prompt_tokens, price_list=self.price_list
+        )
 
     def template(self, name: str) -> PromptTemplate:
         """The published version. Raises `PromptTemplateNotFound`."""

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import timedelta
-from decimal import ROUND_CEILING, Decimal
+from decimal import Decimal
 from fnmatch import fnmatchcase
 from urllib.parse import urlsplit
 
@@ -11,6 +11,7 @@ from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.name import InvalidName, checked_name
 from llm_worker.domain.value_objects.preset import Preset
+from llm_worker.domain.value_objects.prices import Prices, TokenUsage
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
@@ -35,11 +36,8 @@ DEFAULT_MAX_TOKENS = 4096
 """Room for a long answer, and for its question in the smallest contexts of today."""
 _MOST_FALLBACKS = 5
 _LONGEST_LEAST_ANSWER = 10_000
-_FREE = Decimal(0)
 _DEAREST = Decimal(1_000_000)
 _FINEST_PRICE = Decimal("0.000001")
-_NANOS_PER_TOKEN = 1000
-"""Billionths of a dollar for one token where a million of them cost one dollar."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -77,8 +75,11 @@ class LLMConfig:
     min_answer_length: int = 1
     """Fewer visible characters are no answer."""
     price_in_per_million: Decimal | None = None
-    """US dollars for a million tokens of prompt; ``None``: not known."""
+    """US dollars for a million tokens of prompt; ``None``: the provider's list price."""
     price_out_per_million: Decimal | None = None
+    price_cache_read_per_million: Decimal | None = None
+    """``None``: ``price_in_per_million`` if that is set, else the list price; also for writes."""
+    price_cache_write_per_million: Decimal | None = None
     fallbacks: tuple[str, ...] = ()
     """Models to ask in this order when this one cannot answer."""
     structured_output: StructuredOutput = StructuredOutput.AUTO
@@ -98,6 +99,8 @@ class LLMConfig:
             raise InvalidLLMConfig("context_tokens must be at least 1")
         _check_price("price_in_per_million", self.price_in_per_million)
         _check_price("price_out_per_million", self.price_out_per_million)
+        _check_price("price_cache_read_per_million", self.price_cache_read_per_million)
+        _check_price("price_cache_write_per_million", self.price_cache_write_per_million)
         self._check_fallbacks()
         if self.timeout is not None and self.timeout <= timedelta(0):
             raise InvalidLLMConfig("timeout must be more than 0 seconds")
@@ -125,7 +128,18 @@ class LLMConfig:
         return self.preset is None or self.preset.service.needs_key
 
     @property
+    def own_prices(self) -> Prices:
+        """The prices that override the provider's list."""
+        return Prices(
+            input=self.price_in_per_million,
+            output=self.price_out_per_million,
+            cache_read=self.price_cache_read_per_million,
+            cache_write=self.price_cache_write_per_million,
+        )
+
+    @property
     def has_price(self) -> bool:
+        """Whether it needs no price list."""
         return self.price_in_per_million is not None and self.price_out_per_million is not None
 
     def fits(self, prompt_tokens: int) -> bool:
@@ -133,10 +147,8 @@ class LLMConfig:
         return self.context_tokens is None or prompt_tokens <= self.context_tokens
 
     def cost_nanos(self, tokens_in: int, tokens_out: int) -> int:
-        """What a call cost in billionths of a US dollar, rounded up; an unknown price counts 0."""
-        cost = tokens_in * (self.price_in_per_million or _FREE)
-        cost += tokens_out * (self.price_out_per_million or _FREE)
-        return int((cost * _NANOS_PER_TOKEN).to_integral_value(ROUND_CEILING))
+        """Return the cost of an uncached call at `own_prices`, in billionths of a US dollar."""
+        return self.own_prices.cost_nanos(TokenUsage(tokens_in, tokens_out))
 
     def check_key_variable(self, allow: Iterable[str]) -> None:
         """Make sure that the named variable is one the operator opened for models.

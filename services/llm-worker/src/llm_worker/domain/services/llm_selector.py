@@ -1,10 +1,14 @@
 """Which models are asked, and in which order."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
+from typing import TypeAlias
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
+from llm_worker.domain.value_objects.prices import Prices, TokenUsage
 from shared.kernel.errors import Invalid
+
+PriceList: TypeAlias = Callable[[LLMConfig], Prices]
 
 _USUAL_ANSWER_TOKENS = 500
 _CHARACTERS_PER_TOKEN = 3
@@ -23,7 +27,11 @@ def estimated_tokens(texts: Iterable[str]) -> int:
 
 
 def select_models(
-    requested: str, by_name: Mapping[str, LLMConfig], *, prompt_tokens: int = 0
+    requested: str,
+    by_name: Mapping[str, LLMConfig],
+    *,
+    prompt_tokens: int = 0,
+    price_list: PriceList | None = None,
 ) -> tuple[LLMConfig, ...]:
     """The requested model and its fallbacks in their order: those that are active and take a
     prompt of ``prompt_tokens``.
@@ -32,7 +40,8 @@ def select_models(
     need fail because one model was switched off. Models in this process are never taken that way:
     the demo model answers only who asks for it. A fallback that does not exist is passed over.
 
-    ``by_name`` are the models of the tenant and the platform, the inactive ones too.
+    ``by_name`` are the models of the tenant and the platform, the inactive ones too. Without a
+    ``price_list`` only their own prices are known.
 
     Raises:
         LLMConfigNotFound: there is no model with the requested name.
@@ -52,14 +61,17 @@ def select_models(
     ]
     if not rest:
         raise NoModelFits(prompt_tokens=prompt_tokens)
-    return (min(rest, key=lambda config: _price_of(config, prompt_tokens)),)
+    return (min(rest, key=lambda config: _price_of(config, prompt_tokens, price_list)),)
 
 
 def _is_able(config: LLMConfig, prompt_tokens: int) -> bool:
     return config.active and config.fits(prompt_tokens)
 
 
-def _price_of(config: LLMConfig, prompt_tokens: int) -> tuple[bool, int, str]:
+def _price_of(
+    config: LLMConfig, prompt_tokens: int, price_list: PriceList | None
+) -> tuple[bool, int, str]:
     """What the prompt and a usual answer would cost; models without a price come last."""
-    cost = config.cost_nanos(prompt_tokens, _USUAL_ANSWER_TOKENS)
-    return not config.has_price, cost, config.name
+    prices = config.own_prices if price_list is None else price_list(config)
+    cost = prices.cost_nanos(TokenUsage(prompt_tokens, _USUAL_ANSWER_TOKENS))
+    return not prices.is_known, cost, config.name

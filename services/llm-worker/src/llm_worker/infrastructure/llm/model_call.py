@@ -10,18 +10,18 @@ import random
 import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
-from functools import partial
+from datetime import datetime, timedelta
+from functools import lru_cache, partial
 from itertools import zip_longest
 from typing import TYPE_CHECKING, Any
 
 import structlog
 from langchain_core.messages import AIMessage, BaseMessage
-from langchain_core.messages.utils import count_tokens_approximately
 
 from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.services.processing_service import TextStream
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.value_objects.prices import TokenUsage
 from llm_worker.infrastructure.llm.answers import Answer
 from llm_worker.infrastructure.llm.backoff import (
     BackoffConfig,
@@ -56,6 +56,8 @@ from llm_worker.infrastructure.llm.response_validator import (
     validate_response,
 )
 from llm_worker.infrastructure.llm.timeout import DeadlinePassed, LLMTimeoutError, with_timeout
+from llm_worker.infrastructure.llm.token_usage import usage_of
+from llm_worker.infrastructure.price_list import load_price_list, prices_of
 from shared.config.settings import LlmSettings
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import DomainError
@@ -68,8 +70,6 @@ log = structlog.get_logger()
 
 _FAIR_SECONDS = 10
 """A model that was given this long and said nothing is slow, however short the caller's time."""
-_MOST_TOKENS = 10_000_000
-"""Of one call: no model reads or writes more, and the sums of a turn still fit their columns."""
 _REFUSALS = frozenset({"content_filter", "refusal", "safety"})
 
 
@@ -242,15 +242,16 @@ class _Run:
         self._end = self._started + deadline.total_seconds()
         self._chat = chat
         self._attempts = 0
-        self._tokens_in = self._tokens_out = 0
+        self._tokens_in = self._tokens_out = self._cost = 0
 
     async def ask(
         self, config: LLMConfig, following: LLMConfig | None, max_wait: timedelta
     ) -> ModelReply:
         """Ask one configuration; its retries end in time for a call to ``following``."""
         caller = self._caller
-        self._tokens_in = self._tokens_out = 0
+        self._tokens_in = self._tokens_out = self._cost = 0
         await caller._factory.load(config.provider)
+        await load_price_list(config)
         try:
             model, account = caller._factory.ready(config)
         except DomainError:
@@ -296,11 +297,12 @@ class _Run:
         meters = meters_of(config.provider, name)
         self._attempts += 1
         meters.in_flight += 1
-        outcome, detail, tokens = "cancelled", None, (0, 0)
+        outcome, detail, usage, cost = "cancelled", None, TokenUsage(), 0
         try:
             asked = model.ask(seen_by(config, self._messages), self._tools, self._stream)
             message = await with_timeout(asked, limit, f"The model {config.name}")
-            tokens = self._tokens_of(message)  # a refusal is paid for too
+            usage = usage_of(message, self._messages)  # a refusal is paid for too
+            cost = _cost_of(config, usage, started_at)
             if _ended_with(message) in _REFUSALS or message.additional_kwargs.get("refusal"):
                 raise ModelRefused()
             outcome = "ok"
@@ -314,7 +316,7 @@ class _Run:
         finally:
             seconds = self._caller._monotonic() - began
             meters.in_flight -= 1
-            meters.count(outcome, seconds, *tokens)
+            meters.count(outcome, seconds, usage.input, usage.output)
             self._all_attempts.append(
                 Attempt(
                     agent=self._speaker,
@@ -322,15 +324,16 @@ class _Run:
                     model=name,
                     started_at=started_at,
                     milliseconds=round(seconds * 1000),
-                    tokens_in=tokens[0],
-                    tokens_out=tokens[1],
-                    cost_nanos=config.cost_nanos(*tokens),
+                    tokens_in=usage.input,
+                    tokens_out=usage.output,
+                    cost_nanos=cost,
                     outcome=outcome,
                     error=detail,
                 )
             )
-        self._tokens_in += tokens[0]
-        self._tokens_out += tokens[1]
+        self._tokens_in += usage.input
+        self._tokens_out += usage.output
+        self._cost += cost
         return message
 
     def _limit(self, config: LLMConfig, rest: float) -> tuple[float, bool]:
@@ -349,16 +352,6 @@ class _Run:
     def _until(self, end: float) -> timedelta:
         return timedelta(seconds=end - self._caller._monotonic())
 
-    def _tokens_of(self, message: AIMessage) -> tuple[int, int]:
-        """As the server says, or estimated: many compatible ones do not say, some that stream only
-        what they wrote, and a tenant's own may say anything."""
-        usage = message.usage_metadata
-        read, written = (usage["input_tokens"], usage["output_tokens"]) if usage else (-1, -1)
-        return (
-            read if 0 < read <= _MOST_TOKENS else count_tokens_approximately(self._messages),
-            written if 0 <= written <= _MOST_TOKENS else count_tokens_approximately([message]),
-        )
-
     def _record(self, config: LLMConfig) -> CallRecord:
         return CallRecord(
             config_name=config.name,
@@ -366,7 +359,7 @@ class _Run:
             attempts=self._attempts,
             tokens_in=self._tokens_in,
             tokens_out=self._tokens_out,
-            cost_nanos=config.cost_nanos(self._tokens_in, self._tokens_out),
+            cost_nanos=self._cost,
             milliseconds=round((self._caller._monotonic() - self._started) * 1000),
         )
 
@@ -396,6 +389,18 @@ async def _readable(
         if _is_no_answer(reply.answer, config):
             raise InvalidResponse(f"{config.name} sent no usable answer")
     return reply
+
+
+def _cost_of(config: LLMConfig, usage: TokenUsage, at: datetime) -> int:
+    prices = prices_of(config, usage.input, at)
+    if not prices.is_known:
+        _warn_of_unknown_price(config.name, str(config.model))
+    return prices.cost_nanos(usage)
+
+
+@lru_cache(maxsize=1024)  # once per model, not once per call
+def _warn_of_unknown_price(config: str, model: str) -> None:
+    log.warning("model_price_unknown", config=config, model=model)
 
 
 def _is_no_answer(answer: Answer, config: LLMConfig) -> bool:

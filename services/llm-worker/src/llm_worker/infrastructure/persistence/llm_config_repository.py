@@ -1,6 +1,7 @@
 """Model configurations in PostgreSQL."""
 
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from datetime import timedelta
 from enum import StrEnum
 from functools import partial
@@ -185,6 +186,21 @@ async def models_of(
     return usable, unusable
 
 
+async def own_configs_without_keys(
+    connection: AsyncConnection, tenant_id: TenantId | None
+) -> list[LLMConfig]:
+    """Return the active models that a tenant, or the platform, has saved itself, for inspection.
+
+    Keys stay sealed and are replaced by a placeholder. Rows that break a rule are left out.
+    """
+    configs = []
+    for row in await connection.execute(_NEWEST, {"tenant": tenant_id}):
+        if row.tenant_id == tenant_id:
+            with suppress(DomainError):
+                configs.append(_with_key(row, row.api_key_ciphertext and ApiKey("sealed")))
+    return configs
+
+
 def _cipher_beside(row: Row[Any], tenant_id: TenantId, keys: KeyRing) -> TenantCipher:
     return keys.tenant(tenant_id, bytes(row.wrapped_key))
 
@@ -199,6 +215,11 @@ def _entity(row: Row[Any], cipher: Callable[[], TenantCipher]) -> LLMConfig:
         key = ApiKey(
             cipher().open(row.api_key_ciphertext, table=_TABLE, column=_COLUMN, row=row.id)
         )
+    return _with_key(row, key)
+
+
+def _with_key(row: Row[Any], key: ApiKey | None) -> LLMConfig:
+    has_temperature = row.temperature is not None and not row.omit_temperature
     return LLMConfig(
         name=row.name,
         provider=_known(ProviderType, row.provider, "provider"),
@@ -207,7 +228,7 @@ def _entity(row: Row[Any], cipher: Callable[[], TenantCipher]) -> LLMConfig:
         base_url=row.base_url,
         api_key_env=row.api_key_env,
         api_key=key,
-        temperature=None if row.temperature is None else Temperature(row.temperature),
+        temperature=Temperature(row.temperature) if has_temperature else None,
         reasoning_effort=row.reasoning_effort
         and _known(ReasoningEffort, row.reasoning_effort, "reasoning effort"),
         preset=row.preset and _known(Preset, row.preset, "preset"),
@@ -217,6 +238,8 @@ def _entity(row: Row[Any], cipher: Callable[[], TenantCipher]) -> LLMConfig:
         min_answer_length=row.min_answer_length,
         price_in_per_million=row.price_in_per_million,
         price_out_per_million=row.price_out_per_million,
+        price_cache_read_per_million=row.price_cache_read_per_million,
+        price_cache_write_per_million=row.price_cache_write_per_million,
         fallbacks=tuple(row.fallbacks),
         structured_output=StructuredOutput(row.structured_output),
         context_tokens=row.context_tokens,
@@ -251,6 +274,8 @@ def _columns(config: LLMConfig) -> dict[str, Any]:
         "min_answer_length": config.min_answer_length,
         "price_in_per_million": config.price_in_per_million,
         "price_out_per_million": config.price_out_per_million,
+        "price_cache_read_per_million": config.price_cache_read_per_million,
+        "price_cache_write_per_million": config.price_cache_write_per_million,
         "fallbacks": list(config.fallbacks),
         "structured_output": config.structured_output.value,
         "context_tokens": config.context_tokens,

@@ -13,6 +13,7 @@ from llm_worker.infrastructure.persistence.llm_config_repository import models_o
 from llm_worker.infrastructure.persistence.prompt_template_repository import (
     SqlPromptTemplateRepository,
 )
+from llm_worker.infrastructure.price_list import prices_of
 from shared.kernel.gathered import LARGE, Gathered
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -76,6 +77,7 @@ class SqlSetups:
             unusable=unusable,
             templates={template.name: template for template in templates},
             agents=agents,
+            price_list=prices_of,
         )
 
 

@@ -47,12 +47,20 @@ llm_configs = Table(
     Column("sees_images", Boolean, nullable=False, server_default=text("false")),
     Column("reasoning_effort", Text),
     Column("preset", Text),
+    Column("price_cache_read_per_million", Numeric(12, 6)),
+    Column("price_cache_write_per_million", Numeric(12, 6)),
+    # for seed rows, where a NULL temperature would break workers of the previous version
+    Column("omit_temperature", Boolean, nullable=False, server_default=text("false")),
     UniqueConstraint("tenant_id", "name", "version", postgresql_nulls_not_distinct=True),
     CheckConstraint("temperature between 0 and 2", name="temperature"),
     CheckConstraint("provider ~ '^[a-z][a-z0-9_]{0,62}$'", name="provider"),
     CheckConstraint("tenant_id is null or api_key_env is null", name="tenant_brings_its_own_key"),
     CheckConstraint("min_answer_length between 1 and 10000", name="min_answer_length"),
     CheckConstraint("price_in_per_million >= 0 and price_out_per_million >= 0", name="prices"),
+    CheckConstraint(
+        "price_cache_read_per_million >= 0 and price_cache_write_per_million >= 0",
+        name="cache_prices",
+    ),
     CheckConstraint(
         "jsonb_typeof(fallbacks) = 'array' and jsonb_array_length(fallbacks) <= 5",
         name="fallbacks",
