@@ -205,11 +205,14 @@ async def test_a_shop_that_has_spent_its_budget_answers_in_person(open_shop: Ope
         assert [dict(row) for row in await desk.db.fetch(spent, desk.tenant)] == [dict(used)]
 
 
-async def test_a_shop_without_its_model_waits_and_staff_see_why(open_shop: OpenShop) -> None:
+async def test_a_shop_without_its_model_hands_over_and_staff_see_why(open_shop: OpenShop) -> None:
     async with open_shop(None, None, llm_config_name="gone") as desk:
         await desk.hears("halo")
-        assert await desk.do(await desk.claim("conversation.turn")) != "done"
+        assert await desk.do(await desk.claim("conversation.turn")) == "done"
         conversation = await desk.conversation()
-        assert conversation["trouble"] == "llm_config_not_found"
-        assert conversation["failed_turns"] == 0
-        assert len(await desk.bubbles()) == 1, "the holding line"
+        assert (conversation["owner"], conversation["trouble"]) == (
+            "person",
+            "llm_config_not_found",
+        )
+        assert "no model named gone" in await desk.db.fetchval("SELECT description FROM tickets")
+        assert len(await desk.bubbles()) == 1, "the hand-over line"

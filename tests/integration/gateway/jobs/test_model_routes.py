@@ -62,6 +62,8 @@ async def test_a_model_reads_as_it_was_written_but_for_its_key(
         "min_answer_length": 2,
         "price_in_per_million": "0.25",
         "price_out_per_million": 2,
+        "price_cache_read_per_million": "0.025",
+        "price_cache_write_per_million": None,
         "fallbacks": ["default-fast"],
         "structured_output": "tool",
         "context_tokens": 8192,
@@ -75,6 +77,14 @@ async def test_a_model_reads_as_it_was_written_but_for_its_key(
         **{name: value for name, value in MINE.items() if name != "api_key"},
         **wanted,
         "price_out_per_million": "2",
+        "effective_prices": {
+            "known": True,
+            "input": "0.25",
+            "output": "2",
+            "cache_read": "0.025",
+            "cache_write": None,
+        },
+        "retires_on": None,
         "version": 1,
         "platform": False,
         "has_key": True,
@@ -83,6 +93,22 @@ async def test_a_model_reads_as_it_was_written_but_for_its_key(
     assert (await http.get("/v1/llm-configs/kasir", headers=key)).json() == made.json()
     (row,) = await gateway_db.fetch("SELECT * FROM llm_configs WHERE tenant_id = $1", shop.id)
     assert SECRET.encode() not in bytes(row["api_key_ciphertext"])
+
+
+async def test_list_prices_unknown_prices_and_retirement_are_shown(
+    http: httpx2.AsyncClient, key: dict[str, str]
+) -> None:
+    async def saved(**changes: str) -> Any:
+        return (await http.put("/v1/llm-configs/kasir", json=MINE | changes, headers=key)).json()
+
+    assert (
+        await http.post("/v1/llm-configs", json=MINE | {"name": "kasir"}, headers=key)
+    ).is_success
+    assert (await saved())["effective_prices"]["known"] is False
+    listed = await saved(provider="openai", model="gpt-5-mini")
+    assert (listed["price_in_per_million"], listed["retires_on"]) == (None, "2026-12-11")
+    prices = listed["effective_prices"]
+    assert (prices["known"], prices["input"], prices["cache_read"]) == (True, "0.25", "0.025")
 
 
 async def test_no_answer_ever_holds_a_key(

@@ -14,9 +14,7 @@ from langchain_core.outputs import ChatGeneration, ChatResult
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.ports.shop_agent import (
-    AgentMisconfigured,
     AgentUnavailable,
-    Block,
     Checked,
     Discarded,
     Draft,
@@ -27,7 +25,6 @@ from commerce_agent.application.ports.shop_agent import (
     Said,
     Spoken,
     ToolDone,
-    ToolRequest,
 )
 from commerce_agent.domain.services.safe_templates import Fault, safe_answer
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
@@ -442,19 +439,6 @@ async def test_a_model_that_is_away_defers_the_turn(
     assert raised.value.data["cause"] == cause
     assert raised.value.retry_after == (None if wait is None else timedelta(seconds=wait))
     assert len(journal.steps) == 1
-
-
-async def test_a_permanent_refusal_still_tells_the_customer_of_their_order() -> None:
-    placed = Block(name="order", text="Pesanan #7 sudah dibuat.")
-    request = ToolRequest(id="1", name="get_order_status", args={})
-    shop = AgentShop(ScriptedModel(ModelKeyInvalid()))
-    journal = shop.journal("halo")
-    await journal.spoken(Spoken(text="", tool_calls=(request,)))
-    await journal.tool_done(ToolDone(request=request, result="{}", blocks=(placed,)), call=0)
-
-    with pytest.raises(AgentMisconfigured) as raised:
-        await shop.run(journal)
-    assert raised.value.owed == (placed,)
 
 
 async def test_an_open_breaker_defers_the_turn() -> None:

@@ -325,16 +325,12 @@ class AgentUnavailable(Unavailable):
 class AgentMisconfigured(AgentUnavailable):
     """No model can answer until someone fixes a key, an account or a model's settings.
 
-    The detail tells staff what to fix. ``owed`` is what the customer must still be told, such as an
-    order that this turn has placed. ``may_pass``: the cause is unclear, so one more try is made.
+    The detail tells staff what to fix. ``may_pass``: the cause is unclear, so one more try is made.
     """
 
-    def __init__(
-        self, detail: str, /, *, cause: str, owed: tuple[Block, ...] = (), may_pass: bool = False
-    ) -> None:
+    def __init__(self, detail: str, /, *, cause: str, may_pass: bool = False) -> None:
         super().__init__(detail, cause=cause)
         self.cause = cause
-        self.owed = owed
         self.may_pass = may_pass
 
 

@@ -1,17 +1,12 @@
 """Handing a conversation to staff because the shop's models refuse to answer."""
 
-from commerce_agent.application.ports.send_store import Bubble, SendKind
 from commerce_agent.application.ports.shop_agent import AgentMisconfigured
 from commerce_agent.application.services.hand_over import hand_over_to_staff
 from commerce_agent.application.services.ticket_opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
-from commerce_agent.domain.services.blocks import place
-from commerce_agent.domain.services.bubbles import split_bubbles
-from commerce_agent.domain.value_objects.ids import ReplyId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from shared.kernel.ids import new_id
 
 _NEXT_STEPS = (
     "Until this is fixed, every conversation is handed over to staff. Afterwards, test the model"
@@ -28,8 +23,6 @@ async def hand_over_for_model(
     """
     now = await uow.now()
     conversation.delay(cause=error.cause, at=now)
-    if owed := [Bubble(body=body) for body in split_bubbles(place("", error.owed))]:
-        await uow.sends.add(conversation, owed, kind=SendKind.NOTICE, reply_id=ReplyId(new_id()))
     await hand_over_to_staff(uow, conversation, HandOver(reason=error.cause, summary=error.detail))
     name = (await uow.tenants.get(conversation.tenant_id)).llm_config_name
     ticket = TicketDraft(

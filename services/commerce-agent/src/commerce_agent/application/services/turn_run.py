@@ -18,8 +18,8 @@ from commerce_agent.application.ports.shop_agent import (
 )
 from commerce_agent.application.services.hand_over import language_for
 from commerce_agent.application.services.lease_keeper import HeldLease, OutOfTime
-from commerce_agent.application.services.placed_notice import announce_placed
 from commerce_agent.application.services.model_hand_over import hand_over_for_model
+from commerce_agent.application.services.placed_notice import announce_placed
 from commerce_agent.application.services.turn_journal import TurnJournal, fenced
 from commerce_agent.application.services.turn_reader import TurnReader
 from commerce_agent.application.services.turn_reading import Reading

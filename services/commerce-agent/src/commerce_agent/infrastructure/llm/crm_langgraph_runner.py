@@ -291,7 +291,7 @@ class _TurnLoop:
         except (ContextTooLong, NoModelFits) as error:  # waiting makes nothing shorter
             raise _NoAnswer(Fault.CAPS) from error
         except DomainError as error:
-            raise agent_error(error, self._journal.steps) from error
+            raise agent_error(error) from error
         if reply.answer.is_empty:
             raise await self._unanswered(Fault.NO_ANSWER, attempts)
         spoken = _spoken(reply, attempts)

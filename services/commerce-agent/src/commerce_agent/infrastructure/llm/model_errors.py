@@ -1,13 +1,6 @@
 """Translating a failed model call for the turn: wait, or hand over to staff."""
 
-from collections.abc import Sequence
-
-from commerce_agent.application.ports.shop_agent import (
-    AgentMisconfigured,
-    AgentUnavailable,
-    JournalStep,
-)
-from commerce_agent.infrastructure.llm import journal_view as view
+from commerce_agent.application.ports.shop_agent import AgentMisconfigured, AgentUnavailable
 from llm_worker.infrastructure.llm.errors import ModelCallFailed, ModelRequestInvalid
 from llm_worker.infrastructure.llm.fallback import permanent_cause
 from shared.kernel.errors import DomainError, Unavailable
@@ -18,7 +11,7 @@ _MAX_DETAIL_LENGTH = 3000
 """Leaves room in a ticket's description."""
 
 
-def agent_error(error: DomainError, steps: Sequence[JournalStep]) -> AgentUnavailable:
+def agent_error(error: DomainError) -> AgentUnavailable:
     """Return what a turn raises when no model of its chain has answered."""
     cause = permanent_cause(error)
     if cause is None:
@@ -27,7 +20,5 @@ def agent_error(error: DomainError, steps: Sequence[JournalStep]) -> AgentUnavai
     return AgentMisconfigured(
         "\n".join(error.data.get("failures", [error.detail]))[:_MAX_DETAIL_LENGTH],
         cause=cause.code,
-        # no recap: it asks for a yes that the AI could not act on
-        owed=tuple(block for block in view.blocks(steps) if block.is_owed and not block.question),
         may_pass=cause.code in _UNCLEAR,
     )

@@ -10,8 +10,8 @@ Runs as the owner on PostgreSQL 15 to 18 with core features only.
 
 from alembic import op
 
-revision = "0037"
-down_revision = "0036"
+revision = "0039"
+down_revision = "0038"
 
 SEEDS = """
     (VALUES
