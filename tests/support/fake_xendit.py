@@ -20,6 +20,7 @@ from tests.support.fake_provider import FakeProvider, Json, Moved, ProviderCall,
 
 SECRET_KEY = "xnd_development_kunci_uji"
 CALLBACK_TOKEN = "token-uji"
+_REFUND_REASONS = {"FRAUDULENT", "DUPLICATE", "REQUESTED_BY_CUSTOMER", "CANCELLATION", "OTHERS"}
 
 
 @dataclass
@@ -42,6 +43,11 @@ class FakeXendit(FakeProvider):
         """By idempotency key, as they stand now."""
         self.refunds_take_time = False
         """Then they are PENDING until `end_refunds`."""
+        self.names_refunded_invoices = True
+        """Whether listed refunds have ``invoice_id``, which Xendit marks as to be deprecated."""
+        self.filters_refunds = True
+        """Whether the list of refunds still honours its ``invoice_id`` parameter."""
+        self.max_refunds_per_page = 50
         self._first_told: dict[str, Json] = {}
 
     # -- what the customer does -----------------------------------------------------------------
@@ -55,6 +61,18 @@ class FakeXendit(FakeProvider):
         invoice.status, invoice.paid_at = "PAID", datetime.now(UTC)
         invoice.paid = invoice.amount if amount is None else amount
         self.ledger.append(Moved(reference, "captured", invoice.paid, invoice.id))
+
+    def pay_at_the_till(self, external_id: str, amount: int) -> None:
+        """Another system of the shop makes an invoice in the same account, and it is paid."""
+        body = {"external_id": external_id, "amount": amount, "currency": "IDR"}
+        self._create(body | {"invoice_duration": 600})
+        self.pay(external_id)
+
+    def refund_in_dashboard(self, reference: str, amount: int) -> tuple[dict[str, str], bytes]:
+        """Refund under a ``reference_id`` of Xendit's own. Returns the webhook about it."""
+        key, invoice = str(uuid4()), self.of(reference)[-1]
+        body = {"invoice_id": invoice.id, "reference_id": key, "amount": amount, "reason": "OTHERS"}
+        return self._signed({"event": "refund.succeeded", "data": self._refund(key, body)})
 
     def end_page(self, reference: str) -> None:
         """Its time is over."""
@@ -72,8 +90,11 @@ class FakeXendit(FakeProvider):
 
     def webhook(self, reference: str, /, **changes: Any) -> tuple[dict[str, str], bytes]:
         """Headers and body of the webhook about the present state."""
+        return self._signed(self._told(self.of(reference)[-1]) | changes)
+
+    def _signed(self, body: Json) -> tuple[dict[str, str], bytes]:
         headers = {"content-type": "application/json", "x-callback-token": self.token}
-        return headers, orjson.dumps(self._told(self.of(reference)[-1]) | changes)
+        return headers, orjson.dumps(body)
 
     # -- what the server does -------------------------------------------------------------------
 
@@ -88,8 +109,8 @@ class FakeXendit(FakeProvider):
                 return 200, [self._told(each) for each in self.of(call.query["external_id"])]
             case "POST", ["invoices", wanted, "expire!"] if wanted in self.invoices:
                 return 200, self._expire(self.invoices[wanted])
-            case "GET", ["refunds"]:
-                return 200, {"data": list(self.refunds.values()), "has_more": False}
+            case "GET", ["refunds"] if call.path == "/refunds":
+                return 200, self._list_refunds(call.query)
             case "POST", ["refunds"]:
                 return 200, self._refund(call.headers["idempotency-key"], call.json)
         raise Refusal(404, {"error_code": "INVOICE_NOT_FOUND_ERROR", "message": "not found"})
@@ -118,9 +139,21 @@ class FakeXendit(FakeProvider):
         invoice.status = "EXPIRED"
         return self._told(invoice)
 
+    def _list_refunds(self, query: Json) -> Json:
+        wanted = query.get("invoice_id") if self.filters_refunds else None
+        found = [dict(r) for r in self.refunds.values() if wanted in (None, r["invoice_id"])]
+        if "after_id" in query:
+            found = found[[refund["id"] for refund in found].index(query["after_id"]) + 1 :]
+        if not self.names_refunded_invoices:
+            found = [refund | {"invoice_id": None} for refund in found]
+        limit = min(int(query.get("limit", 10)), self.max_refunds_per_page)
+        return {"data": found[:limit], "has_more": len(found) > limit}
+
     def _refund(self, key: str, body: Json) -> Json:
         if key in self._first_told:  # whatever became of it since
             return self._first_told[key]
+        if body.get("reason") not in _REFUND_REASONS:
+            raise Refusal(400, {"error_code": "API_VALIDATION_ERROR", "message": "reason"})
         invoice = self.invoices.get(body["invoice_id"])
         if invoice is None or invoice.paid is None:
             raise Refusal(400, {"error_code": "INELIGIBLE_TRANSACTION", "message": "not paid"})
@@ -135,8 +168,8 @@ class FakeXendit(FakeProvider):
         return self._first_told[key]
 
     def _send_back(self, refund: Json) -> None:
-        reference, invoice_id = refund["reference_id"], refund["invoice_id"]
-        self.ledger.append(Moved(reference, "refunded", refund["amount"], invoice_id))
+        invoice = self.invoices[refund["invoice_id"]]
+        self.ledger.append(Moved(invoice.external_id, "refunded", refund["amount"], invoice.id))
 
     def _told(self, invoice: FakeInvoice) -> Json:
         now = datetime.now(UTC)
@@ -149,6 +182,7 @@ class FakeXendit(FakeProvider):
             "merchant_name": "Toko Uji",
             "amount": invoice.amount,
             "currency": invoice.body["currency"],
+            "metadata": invoice.body.get("metadata"),
             "expiry_date": _time(ends_at),
             "invoice_url": f"{self.url}/web/{invoice.id}",
             "created": _time(now),

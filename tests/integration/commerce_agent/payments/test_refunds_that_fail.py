@@ -1,29 +1,15 @@
 """A refund that Xendit takes on may fail days later: then staff are told, and it is not stuck."""
 
 from collections.abc import AsyncIterator
-from contextlib import aclosing
-from dataclasses import replace
-from functools import partial
-from typing import Any, TypeAlias, cast
+from typing import TypeAlias
 
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.services.payment_account_service import PaymentAccountService
 from commerce_agent.domain.entities.payment import Payment, RefundUnderWay
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from commerce_agent.infrastructure.payment.payment_gateways import (
-    PaymentProviders,
-    StoredPaymentGateways,
-)
-from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
-from commerce_agent.infrastructure.payment.sandbox_payments import SqlSandboxPayments
-from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from shared.kernel.clock import utc_now
-from shared.security.crypto import KeyRing
 from tests.integration.commerce_agent.payments.conftest import PRICE, Till
-from tests.support import rows
+from tests.integration.commerce_agent.payments.wired import wire
 from tests.support.fake_xendit import FakeXendit
 
 Paid: TypeAlias = tuple[Till, FakeXendit, Payment]
@@ -32,32 +18,12 @@ Paid: TypeAlias = tuple[Till, FakeXendit, Payment]
 @pytest_asyncio.fixture(loop_scope="session")
 async def paid(till: Till) -> AsyncIterator[Paid]:
     """An order that was paid by Xendit, whose refunds take time."""
-    accounts = PaymentAccountService(
-        partial(SqlUnitOfWork, till.database), KeyRing(rows.MASTER_KEY), utc_now
-    )
-    async with FakeXendit() as fake, aclosing(ProviderHttp([fake.host])) as http:
-        fake.refunds_take_time = True
-        await accounts.create(
-            till.tenant_id,
-            provider=PaymentProvider.XENDIT,
-            name="Toko",
-            is_production=False,
-            secret_key=fake.key,
-            webhook_secret=fake.token,
-            is_default=True,
-        )
-        providers = PaymentProviders(
-            http=http,
-            sandbox=SqlSandboxPayments(till.database),
-            base_url="http://toko",
-            xendit_server=fake.url,
-        )
-        gateways = StoredPaymentGateways(accounts=accounts, providers=providers, has_sandbox=False)
-        selling = replace(till, gateways=cast(Any, gateways))
-        order, payment = await selling.started()
-        fake.pay(payment.reference)
-        await selling.payments.status(till.tenant_id, order.id)
-        yield selling, fake, payment
+    async with wire(till, FakeXendit()) as shop:
+        shop.fake.refunds_take_time = True
+        order, payment = await shop.till.started()
+        shop.fake.pay(payment.reference)
+        await shop.till.payments.status(till.tenant_id, order.id)
+        yield shop.till, shop.fake, payment
 
 
 async def test_a_refund_that_fails_later_is_dropped_and_staff_send_it_by_hand(paid: Paid) -> None:

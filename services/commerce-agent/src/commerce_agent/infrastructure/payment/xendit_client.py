@@ -6,6 +6,8 @@ from datetime import datetime
 from typing import Any, Final
 from urllib.parse import quote, urlencode
 
+import structlog
+
 from commerce_agent.application.ports.payment_gateway import (
     AccountRefused,
     Notification,
@@ -20,12 +22,16 @@ from commerce_agent.application.ports.payment_gateway import (
 from commerce_agent.infrastructure.payment.provider_http import TIMEOUT, Answer, ProviderHttp
 from commerce_agent.infrastructure.payment.wire import (
     read_event,
+    read_id,
     read_money,
+    read_nested,
     read_reference,
     read_text,
     write_amount,
 )
 from shared.kernel.money import Money
+
+log = structlog.get_logger()
 
 _SERVER: Final = "https://api.xendit.co"
 _MOST_ITEMS: Final = 75
@@ -39,6 +45,10 @@ _STATES: Final[Mapping[str, TransactionState]] = {
 _LATER: Final = frozenset({"INSUFFICIENT_BALANCE", "REFUND_IN_PROGRESS"})
 _IN_VAIN: Final = frozenset({"FAILED", "CANCELLED"})
 """Refunds that were taken on, and came to nothing later."""
+_REFUNDS_PER_PAGE: Final = 50
+_MAX_REFUND_PAGES: Final = 10
+_NO_INVOICE: Final = "0" * 24
+_DASHBOARD_TEST_REFERENCE: Final = "invoice_123124123"
 
 
 class XenditClient:
@@ -107,8 +117,9 @@ class XenditClient:
     async def refund(
         self, reference: str, amount: Money, *, key: str, reason: str, provider_id: str = ""
     ) -> TransactionStatus:
-        invoice_id = read_text(next(iter(await self._invoices(reference)), {}), "id")
-        begun = await self._refunds(invoice_id)
+        invoice: dict[str, Any] = next(iter(await self._invoices(reference)), {})
+        invoice_id = read_text(invoice, "id")
+        begun = await self._refunds(invoice)
         refund = next((each for each in begun if _is_named(each, key)), None)
         if refund is None:
             made = await self._send_back(invoice_id, reference, amount, key=key, reason=reason)
@@ -126,10 +137,17 @@ class XenditClient:
     def parse_notification(self, headers: Mapping[str, str], body: bytes) -> Notification:
         """An invoice as it stands, or an event around a refund or a session."""
         said = read_event(body)
-        inner = said.get("data")
-        if "external_id" in said or not isinstance(inner, dict):
-            return Notification(read_reference(said, "external_id"), read_text(said, "id"))
-        return Notification(read_reference(inner, "reference_id"), read_text(inner, "invoice_id"))
+        # the documentation's refund events have a second envelope inside the first
+        inner = read_nested(said, "data", "data") or read_nested(said, "data")
+        if "external_id" in said or not inner:
+            invoice_id = read_id(said, "id")
+            reference = read_reference(said, "external_id", allow_foreign=bool(invoice_id))
+            is_paid = _STATES.get(read_text(said, "status")) is TransactionState.PAID
+            is_test = reference == _DASHBOARD_TEST_REFERENCE
+            return Notification(reference, invoice_id, reports_settlement=is_paid and not is_test)
+        if invoice_id := read_id(inner, "invoice_id"):
+            return Notification("", invoice_id)  # a refund's reference_id is its maker's choice
+        return Notification(read_reference(inner, "reference_id"))
 
     async def _send_back(
         self, invoice_id: str, reference: str, amount: Money, *, key: str, reason: str
@@ -166,16 +184,27 @@ class XenditClient:
         )
 
     async def _status(self, invoice: dict[str, Any]) -> TransactionStatus:
-        state = _STATES.get(read_text(invoice, "status"), TransactionState.PENDING)
-        unit = read_text(invoice, "currency")
+        status, unit = read_text(invoice, "status"), _currency(invoice)
+        state = _STATES.get(status, TransactionState.PENDING)
+        unreadable = "" if status in _STATES else f"Xendit sent an unknown status: {status}."
         paid = read_text(invoice, "paid_amount") or read_text(invoice, "amount")
-        amount, refunded = read_money(paid, unit), None
+        amount, refunded, refunds_unavailable = read_money(paid, unit), None, False
         if state is TransactionState.PAID:
+            try:
+                refunds = await self._refunds(invoice)
+            except (ProviderUnavailable, ProviderRefused) as error:
+                # the invoice is paid all the same
+                log.warning("payment_refunds_unavailable", reason=error.code)
+                refunds, refunds_unavailable = (), True
             done = [
                 read_money(read_text(refund, "amount"), unit)
-                for refund in await self._refunds(read_text(invoice, "id"))
                 if refund.get("status") == "SUCCEEDED"
+                else None
+                for refund in refunds
+                if read_text(refund, "status") not in ("PENDING", *_IN_VAIN)
             ]
+            if None in done:
+                unreadable = "Xendit lists a refund without a readable amount or status."
             total = sum(money.amount for money in done if money is not None)
             refunded = Money(total, unit) if total else None
         if refunded is not None:
@@ -186,6 +215,8 @@ class XenditClient:
             state=state,
             amount=amount,
             refunded=refunded,
+            refunds_unavailable=refunds_unavailable,
+            unreadable=unreadable,
             provider_id=read_text(invoice, "id"),
             method=read_text(invoice, "payment_channel") or read_text(invoice, "payment_method"),
             is_production=self._is_production,
@@ -193,13 +224,35 @@ class XenditClient:
             raw=invoice,
         )
 
-    async def _refunds(self, invoice_id: str) -> Sequence[dict[str, Any]]:
+    async def _refunds(self, invoice: dict[str, Any]) -> Sequence[dict[str, Any]]:
         """An invoice does not say what went back. Empty also where the key may not look."""
         try:
-            answer = await self._ask("GET", f"/refunds/?{urlencode({'invoice_id': invoice_id})}")
+            listed = await self._list_refunds(read_text(invoice, "id"))
+            matches = [_is_refund_of(refund, invoice) for refund in listed]
+            # Xendit is retiring a refund's invoice_id. Without it only the list's filter ties a
+            # refund to the invoice, so check that the filter has not been retired with it.
+            is_filtered = None in matches and not await self._list_refunds(_NO_INVOICE)
         except AccountRefused:
             return ()
-        return [each for each in _objects(answer) if each.get("invoice_id") == invoice_id]
+        return [
+            refund
+            for refund, match in zip(listed, matches, strict=True)
+            if match or (match is None and is_filtered)
+        ]
+
+    async def _list_refunds(self, invoice_id: str) -> list[dict[str, Any]]:
+        found: dict[str, dict[str, Any]] = {}
+        query: dict[str, object] = {"invoice_id": invoice_id, "limit": _REFUNDS_PER_PAGE}
+        for _ in range(_MAX_REFUND_PAGES):
+            answer = await self._ask("GET", f"/refunds?{urlencode(query)}")
+            if answer.status >= 400 and answer.status != 404:
+                raise ProviderRefused(reason=_reason(answer))
+            page = {read_text(refund, "id"): refund for refund in _objects(answer)}
+            found |= page
+            if not page or answer.body.get("has_more") is not True:
+                break
+            query["after_id"] = next(reversed(page))
+        return list(found.values())
 
     async def _ask(
         self,
@@ -224,6 +277,7 @@ def _invoice(page: PaymentPage) -> dict[str, Any]:
         # no notification preference: Xendit would write to the customer by itself
         "should_send_email": False,
         "locale": "id",
+        "metadata": {"currency": page.amount.currency},
     }
     if page.customer_name:
         body["customer"] = {"given_names": page.customer_name[:255]}
@@ -248,6 +302,19 @@ def _transaction(invoice: dict[str, Any]) -> Transaction:
     if not url:
         raise ProviderUnavailable("Xendit made an invoice and did not say where")
     return Transaction(url=url, provider_id=read_text(invoice, "id"))
+
+
+def _currency(invoice: dict[str, Any]) -> str:
+    """The field is optional in answers, so our invoices repeat it in their metadata."""
+    noted = read_text(read_nested(invoice, "metadata"), "currency")
+    return read_text(invoice, "currency") or noted or "IDR"
+
+
+def _is_refund_of(refund: dict[str, Any], invoice: dict[str, Any]) -> bool | None:
+    """Match a refund to an invoice by its own fields. ``None``: they do not say."""
+    if invoice_id := read_text(refund, "invoice_id"):
+        return invoice_id == invoice.get("id")
+    return True if refund.get("reference_id") == invoice.get("external_id") else None
 
 
 def _objects(answer: Answer) -> Iterable[dict[str, Any]]:
