@@ -62,6 +62,21 @@ RULES = (
             """,
     ),
     Rule(
+        name="transaction-counted-twice",
+        promise="A transaction that was matched to a payment by its id alone is counted for no"
+        " other payment.",
+        query="""
+            SELECT e.tenant_id, array_agg(DISTINCT 'payment:' || p.id) AS ids,
+                   'all count the transaction ' || e.provider_id AS detail
+            FROM payment_events e
+            JOIN payments p ON p.tenant_id = e.tenant_id AND p.id = e.payment_id
+            WHERE e.tenant_id = ANY(:tenants) AND e.reference = p.reference
+              AND p.paid_ids @> to_jsonb(e.provider_id)
+            GROUP BY e.tenant_id, e.provider_id
+            HAVING count(DISTINCT p.id) > 1 AND bool_or(e.is_reference_inferred)
+            """,
+    ),
+    Rule(
         name="order-paid-wrong",
         promise="An order is paid exactly when one payment has paid all of it, and something of"
         " that is left.",
@@ -118,6 +133,19 @@ RULES = (
                    AS detail
             FROM payments p
             WHERE p.tenant_id = ANY(:tenants) AND p.unapplied > 0
+              AND NOT EXISTS (SELECT FROM tickets t
+                              WHERE t.tenant_id = p.tenant_id AND t.payment_id = p.id)
+            """,
+    ),
+    Rule(
+        name="payment-unconfirmed-untold",
+        promise="Staff have a ticket for every reported payment that could not be confirmed.",
+        query="""
+            SELECT p.tenant_id, ARRAY['payment:' || p.id] AS ids,
+                   'was reported as paid and never confirmed, and no ticket says so' AS detail
+            FROM payments p
+            WHERE p.tenant_id = ANY(:tenants) AND p.unconfirmed_at IS NOT NULL
+              AND greatest(p.unconfirmed_at + interval '1 minute', :since) + :late < platform_now()
               AND NOT EXISTS (SELECT FROM tickets t
                               WHERE t.tenant_id = p.tenant_id AND t.payment_id = p.id)
             """,

@@ -58,6 +58,32 @@ async def it_is_called_off_and_keeps_its_money(story: Story) -> set[str]:
     return {f"order:{story.order}"}
 
 
+@plant("transaction-counted-twice")
+async def one_transaction_is_in_two_payments(story: Story) -> set[str]:
+    other = await rows.a_payment(story.db, story.tenant, order_id=await story.held_order())
+    await story.db.execute(
+        "INSERT INTO payment_events (tenant_id, id, payment_id, question, asked_at, reference,"
+        " state, provider_id, is_production, raw) SELECT tenant_id, gen_random_uuid(), id,"
+        " 'status', created_at, reference, 'paid', '', false, '{}' FROM payments WHERE id = $1",
+        other,
+    )
+    await _unguarded(
+        story,
+        "UPDATE payment_events SET provider_id = 'trx', is_reference_inferred = true;"
+        " UPDATE payments SET paid_ids = jsonb_build_array('trx')",
+    )
+    return {f"payment:{story.payment}", f"payment:{other}"}
+
+
+@plant("payment-unconfirmed-untold")
+async def nobody_looks_into_a_reported_payment(story: Story) -> set[str]:
+    order = await story.held_order()
+    payment = await rows.a_payment(
+        story.db, story.tenant, order_id=order, unconfirmed_at=story.at(LONG_AGO)
+    )
+    return {f"payment:{payment}"}
+
+
 @plant("payment-open-twice")
 async def its_customer_has_two_pages(story: Story) -> set[str]:
     await story.db.execute("DROP INDEX uq_payments_open")
