@@ -198,7 +198,7 @@ class HttpSettings(Group):
     ] = ()
     """Addresses or networks of the proxies whose ``X-Forwarded-For`` names the client."""
     simulator_enabled: bool = False
-    """Customers can be played, and a shop without a payment account gets one in the sandbox."""
+    """Customers can be played, and they pay in the sandbox if the shop has no payment account."""
     demo_enabled: bool = False
     """Demo credentials exist; refused together with a non-loopback host."""
     media_dir: Annotated[Path | None, BeforeValidator(_blank_is_unset)] = None

@@ -34,6 +34,9 @@ async def test_an_order_is_paid_through_its_link_and_refunded_in_parts(
 ) -> None:
     order = await desk.confirmed()
     desk.base = "/v1/crm"
+    is_problem(await desk.ask("POST", f"/orders/{order['id']}/payment"), 409, "no_payment_account")
+    sandbox = {"provider": "sandbox", "name": "Sandbox", "is_production": False, "secret_key": "k"}
+    await desk.must("POST", "/payment-accounts", sandbox)
     payment = await desk.must("POST", f"/orders/{order['id']}/payment")
     assert payment["url"].startswith("http")
     assert (payment["status"], payment["amount"]) == ("open", TOTAL)

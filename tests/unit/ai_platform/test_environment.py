@@ -25,6 +25,10 @@ def test_services_are_told_everything_they_need() -> None:
     assert made["SIMULATOR_ENABLED"] == "true"
 
 
+def test_the_operator_can_switch_the_simulator_off() -> None:
+    assert _environment({"SIMULATOR_ENABLED": "false"})["SIMULATOR_ENABLED"] == "false"
+
+
 def test_the_owner_of_the_database_is_not_handed_on() -> None:
     assert "DATABASE_MIGRATION_URL" not in _environment({})
 

@@ -14,6 +14,7 @@ from shared.persistence.roles import OWNER, RUNTIME
 DATABASE = "ai_platform"
 SERVICES = ("commerce-agent", "llm-worker", "messenger")
 """Those whose heartbeat makes `/ready` true."""
+_TRUE = ("1", "true", "t", "yes", "y", "on")
 _SEEDING = ("WAHA_SERVER_URL", "MIDTRANS_SERVER_KEY", "XENDIT_SECRET_KEY")
 
 
@@ -33,6 +34,11 @@ class Addresses:
             migration=postgres.url(OWNER, DATABASE),
             redis=redis,
         )
+
+
+def has_simulator(inherited: Mapping[str, str]) -> bool:
+    """Under ``up`` the simulator is on, unless SIMULATOR_ENABLED is set to something else."""
+    return (inherited.get("SIMULATOR_ENABLED") or "true").strip().lower() in _TRUE
 
 
 def service_environment(
@@ -59,7 +65,7 @@ def service_environment(
         "HTTP_HOST": options.host,
         "HTTP_PORT": str(options.port),
         "MEDIA_DIR": str(options.data_dir.media),
-        "SIMULATOR_ENABLED": "true",
+        "SIMULATOR_ENABLED": "true" if has_simulator(inherited) else "false",
         "DEMO_ENABLED": "true" if options.demo and options.is_private else "false",
         "RUN_DIR": str(run_dir),
         "READY_SERVICES": ",".join(SERVICES),

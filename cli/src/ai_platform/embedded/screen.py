@@ -30,13 +30,21 @@ class Screen:
         """A line of a child's log."""
         self._line(f"[dim]{escape(line)}[/dim]")
 
-    def ready(self, options: UpOptions, *, took: timedelta, demo: DemoCredentials | None) -> None:
+    def ready(
+        self,
+        options: UpOptions,
+        *,
+        took: timedelta,
+        demo: DemoCredentials | None,
+        has_simulator: bool = True,
+    ) -> None:
         """Everything answers: say where, and how to enter."""
         self._line("")
         self._line(f"[bold green]AI Platform is ready[/] after {took.total_seconds():.1f} s")
-        self._rows(_addresses(options))
+        hidden = () if has_simulator else ("Simulator", "Chat here")
+        rows = _addresses(options) | (_demo(options, demo) if demo else {})
+        self._rows({name: value for name, value in rows.items() if name not in hidden})
         if demo is not None:
-            self._rows(_demo(options, demo))
             self._line("Answers come from the [bold]offline demo model[/], not from a real one.")
         if demo is None or demo.api_key is None:
             self._line(escape(_without_login(options)))

@@ -23,7 +23,7 @@ from ai_platform.demo.opening import close_demo_login, open_shop
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import Credentials, DemoCredentials
 from ai_platform.embedded.data_dir import RunningServer, runtime_dir
-from ai_platform.embedded.environment import Addresses, service_environment
+from ai_platform.embedded.environment import Addresses, has_simulator, service_environment
 from ai_platform.embedded.log_tail import LogTail, readable
 from ai_platform.embedded.options import UpOptions
 from ai_platform.embedded.parts import CachePart, DatabasePart, ServicePart
@@ -195,7 +195,9 @@ class Supervisor:
             )
         )
         took = timedelta(seconds=time.monotonic() - self._began)
-        self._screen.ready(self._options, took=took, demo=demo)
+        self._screen.ready(
+            self._options, took=took, demo=demo, has_simulator=has_simulator(os.environ)
+        )
 
     def _kill_services(self) -> None:
         for part in self._services:

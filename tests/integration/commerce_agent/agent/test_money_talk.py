@@ -123,3 +123,40 @@ async def test_who_cancels_while_the_provider_is_away_hears_how_it_ends(
         assert await desk.db.fetchval("SELECT status FROM orders") == "cancelled"
         [notice] = await desk.bubbles("notice")
         assert "sudah dibatalkan sesuai permintaan" in notice
+
+
+@pytest.mark.parametrize("tool", ["check_payment_status", "initiate_payment"])
+async def test_nobody_whose_payment_is_being_confirmed_is_told_that_nothing_was_paid(
+    open_shop: OpenShop, tool: str
+) -> None:
+    async with open_shop(a_sale(says("Makasih"), asks((tool, {})), says("Baik Kak"))) as desk:
+        await ordered(desk)
+        await desk.db.execute("UPDATE payments SET unconfirmed_at = platform_now()")
+
+        answer = "\n".join(await ask(desk, "sudah saya bayar ya"))
+        assert "sedang kami pastikan" in answer
+        assert "belum kami terima" not in answer
+        assert "https://pay.test" not in answer
+
+        for minutes in (50, 70, 200):
+            await desk.db.jump(minutes * 60)
+            await desk.drain()
+        assert await desk.db.fetchval("SELECT status FROM orders") == "expired"
+        assert await desk.bubbles("notice") == []
+
+
+async def test_without_a_payment_account_the_customer_is_answered_and_staff_get_a_ticket(
+    open_shop: OpenShop, gateways: MemoryGateways
+) -> None:
+    async with open_shop() as desk:
+        gateways.accounts.clear()
+        await ask(desk, "mau 2 es kopi susu gula aren regular")
+        await ask(desk, "ambil sendiri")
+        await desk.all_sent()
+
+        answer = "\n".join(await ask(desk, "ya"))
+
+        assert "Cara bayarnya akan dikabari oleh tim kami" in answer
+        [ticket] = await desk.db.fetch("SELECT subject, conversation_id FROM tickets")
+        assert ticket["subject"].endswith("tell the customer how to pay")
+        assert ticket["conversation_id"] == (await desk.conversation())["id"]

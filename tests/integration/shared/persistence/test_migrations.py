@@ -4,6 +4,7 @@ import asyncio
 import io
 from collections.abc import AsyncIterator, Sequence
 from pathlib import Path
+from secrets import token_urlsafe
 from typing import Any
 
 import pytest
@@ -27,7 +28,9 @@ from gateway.infrastructure.persistence import tables as gateway_tables
 from llm_worker.infrastructure.persistence import tables as llm_tables
 from shared.persistence import tables as shared_tables
 from shared.persistence.migrate import migrate, write_sql
+from shared.security.crypto import KeyRing
 from tests.support.postgres import PostgresForTests, TestDatabase
+from tests.support.rows import MASTER_KEY, a_payment_account, a_tenant
 
 RESILIENCE = Path("infra/docker/postgres/migrations/002_add_resilience_columns.sql")
 
@@ -239,6 +242,29 @@ async def test_seed_rows_that_an_operator_changed_stay(postgres: PostgresForTest
     assert {tuple(row) for row in await database.fetch(SEEDS)} == before
     assert await database.fetch("SELECT FROM llm_configs WHERE omit_temperature") == []
     await postgres.drop(database)
+
+
+async def test_only_sandboxes_that_no_shop_asked_for_are_limited_to_simulated_customers(
+    empty: TestDatabase,
+) -> None:
+    await migrate(empty.owner_url, "0033")
+    keys = KeyRing(MASTER_KEY)
+    for name, key, version in (
+        ("Sandbox", token_urlsafe(32), 1),
+        ("Renamed", token_urlsafe(32), 2),
+        ("Sandbox", "chosen by the shop", 1),
+        ("Coba", token_urlsafe(32), 1),
+    ):
+        tenant = await a_tenant(empty)
+        wrapped = await empty.fetchval("SELECT wrapped_key FROM tenants WHERE id = $1", tenant)
+        sealed = keys.tenant(tenant, wrapped).seal(key, table="t", column="c", row=tenant)
+        columns = {"name": name, "secret_key_ciphertext": sealed, "version": version}
+        await a_payment_account(empty, tenant, provider="sandbox", **columns)
+
+    await migrate(empty.owner_url)
+
+    found = await empty.fetch("SELECT simulated_only FROM payment_accounts ORDER BY id")
+    assert [row[0] for row in found] == [True, True, False, False]
 
 
 async def test_the_clock_uses_an_index(migrated: TestDatabase) -> None:

@@ -9,7 +9,7 @@ from commerce_agent.application.agent_tools.customer_orders import CustomerOrder
 from commerce_agent.application.agent_tools.order_results import order_facts
 from commerce_agent.application.ports.payment_gateway import ProviderUnavailable
 from commerce_agent.application.ports.shop_agent import AgentUnavailable
-from commerce_agent.application.services.payment_service import PaymentService
+from commerce_agent.application.services.payment_service import NoPaymentAccount, PaymentService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.money_text import format_money
@@ -23,6 +23,10 @@ from commerce_agent.domain.value_objects.facts import Fact, FactKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.money import Money
 
+_NO_LINK_NOTE: Final = (
+    "There is no payment link. The order stands and staff have been notified: tell the customer"
+    " that the team will let them know how to pay."
+)
 _UNCONFIRMED_NOTE: Final = (
     "A payment was reported and staff are confirming it. Do not say that nothing was paid, and do"
     " not ask the customer to pay."
@@ -54,6 +58,11 @@ class PaymentTools:
             payment = await self.payments.start(
                 context.tenant_id, wanted.id, effect=context.effect()
             )
+        except NoPaymentAccount as error:
+            await self.payments.ask_staff_to_collect(
+                context.tenant_id, wanted.id, context.conversation_id, effect=context.effect()
+            )
+            raise NoPaymentAccount(_NO_LINK_NOTE) from error
         except ProviderUnavailable as error:
             wait = error.retry_after
             raise AgentUnavailable(error.detail, cause=error.code, retry_after=wait) from error

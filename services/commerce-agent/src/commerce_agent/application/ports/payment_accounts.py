@@ -36,7 +36,8 @@ class PaymentGateways(Protocol):
     async def default(self, tenant_id: TenantId) -> PaymentAccount | None:
         """The account that new payments go to; ``None``: the shop takes none.
 
-        Where the sandbox is switched on, a shop without any account gets one there.
+        Where the sandbox is switched on, a shop without any account gets one there, for
+        simulated customers only.
         """
         ...
 

@@ -45,9 +45,10 @@ class PaymentAccountService:
         secret_key: str,
         webhook_secret: str | None = None,
         is_default: bool | None = None,
+        simulated_only: bool = False,
     ) -> PaymentAccount:
-        """Connect an account. The shop's first one takes its payments unless ``is_default`` says
-        otherwise.
+        """Connect an account. Unless ``is_default`` says otherwise, the shop's first one takes its
+        payments, and so does a sandbox that replaces the automatic one.
 
         Raises:
             BadPaymentAccount, BadText: the settings do not make an account.
@@ -67,9 +68,12 @@ class PaymentAccountService:
                 webhook_secret_ciphertext=None
                 if webhook_secret is None
                 else _sealed(sealed, WEBHOOK_SECRET, webhook_secret, account_id),
+                simulated_only=simulated_only,
                 at=self.now(),
             )
             others = await uow.payment_accounts.all()
+            if provider is PaymentProvider.SANDBOX and not simulated_only:
+                others = [other for other in others if not other.simulated_only]
             uow.payment_accounts.add(account)
             if is_default or (is_default is None and not others):
                 await self._make_default(uow, account)
@@ -77,7 +81,7 @@ class PaymentAccountService:
         return account
 
     async def ensure_sandbox(self, tenant_id: TenantId) -> PaymentAccount | None:
-        """Give a shop without any account one where no money moves.
+        """Give a shop without any account a sandbox for its simulated customers.
 
         Returns:
             The account that new payments go to, if there is one.
@@ -92,6 +96,7 @@ class PaymentAccountService:
                     name=SANDBOX_NAME,
                     is_production=False,
                     secret_key=secrets.token_urlsafe(32),
+                    simulated_only=True,
                 )
             except (PaymentAccountNameTaken, ChangedMeanwhile):  # somebody else was faster
                 return await self.default(tenant_id)
@@ -134,10 +139,11 @@ class PaymentAccountService:
         webhook_secret: str | None = None,
         active: bool | None = None,
         is_default: bool | None = None,
+        simulated_only: bool | None = None,
         expected_version: int | None = None,
     ) -> PaymentAccount:
         """Change what is given; ``None`` leaves a field as it is. Becoming the default takes that
-        from the account that was it.
+        from the account that was it, and is for all customers unless ``simulated_only`` is given.
 
         Raises:
             PaymentAccountNotFound, PaymentAccountNameTaken, PaymentAccountOff, BadPaymentAccount,
@@ -162,6 +168,7 @@ class PaymentAccountService:
                 else _sealed(sealed, WEBHOOK_SECRET, webhook_secret, account_id),
                 active=active,
                 is_default=False if is_default is False else None,
+                simulated_only=False if is_default and simulated_only is None else simulated_only,
             )
             if is_default:
                 await self._make_default(uow, account)

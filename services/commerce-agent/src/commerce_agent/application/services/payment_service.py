@@ -17,6 +17,7 @@ from commerce_agent.application.services.order_tasks import expiry_task
 from commerce_agent.application.services.payment_checks import PaymentChecks, PaymentContended
 from commerce_agent.application.services.payment_outcomes import refund
 from commerce_agent.application.services.payment_tasks import check_task
+from commerce_agent.application.services.payment_tickets import tell_of_missing_account
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
@@ -25,7 +26,7 @@ from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel.errors import Conflict
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import ConversationId, TenantId
 
 _BEFORE_THE_HOLD: Final = timedelta(minutes=2)
 """A page ends so long before its order's hold: money that is under way then still finds it."""
@@ -35,7 +36,7 @@ _TRIES: Final = 3
 
 
 class NoPaymentAccount(Conflict):
-    """This shop takes no payments: it has no payment account."""
+    """This shop has no default payment account for real customers. Connect Midtrans or Xendit."""
 
     code = "no_payment_account"
 
@@ -93,12 +94,12 @@ class PaymentService:
         Raises:
             OrderNotFound, NothingToPay: there is nothing to pay.
             PaymentTooLate: the hold ends too soon.
-            NoPaymentAccount: the shop has no account.
+            NoPaymentAccount: the shop has no account for this customer.
             ProviderRefused, AccountRefused: no page can be made; staff have been told.
             ProviderUnavailable: nobody knows; asked again this gives the page once it is there.
             Fenced: the effect's worker has lost the conversation.
         """
-        account = await self.gateways.default(tenant_id)
+        account = await self._account_for(tenant_id, order_id)
         for _ in range(_TRIES):
             payment, is_live = await self._intend(tenant_id, order_id, account, effect)
             if is_live:
@@ -127,6 +128,19 @@ class PaymentService:
         except (ProviderUnavailable, ProviderRefused, AccountRefused):
             return standing
         return replace(await self._standing(tenant_id, order_id), is_fresh=True)
+
+    async def ask_staff_to_collect(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        conversation_id: ConversationId,
+        *,
+        effect: EffectKey | None = None,
+    ) -> None:
+        """Open a ticket for a customer who wants to pay and cannot be given a link."""
+        async with self.uow(tenant_id, effect) as uow:
+            await tell_of_missing_account(uow, await uow.orders.get(order_id), conversation_id)
+            await uow.commit()
 
     async def that_paid(self, tenant_id: TenantId, order_id: OrderId) -> PaymentId:
         """The payment whose money an order is paid with. Raises `OrderNotFound`, `NotPaid`."""
@@ -173,6 +187,16 @@ class PaymentService:
         if checked.heard.refused is not None:
             raise checked.heard.refused
         return checked.payment
+
+    async def _account_for(self, tenant_id: TenantId, order_id: OrderId) -> PaymentAccount | None:
+        """Return the account that this order's customer pays into, if there is one."""
+        async with self.uow(tenant_id) as uow:
+            order = await uow.orders.get(order_id)
+            is_simulated = await uow.conversations.is_simulated(order.customer_id)
+            if not is_simulated and not await uow.payment_accounts.all():
+                return None  # asking for the default would give the shop a sandbox
+        account = await self.gateways.default(tenant_id)
+        return None if account and account.simulated_only and not is_simulated else account
 
     async def _intend(
         self,

@@ -14,6 +14,7 @@ from commerce_agent.domain.services.money_text import format_money
 from commerce_agent.domain.services.payment_rules import Trouble
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
+from shared.kernel.ids import ConversationId
 
 OPENED_BY: Final = "payments"
 
@@ -161,6 +162,24 @@ async def tell_of_unknown_report(
         " else of yours uses this account, look it up in the provider's dashboard.",
         priority=TicketPriority.HIGH,
         source_key=f"payment account {account_id} has {news.reference}",
+    )
+    await open_ticket(uow, draft, opened_by=OPENED_BY)
+
+
+async def tell_of_missing_account(
+    uow: UnitOfWork, order: Order, conversation_id: ConversationId
+) -> None:
+    """Open a ticket for an order whose customer waits to hear how to pay."""
+    draft = TicketDraft(
+        subject=f"Order {order.number}: tell the customer how to pay",
+        description="The customer got no payment link, because the shop has no default payment"
+        " account for real customers. Connect Midtrans or Xendit and make it the default, or"
+        " arrange the payment in the chat.",
+        priority=TicketPriority.HIGH,
+        links=TicketLinks(
+            conversation_id=conversation_id, customer_id=order.customer_id, order_id=order.id
+        ),
+        source_key=f"order {order.id} no_payment_account",
     )
     await open_ticket(uow, draft, opened_by=OPENED_BY)
 

@@ -64,6 +64,8 @@ class PaymentAccount(Aggregate):
     """Switched off, it opens no new payments; those that are open come to their end."""
     is_default: bool = False
     """The one that new payments go to; at most one of a shop, and never one that is off."""
+    simulated_only: bool = False
+    """Only simulated customers get its links: the shop has not asked for this sandbox."""
     version: int = 1
 
     @classmethod
@@ -77,6 +79,7 @@ class PaymentAccount(Aggregate):
         is_production: bool,
         secret_key_ciphertext: bytes,
         webhook_secret_ciphertext: bytes | None = None,
+        simulated_only: bool = False,
         at: datetime,
     ) -> "PaymentAccount":
         """Connect an account. The id is made before, because the secrets are sealed to it.
@@ -95,6 +98,7 @@ class PaymentAccount(Aggregate):
             is_production=is_production,
             secret_key_ciphertext=secret_key_ciphertext,
             webhook_secret_ciphertext=webhook_secret_ciphertext,
+            simulated_only=simulated_only,
         )
         account._record(
             PaymentAccountAdded(
@@ -116,6 +120,7 @@ class PaymentAccount(Aggregate):
         webhook_secret_ciphertext: bytes | None = None,
         active: bool | None = None,
         is_default: bool | None = None,
+        simulated_only: bool | None = None,
     ) -> None:
         """Change what is given; ``None`` leaves a field as it is. What is switched off is no
         longer the default.
@@ -133,6 +138,7 @@ class PaymentAccount(Aggregate):
             "webhook_secret_ciphertext": webhook_secret_ciphertext,
             "active": active,
             "is_default": is_default if will_be_active else False,
+            "simulated_only": simulated_only,
         }
         changes = {
             field: value

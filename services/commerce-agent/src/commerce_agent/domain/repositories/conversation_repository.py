@@ -64,6 +64,10 @@ class ConversationRepository(Protocol):
         """
         ...
 
+    async def is_simulated(self, customer_id: CustomerId) -> bool:
+        """Check that the customer has written, and through the simulator only. Takes no lock."""
+        ...
+
     async def open(
         self, channel_id: ChannelId, customer_id: CustomerId, *, address: str
     ) -> Conversation:

@@ -15,7 +15,7 @@ _TEXTS: Final = {
         "paid": "✅ Pembayaran pesanan *{number}* sudah kami terima. Terima kasih!",
         "confirmed": "⏳ Pembayaran pesanan *{number}* belum kami terima.",
         "unconfirmed": "⏳ Pembayaran pesanan *{number}* sedang kami pastikan ke penyedia "
-        "pembayaran. Tidak perlu membayar lagi ya; tim kami akan mengabari di sini.",
+        "pembayaran. Mohon jangan dibayar lagi ya; tim kami akan mengabari di sini.",
         "mismatch": "⚠️ Untuk pesanan *{number}* kami menerima *{amount}*, tidak cocok dengan "
         "tagihannya *{total}*. Jadi pesanannya belum terbayar, dan tim kami akan mengurus dana "
         "itu.",

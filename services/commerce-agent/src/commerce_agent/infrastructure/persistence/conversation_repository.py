@@ -20,6 +20,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import INTERVAL, insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
+from commerce_agent.domain.entities.channel import ChannelKind
 from commerce_agent.domain.entities.conversation import (
     Conversation,
     ConversationNotFound,
@@ -44,6 +45,7 @@ from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
 from shared.persistence.prepared import Prepared
+from shared.persistence.tables import channels
 
 _NOW = func.platform_now()
 _MINE = (
@@ -207,6 +209,17 @@ class SqlConversationRepository:
                 conversation, stored = self._loaded[row.id]
                 conversation.state, stored["state"] = ConversationState(row.state), row.state
         return [row.id for row in rows if not row.is_moved]
+
+    async def is_simulated(self, customer_id: CustomerId) -> bool:
+        query = (
+            select(func.bool_and(channels.c.kind == ChannelKind.SIMULATOR.value))
+            .select_from(conversations.join(channels))
+            .where(
+                conversations.c.tenant_id == self._tenant_id,
+                conversations.c.customer_id == customer_id,
+            )
+        )
+        return bool(await self._connection.scalar(query))
 
     async def of_customers(self, customer_ids: Sequence[CustomerId]) -> list[Conversation]:
         """All conversations of these customers, locked in id order.

@@ -106,6 +106,7 @@ def _to_row(account: PaymentAccount) -> Row:
         "webhook_secret_ciphertext": account.webhook_secret_ciphertext,
         "active": account.active,
         "is_default": account.is_default,
+        "simulated_only": account.simulated_only,
     }
 
 
@@ -121,5 +122,6 @@ def _to_account(row: Mapping[Any, Any]) -> PaymentAccount:
         webhook_secret_ciphertext=None if webhook_secret is None else bytes(webhook_secret),
         active=row["active"],
         is_default=row["is_default"],
+        simulated_only=row["simulated_only"],
         version=row["version"],
     )

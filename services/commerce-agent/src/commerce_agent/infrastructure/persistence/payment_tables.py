@@ -32,6 +32,7 @@ payment_accounts = Table(
     Column("webhook_secret_ciphertext", LargeBinary),
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("is_default", Boolean, nullable=False, server_default=text("false")),
+    Column("simulated_only", Boolean, nullable=False, server_default=text("false")),
     Column("version", Integer, nullable=False, server_default="1"),
     moment("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),

@@ -12,6 +12,10 @@ _WEBHOOK = (
     "Xendit's webhook verification token, without which none of its webhooks is accepted; for"
     " Midtrans a key that signs beside the server key, if there is one. Write-only."
 )
+_SIMULATED = (
+    "Only customers of the simulator get its links. True for the sandbox that a shop gets"
+    " automatically."
+)
 
 
 class PaymentAccountCreate(RequestBody):
@@ -23,6 +27,7 @@ class PaymentAccountCreate(RequestBody):
     is_default: bool | None = Field(
         default=None, description="New payments go here; by default the shop's first account."
     )
+    simulated_only: bool = Field(default=False, description=_SIMULATED)
 
 
 class PaymentAccountUpdate(RequestBody):
@@ -33,6 +38,9 @@ class PaymentAccountUpdate(RequestBody):
     webhook_secret: str | None = Field(default=None, max_length=500, description=_WEBHOOK)
     active: bool | None = Field(default=None, description="Switched off it opens no new payments.")
     is_default: bool | None = Field(default=None, description="New payments go here.")
+    simulated_only: bool | None = Field(
+        default=None, description=f"{_SIMULATED} If left out, `is_default: true` turns it off."
+    )
 
 
 class PaymentAccountAnswer(Answer):
@@ -45,6 +53,7 @@ class PaymentAccountAnswer(Answer):
     is_default: bool
     version: int
     webhook_url: str = Field(description="Where the provider sends its notifications.")
+    simulated_only: bool = Field(default=False, description=_SIMULATED)
 
     @classmethod
     def of(cls, account: PaymentAccount, webhook_url: str) -> "PaymentAccountAnswer":

@@ -35,7 +35,7 @@ async def create_payment_account(
     addresses: Addresses,
     response: Response,
 ) -> PaymentAccountAnswer:
-    """Connect an account. Put `webhook_url` into the provider's dashboard."""
+    """Connect an account. For Xendit, put `webhook_url` into its dashboard."""
     account = await accounts.create(tenant, **body.model_dump())
     response.headers["location"] = f"/v1/crm/payment-accounts/{account.id}"
     tagged(response, account.version)
