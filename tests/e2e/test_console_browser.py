@@ -76,7 +76,7 @@ async def test_a_wrong_password_is_told_and_signing_out_ends_the_session(
     email = await stack.hire(shop.id, name="Sari")
     async with looking(browser, f"{stack.base_url}/console") as (page, troubles):
         await sign_in(page, email, "not this one")
-        await page.get_by_text("E-mail and password do not belong together.").wait_for()
+        await page.get_by_text("Wrong e-mail or password.").wait_for()
         assert await page.get_by_label("E-mail").input_value() == email
         await sign_in(page, email)
         await page.get_by_text("No conversations here yet.").wait_for()
