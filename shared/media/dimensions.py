@@ -91,14 +91,15 @@ def _webp(data: bytes) -> Iterator[_Size]:
 def _gif(data: bytes) -> Iterator[_Size]:
     yield struct.unpack_from("<HH", data, 6)
     at = 13 + _gif_palette_bytes(data[10])
-    while (kind := data[at : at + 1]) in (b",", b"!"):
+    while (kind := data[at : at + 1]) not in (b";", b""):
         if kind == b",":  # decoders grow the canvas for a frame that does not fit it
             left, top, width, height = struct.unpack_from("<4H", data, at + 1)
             yield left + width, top + height
             at += 11 + _gif_palette_bytes(data[at + 9])
-        else:
+        elif kind == b"!":
             at += 2
-        while length := data[at]:
+        # some decoders skip any other byte
+        while kind in b",!" and (length := data[at]):
             yield _NO_SIZE
             at += 1 + length
         yield _NO_SIZE

@@ -424,6 +424,16 @@ def test_others_who_reach_the_server_get_no_demo_login(first_run: FirstRun, used
         assert chat.stdout
 
 
+def test_a_public_address_ends_the_demo_login_even_without_the_demo(
+    first_run: FirstRun, used: Path
+) -> None:
+    private = first_run.facts
+    with Up(used, "--no-demo", env={"PUBLIC_BASE_URL": "https://shop.example.test"}) as up:
+        up.ready()
+        assert _status(f"{up.base_url}/v1/jobs", private["api_key"]) == 401
+        assert ai_platform("demo", "info", "--data-dir", str(used)).returncode == 1
+
+
 async def test_a_database_that_the_environment_names_is_used(
     test_database: TestDatabase, folder: Path
 ) -> None:

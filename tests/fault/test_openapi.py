@@ -196,6 +196,7 @@ async def everything(house: House) -> Mapping[str, str]:
         "account_id": till["id"],
         "user_id": member["id"],
         "endpoint_id": listener["id"],
+        "key_id": "abcdefghijkl",  # a key that exists would be the one that asks
         "occasion": "order.paid",
         "language": "id",
         "shortcut": "halo",

@@ -133,3 +133,10 @@ async def test_closing_the_demo_login_ends_its_key_password_and_sessions(databas
         await login.sign_in(demo.email, demo.password)
     local_again = await _open(database, tmp_path)
     await login.sign_in(local_again.email, local_again.password)
+
+
+async def test_a_revoked_demo_key_is_replaced_at_the_next_start(database, test_database, tmp_path):
+    revoked = (await _open(database, tmp_path)).api_key
+    await test_database.execute("UPDATE api_keys SET revoked_at = now()")
+    assert await _is_in_force(database, (await _open(database, tmp_path)).api_key)
+    assert not await _is_in_force(database, revoked)

@@ -8,7 +8,7 @@ from pathlib import Path
 from uuid import UUID
 
 from pydantic import SecretStr
-from sqlalchemy import select
+from sqlalchemy import select, text
 
 from ai_platform.demo.shop import kopi_braga
 from ai_platform.embedded import credentials as stored
@@ -21,6 +21,8 @@ from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 from shared.security import api_keys
 from shared.security.crypto import KeyRing
+
+_IS_REVOKED = text("SELECT revoked_at IS NOT NULL FROM api_keys WHERE prefix = :prefix")
 
 
 async def open_shop(
@@ -77,4 +79,6 @@ async def _is_complete(
     tenant_id = TenantId(UUID(demo.tenant_id))
     async with Transaction(database, tenant_id) as tx:
         found = await tx.connection.execute(select(tenants.c.id).where(tenants.c.id == tenant_id))
-        return found.one_or_none() is not None
+        prefix = api_keys.split(demo.api_key or "")
+        is_revoked = await tx.connection.scalar(_IS_REVOKED, {"prefix": prefix})
+        return found.one_or_none() is not None and not is_revoked

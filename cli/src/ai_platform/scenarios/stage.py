@@ -160,7 +160,7 @@ def _settings(database: DatabaseSettings) -> PlatformSettings:
         cache=CacheSettings(redis_url=None),
         queue=QueueSettings(rabbitmq_url=None),
         llm=LlmSettings(),
-        http=HttpSettings(simulator_enabled=True),
+        http=HttpSettings(simulator_enabled=True, public_base_url=None),
         waha=WahaSettings(send_pace_seconds=0, typing_seconds_per_character=0),
         security=SecuritySettings(master_key=new_secret_key()),
         conversation=ConversationSettings(

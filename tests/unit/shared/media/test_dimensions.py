@@ -40,7 +40,7 @@ BOMBS = {
     "one side": png(16_385, 1),
     "area": png(8_001, 8_000),
     "JPEG with padding": b"\xff\xd8\xff\xe0\0\2junk\xff\xff\xc2\0\x11\x08\xea\x60\xea\x60",
-    "GIF frame": b"GIF89a\1\0\1\0\0\0\0!\xfe\1x\0," + struct.pack("<4H", 0, 0, 60_000, 60_000),
+    "GIF frame": b"GIF89a\1\0\1\0\0\0\0!\xfe\1x\0junk," + struct.pack("<4H", 0, 0, 60_000, 60_000),
     "WebP canvas": b"RIFF\0\0\0\0WEBPVP8X\n\0\0\0\0\0\0\0" + b"\xff" * 6,
     "endless blocks": b"\xff\xd8" + b"\xff\xfe\0\2" * 250_000,
 }

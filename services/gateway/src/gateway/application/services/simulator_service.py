@@ -247,11 +247,14 @@ def _international(phone: str) -> str:
 
 
 def _decoded(sent: Photo | File) -> bytes:
+    limit = FILE_BYTES if isinstance(sent, File) else PICTURE_BYTES
+    if len(sent.data) > 2 * limit:  # not worth the memory of decoding
+        raise _refusal(sent)
     try:
         decoded = base64.b64decode(sent.data, validate=True)
     except (binascii.Error, ValueError) as error:
         raise _refusal(sent) from error
-    if not decoded or len(decoded) > (FILE_BYTES if isinstance(sent, File) else PICTURE_BYTES):
+    if not decoded or len(decoded) > limit:
         raise _refusal(sent)
     if reason := oversize_reason(decoded):
         raise _refusal(sent, reason)
