@@ -28,6 +28,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     os.environ[PATH_VARIABLE] = ""  # no test reads the developer's own .env
+    for name in ("HTTPS_PROXY", "https_proxy"):  # every server of the tests is on this machine
+        os.environ.pop(name, None)
     # the default one draws every frame's variables, which takes minutes where a container is one
     structlog.configure(
         processors=[

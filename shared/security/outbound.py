@@ -2,7 +2,8 @@
 
 The name is resolved once, every address it has is judged, and the connection goes to the address
 that was judged: a name that changes its mind in between (DNS rebinding) gains nothing. There are no
-redirects, no proxies from the environment, and plain http only to hosts the operator listed.
+redirects, and plain http only to hosts the operator listed. HTTPS_PROXY is honoured, after the same
+check.
 """
 
 from collections.abc import Mapping, Sequence
@@ -28,9 +29,12 @@ def safe_transport(
     more than ``max_connections`` at once; ``None`` lets them all pass.
     """
     # a tenth of a second that the gateway seldom needs
+    from shared.security.proxy import Proxy
     from shared.security.transport import CheckedTransport
 
-    return CheckedTransport(AllowedHosts(allow_hosts), max_connections=max_connections)
+    return CheckedTransport(
+        AllowedHosts(allow_hosts), max_connections=max_connections, proxy=Proxy.from_environment()
+    )
 
 
 def open_client(
@@ -40,7 +44,7 @@ def open_client(
     base_url: str = "",
     headers: Mapping[str, str] | None = None,
 ) -> httpx2.AsyncClient:
-    """A client on a safe transport: no redirects, nothing from the environment.
+    """A client on a safe transport: no redirects, and only HTTPS_PROXY from the environment.
 
     Raises:
         AddressRefused: ``base_url`` is none.

@@ -16,6 +16,7 @@ from aiohttp.abc import AbstractResolver, ResolveResult
 from yarl import URL
 
 from shared.security.addresses import AllowedHosts
+from shared.security.proxy import Proxy
 
 _KEPT_SECONDS = 30
 _LONGEST_LINE = 65_536
@@ -46,16 +47,23 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
 
     Compression is declined, and a body that has it all the same stays packed: 400 bytes, packed
     three times, hold the event loop for seconds without a byte that a limit could count.
+
+    A ``proxy`` is asked for a tunnel to the checked address, so that it cannot resolve the name to
+    another one. Only hosts that ``allowed`` lists are handed to it by name.
     """
 
-    def __init__(self, allowed: AllowedHosts, *, max_connections: int | None) -> None:
+    def __init__(
+        self, allowed: AllowedHosts, *, max_connections: int | None, proxy: Proxy | None = None
+    ) -> None:
         self._allowed = allowed
+        self._proxy = proxy
         self._max_connections = max_connections or 0
-        self._session: aiohttp.ClientSession | None = None
+        self._sessions: dict[bool, aiohttp.ClientSession] = {}
+        """By whether the session goes through the proxy."""
         self._checked = lru_cache(maxsize=16)(self._check)
 
     async def handle_async_request(self, request: httpx2.Request) -> httpx2.Response:
-        if self._session is not None:
+        if self._sessions:
             await _listened()
         limits = request.extensions.get("timeout", {})
         answer = await self.send(
@@ -93,22 +101,46 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
             httpx2.TransportError: no answer came.
         """
         url = self._checked(address)
+        proxy = self._proxy.url if self._proxy and self._proxy.serves(url) else None
+        target = await self._tunnel_target(url, connect) if proxy else url
+        if target != url and not any(name.lower() == "host" for name, _ in headers):
+            headers = [*headers, ("host", url.host_port_subcomponent or "")]
         try:
-            answer = await self._open_session().request(
+            answer = await self._open_session(is_proxied=proxy is not None).request(
                 method,
-                url,
+                target,
+                proxy=proxy,
+                server_hostname=url.raw_host if target != url else None,
                 headers=headers,
                 data=body or None,
                 allow_redirects=False,
                 timeout=_timeout(connect, read),
             )
+        except aiohttp.ClientHttpProxyError as error:  # its text may hold the proxy's password
+            raise httpx2.ConnectError(f"HTTPS_PROXY answered {error.status}") from None
         except aiohttp.ClientError as error:
             raise _as_httpx2(error) from error
         return Answer(answer)
 
     async def aclose(self) -> None:
-        if self._session is not None:
-            await self._session.close()
+        for session in self._sessions.values():
+            await session.close()
+
+    async def _tunnel_target(self, url: URL, timeout_seconds: float | None) -> URL:
+        """Return ``url`` with a checked address in place of a name that is not listed."""
+        host, port = url.raw_host or "", url.port or 443
+        if _is_address(host) or self._allowed.covers(host, port):
+            return url
+        try:
+            async with asyncio.timeout(timeout_seconds):
+                found = await _Resolver(self._allowed).resolve(host, port)
+        except OSError as error:  # a timeout is one
+            raise httpx2.ConnectError(
+                f"{host} cannot be resolved here; list it in OUTBOUND_ALLOW_HOSTS to leave that to "
+                "HTTPS_PROXY"
+            ) from error
+        # many proxies have no IPv6
+        return url.with_host(min(found, key=lambda each: each["family"] != socket.AF_INET)["host"])
 
     def _check(self, address: str) -> URL:
         """Judge what the address itself says; where a name leads is the resolver's to judge."""
@@ -120,12 +152,13 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         # the client has made a header of what stood before the host's name
         return URL(address, encoded=True).with_user(None)
 
-    def _open_session(self) -> aiohttp.ClientSession:
+    def _open_session(self, *, is_proxied: bool) -> aiohttp.ClientSession:
         """Made by the first request: it belongs to the event loop that runs then."""
-        if self._session is None:
-            self._session = aiohttp.ClientSession(
+        if is_proxied not in self._sessions:
+            session = self._sessions[is_proxied] = aiohttp.ClientSession(
                 connector=aiohttp.TCPConnector(
-                    resolver=_Resolver(self._allowed),
+                    # the only name that a proxied session resolves is the proxy's own
+                    resolver=None if is_proxied else _Resolver(self._allowed),
                     use_dns_cache=False,
                     limit=self._max_connections,
                     keepalive_timeout=_KEPT_SECONDS,
@@ -138,8 +171,8 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
                 max_field_size=_LONGEST_LINE,
             )
             # it would ask again by itself where an answer breaks off; who calls decides that
-            self._session._retry_connection = False
-        return self._session
+            session._retry_connection = False
+        return self._sessions[is_proxied]
 
 
 class Answer(httpx2.AsyncByteStream):

@@ -9,6 +9,7 @@ from functools import partial
 
 import shared.jobs
 from llm_worker.application.services.processing_service import ProcessingService
+from llm_worker.domain.value_objects.preset import service_hosts
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.cache.breaker_board import BreakerBoard
 from llm_worker.infrastructure.cache.job_news import CachedJobNews
@@ -89,7 +90,8 @@ def model_transport(allow_hosts: Sequence[str]) -> CheckedTransport:
     """The way to one provider: as many connections as there are calls, which
     LLM_PROVIDER_CONCURRENCY bounds. A call that waited for a connection here would be taken for a
     slow model, and enough of them would open its circuit."""
-    return safe_transport(allow_hosts, max_connections=None)
+    # providers' own hosts need no check, so a proxy gets them by name, also without local DNS
+    return safe_transport([*allow_hosts, *service_hosts()], max_connections=None)
 
 
 @asynccontextmanager

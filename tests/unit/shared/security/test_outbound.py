@@ -196,7 +196,7 @@ async def test_a_name_that_rebinds_is_connected_where_it_was_checked(
     assert listener.visits == []
 
 
-async def test_the_environments_proxy_is_ignored(
+async def test_plain_http_never_goes_through_a_proxy(
     listener: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("HTTP_PROXY", "http://127.0.0.1:1")

@@ -17,13 +17,22 @@ from shared.kernel.clock import utc_now
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing
 
+_PROVIDER_HOSTS = (
+    "app.midtrans.com:443",
+    "api.midtrans.com:443",
+    "app.sandbox.midtrans.com:443",
+    "api.sandbox.midtrans.com:443",
+    "api.xendit.co:443",
+)
+"""No shop chooses these, so HTTPS_PROXY gets them by name, also where there is no local DNS."""
+
 
 @asynccontextmanager
 async def open_payment_gateways(
     settings: PlatformSettings, database: Database, keys: KeyRing
 ) -> AsyncIterator[StoredPaymentGateways]:
     """``async with``: the connections to providers are closed at the end."""
-    async with aclosing(ProviderHttp(settings.payment_hosts)) as http:
+    async with aclosing(ProviderHttp([*settings.payment_hosts, *_PROVIDER_HOSTS])) as http:
         yield StoredPaymentGateways(
             accounts=PaymentAccountService(partial(SqlUnitOfWork, database), keys, utc_now),
             providers=PaymentProviders(

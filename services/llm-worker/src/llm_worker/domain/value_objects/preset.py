@@ -91,3 +91,11 @@ _SERVICES: Mapping[Preset, Service] = {
         title="llama.cpp", origin="http://localhost:8080", path="/v1", needs_key=False
     ),
 }
+
+
+def service_hosts() -> list[str]:
+    """Return ``host:443`` of every public provider and preset that has a fixed address."""
+    addresses = [kind.own_base_url for kind in ProviderType]
+    addresses += [service.origin for service in _SERVICES.values()]
+    parts = [urlsplit(address) for address in addresses if address]
+    return [f"{each.hostname}:443" for each in parts if each.scheme == "https"]
