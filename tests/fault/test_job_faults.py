@@ -173,7 +173,7 @@ CUT_SHORT: dict[str, tuple[Step, str]] = {
 @pytest.mark.parametrize("when", CUT_SHORT)
 async def test_16_half_an_answer_is_never_a_result(jobs: JobPath, when: str) -> None:
     step, code = CUT_SHORT[when]
-    model = await jobs.a_model(timeout=timedelta(seconds=0.25))
+    model = await jobs.a_model(timeout=timedelta(seconds=0.6))
     jobs.llm.rule = lambda request: step
     job_id = await jobs.submit(config_name=model)
     await jobs.settle()

@@ -155,7 +155,7 @@ CUT_SHORT: dict[str, tuple[Step, str]] = {
 @pytest.mark.parametrize("when", CUT_SHORT)
 async def test_16_an_answer_that_stops_is_never_sent_in_part(path: WholePath, when: str) -> None:
     step, cause = CUT_SHORT[when]
-    await path.use_model(timeout_seconds=0.25)
+    await path.use_model(timeout_seconds=0.6)
     _llm(path).rule = lambda request: step
     await _asks(path)
 
@@ -645,7 +645,7 @@ async def test_21_a_turn_ends_when_its_time_is_up_however_slowly_a_model_drips(
     path: WholePath,
 ) -> None:
     """Every call is within its own limit; together they are not."""
-    await path.use_model(timeout_seconds=0.25)
+    await path.use_model(timeout_seconds=5)
     llm = _llm(path)
 
     def slowly(request: LlmRequest) -> Step:

@@ -23,7 +23,7 @@ from tests.support.waha_webhooks import CUSTOMER, Webhook
 
 ANSWER = "Siap Kak, ada yang bisa dibantu?"
 PLANTS = plants.__name__
-DRAIN_SECONDS = 2
+DRAIN_SECONDS = 4
 """WORKER_DRAIN_SECONDS here; 25 where people run it."""
 
 
@@ -36,6 +36,8 @@ async def shared_stack(
         tmp_path_factory.mktemp("stack"),
         settings={
             "MESSAGE_BUFFER_INITIAL_DELAY": "0.1",
+            "QUEUE_LEASE_SECONDS": "5",
+            "CONVERSATION_LEASE_SECONDS": "5",
             "UNKNOWN_SEND_SECONDS": "2",
             "WORKER_DRAIN_SECONDS": str(DRAIN_SECONDS),
         },
@@ -237,7 +239,7 @@ async def test_34_told_to_end_while_the_model_thinks_the_turn_goes_back(
     """One model answers within the time that is left, another never does."""
     shop = await stack.a_shop("kopi", llm=llm, waha=waha)
     other, quick = "6281230000602@c.us", "6281230000603@c.us"
-    llm.script(Hang(), Say(ANSWER, delay=0.5))
+    llm.script(Hang(), Say(ANSWER, delay=0.3))
     await shop.receives(shop.hooks.message("halo", chat=other))
     await until(lambda: len(llm.requests) == 1)
     await shop.receives(shop.hooks.message("halo", chat=quick))

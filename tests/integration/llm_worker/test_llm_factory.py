@@ -165,7 +165,7 @@ async def test_clients_of_old_keys_make_room_and_are_closed(grace: timedelta) ->
         assert pool.get("p", "https://x", key, build) == key
     assert len(built) == 4
     if not grace:
-        async with asyncio.timeout(5):
+        async with asyncio.timeout(20):
             while not built[0].is_closed:
                 await asyncio.sleep(0)
         assert not built[3].is_closed

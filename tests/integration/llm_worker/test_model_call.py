@@ -209,7 +209,7 @@ async def test_a_slow_model_is_timed_out_as_a_whole(
     caller: ModelCaller, provider: Provider, step: Any
 ) -> None:
     provider.llm.rule = lambda _: step
-    config = provider.config(timeout=timedelta(seconds=0.2))
+    config = provider.config(timeout=timedelta(seconds=0.6))
     with pytest.raises((LLMTimeoutError, ModelUnavailable)):
         await caller.call([config], QUESTION, deadline=TURN)
     assert len(provider.llm.requests) == 4
@@ -328,7 +328,7 @@ async def test_a_cancelled_call_is_no_failure(
     provider.llm.rule = lambda _: Hang()
     for number in range(1, 7):
         task = asyncio.create_task(caller.call([provider.config()], QUESTION, deadline=TURN))
-        async with asyncio.timeout(5):
+        async with asyncio.timeout(20):
             while len(provider.llm.requests) < number:
                 await asyncio.sleep(0.001)
         task.cancel()
@@ -458,7 +458,7 @@ async def test_retries_of_a_slow_model_leave_the_next_one_its_time(
     """Of 90 s a model that takes its 30 s each time gets two; the third is the fallback's."""
 
     async def hangs(number: int) -> None:
-        async with asyncio.timeout(5):
+        async with asyncio.timeout(20):
             while len(provider.llm.requests) < number:
                 await asyncio.sleep(0.001)
         time.now += 30

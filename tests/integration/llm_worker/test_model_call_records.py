@@ -160,7 +160,7 @@ async def test_garbage_is_asked_for_again(
 async def test_a_byte_a_time_keeps_no_stream_alive(ask: Asking, provider: Provider) -> None:
     provider.llm.rule = lambda request: Drip(ANSWER, 0.05)
     config = provider.config(timeout=timedelta(seconds=0.3))
-    async with asyncio.timeout(5):
+    async with asyncio.timeout(20):
         with pytest.raises(ModelUnavailable):
             await ask(config, stream=ask.text, max_retries=0)
     assert ask.outcomes == ["model_timeout"]

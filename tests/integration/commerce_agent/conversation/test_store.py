@@ -4,6 +4,8 @@ import asyncio
 import time
 from datetime import UTC, datetime, timedelta
 
+import pytest
+
 from shared.messaging.port import Queue
 from shared.waha.errors import WahaUnavailable
 from tests.integration.commerce_agent.conversation.conftest import Desk, open_desk
@@ -339,6 +341,14 @@ async def test_session_status_moves_the_channel_and_asks_for_gap_repair(desk: De
     channel = (await desk.db.fetch("SELECT state, phone FROM channels"))[0]
     assert (channel["state"], channel["phone"]) == ("working", "+628111000111")
     assert await desk.count("queue_messages", "kind = 'channel.repair'") == 1
+
+
+@pytest.mark.parametrize("status", ["PASSKEY_REQUIRED", "PASSKEY_CONFIRMATION_REQUIRED"])
+async def test_a_channel_shows_that_it_waits_for_a_passkey(desk: Desk, status: str) -> None:
+    await desk.deliver(desk.hooks.session_status(status))
+    await desk.drain()
+
+    assert await desk.db.fetchval("SELECT state FROM channels") == status.lower()
 
 
 async def test_two_first_messages_of_one_person_at_once_make_one_conversation(desk: Desk) -> None:
