@@ -48,6 +48,23 @@ async def test_an_agent_reads_a_conversation_once_it_is_theirs(
         assert troubles == []
 
 
+async def test_staff_read_what_came_and_why_whatsapp_refused_their_answer(
+    stack: Stack, browser: Browser, waha: FakeWaha
+) -> None:
+    shop = await stack.a_shop("dibatasi", waha=waha)
+    email = await stack.hire(shop.id, name="Sari")
+    waha.refusals[CUSTOMER] = 463
+    await shop.receives(shop.hooks.stub())
+    async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
+        await sign_in(page, email)
+        await page.locator(".person", has_text="unreadable message").click()
+        await page.locator(".row.in", has_text="could not be decrypted").wait_for()
+        await page.get_by_label("Answer as staff").fill("Boleh kirim ulang, kak?")
+        await page.keyboard.press("Enter")
+        await page.locator(".row.by-staff", has_text="(error 463)").wait_for()
+        assert troubles == []
+
+
 async def test_a_file_that_did_not_arrive_is_sent_again_by_one_click(
     stack: Stack, browser: Browser, waha: FakeWaha
 ) -> None:
