@@ -73,7 +73,7 @@ services:
     command: [python, -m, shared.persistence.migrate]
     environment:
       DATABASE_URL: *database-url
-      DATABASE_MIGRATION_URL: postgresql+asyncpg://platform_owner:${DATABASE_OWNER_PASSWORD:?run make .env first}@postgres:5432/ai_platform
+      DATABASE_MIGRATION_URL: &owner-url postgresql+asyncpg://platform_owner:${DATABASE_OWNER_PASSWORD:?run make .env first}@postgres:5432/ai_platform
     depends_on:
       postgres: {condition: service_healthy}
     networks: [servers]
@@ -83,6 +83,31 @@ services:
     security_opt: ["no-new-privileges:true"]
     healthcheck: {disable: true}
     logging: *logging
+
+  # Backs up and restores (docs/backup.md). It runs only when it is named:
+  #   docker compose run --rm -T backup > backup.zip
+  backup:
+    <<: *gateway-image
+    profiles: [tools]
+    command: [ai-platform, backup, --out, "-"]
+    environment:
+      DATABASE_URL: *database-url
+      DATABASE_MIGRATION_URL: *owner-url
+      MASTER_KEY: ${MASTER_KEY:?run make .env first}
+      API_KEY_PEPPER: ${API_KEY_PEPPER:?run make .env first}
+      MEDIA_DIR: /media
+    depends_on:
+      postgres: {condition: service_healthy}
+    # a restore copies its input to /tmp, which is a volume so that it need not fit into memory
+    volumes: ["media:/media", /tmp]
+    networks: [servers]
+    restart: "no"
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    healthcheck: {disable: true}
+    # its output is the backup itself
+    logging: {driver: none}
 
   # The truth: back this volume up.
   postgres:

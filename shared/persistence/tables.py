@@ -74,6 +74,7 @@ channels = Table(
     Column("active", Boolean, nullable=False, server_default=text("true")),
     moment("next_send_at", now=True),
     moment("history_watermark"),
+    moment("restored_at"),
     Column("gap_repair", Text, nullable=False, server_default="unknown"),
     Column("version", Integer, nullable=False, server_default="1"),
     moment("created_at", now=True),

@@ -8,6 +8,7 @@ import typer
 
 from ai_platform.commands import (
     audit,
+    backup,
     catalog,
     chat,
     database,
@@ -37,7 +38,7 @@ cli = typer.Typer(
     context_settings={"help_option_names": ["-h", "--help"]},
 )
 for command in (
-    *(up, services, database, migrate, shops, keys, users, demo, catalog, chat),
+    *(up, services, database, migrate, backup, shops, keys, users, demo, catalog, chat),
     *(jobs, queues, dead_letters, audit, doctor, scenarios),
 ):
     command.register(cli)

@@ -7,6 +7,7 @@ from typing import Annotated
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.embedded.options import DEFAULT_KEEP_BACKUPS
 from ai_platform.errors import CommandFailed
 from shared.config.env_file import load_env_file
 
@@ -26,6 +27,14 @@ def up(
         bool, typer.Option("--verbose", help="Show everything that is logged.")
     ] = False,
     follow_parent: Annotated[bool, typer.Option("--follow-parent", hidden=True)] = False,
+    keep_backups: Annotated[
+        int,
+        typer.Option(
+            envvar="AI_PLATFORM_KEEP_BACKUPS",
+            min=0,
+            help="Daily backups to keep in the data directory; 0 takes no automatic backups.",
+        ),
+    ] = DEFAULT_KEEP_BACKUPS,
 ) -> None:
     """Start PostgreSQL, Valkey and every service here, with a demo shop and a simulator."""
     if sys.platform == "win32":
@@ -50,6 +59,7 @@ def up(
         demo=not no_demo,
         verbose=verbose,
         public_base_url=os.environ.get("PUBLIC_BASE_URL"),
+        keep_backups=keep_backups,
     )
     screen = Screen()
     if env_file := load_env_file():

@@ -80,6 +80,11 @@ def load_or_generate(data_dir: DataDir) -> Credentials:
     return made
 
 
+def save(data_dir: DataDir, credentials: Credentials) -> None:
+    """Store the keys of a restored installation."""
+    _write(data_dir.credentials, credentials)
+
+
 def ignore_env_file_keys(data_dir: DataDir, known: Credentials) -> None:
     """Remove the keys that `.env` set from the environment if they differ from the stored ones.
 

@@ -76,6 +76,10 @@ class DataDir:
         return self.path / "media"
 
     @property
+    def backups(self) -> Path:
+        return self.path / "backups"
+
+    @property
     def cluster(self) -> Path:
         """PostgreSQL's own folder."""
         return self.path / "postgres"

@@ -8,6 +8,7 @@ from ai_platform.embedded.data_dir import DataDir
 from ai_platform.errors import CommandFailed
 from shared.config.settings import is_public_url
 
+DEFAULT_KEEP_BACKUPS = 7
 _WILDCARDS = {"0.0.0.0": "127.0.0.1", "::": "::1", "": "127.0.0.1"}  # noqa: S104
 
 
@@ -21,6 +22,8 @@ class UpOptions:
     demo: bool = True
     verbose: bool = False
     public_base_url: str | None = None
+    keep_backups: int = DEFAULT_KEEP_BACKUPS
+    """Daily backups to keep; 0 switches automatic backups off."""
 
     @property
     def is_private(self) -> bool:

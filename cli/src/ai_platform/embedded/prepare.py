@@ -9,10 +9,15 @@ from shared.persistence.roles import OWNER, create_database, create_roles
 
 async def prepare_database(postgres: EmbeddedPostgres) -> None:
     """Make what is missing and migrate. Safe to repeat on every start."""
+    await migrate(await create_empty_database(postgres))
+
+
+async def create_empty_database(postgres: EmbeddedPostgres) -> str:
+    """Create the roles and the database if they are missing, and return the owner's URL."""
     connection = await connect(postgres.url(SUPERUSER, "postgres"))
     try:
         await create_roles(connection)
         await create_database(connection, DATABASE)
     finally:
         await connection.close()
-    await migrate(postgres.url(OWNER, DATABASE))
+    return postgres.url(OWNER, DATABASE)

@@ -19,6 +19,7 @@ from typing import Any
 
 from pydantic import SecretStr
 
+from ai_platform.backup.automatic import AutomaticBackups
 from ai_platform.demo.opening import close_demo_login, open_shop
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import Credentials, DemoCredentials
@@ -28,7 +29,7 @@ from ai_platform.embedded.log_tail import LogTail, readable
 from ai_platform.embedded.options import UpOptions
 from ai_platform.embedded.parts import CachePart, DatabasePart, ServicePart
 from ai_platform.embedded.postgres import EmbeddedPostgres
-from ai_platform.embedded.prepare import prepare_database
+from ai_platform.embedded.prepare import create_empty_database
 from ai_platform.embedded.restarts import Part, keep_running
 from ai_platform.embedded.screen import Screen
 from ai_platform.embedded.valkey import EmbeddedValkey
@@ -51,6 +52,7 @@ class Supervisor:
         self._tasks: list[asyncio.Task[None]] = []
         self._postgres: EmbeddedPostgres | None = None
         self._valkey: EmbeddedValkey | None = None
+        self._backups: AutomaticBackups | None = None
         self._runtime_dir = runtime_dir(options.data_dir.path)
         self._began = time.monotonic()
 
@@ -91,6 +93,8 @@ class Supervisor:
             demo = await self._open_shop(environment)
             await self._until_ready()
             self._announce(addresses, demo)
+            if self._backups is not None:
+                self._spawn(self._backups.run_daily())
             await asyncio.gather(*self._tasks)
         finally:
             await self._stop()
@@ -105,7 +109,15 @@ class Supervisor:
             return Addresses(database=given, migration=owner, redis=redis)
         self._postgres = EmbeddedPostgres(self._options.data_dir.path)
         await self._start_server(DatabasePart(self._postgres))
-        await prepare_database(self._postgres)
+        owner = await create_empty_database(self._postgres)
+        self._backups = AutomaticBackups(
+            data_dir=self._options.data_dir,
+            owner_url=owner,
+            say=self._screen.note,
+            keep=self._options.keep_backups,
+        )
+        await self._backups.before_migration()
+        await migrate(owner)
         return Addresses.embedded_database(self._postgres, redis=redis)
 
     async def _start_valkey(self) -> str:

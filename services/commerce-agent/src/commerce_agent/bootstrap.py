@@ -56,6 +56,7 @@ from commerce_agent.infrastructure.persistence.catalogue_search import SqlCatalo
 from commerce_agent.infrastructure.persistence.chat_places import SqlPlaces
 from commerce_agent.infrastructure.persistence.order_queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.product_queries import SqlProductQueries
+from commerce_agent.infrastructure.persistence.restore_gap import SqlRestoreGap
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhook_endpoints import SqlEventNews
@@ -203,7 +204,7 @@ def assemble(
             reconciliation=ReconciliationService(uow, checks),
             tickets=TicketService(uow),
             inbox=InboxService(uow, announcements),
-            notices=OrderNotices(uow, announcements),
+            notices=OrderNotices(uow, announcements, SqlRestoreGap(work.database)),
             follow_up=OrderFollowUp(uow, announcements),
             join=SqlUnitOfWork.joining,
         ),

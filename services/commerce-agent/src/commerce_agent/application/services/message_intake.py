@@ -122,6 +122,8 @@ class MessageIntake:
         sent_at = sent_when(event, arrival)
         wanted = wants_messages(event.text, opted_out=customer.opted_out)
         how = _how(event, sent_at, now, conversation, customer, is_wish=wanted is not None)
+        if channel.restored_at is not None and sent_at < channel.restored_at:
+            how = AnsweredHow.RECOVERED  # the installation that was backed up may have answered it
         seen = await uow.messages.typed_since(conversation.id, sent_at) if how is None else None
         if seen is not None:
             how = AnsweredHow.PERSON

@@ -8,6 +8,7 @@ from uuid import UUID, uuid5
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.announcements import Announcements
+from commerce_agent.application.ports.restore_gap import RestoreGap
 from commerce_agent.application.services.notices import notify
 from commerce_agent.application.services.order_tasks import notice_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -41,6 +42,7 @@ class OrderNotices:
 
     uow: UnitOfWorkFactory
     announcements: Announcements
+    restore_gap: RestoreGap | None = None
 
     async def handle(self, claim: Claim) -> None:
         """Commit the notice with the end of its work.
@@ -49,10 +51,13 @@ class OrderNotices:
             ClaimLost: somebody else did.
         """
         occasion, order_id, *_ = claim.key.split(" ")
+        is_old_news = self.restore_gap is not None and await self.restore_gap.covers(
+            claim.tenant_id, OrderId(UUID(order_id)), Occasion(occasion)
+        )
         async with self.uow(claim.tenant_id) as uow:
             conversation = await uow.conversations.find_by_order(OrderId(UUID(order_id)))
             order = await uow.orders.find(OrderId(UUID(order_id)))
-            if conversation is not None and order is not None:
+            if conversation is not None and order is not None and not is_old_news:
                 await self._tell(uow, Occasion(occasion), conversation, order, claim)
             uow.tx.finish_with_commit(claim)
             await uow.commit()

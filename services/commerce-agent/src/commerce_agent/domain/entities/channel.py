@@ -80,6 +80,8 @@ class Channel(Aggregate):
     phone: Phone | None = None
     active: bool = True
     version: int = 1
+    restored_at: datetime | None = None
+    """Set by a restore. The old installation may have answered what was written before it."""
 
     @classmethod
     def create(

@@ -113,4 +113,5 @@ def _to_channel(row: Mapping[Any, Any]) -> Channel:
         phone=None if row["phone"] is None else Phone(row["phone"]),
         active=row["active"],
         version=row["version"],
+        restored_at=row["restored_at"],
     )

@@ -1,0 +1,86 @@
+"""Taking a backup."""
+
+import asyncio
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from tempfile import NamedTemporaryFile
+from typing import IO, Final
+
+from ai_platform.backup.archive import DATA_DIR, Manifest, write_archive
+from ai_platform.backup.dump import dump_database
+from ai_platform.backup.keys import Keys, decrypts, fingerprint
+from ai_platform.backup.media import list_files, save_media
+from ai_platform.backup.progress import Progress
+from ai_platform.embedded.data_dir import DataDir
+
+PARTIAL_SUFFIX: Final = ".partial"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Source:
+    """The installation to back up."""
+
+    owner_url: str
+    media: Path | None
+    data_dir: DataDir | None = None
+    """Set where the keys are those of a data directory."""
+    pepper: str | None = None
+    """API_KEY_PEPPER, where the environment sets it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Backup:
+    manifest: Manifest
+    has_keys: bool
+
+
+async def create_backup(
+    source: Source, output: IO[bytes], progress: Progress, *, with_keys: bool
+) -> Backup:
+    """Write the database, the media and, if asked, the data directory's keys.
+
+    Raises:
+        CommandFailed: as `dump_database`.
+    """
+    with write_archive(output) as archive:
+        manifest = await dump_database(source.owner_url, archive, progress)
+        if source.media is not None:
+            # listed after the snapshot, so that every file that a row names exists by now
+            files = await asyncio.to_thread(list_files, source.media)
+            manifest.media_files = await save_media(files, source.media, archive, progress)
+        keys = _stored_keys(source.data_dir, manifest)
+        if pepper := source.pepper or (keys and keys.pepper):
+            manifest.pepper_fingerprint = fingerprint(pepper)
+        has_keys = with_keys and keys is not None
+        if has_keys and source.data_dir is not None:
+            for path in filter(Path.exists, (source.data_dir.credentials, source.data_dir.demo)):
+                archive.write(DATA_DIR + path.name, path.read_bytes())
+        archive.write_manifest(manifest)
+    return Backup(manifest=manifest, has_keys=has_keys)
+
+
+@contextmanager
+def private_file(path: Path) -> Iterator[IO[bytes]]:
+    """Write a file that only this user can read. It gets its name once it is complete on disk."""
+    with NamedTemporaryFile(
+        dir=path.parent, prefix=f".{path.name}.", suffix=PARTIAL_SUFFIX, delete=False
+    ) as file:
+        try:
+            yield file
+            file.flush()
+            os.fsync(file.fileno())
+            file.close()
+            os.replace(file.name, path)
+        finally:
+            Path(file.name).unlink(missing_ok=True)
+
+
+def _stored_keys(data_dir: DataDir | None, manifest: Manifest) -> Keys | None:
+    """Return the data directory's keys, unless the platform runs with another MASTER_KEY."""
+    if data_dir is None or not data_dir.credentials.exists():
+        return None
+    keys = Keys.read(data_dir.credentials)
+    return keys if keys.master_key and decrypts(keys.master_key, manifest) else None

@@ -1,0 +1,117 @@
+"""Settling the work that was pending in a backup, before the restored platform starts.
+
+The old installation went on after the backup and has probably done that work. Whatever would reach
+a customer or an integrator again is ended here; whatever only asks a provider is made due.
+"""
+
+from dataclasses import dataclass
+from typing import Final
+
+import asyncpg
+
+from commerce_agent.application.services.order_tasks import NOTICE_TASK
+from commerce_agent.application.services.payment_tasks import CHECK_TASK
+from commerce_agent.application.services.turn_tasks import TURN_TASK
+from shared.jobs import CALLBACK, NEWS
+from shared.messaging.port import Queue
+
+REASON: Final = "restored"
+"""The error code of sends and dead letters that a restore has ended."""
+
+_FAIL_SENDS: Final = """
+    UPDATE sends
+    SET state = 'failed', error_code = $1, ended_at = platform_now(),
+        error_detail = 'It was waiting in a restored backup and may have been sent already'
+    WHERE state IN ('pending', 'sending', 'unknown')
+    """
+# `unread` and `waiting_since` stay, so that staff see who may still be waiting
+_END_TURNS: Final = """
+    WITH answered_by_ai AS (
+        SELECT tenant_id, id FROM conversations WHERE owner = 'ai' OR ai_returns_at IS NOT NULL
+    ), skipped AS (
+        UPDATE messages SET answered_how = 'recovered', recovered = true
+        WHERE direction = 'in' AND answered_how IS NULL
+          AND (tenant_id, conversation_id) IN (TABLE answered_by_ai)
+    ), ended AS (
+        UPDATE turns SET state = 'ended', outcome = 'nothing_left', ended_at = platform_now()
+        WHERE state = 'open' AND (tenant_id, conversation_id) IN (TABLE answered_by_ai)
+    )
+    UPDATE conversations
+    SET first_unanswered_at = NULL, lease_owner = NULL, lease_until = NULL, incident_since = NULL,
+        unread = greatest(unread, 1)
+    WHERE first_unanswered_at IS NOT NULL AND (tenant_id, id) IN (TABLE answered_by_ai)
+    """
+_FAIL_DELIVERIES: Final = """
+    UPDATE webhook_deliveries
+    SET state = 'failed', next_at = NULL, finished_at = platform_now(),
+        last_error = 'It was waiting in a restored backup and may have been delivered already'
+    WHERE state = 'pending'
+    """
+# a job's callback has no delivery before its first attempt: its dead letter can be redriven
+_PARK_CALLBACKS: Final = """
+    INSERT INTO dead_letters (id, tenant_id, queue, kind, key, payload, v, attempts, code)
+    SELECT gen_random_uuid(), q.tenant_id, q.queue, q.kind, q.key, q.payload, q.v, q.attempts, $2
+    FROM queue_messages q
+    WHERE q.kind = $1 AND q.key LIKE 'job:%' AND NOT EXISTS (
+        SELECT FROM webhook_deliveries d
+        WHERE d.tenant_id = q.tenant_id AND 'job:' || d.job_id = q.key)
+    """
+_DROP_NOTICES: Final = """
+    DELETE FROM queue_messages WHERE kind = $1 AND available_at <= platform_now()
+    """
+# Events are read in the order of transaction ids, which another server counts by itself. Those of
+# the backup must lie below every new one, and each endpoint goes on after them.
+_REBASE_EVENTS: Final = """
+    WITH horizon AS (
+        SELECT pg_snapshot_xmin(pg_current_snapshot()) AS tx, CAST(repeat('0', 32) AS uuid) AS id
+    ), events AS (
+        UPDATE domain_events e SET tx = (h.tx::text::bigint - 1)::text::xid8
+        FROM horizon h WHERE e.tx >= h.tx
+    )
+    UPDATE webhook_endpoints SET seen_tx = h.tx, seen_id = h.id, asked_tx = h.tx, asked_id = h.id
+    FROM horizon h
+    """
+_RELEASE_LEASES: Final = """
+    UPDATE queue_messages SET lease_id = NULL, lease_until = NULL, published_at = NULL
+    WHERE lease_until IS NOT NULL OR published_at IS NOT NULL
+    """
+# settled payments are asked about too, for refunds, but after the open ones
+_CHECK_PAYMENTS: Final = """
+    SELECT count(enqueue_task(gen_random_uuid(), tenant_id, $1, $2, id::text, '{}', NULL, NULL,
+                              CASE WHEN status IN ('starting', 'open') THEN 0 ELSE -1 END, NULL, 0))
+    FROM payments WHERE check_at IS NOT NULL
+    """
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PendingWork:
+    """How much of each kind was found."""
+
+    sends: int
+    conversations: int
+    notices: int
+    webhooks: int
+    payments: int
+
+
+async def settle_pending_work(connection: asyncpg.Connection) -> PendingWork:
+    """Run in the restore's transaction, as the owner, on the newest schema."""
+
+    async def count(statement: str, *arguments: str) -> int:
+        return int((await connection.execute(statement, *arguments)).split()[-1])
+
+    # customers' messages up to this moment are stored but not answered, however they arrive
+    await connection.execute("UPDATE channels SET restored_at = platform_now()")
+    await connection.execute(_REBASE_EVENTS)
+    await connection.execute(_RELEASE_LEASES)
+    work = PendingWork(
+        sends=await count(_FAIL_SENDS, REASON),
+        conversations=await count(_END_TURNS),
+        notices=await count(_DROP_NOTICES, NOTICE_TASK),
+        webhooks=await count(_FAIL_DELIVERIES) + await count(_PARK_CALLBACKS, CALLBACK, REASON),
+        payments=await connection.fetchval(_CHECK_PAYMENTS, Queue.CRM_TASKS.value, CHECK_TASK),
+    )
+    await connection.execute(
+        "DELETE FROM queue_messages WHERE kind = ANY($1)", ["send", TURN_TASK, CALLBACK, NEWS]
+    )
+    return work

@@ -1,0 +1,167 @@
+"""Restoring a backup, completely or not at all."""
+
+import shutil
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from ai_platform.backup.archive import DATA_DIR, ArchiveReader
+from ai_platform.backup.installation import temporary_server
+from ai_platform.backup.keys import KEYS_MEMBER, Keys, decrypts, fingerprint
+from ai_platform.backup.load import open_empty_database
+from ai_platform.backup.media import restored_media
+from ai_platform.backup.pending_work import PendingWork, settle_pending_work
+from ai_platform.backup.progress import Progress
+from ai_platform.embedded import credentials as stored
+from ai_platform.embedded.data_dir import DataDir, write_private
+from ai_platform.embedded.prepare import create_empty_database
+from ai_platform.errors import CommandFailed
+from shared.persistence.migrate import known_revisions
+
+
+@dataclass(slots=True, kw_only=True)
+class Restored:
+    """The result of a restore, for the user."""
+
+    work: PendingWork
+    keys: Keys
+    warnings: list[str] = field(default_factory=list)
+
+
+async def restore_external(
+    archive: ArchiveReader,
+    progress: Progress,
+    *,
+    owner_url: str,
+    media: Path | None,
+    keys: Sequence[Keys],
+) -> Restored:
+    """Restore into a PostgreSQL of the operator's. ``keys`` are the sources to try, best first.
+
+    Raises:
+        CommandFailed: the backup, the keys or the target do not fit; nothing was changed.
+    """
+    _require_known_schema(archive)
+    chosen = _choose_keys(archive, keys)
+    if media is None and archive.manifest.media_files:
+        raise CommandFailed(
+            f"The backup has {archive.manifest.media_files} media files. Set MEDIA_DIR to the "
+            "folder for them, or pass the --data-dir that `ai-platform up` will use"
+        )
+    return await _restore(archive, progress, owner_url=owner_url, media=media, keys=chosen)
+
+
+async def restore_embedded(
+    archive: ArchiveReader, progress: Progress, *, data_dir: DataDir, keys: Sequence[Keys]
+) -> Restored:
+    """Restore into a new data directory. Arguments and errors are those of `restore_external`."""
+    _require_known_schema(archive)
+    with _new_directory(data_dir):
+        chosen = _choose_keys(archive, keys)
+        async with temporary_server(data_dir) as postgres:
+            owner_url = await create_empty_database(postgres)
+            restored = await _restore(
+                archive, progress, owner_url=owner_url, media=data_dir.media, keys=chosen
+            )
+        if demo := archive.find(DATA_DIR + data_dir.demo.name):
+            write_private(data_dir.demo, demo.decode())
+        # last: without this file `up` refuses what a killed restore has left
+        generated = stored.Credentials.generate()
+        credentials = stored.Credentials(
+            master_key=chosen.master_key or generated.master_key,
+            api_key_pepper=chosen.pepper or generated.api_key_pepper,
+        )
+        stored.save(data_dir, credentials)
+    return restored
+
+
+def included_keys(archive: ArchiveReader) -> Keys:
+    """Return the keys inside the backup, which may be none."""
+    source, content = "the backup", archive.find(KEYS_MEMBER)
+    return Keys.parse(content, source=source) if content else Keys(source=source)
+
+
+async def _restore(
+    archive: ArchiveReader, progress: Progress, *, owner_url: str, media: Path | None, keys: Keys
+) -> Restored:
+    with ExitStack() as files:  # outlives the transaction: a failed commit removes the files too
+        async with open_empty_database(owner_url) as database:
+            if media is not None:
+                files.enter_context(restored_media(archive, media, progress))
+            skipped = await database.load(archive, progress)
+            restored = Restored(work=await settle_pending_work(database.driver), keys=keys)
+    if skipped:
+        restored.warnings.append(
+            f"Tables that are not the platform's were left out: {', '.join(skipped)}. Their rows "
+            "are in the backup's tables/ folder."
+        )
+    expected = archive.manifest.pepper_fingerprint
+    if expected and (keys.pepper is None or fingerprint(keys.pepper) != expected):
+        restored.warnings.append(
+            f"API_KEY_PEPPER is {'not the one of the backup' if keys.pepper else 'not set'}. "
+            "Existing API keys work only with the original one."
+        )
+    return restored
+
+
+def _require_known_schema(archive: ArchiveReader) -> None:
+    manifest = archive.manifest
+    if manifest.revision not in known_revisions():
+        raise CommandFailed(
+            f"The backup is of a newer AI Platform ({manifest.platform_version}, schema "
+            f"{manifest.revision}): upgrade this one first. Nothing was changed"
+        )
+
+
+def _choose_keys(archive: ArchiveReader, sources: Sequence[Keys]) -> Keys:
+    """Take each key from the first source that has it, and check the master key."""
+    pepper = next((each.pepper for each in sources if each.pepper), None)
+    if pepper is not None:
+        fingerprint(pepper)  # refuses a malformed one before anything is written
+    keys = next((each for each in sources if each.master_key), Keys(source="nowhere"))
+    if keys.master_key is None and archive.manifest.key_check is not None:
+        problem = "MASTER_KEY is not set, and the backup's secrets are encrypted with it"
+    elif keys.master_key is not None and not decrypts(keys.master_key, archive.manifest):
+        problem = f"The master key from {keys.source} is wrong: it does not decrypt this backup"
+    else:
+        return Keys(source=keys.source, master_key=keys.master_key, pepper=pepper)
+    hint = (
+        f"The backup includes them: unzip -p FILE {KEYS_MEMBER}"
+        if included_keys(archive).master_key
+        else "An embedded installation has them in credentials.json, which --keys reads"
+    )
+    raise CommandFailed(
+        f"{problem}. Nothing was changed. Set MASTER_KEY and API_KEY_PEPPER to those of the "
+        f"installation that was backed up. {hint}"
+    )
+
+
+@contextmanager
+def _new_directory(data_dir: DataDir) -> Iterator[None]:
+    """Claim an empty or missing directory, and leave it as it was if the block fails."""
+    path = data_dir.path
+    existed = path.exists()
+    # any command that looks for a running server leaves the lock file
+    if existed and (not path.is_dir() or any(e.name != "up.lock" for e in _entries(path))):
+        raise CommandFailed(
+            f"{path} is not empty. Nothing was changed. Restore into a new --data-dir"
+        )
+    with data_dir.claimed():
+        path.chmod(0o700)
+        try:
+            yield
+        except BaseException:
+            for entry in _entries(path):
+                if entry.is_dir():
+                    shutil.rmtree(entry)
+                else:
+                    entry.unlink()
+            if not existed:
+                path.rmdir()
+            raise
+
+
+def _entries(folder: Path) -> list[Path]:
+    """List a folder, without what a newly mounted file system has."""
+    return [entry for entry in folder.iterdir() if entry.name != "lost+found"]

@@ -1,0 +1,142 @@
+"""``ai-platform backup`` and ``ai-platform restore``."""
+
+import asyncio
+import shutil
+import signal
+import sys
+from collections.abc import Coroutine, Iterator
+from contextlib import contextmanager, nullcontext
+from pathlib import Path
+from tempfile import TemporaryFile
+from typing import IO, Annotated, Any
+
+import typer
+
+from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.errors import CommandFailed
+
+_STREAM = Path("-")
+
+
+def register(cli: typer.Typer) -> None:
+    cli.command("backup")(backup)
+    cli.command("restore")(restore)
+
+
+def backup(
+    out: Annotated[
+        Path, typer.Option("--out", "-o", metavar="FILE", help="The file to write; - for stdout.")
+    ],
+    no_keys: Annotated[
+        bool, typer.Option("--no-keys", help="Leave the data directory's master key out.")
+    ] = False,
+    data_dir: DataDirOption = None,
+) -> None:
+    """Save the database and the media files into one file, while the platform keeps running.
+
+    The master key of a data directory is included, so keep the file secret. A MASTER_KEY from the
+    environment is never included: keep a copy of it elsewhere.
+    """
+    if out == _STREAM and sys.stdout.isatty():
+        raise CommandFailed("A backup is not text: redirect the output to a file")
+    if out.is_dir():
+        raise CommandFailed(f"{out} is a folder: give --out the name of a file")
+    if not out.parent.is_dir():
+        raise CommandFailed(f"The folder {out.parent} does not exist")
+    summary = run(_guarded("backup", _backup(out, data_dir, with_keys=not no_keys)))
+    typer.echo(summary, err=out == _STREAM)
+
+
+def restore(
+    file: Annotated[
+        Path, typer.Argument(metavar="FILE", help="A file that `backup` wrote; - for stdin.")
+    ],
+    keys: Annotated[
+        Path | None,
+        typer.Option(metavar="FILE", help="The old credentials.json, for a backup without keys."),
+    ] = None,
+    data_dir: DataDirOption = None,
+) -> None:
+    """Restore a backup into a new data directory, or the empty database of DATABASE_MIGRATION_URL.
+
+    The file and the master key are checked first, and a restore that fails changes nothing.
+    Messages that were waiting are not sent again, and providers are asked about payments.
+    """
+    with _open_input(file) as opened:
+        name = "The input" if file == _STREAM else str(file)
+        typer.echo(run(_guarded("restore", _restore(opened, name, data_dir, keys))))
+
+
+async def _backup(out: Path, named_dir: Path | None, *, with_keys: bool) -> str:
+    from ai_platform.backup.create import create_backup, private_file
+    from ai_platform.backup.installation import open_source
+    from ai_platform.backup.progress import Progress
+    from ai_platform.backup.report import describe_backup
+
+    async with open_source(named_dir) as source:
+        with nullcontext(sys.stdout.buffer) if out == _STREAM else private_file(out) as file:
+            made = await create_backup(source, file, Progress(), with_keys=with_keys)
+    return describe_backup(made, source, "the backup" if out == _STREAM else str(out))
+
+
+async def _restore(file: IO[bytes], name: str, named_dir: Path | None, keys: Path | None) -> str:
+    from ai_platform.backup import installation
+    from ai_platform.backup.archive import ArchiveReader
+    from ai_platform.backup.keys import Keys, environment_keys
+    from ai_platform.backup.progress import Progress
+    from ai_platform.backup.report import describe_restore
+    from ai_platform.backup.restore import included_keys, restore_embedded, restore_external
+    from ai_platform.targets import data_dir_at
+
+    progress = Progress()
+    archive = ArchiveReader(file, name, progress)
+    variables, env_file = environment_keys()
+    # The sources of keys are tried in the order in which the platform reads them when it starts.
+    if owner_url := installation.external_owner_url(named_dir):
+        if keys is not None:
+            raise CommandFailed("--keys is for a new data directory: set MASTER_KEY instead")
+        own_dir = installation.external_data_dir(named_dir)
+        has_keys = own_dir is not None and own_dir.credentials.exists()
+        stored = [Keys.read(own_dir.credentials)] if own_dir and has_keys else []
+        restored = await restore_external(
+            archive,
+            progress,
+            owner_url=owner_url,
+            media=installation.external_media(own_dir),
+            keys=[variables, *stored, env_file],
+        )
+        return describe_restore(restored, archive.manifest, None)
+    data_dir = data_dir_at(named_dir)
+    sources = [variables, Keys.read(keys) if keys else included_keys(archive), env_file]
+    restored = await restore_embedded(archive, progress, data_dir=data_dir, keys=sources)
+    return describe_restore(restored, archive.manifest, data_dir)
+
+
+async def _guarded(verb: str, work: Coroutine[Any, Any, str]) -> str:
+    """Clean up on SIGTERM as on Ctrl-C, and name what the database refused."""
+    import asyncpg
+
+    task = asyncio.ensure_future(work)
+    if sys.platform != "win32":
+        asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, task.cancel)
+    try:
+        return await task
+    except asyncio.CancelledError:
+        raise CommandFailed(f"The {verb} was interrupted. Nothing was changed") from None
+    except (asyncpg.PostgresError, asyncpg.InterfaceError, TimeoutError) as error:
+        # only the first line: the details may quote a row
+        reason = str(error).partition("\n")[0] or type(error).__name__
+        raise CommandFailed(f"The {verb} failed: {reason}") from error
+
+
+@contextmanager
+def _open_input(file: Path) -> Iterator[IO[bytes]]:
+    if file == _STREAM:
+        with TemporaryFile() as copy:  # it is read twice, and a pipe cannot be
+            shutil.copyfileobj(sys.stdin.buffer, copy)
+            yield copy
+    elif file.is_file():
+        with file.open("rb") as opened:
+            yield opened
+    else:
+        raise CommandFailed(f"There is no file {file}")

@@ -1,0 +1,16 @@
+"""The time between a backup and its restore, of which the database knows nothing."""
+
+from typing import Protocol
+
+from commerce_agent.domain.services.order_notices import Occasion
+from commerce_agent.domain.value_objects.ids import OrderId
+from shared.kernel.ids import TenantId
+
+
+class RestoreGap(Protocol):
+    async def covers(self, tenant_id: TenantId, order_id: OrderId, occasion: Occasion) -> bool:
+        """Check whether the event may have happened in the gap and is only being caught up with.
+
+        If so, the old installation has probably told the customer already.
+        """
+        ...
