@@ -1,0 +1,260 @@
+"""A backup holds everything, a restore is complete or changes nothing, and old backups expire."""
+
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+import time
+import zipfile
+from pathlib import Path
+
+import pytest
+import pytest_asyncio
+from sqlalchemy.engine import make_url
+
+from ai_platform.backup.archive import write_archive
+from ai_platform.backup.automatic import AutomaticBackups
+from ai_platform.embedded.data_dir import DataDir
+from ai_platform.errors import CommandFailed
+from shared.persistence.connect import connect
+from shared.persistence.migrate import known_revisions, migrate
+from shared.security.crypto import new_secret_key
+from tests.support.hosted_postgres import hosted_postgres
+from tests.support.postgres import installed_bin_dir
+from tests.support.up import COMMAND, ai_platform, clean_environment
+from tests.upgrade.release import FACTS, FILES, KEYS, install, open_servers, read_rows
+
+SETTLED = {"channels", "conversations", "domain_events", "queue_messages", "webhook_endpoints"}
+"""Tables that each restore writes to."""
+SCHEMA = """
+    SELECT array_agg(line ORDER BY line) FROM (
+        SELECT concat(conrelid::regclass, conname, pg_get_constraintdef(oid)) FROM pg_constraint
+        WHERE connamespace = 'public'::regnamespace
+        UNION ALL SELECT concat(tgname, tgenabled) FROM pg_trigger WHERE NOT tgisinternal
+        UNION ALL SELECT concat(relname, relrowsecurity, relforcerowsecurity, relacl) FROM pg_class
+        WHERE relnamespace = 'public'::regnamespace
+    ) AS schema (line)
+    """
+
+
+def run(*arguments, env=None):
+    return ai_platform(*map(str, arguments), env=env)
+
+
+def refusal(*arguments, env=None):
+    done = run(*arguments, env=env)
+    assert done.returncode == 1, done.stdout
+    assert "Traceback" not in done.stderr
+    return done.stderr
+
+
+def changed(backup, to, change):
+    """Write a copy with a valid checksum, whose members ``change`` has edited."""
+    with zipfile.ZipFile(backup) as source:
+        members = {name: source.read(name) for name in source.namelist()}
+    change(members)
+    with to.open("wb") as file, write_archive(file) as archive:
+        for name, content in members.items():
+            archive.write(name, content)
+    return to
+
+
+async def value(url, query):
+    connection = await connect(url)
+    try:
+        return await connection.fetchval(query)
+    finally:
+        await connection.close()
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def backup():
+    """Of the embedded installation; ``no-keys.zip`` lies beside it."""
+    folder = Path(tempfile.mkdtemp(prefix="aip-pg-"))
+    folder.chmod(0o755)
+    async with open_servers() as servers:
+        await install(folder / "old", servers)
+    options = ("--data-dir", folder / "old")
+    assert run("backup", "--out", folder / "backup.zip", *options).returncode == 0
+    without = run("backup", "--out", folder / "no-keys.zip", "--no-keys", *options)
+    assert "are NOT in this file" in without.stdout
+    yield folder / "backup.zip"
+    shutil.rmtree(folder)
+
+
+@pytest.fixture(scope="module")
+def hosted():
+    with hosted_postgres(bin_dir=installed_bin_dir()) as server:
+        yield server
+
+
+@pytest.fixture
+def new_database(hosted, tmp_path):
+    """Set a database up without a superuser, and return the environment that names it."""
+
+    def make(name="first"):
+        passwords = {"DATABASE_OWNER_PASSWORD": "owner", "DATABASE_PASSWORD": "app"}
+        database = f"{tmp_path.name}_{name}"
+        done = run("database", "setup", hosted.admin_url, "--name", database, env=passwords)
+        urls = dict(line.split("=", 1) for line in done.stdout.splitlines())
+        places = {"MEDIA_DIR": str(tmp_path / name), "XDG_DATA_HOME": str(tmp_path)}
+        return urls | KEYS | places
+
+    return make
+
+
+def test_the_file_is_private_and_holds_the_keys_only_if_it_says_so(backup):
+    assert backup.stat().st_mode & 0o777 == 0o600
+    for name, has_keys in (("backup.zip", True), ("no-keys.zip", False)):
+        with zipfile.ZipFile(backup.with_name(name)) as archive:
+            content = b"".join(map(archive.read, archive.namelist()))
+        assert [key.encode() in content for key in KEYS.values()] == [has_keys] * 2
+
+
+async def test_a_managed_database_is_restored_and_backed_up_without_loss(backup, new_database):
+    first, second = new_database("first"), new_database("second")
+    schema = await value(second["DATABASE_MIGRATION_URL"], SCHEMA)
+    restored = run("restore", backup, env=first)
+    assert restored.returncode == 0, restored.stderr
+    assert "100%" in restored.stderr
+    assert run("audit", env=first).returncode == 0
+
+    piped = subprocess.run(
+        f"'{COMMAND}' backup --out - | env "
+        + " ".join(f"'{name}={value}'" for name, value in second.items())
+        + f" '{COMMAND}' restore -",
+        shell=True,
+        capture_output=True,
+        text=True,
+        env=clean_environment(first),
+    )
+    assert piped.returncode == 0, piped.stderr
+    assert "are NOT in this file" in piped.stderr
+    rows, again = [await read_rows(each["DATABASE_MIGRATION_URL"]) for each in (first, second)]
+    assert rows["alembic_version"] == [{"version_num": known_revisions()[-1]}]
+    assert "Gula aren ☕" in rows["products"][0]["description"]
+    for table in rows:
+        assert len(again[table]) == len(rows[table])
+        assert table in SETTLED or again[table] == rows[table]
+    assert await value(second["DATABASE_MIGRATION_URL"], SCHEMA) == schema
+    is_ahead = (
+        "SELECT nextval(pg_get_serial_sequence('inbox_events', 'sequence'))"
+        " > (SELECT max(sequence) FROM inbox_events)"
+    )
+    assert await value(second["DATABASE_MIGRATION_URL"], is_ahead)
+    picture = Path(second["MEDIA_DIR"], FACTS["picture"])
+    assert picture.read_bytes() == FILES[f"media/{FACTS['picture']}"]
+
+    assert "not empty: it has shops" in refusal("restore", backup, env=second)
+    assert await read_rows(second["DATABASE_MIGRATION_URL"]) == again
+
+
+async def test_a_restore_that_is_refused_or_fails_changes_nothing(backup, new_database, tmp_path):
+    env = new_database()
+    url = env["DATABASE_MIGRATION_URL"]
+    before = await read_rows(url)
+    wrong = env | {"MASTER_KEY": new_secret_key()}
+    assert "master key from the environment is wrong" in refusal("restore", backup, env=wrong)
+    assert "MASTER_KEY is not set" in refusal("restore", backup, env=env | {"MASTER_KEY": ""})
+    assert "Set MEDIA_DIR" in refusal("restore", backup, env=env | {"MEDIA_DIR": ""})
+    bad_row = changed(
+        backup, tmp_path / "bad.zip", lambda members: members.update({"tables/users.copy": b"x\n"})
+    )
+    assert "The restore failed: invalid input" in refusal("restore", bad_row, env=env)
+    await value(url, "CREATE TABLE invoices_of_another_program (id int)")
+    assert "has the table invoices_of_another_program" in refusal("restore", backup, env=env)
+    assert await read_rows(url) == before | {"invoices_of_another_program": []}
+    assert not Path(env["MEDIA_DIR"]).exists()
+
+
+async def test_a_role_that_sees_only_some_rows_takes_no_backup(new_database, tmp_path):
+    env = new_database()
+    await value(env["DATABASE_MIGRATION_URL"], "DROP POLICY owner_all ON orders")
+    out = tmp_path / "out"
+    out.mkdir()
+    assert "cannot read every row of orders" in refusal("backup", "--out", out / "x", env=env)
+    as_runtime_role = env | {"DATABASE_MIGRATION_URL": env["DATABASE_URL"]}
+    said = refusal("backup", "--out", out / "x", env=as_runtime_role)
+    assert "permission denied" in said
+    assert make_url(env["DATABASE_URL"]).render_as_string(hide_password=False) not in said
+    assert not list(out.iterdir())
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [
+        lambda data: b"",
+        lambda data: b"PGDMP" + data,
+        lambda data: data[: len(data) // 2],
+        lambda data: data[:-1],
+        lambda data: data + b"\n",
+        lambda data: data[:10] + bytes([data[10] ^ 1]) + data[11:],  # a date, which no CRC covers
+        lambda data: data[:9000] + bytes([data[9000] ^ 1]) + data[9001:],
+    ],
+)
+def test_a_damaged_file_is_refused(backup, folder, damage):
+    (folder / "damaged").write_bytes(damage(backup.read_bytes()))
+    assert "is damaged" in refusal("restore", folder / "damaged", "--data-dir", folder / "new")
+    assert not (folder / "new").exists()
+
+
+def newer_schema(members):
+    members["manifest.json"] = json.dumps(
+        json.loads(members["manifest.json"]) | {"revision": "9999"}
+    ).encode()
+
+
+@pytest.mark.parametrize(
+    ("change", "cause"),
+    [
+        (newer_schema, "upgrade this one first"),
+        (lambda members: members.update({"media/../../outside": b"x"}), "outside the media folder"),
+    ],
+)
+def test_a_backup_that_does_not_fit_leaves_no_directory(backup, folder, change, cause):
+    unfit = changed(backup, folder / "unfit.zip", change)
+    assert cause in refusal("restore", unfit, "--data-dir", folder / "new")
+    assert list(folder.iterdir()) == [unfit]
+
+
+def test_a_directory_that_is_not_empty_is_left_alone(backup, folder):
+    (folder / "notes.txt").write_text("mine")
+    assert "is not empty" in refusal("restore", backup, "--data-dir", folder)
+    assert [path.name for path in folder.iterdir()] == ["notes.txt"]
+
+
+def test_a_backup_without_keys_needs_the_right_ones(backup, folder):
+    restore = ("restore", backup.with_name("no-keys.zip"), "--data-dir", folder / "new")
+    assert "MASTER_KEY is not set" in refusal(*restore)
+    assert "is wrong" in refusal(*restore, env={"MASTER_KEY": new_secret_key()})
+    assert not (folder / "new").exists()
+    done = run(*restore, "--keys", backup.parent / "old/credentials.json")
+    assert "Warning" not in done.stdout
+    assert (folder / "new/credentials.json").read_bytes() == FILES["credentials.json"]
+
+
+async def test_daily_backups_are_taken_once_a_day_and_expire(test_database, tmp_path):
+    data_dir = DataDir(tmp_path)
+    data_dir.backups.mkdir()
+    old = [data_dir.backups / f"daily-2020010{day}T000000Z.zip" for day in (1, 2, 3)]
+    own = data_dir.backups / "daily-my-copy.zip"
+    for path in (*old, own, data_dir.backups / ".daily-killed.zip.abc.partial"):
+        path.touch()
+        os.utime(path, (time.time() - 25 * 3600,) * 2)
+    backups = AutomaticBackups(
+        data_dir=data_dir, owner_url=test_database.owner_url, say=print, keep=2
+    )
+    taken = await backups.take_if_due()
+    assert await backups.take_if_due() is None
+    await backups.before_migration()  # the schema is the newest
+    assert set(data_dir.backups.iterdir()) == {old[-1], taken, own}
+
+
+async def test_no_migration_runs_when_its_backup_fails(postgres, tmp_path):
+    database = await postgres.database(migrated=False)
+    await migrate(database.owner_url, "0002")
+    (tmp_path / "backups").write_text("a file where the folder belongs")
+    backups = AutomaticBackups(data_dir=DataDir(tmp_path), owner_url=database.owner_url, say=print)
+    with pytest.raises(CommandFailed, match=r"nothing was migrated.*--keep-backups 0"):
+        await backups.before_migration()
