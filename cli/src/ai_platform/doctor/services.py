@@ -37,8 +37,10 @@ async def check_database(url: str) -> Finding:
         async with open_database(DatabaseSettings(database_url=SecretStr(url))):
             pass
         lacks = await _ask(url, _LACKS, list(SYSTEM_ROLES))
-    except (UnsafeRole, UnusableDatabaseUrl) as error:
+    except UnsafeRole as error:
         return failed("Database", str(error))
+    except UnusableDatabaseUrl as error:
+        return failed("Database", f"DATABASE_URL does not connect. {error}")
     except (DomainError, *_REFUSALS) as error:
         return failed("Database", f"DATABASE_URL does not connect ({root_cause(error)})")
     if lacks:
@@ -58,7 +60,7 @@ async def check_schema(migration_url: str | None) -> Finding:
     except asyncpg.UndefinedTableError:
         present = None
     except UnusableDatabaseUrl as error:
-        return failed("Schema", str(error))
+        return failed("Schema", f"DATABASE_MIGRATION_URL does not connect. {error}")
     except _REFUSALS as error:
         return failed("Schema", f"DATABASE_MIGRATION_URL does not connect ({root_cause(error)})")
     if present != newest:
