@@ -12,10 +12,13 @@ from tests.support.up import ai_platform
 from tests.upgrade.release import CHATS, FACTS, FILES, HOOKS, UNPAID, read_rows, running
 
 
-def is_meant_to_change(table, row):
-    """The data migrations that the release notes announce."""
-    is_seeded_model = table == "llm_configs" and row["tenant_id"] is None
-    return table == "alembic_version" or (is_seeded_model and row["provider"] != "offline")
+def migrated_columns(table, row):
+    """The only values that a migration is meant to change."""
+    if table == "llm_configs" and row["tenant_id"] is None and row["provider"] != "offline":
+        return {"model", "price_in_per_million", "price_out_per_million"}  # retired seed models
+    if table == "conversations" and row["address"] == CHATS["paid"]:
+        return {"state"}  # it was left in `payment` after its order was paid
+    return {"version_num"} if table == "alembic_version" else set()
 
 
 async def test_the_migrations_keep_every_row_and_column(old_data_dir):
@@ -29,8 +32,8 @@ async def test_the_migrations_keep_every_row_and_column(old_data_dir):
     assert before.keys() <= after.keys()
     for table, rows in before.items():
         for row in rows:
-            same = [each for each in after[table] if row.items() <= each.items()]
-            assert same or is_meant_to_change(table, row), f"{table} lost or changed {row}"
+            kept = {name: row[name] for name in row.keys() - migrated_columns(table, row)}
+            assert any(kept.items() <= each.items() for each in after[table]), (table, row)
 
 
 async def test_up_opens_it_and_finishes_the_waiting_work(old_data_dir, servers):

@@ -14,8 +14,7 @@ from ai_platform.backup.create import PARTIAL_SUFFIX, Source, create_backup, pri
 from ai_platform.backup.dump import stored_revision
 from ai_platform.backup.media import list_files
 from ai_platform.backup.progress import Progress
-from ai_platform.embedded.data_dir import DataDir
-from ai_platform.embedded.options import DEFAULT_KEEP_BACKUPS
+from ai_platform.embedded.data_dir import DEFAULT_KEEP_BACKUPS, DataDir
 from ai_platform.errors import CommandFailed
 from shared.persistence.begun import DRIVER_ERRORS
 from shared.persistence.connect import connect

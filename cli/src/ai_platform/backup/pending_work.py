@@ -9,7 +9,7 @@ from typing import Final
 
 import asyncpg
 
-from commerce_agent.application.services.order_tasks import NOTICE_TASK
+from commerce_agent.application.services.order_tasks import FOLLOW_UP_TASK, NOTICE_TASK
 from commerce_agent.application.services.payment_tasks import CHECK_TASK
 from commerce_agent.application.services.turn_tasks import TURN_TASK
 from shared.jobs import CALLBACK, NEWS
@@ -18,6 +18,8 @@ from shared.messaging.port import Queue
 REASON: Final = "restored"
 """The error code of sends and dead letters that a restore has ended."""
 
+_OUTGOING_TASKS: Final = ["send", TURN_TASK, FOLLOW_UP_TASK, CALLBACK, NEWS]
+"""The kinds of queued work that end in a message or a webhook, apart from notices."""
 _FAIL_SENDS: Final = """
     UPDATE sends
     SET state = 'failed', error_code = $1, ended_at = platform_now(),
@@ -111,7 +113,5 @@ async def settle_pending_work(connection: asyncpg.Connection) -> PendingWork:
         webhooks=await count(_FAIL_DELIVERIES) + await count(_PARK_CALLBACKS, CALLBACK, REASON),
         payments=await connection.fetchval(_CHECK_PAYMENTS, Queue.CRM_TASKS.value, CHECK_TASK),
     )
-    await connection.execute(
-        "DELETE FROM queue_messages WHERE kind = ANY($1)", ["send", TURN_TASK, CALLBACK, NEWS]
-    )
+    await connection.execute("DELETE FROM queue_messages WHERE kind = ANY($1)", _OUTGOING_TASKS)
     return work

@@ -7,7 +7,7 @@ from typing import Annotated
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
-from ai_platform.embedded.options import DEFAULT_KEEP_BACKUPS
+from ai_platform.embedded.data_dir import DEFAULT_KEEP_BACKUPS
 from ai_platform.errors import CommandFailed
 from shared.config.env_file import load_env_file
 

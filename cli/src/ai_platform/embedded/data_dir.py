@@ -14,6 +14,7 @@ from typing import IO, Self
 
 from ai_platform.errors import CommandFailed
 
+DEFAULT_KEEP_BACKUPS = 7
 _SOCKET_PATH_LIMIT = 103
 _LONGEST_SOCKET_NAME = ".s.PGSQL.5432.lock"
 

@@ -4,11 +4,10 @@ import socket
 from dataclasses import dataclass
 from ipaddress import ip_address
 
-from ai_platform.embedded.data_dir import DataDir
+from ai_platform.embedded.data_dir import DEFAULT_KEEP_BACKUPS, DataDir
 from ai_platform.errors import CommandFailed
 from shared.config.settings import is_public_url
 
-DEFAULT_KEEP_BACKUPS = 7
 _WILDCARDS = {"0.0.0.0": "127.0.0.1", "::": "::1", "": "127.0.0.1"}  # noqa: S104
 
 
