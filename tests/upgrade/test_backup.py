@@ -218,6 +218,19 @@ def test_a_backup_that_does_not_fit_leaves_no_directory(backup, folder, change, 
     assert list(folder.iterdir()) == [unfit]
 
 
+@pytest.mark.parametrize(
+    ("out", "cause"),
+    [
+        ("old", "is a folder or a device"),
+        ("missing/shop.zip", "does not exist"),
+        ("old/media/shop.zip", "inside the media folder"),
+    ],
+)
+def test_a_place_that_cannot_hold_the_backup_is_refused(backup, out, cause):
+    options = ("--out", backup.parent / out, "--data-dir", backup.parent / "old")
+    assert cause in refusal("backup", *options)
+
+
 def test_a_directory_that_is_not_empty_is_left_alone(backup, folder):
     (folder / "notes.txt").write_text("mine")
     assert "is not empty" in refusal("restore", backup, "--data-dir", folder)

@@ -39,8 +39,8 @@ def backup(
     """
     if out == _STREAM and sys.stdout.isatty():
         raise CommandFailed("A backup is not text: redirect the output to a file")
-    if out.is_dir():
-        raise CommandFailed(f"{out} is a folder: give --out the name of a file")
+    if out.exists() and not out.is_file():
+        raise CommandFailed(f"{out} is a folder or a device: give --out the name of a file")
     if not out.parent.is_dir():
         raise CommandFailed(f"The folder {out.parent} does not exist")
     summary = run(_guarded("backup", _backup(out, data_dir, with_keys=not no_keys)))
@@ -74,6 +74,7 @@ async def _backup(out: Path, named_dir: Path | None, *, with_keys: bool) -> str:
     from ai_platform.backup.report import describe_backup
 
     async with open_source(named_dir) as source:
+        _refuse_media_folder(out, source.media)
         with nullcontext(sys.stdout.buffer) if out == _STREAM else private_file(out) as file:
             made = await create_backup(source, file, Progress(), with_keys=with_keys)
     return describe_backup(made, source, "the backup" if out == _STREAM else str(out))
@@ -127,6 +128,11 @@ async def _guarded(verb: str, work: Coroutine[Any, Any, str]) -> str:
         # only the first line: the details may quote a row
         reason = str(error).partition("\n")[0] or type(error).__name__
         raise CommandFailed(f"The {verb} failed: {reason}") from error
+
+
+def _refuse_media_folder(out: Path, media: Path | None) -> None:
+    if out != _STREAM and media is not None and out.resolve().is_relative_to(media.resolve()):
+        raise CommandFailed(f"{out} is inside the media folder, which is served: choose another")
 
 
 @contextmanager
