@@ -5,8 +5,8 @@ Runs as the owner on PostgreSQL 15 to 18 with core features only.
 
 from alembic import op
 
-revision = "0040"
-down_revision = "0039"
+revision = "0041"
+down_revision = "0040"
 
 
 def upgrade() -> None:
