@@ -160,7 +160,8 @@ async def test_a_model_cannot_make_consent_of_other_words(chat):
     await chat.recap()
     for text, quote, reason in [
         ("lihat foto", "ambil di toko", None),
-        ("makasih", "makasih", None),
+        ("oke makasih infonya", "oke", None),
+        ("oke, dompet saya ketinggalan", "oke", None),
         ("oke, tanya suami dulu", "oke", "postponement"),
         ("ok but it's expensive", "ok", "doubt"),
         ("oke, sama croissantnya", "oke", "change"),
@@ -186,6 +187,7 @@ async def test_cancelling_needs_a_request_or_a_yes_to_that_question(chat, is_pla
         ("aduh salah pesan", "Mau saya sambungkan ke tim kami?"),
         ("iya", "Mau saya batalkan pesanannya, Kak?"),
         ("jangan", "Baik."),
+        ("donatnya ga jadi", "Baik."),
         ("kalau batal gimana?", "Mau saya batalkan pesanannya, Kak?"),
     ]:
         await chat.say(text, asks(CANCEL), says(reply))

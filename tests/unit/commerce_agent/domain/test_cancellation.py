@@ -15,7 +15,7 @@ from commerce_agent.domain.services.cancellation import (
     ["bisa tolong dibatalkan?", "can you cancel my order?", "kalau gitu batal aja", "gajadi kak",
      "ga jadi deh batalin aja", "kok lama, batalin aja", "I don’t want it, cancel it",
      "salah pesan\nbatalkan ya", "ga jadi, batalin aja ya",
-     "batalin ya, kalau bisa sekarang aja", "belum bayar kok, batalin"],
+     "batalin ya, kalau bisa sekarang aja", "belum bayar kok, batalin", "iya boleh dibatalin"],
 )  # fmt: skip
 def test_a_request_cancels(text):
     assert calls_off(text)
@@ -26,7 +26,8 @@ def test_a_request_cancels(text):
     ["aduh salah pesan", "bisa dibatalkan?", "kalau batal gimana", "kok dibatalin", "ga jadi batal",
      "tidak usah dibatalkan", "gak mau batal", "no need to cancel", "can I cancel later",
      "what is your cancellation policy", "I might cancel", "why was it cancelled?", "iya tolong",
-     "I didn't ask to cancel", "boleh cancel ga nanti"],
+     "I didn't ask to cancel", "boleh cancel ga nanti", "I'll cancel if it's late",
+     "ga jadi dikirim, saya ambil"],
 )  # fmt: skip
 def test_a_question_or_a_denial_does_not(text):
     assert not calls_off(text)

@@ -13,12 +13,13 @@ from commerce_agent.domain.services.consent import (
     is_quote,
     other_words,
     refers_to_order,
+    unquoted_remarks,
 )
 from commerce_agent.domain.services.search_synonyms import with_tenant_words
 from commerce_agent.domain.services.shop_questions import after_recap, asks_something_else
 
 NUMBERS = frozenset({2, 36_000})
-PICK_UP = Terms(code="KR47", delivery="pick_up", numbers=NUMBERS)
+PICK_UP = Terms(code="KR47", delivery="pick_up", product="Kopi Susu Hangat", numbers=NUMBERS)
 SHIPPING = Terms(code="KR47", delivery="shipping", address="Jl. Braga 10, Bandung", numbers=NUMBERS)
 MENU = CatalogueWords(
     names=["Kopi Susu Hangat", "Donat Kentang", "Croissant Almond", "Sari Kacang", "Teh Tarik"],
@@ -54,6 +55,8 @@ def is_refused(text, terms):
         ("betul 2, totalnya 36rb ya", "betul 2, totalnya 36rb ya"),
         ("oke, kopinya diambil suami saya", "kopinya diambil suami saya"),
         ("ya, atas nama Dina 081234567890", "atas nama Dina 081234567890"),
+        ("ya, nanti jam 4 sore", "nanti jam 4 sore"),
+        ("yes, can you send the payment link?", ""),
         ("KR47, ambil jam 4", "ambil jam 4"),
         ("sounds good, I'll pick it up at 5pm", "I'll pick it up at 5pm"),
         ("Yes please, under the name Tom", "under the name Tom"),
@@ -66,6 +69,7 @@ def is_refused(text, terms):
 def test_a_yes_with_details_passes_and_the_details_are_kept(text, note):
     assert not is_refused(text, PICK_UP)
     assert has_yes(text, PICK_UP)
+    assert unquoted_remarks(text, "", PICK_UP) == []
     assert ", ".join(details(text, PICK_UP)) == note
 
 
@@ -90,6 +94,16 @@ def test_unknown_wording_is_left_to_the_model(text):
     assert not has_yes(text, PICK_UP)
 
 
+@pytest.mark.parametrize(
+    ("text", "quote"),
+    [("ya ampun", "ya"), ("oke, saya cek saldo", "oke"), ("ok noted, will revert", "ok noted"),
+     ("yeah right, lol", "yeah right"), ("oke, dompet saya ketinggalan", "")],
+)  # fmt: skip
+def test_a_yes_cannot_be_picked_out_of_a_message_that_says_more(text, quote):
+    assert unquoted_remarks(text, quote, PICK_UP)
+    assert unquoted_remarks(text, text, PICK_UP) == []
+
+
 @pytest.mark.parametrize("terms", [PICK_UP, SHIPPING], ids=["pick_up", "shipping"])
 @pytest.mark.parametrize(
     "text",
@@ -101,6 +115,7 @@ def test_unknown_wording_is_left_to_the_model(text):
         *("yes if it's fresh", "ok maybe", "ok I guess", "oke, tokonya di mana", "ok 🤔"),
         *("nanti dulu ya, tanya suami dulu", "oke nanti saya kabari", "ok besok aja", "oke bentar"),
         *("oke jam 4 saya kabarin", "ok let me ask my wife", "yes, later", "ok hold on"),
+        *("oke, jam 4 saya konfirmasi", "ok I'll sleep on it", "ok bntr", "ya sudah lupakan"),
         *("ok I'll confirm tomorrow", "iya, tunggu gajian", "oke, nanti saya kirim linknya"),
         *("ya tapi jadi 3", "oke jadi 3 ya", "oke tiga", "ok 2 lagi", "ya x3", "oke tambah donat"),
         *("oke, sama donatnya", "oke yang large", "ya yang dingin ya", "oke teh tarik aja"),

@@ -4,7 +4,6 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from commerce_agent.application.agent_tools import order_results as tell
-from commerce_agent.application.agent_tools.agreed import agrees_to_cancel
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.destination import Destinations
@@ -27,8 +26,6 @@ from commerce_agent.domain.entities.order import (
     OrderNotOpen,
     RecapOutdated,
 )
-from commerce_agent.domain.services.agreement import calls_off
-from commerce_agent.domain.services.cancellation import empties_basket
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import Conflict, Invalid
@@ -191,8 +188,7 @@ class OrderTools:
         wanted = await self.customer_orders.find(
             context, order, OrderStatus.DRAFT, OrderStatus.CONFIRMED
         )
-        is_requested = empties_basket if wanted.is_open else calls_off
-        if not (is_requested(context.said) or agrees_to_cancel(context.history, context.heard)):
+        if not await self.consent.wants_cancelled(context, wanted):
             raise NotCalledOff
         await self.orders.cancel(
             context.tenant_id,

@@ -1,4 +1,4 @@
-"""Verifies a consent that the model proposes by calling ``confirm_order``."""
+"""Verifies the consent that a model claims by calling ``confirm_order`` or ``cancel_order``."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -13,6 +13,8 @@ from commerce_agent.application.agent_tools.own_words import is_harmless
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.ports.shop_agent import Asked
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.agreement import agrees, calls_off
+from commerce_agent.domain.services.cancellation import empties_basket, objects_of_request
 from commerce_agent.domain.services.consent import (
     Reservation,
     Terms,
@@ -21,6 +23,7 @@ from commerce_agent.domain.services.consent import (
     has_yes,
     is_quote,
     other_words,
+    unquoted_remarks,
 )
 from commerce_agent.domain.services.courtesies import is_courtesy
 from shared.kernel.errors import Conflict
@@ -72,14 +75,20 @@ class ProposedConsent:
         if agrees_to_cancel(context.history, context.heard):
             raise NotAgreed("Not placed: this yes answers the question about cancelling.")
         reservation = find_reservation(said, terms)
-        if reservation is None and await self._changes_order(context, order, terms):
+        if reservation is None and await self._changes_order(context, terms):
             reservation = Reservation.CHANGE
         if reservation is not None:
             raise NotAgreed(f"Not placed. {_ADVICE[reservation]}", reason=reservation.value)
-        if not has_yes(said, terms) and (not quote or is_courtesy(said)):
+        is_only_polite = is_courtesy(said) and not agrees(said, terms.code)
+        if is_only_polite or not (quote or has_yes(said, terms)):
             raise NotAgreed(
                 "Not placed: no yes was found. If the customer's latest message agrees to the "
                 "recap, call again with those words as consent. Otherwise ask them."
+            )
+        if unquoted_remarks(said, quote or "", terms):
+            raise NotAgreed(
+                "Not placed: the message says more than the quoted consent. Only if all of it "
+                "agrees to the recap, call again with the whole message as consent. Otherwise ask."
             )
         heard = context.heard
         if not (answers_recap(asked, heard) or returns_to_recap(asked, context.history, heard)):
@@ -90,16 +99,29 @@ class ProposedConsent:
             if is_harmless(each, context.written, currency=context.currency)
         )
 
-    async def _changes_order(self, context: AgentContext, order: Order, terms: Terms) -> bool:
+    async def wants_cancelled(self, context: AgentContext, order: Order) -> bool:
+        """Check that the customer asks to cancel this whole order, or says yes to that question."""
+        if agrees_to_cancel(context.history, context.heard):
+            return True
+        if not (empties_basket if order.is_open else calls_off)(context.said):
+            return False
+        words = objects_of_request(context.said)  # "donatnya ga jadi" is about one line
+        return not words or not await self.search.names_product(
+            context.tenant_id, words, besides=_only_product(order)
+        )
+
+    async def _changes_order(self, context: AgentContext, terms: Terms) -> bool:
         """Check for a pin, a picture, or a word of the catalogue: "oke, sama donatnya"."""
         if any(each.content_type != "text" for each in context.heard):
             return True
         words = other_words(context.said, terms)
-        # naming one of several lines may mean "only that one"
-        ordered = order.lines[0].name if len(order.lines) == 1 else ""
         return bool(words) and await self.search.names_product(
-            context.tenant_id, words, besides=ordered
+            context.tenant_id, words, besides=terms.product
         )
+
+
+def _only_product(order: Order) -> str:
+    return order.lines[0].name if len(order.lines) == 1 else ""
 
 
 def _terms(asked: Asked, order: Order) -> Terms:
@@ -108,5 +130,6 @@ def _terms(asked: Asked, order: Order) -> Terms:
         code=asked.question.recap.code,
         delivery=asked.delivery,
         address=asked.address,
+        product=_only_product(order),
         numbers=frozenset([order.total.amount, *quantity]),
     )

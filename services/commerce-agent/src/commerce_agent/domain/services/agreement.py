@@ -99,7 +99,8 @@ _PLACE = re.compile(
 )
 _CALLS_OFF = re.compile(
     r"\b(?:(?:di|mem|nge)?batal\w*|(?:di)?cancel\w*|call (?:it|this|that) off"
-    r"|(?:tidak|tak|ga+k?|ngga+k?|engga+k?|tdk|gk|g) ?jadi|forget (?:it|the order)"
+    r"|(?:tidak|tak|ga+k?|ngga+k?|engga+k?|tdk|gk|g) ?jadi(?! (?:di)?(?:kirim|antar|anter))"
+    r"|forget (?:it|the order)"
     r"|(?:don'?t|do not) want (?:it|the order|this))\b"
 )
 _NOT_OFF = re.compile(
@@ -113,7 +114,10 @@ _ABOUT_CANCELLING = re.compile(
     r"|why|what|how|when|whether|maybe|might|policy)\b(?! (?:be)?gitu)"
 )
 """Before the word for cancelling, these make it a topic or a possibility instead of a request."""
-_ASKS_WHETHER = re.compile(r"\?|\b(?:bisa|boleh|can i|may i)\b|\bcancellation\b")
+_CONDITION = re.compile(r"\b(?:kalau|kalo|klo|jika|if|unless)\b(?! (?:bisa|possible|you can))")
+_ASKS_WHETHER = re.compile(
+    r"\?|\b(?:bisa|can i|may i|cancellation)\b|\bboleh\b.*\b(?:n?g?ga+k?|tidak|kah)\b(?! jadi)"
+)
 _POLITE = re.compile(r"\b(?:tolong|mohon|minta|aja|saja|please|pls|(?:can|could|would) you)\b")
 
 
@@ -191,5 +195,7 @@ def calls_off(text: str) -> bool:
 def _is_request(sentence: str) -> bool:
     match = _CALLS_OFF.search(sentence)
     if match is None or _ABOUT_CANCELLING.search(sentence[: match.start()].rpartition(",")[2]):
+        return False
+    if _CONDITION.search(sentence[match.end() :].partition(",")[0]):
         return False
     return not _ASKS_WHETHER.search(sentence) or bool(_POLITE.search(sentence))

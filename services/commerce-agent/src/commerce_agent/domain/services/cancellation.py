@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from commerce_agent.domain.services.agreement import calls_off
+from commerce_agent.domain.services.agreement import calls_off, unknown_words
 from commerce_agent.domain.services.consent import Terms, find_reservation, has_yes
 from commerce_agent.domain.services.shop_questions import RECAP_SIGN, questions
 from commerce_agent.domain.services.visible_text import visible_text
@@ -22,12 +22,24 @@ _GOES_ON: Final = re.compile(
 )
 """After "shall I cancel it?", "oke lanjut" means the opposite of yes."""
 _EXCUSE: Final = re.compile(r"\b(?:salah (?:pes[ae]n|pilih|order)|wrong \w+|(?:ke)?mahal(?:an)?)\b")
+_WHOLE: Final = re.compile(r"\b(?:semua|pesanan|order|keranjang|all\b|everything|basket|cart)")
+_REQUEST_WORD: Final = re.compile(r"\w*(?:batal|cancel)\w*")
 _EITHER: Final = re.compile(r"\b(?:atau|or)\b")
 
 
 def empties_basket(text: str) -> bool:
     """Check for a request to drop a basket, which has more wordings than cancelling an order."""
     return calls_off(_EMPTIES.sub("batal", _plain(text)))
+
+
+def objects_of_request(text: str) -> list[str]:
+    """Return the words that say what to cancel; none if any request is for the whole order."""
+    requests = [each for each in re.split(r"[,.;!?\n]", _plain(text)) if empties_basket(each)]
+    objects = [
+        [] if _WHOLE.search(each) else unknown_words(_REQUEST_WORD.sub(" ", each))
+        for each in requests
+    ]
+    return [word for words in objects for word in words] if all(objects) else []
 
 
 def asks_to_cancel(shop_message: str) -> bool:

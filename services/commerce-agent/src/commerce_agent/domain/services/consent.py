@@ -2,8 +2,9 @@
 
 Code does not try to understand every way of saying yes. It removes what changes nothing (a time, a
 name, a request for the payment link) and looks in the rest for the marks of a reservation: a
-question, a negation, a condition, a delay, a number, another place. A false alarm costs one more
-question; a miss would place an order that nobody wanted.
+question, a negation, a condition, a delay, a number, another place. Every clause must also be
+either such a detail or part of the model's quote, so a yes cannot be picked out of an objection.
+A false alarm costs one more question; a miss would place an order that nobody wanted.
 """
 
 import re
@@ -37,6 +38,8 @@ class Terms:
     code: str = ""
     delivery: str = ""
     address: str = ""
+    product: str = ""
+    """The name of the order's only line. Naming one of several lines may mean "only that one"."""
     numbers: frozenset[int] = frozenset()
     """The total, and the quantity if the order has a single line."""
 
@@ -53,17 +56,19 @@ _COUNT: Final = (
 _TIME: Final = _any(
     rf"(?:jam|jm|pukul|pkl|tanggal|tgl|at|around|by|before|after) ?(?:setengah |half past )?"
     rf"{_COUNT}(?:[.:]\d\d)?(?: ?-?(?:an|am|pm))?",
-    r"\d{1,2}[.:][0-5]\d(?: ?[ap]m)?|\d{1,2} ?[ap]m",
+    rf"\d{{1,2}}[.:][0-5]\d(?: ?[ap]m)?|{_COUNT} ?(?:[ap]m|o'?clock)",
     rf"(?:{_COUNT}|setengah|half an) ?(?:menit(?:an)?|mnt|jam|minutes?|mins?|hours?)(?: lagi)?",
 )
 _NAME_LABEL: Final = (
     r"atas nama|a\.n\.?|a/n|nama(?:nya| saya| aku)|under(?: the name(?: of)?)?|name(?: is|'s)"
 )
-_NAME: Final = re.compile(rf"(?<![\w'])(?:{_NAME_LABEL}):? *\w+(?: \w+)?")
+_NAME: Final = re.compile(rf"(?<![\w'])(?:{_NAME_LABEL}|^an |^for ):? *\w+(?: \w+)?")
 _PHONE: Final = re.compile(r"(?:\b(?:no|nomor)\b\.? (?:hp |wa )?)?(?:\+62|\b0)8[\d -]{7,14}\d")
 _PAY: Final = r"(?:link|tautan|qris|rekening|(?:pem)?bayar(?:an)?|transfer|tf|pay(?:ment)?)(?:nya)?"
 _HOW_TO_PAY: Final = _any(
-    rf"(?:minta|kirim(?:kan|in)?|kasih|send(?: me)?|share)(?: the)?(?: aja| saja)?(?: {_PAY})+",
+    r"(?:(?:bisa|boleh|(?:can|could) you)(?: tolong| please)? )?"
+    rf"(?:minta|kirim(?:kan|in)?|kasih|send(?: me)?|share)(?: the)?(?: aja| saja)?(?: {_PAY})+"
+    r"(?: ya| kak| dong| please)*\??",
     rf"(?:{_PAY} )+(?:ke |di |lewat )?(?:mana|kemana|dimana|gimana|gmn|bagaimana)(?: \w+)?\??",
     rf"(?:mana|gimana|gmn|bagaimana)(?: cara)?(?: {_PAY})+(?: \w+)?\??",
     r"(?:how|where) (?:do|can|should) i pay\??|where(?:'s| is) the (?:payment )?link\??",
@@ -72,39 +77,49 @@ _IDIOM: Final = _any(
     rf"(?:{_NOT})(?: ada)?(?: yang| yg)? (?:masalah|apa[- ]apa|papa|tambahan|perubahan|diubah)",
     rf"(?:{_NOT}) (?:sabar|pak(?:e|ai) lama)|(?:kalau|kalo|klo) (?:be)?gitu|(?:saya|aku) tunggu",
     r"no (?:problem|worries|changes?)|can'?t wait|why not|nothing else|(?:makasih|kasih) juga",
+    r"cuman? itu|only that",
 )
 """Phrases that contain a mark of reservation and express none."""
 
 _MARKS: Final = {
     Reservation.REFUSAL: _any(
         rf"(?:{_NOT})(?:jadi|usah|mau|bisa)?|bukan|belum|blm|jangan|jgn|ogah|males|malas|salah",
+        r"lupa(?:kan|in)|(?:tempat|toko) lain|i'll pass|elsewhere",
         r"(?:di)?(?:batal|cancel)\w*|no|nope|not|never|\w+n't|dont|wont|cant|wrong|skip|forget",
     ),
     Reservation.POSTPONEMENT: _any(
-        r"dulu|dlu|dl|tunggu|(?:se)?bentar|tunda|tahan|(?:di|ku)?kabar(?:i|in)|lain (?:kali|waktu)",
+        r"dulu|dlu|dl|[tn]unggu|(?:se)?be?nta?r|tunda|tahan|(?:di|ku)?kabar(?:i|in)",
+        r"lain (?:kali|waktu|hari)|(?:lihat|liat)(?:2|[- ]liha?a?t)|putus\w*|diskusi\w*|banding\w*",
         r"kapan(?:2|[- ]kapan)|gajian",
         r"wait|hold|let (?:me|you)|lemme|get back|(?:next|another) time",
+        r"decide|sleep on|(?:talk|speak) (?:to|with)|check with|a (?:minute|moment|sec(?:ond)?)",
     ),
     Reservation.CHANGE: _any(
         r"(?:di|n)?(?:t?ambah|ganti|r?ubah|kurang|hapus|tukar|tuker|pindah)\w*|lagi|lg|juga|jg",
-        r"sekalian|tanpa|add|change|instead|remove|drop|swap|switch|make (?:it|that)|more|less",
-        r"another|also|too|plus|extra|without|double|dobel|(?:se)?lusin|dozen|diskon\w*|discount",
+        r"sekalian|tanpa|add|change[ds]?|instead|remove|drop|swap|switch|make (?:it|that)",
+        r"more|less",
+        r"another|also|too|plus|extra|without|double|dobel|setengah\w*",
+        r"(?:se)?lusin|dozen|diskon\w*|discount",
         r"gratis|free|nego|potong\w*|ongkir\w*|voucher|promo|\w*murah\w*|cheap\w*",
     ),
     Reservation.DOUBT: _any(
-        r"(?:te)?tapi|tp|cuman?|hanya|asal(?:kan)?|kalau|kalo|klo|kl|jika|kecuali|atau|tergantung",
+        r"^(?:\w+ )?kok|(?:te)?tapi|tp|cuman?|hanya|asal(?:kan)?|kalau|kalo|klo|kl|jika",
+        r"kecuali|atau|tergantung",
         r"but|if|unless|except|only|provided|(?:al)?though|as long as|or|depends",
-        r"mungkin|kayak?nya|sepertinya|ragu|bingung|[pm]ikir\w*|timbang\w*|tanya\w*|h+m+|e+m+|u+m+",
+        r"mungkin|kayak?nya|sepertinya|ragu|bingung|[pm]ikir\w*",
+        r"timbang\w*|ta?nya?\w*|h+m+|e+m+|u+m+",
         r"maybe|perhaps|probably|might|think\w*|guess|unsure|ask|\w*mahal\w*|expensive|pric[ey]+",
         r"apa(?:kah)?|berapa|brp|kenapa|kapan|gimana|(?:di|ke)?mana|bisa(?:kah)? \w+",
         r"what|why|when|where|how|which|(?:can|could|do) (?:i|you|we)|is (?:it|there|that)",
     ),
 }
 _DOUBTING_SIGNS: Final = frozenset("?？👎❌✖🚫🤔🙅✋")
-_LATER: Final = _any(r"nanti|nnti|nti|e?ntar|tar|besok|bsk|lusa|depan|later|tomorrow|tonight|next")
+_LATER: Final = _any(r"nanti|nnti|nti|e?nta?r|tar|besok|bsk|lusa|depan|later|tomorrow|tonight|next")
 _PICK_UP: Final = _any(
     r"(?:di|ku|ng)?(?:ambil|jemput)(?:nya)?|mampir|datang|dateng|ke ?(?:sana|situ|toko)",
-    r"pick(?:ing)?(?: \w+)? ?up|collect|come|(?:drop|stop|swing) by|be there|see you",
+    r"samp(?:ai|e)(?= \d| jam| sekitar)|nyampe|tiba|otw|meluncur|arrive|on (?:my|the) way",
+    r"pick(?:ing)?(?: \w+)? ?up|collect|come|(?:drop|stop|swing) by|be there",
+    r"see you (?:at|in|around|soon)",
 )
 _SELF_PICK_UP: Final = _any(
     r"(?:di|ku)?ambil (?:sendiri|langsung|di|ke|aja|saja|jam|nanti|besok)|diambil|jemput|mampir",
@@ -121,7 +136,14 @@ _ADDRESS: Final = _any(
 _PLACE: Final = _any(r"(?:ke|di) \w+|ke(?:kantor|rumah)|(?:to|at) (?!go|pay|me\b|order)\w+")
 _THE_ORDER: Final = _any(r"pesanan\w*|order(?:an)?nya|orderan|ringkasan\w*|(?:the|my|that) order")
 _DIGIT_IN_WORD: Final = re.compile(r"\b(?!rp)[a-z]+\d|\d(?!rb|ribu|k\b)[a-z]")
-_APPROVAL: Final = _any(r"(?:sounds|looks|all) (?:good|great|fine)")
+_APPROVAL: Final = _any(r"(?:sounds|looks|all|that's) (?:good|great|fine)|^great")
+_DECIDES_LATER: Final = _any(r"(?:saya|aku|i'll|will) (?:konfirmasi|confirm|pesan|order)")
+_FILLER: Final = _any(
+    r"pagi|siang|sore|malam|hari \w+|ini|nanti|sekitar|kira-kira|buat|untuk|wib|total\w*",
+    r"pakai|pake|dengan|pay",
+    r"morning|afternoon|evening|today|noon|for|in|around|about|will|i'd|like|to|put|[a-z]*\d\w*",
+)
+"""Words around a time, a total or a payment method."""
 _CLAUSE_END: Final = re.compile(
     r"[,;!\n]|(?<!\ba)(?<!\ba\.n)(?<!\bjl)(?<!\bjln)\.(?!\d)", re.IGNORECASE
 )
@@ -156,6 +178,21 @@ def has_yes(text: str, terms: Terms) -> bool:
     )
 
 
+def unquoted_remarks(text: str, quote: str, terms: Terms) -> list[str]:
+    """Return the clauses that code cannot classify and that the model has not quoted as consent."""
+    repeated = set(_WORD.findall(f"{terms.product} {terms.address}".lower()))
+    return [
+        clause
+        for clause in _clauses(_PHONE.sub(" ", _plain(text)))
+        if not (_NAME.search(clause) or _PICK_UP.search(clause) or _SHIPPING.search(clause))
+        and not is_courtesy(clause)
+        and any(
+            word.removesuffix("nya") not in repeated and not is_quote(word, quote)
+            for word in _unexplained(clause, terms)
+        )
+    ]
+
+
 def refers_to_order(text: str) -> bool:
     """Check whether a yes says what it is for: the order, paying for it, or when to collect it."""
     said = _plain(text)
@@ -181,7 +218,10 @@ def other_words(text: str, terms: Terms) -> list[str]:
 
 def _reservation_in(clause: str, terms: Terms) -> Reservation | None:
     is_about_handover = _PICK_UP.search(clause) or _SHIPPING.search(_HOW_TO_PAY.sub(" ", clause))
-    if _LATER.search(clause) and not is_about_handover:
+    is_later = _LATER.search(clause) and not _is_only_a_time(clause, terms)
+    if (is_later and not is_about_handover) or (
+        _TIME.search(clause) and _DECIDES_LATER.search(clause) and not is_about_handover
+    ):
         return Reservation.POSTPONEMENT
     rest = _rest(_TIME.sub(" ", clause), terms)
     for reservation, marks in _MARKS.items():
@@ -193,6 +233,15 @@ def _reservation_in(clause: str, terms: Terms) -> Reservation | None:
     if has_other_number or _DIGIT_IN_WORD.search(rest) or _moves(clause, rest, terms):
         return Reservation.CHANGE
     return None
+
+
+def _is_only_a_time(clause: str, terms: Terms) -> bool:
+    return bool(_TIME.search(clause)) and not _unexplained(clause, terms)
+
+
+def _unexplained(clause: str, terms: Terms) -> list[str]:
+    """The words of a clause that are neither assent nor part of a time or a way to pay."""
+    return unknown_words(_FILLER.sub(" ", _rest(_TIME.sub(" ", clause), terms)))
 
 
 def _moves(clause: str, rest: str, terms: Terms) -> bool:
