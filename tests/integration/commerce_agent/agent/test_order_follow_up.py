@@ -2,6 +2,8 @@
 
 import asyncio
 from functools import partial
+from pathlib import Path
+from runpy import run_path
 
 import pytest
 
@@ -9,6 +11,7 @@ from commerce_agent.application.services.order_service import OrderService
 from commerce_agent.application.services.payment_checks import PaymentChecks
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
+from shared.persistence.migrations import versions
 from tests.integration.commerce_agent.agent.test_consent import chat as chat
 from tests.integration.commerce_agent.agent.test_sale import order
 from tests.support.scripted_model import asks, says
@@ -157,3 +160,18 @@ async def test_a_request_for_staff_needs_no_model(chat, text):
     assert (await chat.desk.conversation())["owner"] == "person"
     assert chat.model.calls == []
     assert "tim kami" in reply
+
+
+@pytest.mark.parametrize(("is_paid", "expected"), [(True, "completed"), (False, "payment")])
+async def test_the_migration_corrects_stored_states(chat, provider, is_paid, expected):
+    await chat.place()
+    if is_paid:
+        provider.pay(*provider.pages)
+        await chat.desk.db.jump(600)
+        await chat.desk.drain()
+    await chat.desk.db.execute("UPDATE conversations SET state = 'payment'")
+    [path] = Path(*versions.__path__).glob("*_state_follows_order.py")
+
+    await chat.desk.db.execute(run_path(str(path))["CORRECT_STATES"])
+
+    assert await state(chat.desk) == expected
