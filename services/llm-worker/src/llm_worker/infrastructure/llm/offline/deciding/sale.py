@@ -132,7 +132,7 @@ class Sale:
             and self._placed.confirmed is None
             and not (asked.which or asked.fewer or asked.cancel or wishes.only_thanks)
             and not any(heard.purchase.changes for heard in self._dialogue.heard)
-            and wishes.steps <= {Step.CHECK_OUT, Step.PAY}
+            and wishes.steps <= {Step.CHECK_OUT, Step.PAY, Step.STATUS}
         )
 
     def _has_agreed(self) -> bool:
@@ -238,7 +238,7 @@ class Sale:
         note = "; ".join(
             heard.purchase.note for heard in self._dialogue.heard if heard.purchase.note
         )
-        urges = bool({Step.CHECK_OUT, Step.PAY} & steps) or agrees
+        urges = bool({Step.CHECK_OUT, Step.PAY} & steps) or agrees or self._wishes.gives_in
         wanted = place or (None if basket.delivery else told_before(self._dialogue))
         if not is_settled or self._bill.closes:
             if self._has_changed:

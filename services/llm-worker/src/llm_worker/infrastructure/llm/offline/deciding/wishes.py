@@ -22,6 +22,7 @@ from llm_worker.infrastructure.llm.offline.language.intents import Intent
 from llm_worker.infrastructure.llm.offline.language.items import Item, read_items, tells_kind
 from llm_worker.infrastructure.llm.offline.language.messages import Understood
 from llm_worker.infrastructure.llm.offline.language.normalise import read
+from llm_worker.infrastructure.llm.offline.language.phrases import is_yes
 from llm_worker.infrastructure.llm.offline.language.sentences import (
     is_question,
     plain,
@@ -64,6 +65,13 @@ class Wishes:
         """They have named a price of their own."""
         self.answers: set[int] = set()
         """Messages that only name what was asked for: nothing else is to be said to them."""
+
+    @property
+    def gives_in(self) -> bool:
+        """Whether they question the recap and then accept it: "kok mahal? ya udah, pesan"."""
+        _, mark, rest = "\n".join(self._dialogue.texts).rpartition("?")
+        first = next((sentence for sentence, _ in sentences(rest)), "")
+        return self._asked.recap and bool(mark) and is_yes(read(first).text)
 
     def changes(self, addresses: dict[int, str]) -> list[Change]:
         """In the order they were said. ``addresses`` are messages that look like one; those that
