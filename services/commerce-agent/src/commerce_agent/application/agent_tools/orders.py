@@ -1,6 +1,6 @@
 """What the agent can do with the customer's basket and their orders."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 from commerce_agent.application.agent_tools import order_results as tell
@@ -53,7 +53,7 @@ class OrderTools:
     customer_orders: CustomerOrders
     products: ProductQueries
     destinations: Destinations
-    consent: ProposedConsent
+    consent: ProposedConsent = field(default_factory=ProposedConsent)
 
     async def create_order(self, context: AgentContext) -> None:
         """Raises `Fenced`."""

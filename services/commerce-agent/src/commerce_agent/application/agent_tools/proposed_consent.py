@@ -54,7 +54,8 @@ class AnswersSomethingElse(NotAgreed):
 class ProposedConsent:
     """The model recognises a yes in free wording; these checks decide whether it counts."""
 
-    search: CatalogueSearch
+    search: CatalogueSearch | None = None
+    """Without it, every unknown word is taken for a product, and the customer is asked again."""
 
     async def verify(
         self, context: AgentContext, asked: Asked, order: Order, quote: str | None
@@ -106,18 +107,18 @@ class ProposedConsent:
         if not (empties_basket if order.is_open else calls_off)(context.said):
             return False
         words = objects_of_request(context.said)  # "donatnya ga jadi" is about one line
-        return not words or not await self.search.names_product(
-            context.tenant_id, words, besides=_only_product(order)
-        )
+        return not await self._names_product(context, words, _only_product(order))
 
     async def _changes_order(self, context: AgentContext, terms: Terms) -> bool:
         """Check for a pin, a picture, or a word of the catalogue: "oke, sama donatnya"."""
         if any(each.content_type != "text" for each in context.heard):
             return True
-        words = other_words(context.said, terms)
-        return bool(words) and await self.search.names_product(
-            context.tenant_id, words, besides=terms.product
-        )
+        return await self._names_product(context, other_words(context.said, terms), terms.product)
+
+    async def _names_product(self, context: AgentContext, words: list[str], besides: str) -> bool:
+        if not words or self.search is None:
+            return bool(words)
+        return await self.search.names_product(context.tenant_id, words, besides=besides)
 
 
 def _only_product(order: Order) -> str:

@@ -57,10 +57,11 @@ def task_routes(
     tickets: TicketService,
     inbox: InboxService,
     notices: OrderNotices,
-    follow_up: OrderFollowUp,
     join: Join,
+    follow_up: OrderFollowUp | None = None,
 ) -> Mapping[str, Route]:
     """The commerce agent's handlers, by kind of work."""
+    follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
     return {
         INBOX_TASK: Route(handle=messages.handle, give_up=_joined(join, messages.give_up)),
         MEDIA_TASK: Route(
