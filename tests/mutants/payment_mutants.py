@@ -10,6 +10,8 @@ OUTCOMES = "tests/integration/commerce_agent/payments/test_payment_outcomes.py"
 CANCELLATION = "tests/integration/commerce_agent/payments/test_cancellation.py"
 GRAPH = "tests/integration/commerce_agent/payments/test_payment_graph.py"
 RACES = "tests/integration/commerce_agent/payments/test_payment_races.py"
+MIDTRANS = "tests/integration/commerce_agent/payments/test_midtrans_payments.py"
+SANDBOX = "tests/integration/commerce_agent/payments/test_sandbox_customers.py"
 SALE = "tests/integration/commerce_agent/agent/test_sale.py"
 SELLING = "tests/integration/commerce_agent/orders/test_orders.py"
 
@@ -103,6 +105,24 @@ MONEY = (
         new="not paid_id or not all(self.paid_ids)",
         tests=(f"{OUTCOMES}::test_paid_twice_the_second_payment_is_unapplied_and_never_vanishes",),
         says="assert await till.money() ==",
+    ),
+    Mutant(
+        name="transaction-pays-twice",
+        breaks="one DANA transaction pays two orders",
+        file=f"{SERVICES}/payment_checks.py",
+        old="if await _is_taken(uow, payment, answer):",
+        new="if answer.reference is None:",
+        tests=(f"{MIDTRANS}::test_of_two_payments_that_race_for_a_transaction_one_gets_it",),
+        says="assert await till.money() ==",
+    ),
+    Mutant(
+        name="sandbox-for-everybody",
+        breaks="a real customer pays with play money",
+        file=f"{SERVICES}/payment_account_service.py",
+        old="simulated_only=True,",
+        new="simulated_only=False,",
+        tests=(f"{SANDBOX}::test_a_real_customer_gets_no_link",),
+        says=DID_NOT_RAISE,
     ),
     Mutant(
         name="reservation-read-then-written",

@@ -320,6 +320,30 @@ async def test_a_partial_refund_without_an_amount_opens_a_ticket_and_books_nothi
     assert await shop.till.tickets() == ["refund_without_amount"]
 
 
+async def test_our_own_refund_is_booked_although_the_status_names_no_amount(shop: Shop) -> None:
+    till = shop.till
+    _, payment = await till.started()
+    shop.fake.pay(payment.reference)
+    await shop.notify(payment.reference)
+    shop.fake.status_changes = {"refund_amount": None}
+
+    after = await till.payments.refund(till.tenant_id, payment.id, amount=22_000, actor="Ani")
+
+    assert (after.balance.refunded, after.refund_due) == (22_000, None)
+
+
+async def test_a_refund_falls_back_to_the_order_id(shop: Shop) -> None:
+    till = shop.till
+    _, payment = await till.started()
+    shop.fake.pay(payment.reference)
+    await shop.notify(payment.reference)
+    shop.fake.fault("/refund", Status(200, {"status_code": "404"}))
+
+    after = await till.payments.refund(till.tenant_id, payment.id, actor="Ani")
+
+    assert (after.status, shop.fake.money(payment.reference)) == (PaymentStatus.REFUNDED, 0)
+
+
 # -- cancelling ----------------------------------------------------------------------------------
 
 

@@ -7,16 +7,20 @@ from typing import Any, cast
 import orjson
 import pytest
 
+from commerce_agent.application.ports.payment_accounts import AccountKeys
 from commerce_agent.application.ports.payment_gateway import (
     PaymentItem,
     PaymentPage,
     ProviderRefused,
     TransactionState,
 )
+from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
 from commerce_agent.infrastructure.payment.midtrans_wire import is_signed, read_status, signature
+from commerce_agent.infrastructure.payment.payment_gateways import PaymentProviders
 from commerce_agent.infrastructure.payment.provider_http import Answer, ProviderHttp
 from commerce_agent.infrastructure.payment.wire import read_money
+from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 
 AT = datetime(2026, 1, 2, 3, 0, 30, tzinfo=UTC)
@@ -32,8 +36,10 @@ class Wire:
     """Stands for the HTTP client: keeps what was asked, answers that a page was made."""
 
     asked: list[tuple[str, Any]] = field(default_factory=list)
+    headers: dict[str, str] = field(default_factory=dict)
 
-    async def ask(self, method: str, url: str, *, key: str, json: object = None) -> Answer:
+    async def ask(self, method, url, *, key, json=None, headers=None) -> Answer:
+        self.headers = headers or {}
         self.asked.append((url, json))
         return Answer(201, {"redirect_url": "https://pay.example"})
 
@@ -190,3 +196,70 @@ def test_every_status_has_its_meaning(
 )
 def test_money_is_read_whole_or_not_at_all(amount: str, unit: str, money: Money | None) -> None:
     assert read_money(amount, unit) == money
+
+
+@pytest.mark.parametrize(
+    ("base_url", "is_sent"),
+    [
+        ("https://toko.example", True),
+        ("https://toko.example:8443", False),
+        ("https://localhost", False),
+        ("http://toko.example", False),
+        ("http://127.0.0.1:8000", False),
+    ],
+)
+async def test_only_an_address_that_midtrans_can_reach_replaces_the_dashboards(base_url, is_sent):
+    wire = Wire()
+    account = AccountKeys(
+        tenant_id=new_id(),
+        account_id=new_id(),
+        provider=PaymentProvider.MIDTRANS,
+        is_production=True,
+        secret_key="kunci",
+    )
+    client = PaymentProviders(http=wire, sandbox=None, base_url=base_url).connect(account)
+
+    await client.create_transaction(a_page())
+
+    assert ("x-override-notification" in wire.headers) is is_sent
+
+
+@pytest.mark.parametrize("is_in_metadata", [True, False])
+@pytest.mark.parametrize(
+    ("original", "stated", "amount", "fee"),
+    [
+        ("40000", "282", 40_000, 282),
+        ("40000.00", None, 40_000, 282),
+        (None, "282", 40_000, 282),
+        ("40282", "0", 40_282, None),
+        ("40000", "100", 40_282, None),
+        ("50000", None, 40_282, None),
+        ("0", "40282", 40_282, None),
+    ],
+)
+def test_a_customers_fee_is_taken_off_only_if_it_adds_up(
+    is_in_metadata, original, stated, amount, fee
+):
+    breakdown = {"original_amount": original, "customer_imposed_payment_fee": stated}
+    extra = {"extra_info": {"gross_amount_info": breakdown}}
+    said = {"gross_amount": "40282.00"} | ({"metadata": extra} if is_in_metadata else extra)
+
+    read = read_status(said, is_production=True)
+
+    assert (read.amount, read.customer_fee) == (rupiah(amount), fee and rupiah(fee))
+
+
+@pytest.mark.parametrize(
+    ("said", "refunded"),
+    [
+        ({"refund_amount": "900.00", "refunds": [{"refund_amount": "200.00"}]}, 900),
+        ({"refunds": [{"refund_amount": "200.00"}, {"refund_amount": "50.00"}]}, 250),
+        ({"refunds": [{"refund_amount": "200.00"}, {}]}, None),
+        ({"refunds": ["200.00"]}, None),
+        ({}, None),
+    ],
+)
+def test_no_refunded_amount_is_invented(said, refunded):
+    read = read_status(said | {"transaction_status": "partial_refund"}, is_production=True)
+
+    assert read.refunded == (refunded and rupiah(refunded))

@@ -10,6 +10,7 @@ from commerce_agent.application.ports.payment_gateway import (
     Notification,
     ProviderRefused,
     ProviderUnavailable,
+    TransactionState,
     TransactionStatus,
 )
 from commerce_agent.application.services.payment_tasks import check_task
@@ -28,8 +29,8 @@ from shared.messaging.port import Claim
 
 @dataclass(frozen=True, slots=True)
 class PaymentNews:
-    """Handles ``inbox.<provider>``. Nothing in a webhook is believed but which payment it is about:
-    a signature proves who sent it, not that it is true or still so."""
+    """Handles ``inbox.<provider>``. A webhook moves no money: a signature proves who sent it, not
+    that it is true or still so. It says what to ask about, and what the answer should confirm."""
 
     uow: UnitOfWorkFactory
     gateways: PaymentGateways
@@ -61,6 +62,8 @@ class PaymentNews:
             return
         try:
             answer = await gateway.check_transaction_status(news.reference, news.provider_id)
+            if news.transaction_id and answer.state is TransactionState.UNKNOWN:
+                answer = await gateway.check_transaction_status(news.reference)
         except (ProviderUnavailable, ProviderRefused, AccountRefused):
             if news.reports_settlement:  # the retries may end as a dead letter
                 async with self.uow(claim.tenant_id) as uow:
@@ -130,11 +133,12 @@ class PaymentNews:
 async def _find_payment(
     uow: UnitOfWork, news: Notification, account_id: PaymentAccountId
 ) -> Payment | None:
-    """Find the payment by its reference, or else by the provider's id of its page or money."""
+    """Find the payment by its reference; without one, by the id of its page or transaction."""
     payment = await uow.payments.find_by_reference(
         news.reference, account_id
     ) or await uow.payments.find_by_reference(news.reference)
-    if payment is not None or not news.provider_id:
+    has_reference = news.reference not in ("", news.provider_id)
+    if payment is not None or has_reference or not news.provider_id:
         return payment
     payment_id = await uow.evidence.find_payment_id(news.provider_id)
     if payment_id is not None:

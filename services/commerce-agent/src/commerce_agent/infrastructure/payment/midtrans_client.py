@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 from typing import Any, Final
@@ -139,11 +140,18 @@ class MidtransClient:
     ) -> TransactionStatus:
         body = {"refund_key": key, "amount": amount.amount, "reason": reason[:255]}
         code, said = await self._core_api("POST", provider_id or reference, "refund", body)
+        if code == 404 and provider_id:  # nothing has happened, and the key guards a second try
+            return await self.refund(reference, amount, key=key, reason=reason)
         if code == _NO_FUNDS:
             raise ProviderUnavailable("the account does not hold enough to refund this now")
         if code >= 400:
             raise ProviderRefused(reason=read_text(said, "status_message") or f"status {code}")
-        return await self.check_transaction_status(reference, provider_id)
+        status = await self.check_transaction_status(reference, provider_id)
+        if status.state is TransactionState.PARTLY_REFUNDED and status.refunded is None:
+            # Without the amount from the refund's own response, it would be asked for again.
+            accepted = read_status(said, is_production=self._is_production)
+            return replace(status, refunded=accepted.refunded)
+        return status
 
     def is_genuine(self, headers: Mapping[str, str], body: bytes) -> bool:
         return is_signed(body, *self._signature_keys)
