@@ -41,9 +41,11 @@ class Screen:
         """Everything answers: say where, and how to enter."""
         self._line("")
         self._line(f"[bold green]AI Platform is ready[/] after {took.total_seconds():.1f} s")
-        hidden = () if has_simulator else ("Simulator", "Chat here")
         rows = _addresses(options) | (_demo(options, demo) if demo else {})
-        self._rows({name: value for name, value in rows.items() if name not in hidden})
+        if not has_simulator:
+            rows["Simulator"] = f"off; SIMULATOR_ENABLED=true serves it at {rows['Simulator']}"
+            rows.pop("Chat here", None)
+        self._rows(rows)
         if demo is not None:
             self._line("Answers come from the [bold]offline demo model[/], not from a real one.")
         if demo is None or demo.api_key is None:
