@@ -85,15 +85,13 @@ async def test_a_refused_temperature_is_left_out_from_then_on(caller, name):
     assert 1 <= refused == len(llm.refusals)
 
 
-@pytest.mark.parametrize(("model", "misses"), [("llama3.2", 0), ("gpt-4.1", 1)])
+@pytest.mark.parametrize(("model", "misses"), [("llama3.2", 0), ("gpt-4.1", 0), ("gpt-5-mini", 1)])
 async def test_provider_openai_works_at_a_server_with_chat_completions_only(caller, model, misses):
     async with FakeLlm(uses_the_tool, service=services.ChatOnly()) as llm:
-        await round_trip(caller, config_for("openai", llm, model=model, temperature=0.3))
+        await round_trip(caller, config_for("openai", llm, model=model))
 
     assert llm.refusals == ["no such route: /v1/responses"] * misses
-    assert [(r.body["max_tokens"], r.body["temperature"]) for r in llm.requests] == [
-        (4096, 0.3)
-    ] * 2
+    assert [request.api for request in llm.requests] == ["openai", "openai"]
 
 
 @pytest.mark.parametrize("provider_name", ["openai", "openai_compatible"])
@@ -110,6 +108,12 @@ async def test_a_reasoning_model_works_behind_a_gateway(caller, provider_name, m
         await round_trip(caller, config)
 
     assert ([request.api for request in llm.requests], llm.refusals) == ([api, api], [])
+
+
+async def test_provider_openai_works_at_a_server_with_the_responses_api_only(caller, llm):
+    llm.service.apis, llm.rule = ("responses",), uses_the_tool
+    await round_trip(caller, config_for("openai", llm, model="my-deployment"))
+    assert llm.refusals == ["no such route: /v1/chat/completions"]
 
 
 async def test_an_unknown_model_is_not_taken_for_a_missing_api(caller, llm):

@@ -56,12 +56,12 @@ _OF_PRESETS: Mapping[Preset, set[Quirk]] = {
 }
 
 # Gateways put a vendor before the name: "openai/gpt-5.6", "anthropic/claude-opus-4.7".
-_OPENAI_MODEL = re.compile(r"(gpt-|o)\d")
 _OPENAI_REASONING = re.compile(r"(^|/)(gpt-[5-9]|o[1-9])(?!.*-chat)")
 _TEMPERATURE_WITHOUT_EFFORT = re.compile(r"gpt-5\.[1-4](?!\d)")
 _CLAUDE_WITHOUT_SAMPLING = re.compile(r"claude-(opus-4[.-][7-9]|[a-z]+-[5-9])")
 _CLAUDE_WITHOUT_FORCED_TOOL = re.compile(r"claude-[a-z]+-(5[.-][1-9](?!\d)|[6-9])")
 
+_ABOUT_THE_MODEL = re.compile(r"\bmodel\b|model_|deployment")
 _UNKNOWN = r"unsupported|not supported|unknown|unrecognized|unexpected|not permitted"
 _REPLAYED = r"reasoning_content|reasoning_details|extra_content|\breasoning['\"`]"
 _NAMED_IN_REFUSAL: Mapping[Quirk, tuple[str, ...]] = {
@@ -113,7 +113,7 @@ def quirks_for_refusal(error: Exception, config: LLMConfig) -> Iterator[Quirk]:
     if status not in (400, 404, 405, 422, 500, 501):
         return
     text = json.dumps(getattr(error, "body", None), default=str).lower()
-    if status in (404, 405, 501) and not re.search("model|deployment", text):  # no such route
+    if status in (404, 405, 501) and not _ABOUT_THE_MODEL.search(text):  # no such route
         if not is_at_provider(config):
             yield Quirk.NO_RESPONSES_API
         if config.provider is ProviderType.OPENAI:
@@ -131,9 +131,9 @@ def is_at_provider(config: LLMConfig) -> bool:
 
 
 def _starts_with_responses_api(config: LLMConfig, name: str) -> bool:
-    """Provider ``openai`` at another address may be any server; its own models start on chat
-    completions, which all servers have."""
+    """Provider ``openai`` at another address may be any server, so only the models that need the
+    Responses API start on it."""
     if config.provider is not ProviderType.OPENAI:
         return False
     is_openai = is_at_provider(config) or config.preset is Preset.AZURE
-    return is_openai or config.reasoning_effort is not None or bool(_OPENAI_MODEL.match(name))
+    return is_openai or config.reasoning_effort is not None or bool(_OPENAI_REASONING.match(name))
