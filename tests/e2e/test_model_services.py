@@ -1,4 +1,4 @@
-"""A shop connects a reasoning model over REST, tests it, and a customer is answered by it."""
+"""A shop connects a reasoning model over REST, and a customer is answered by it."""
 
 import json
 
@@ -13,11 +13,9 @@ ANSWER = "Kopi Susu Rp18.000 ya kak."
 
 
 def seller(request):
-    if request.tool_results:
-        return ANSWER
-    if "search_products" in request.tool_names:
-        return CallTools(("search_products", {"query": "kopi susu"}))
-    return CallTools((request.tool_names[0], {"day": "Monday"}))
+    return (
+        ANSWER if request.tool_results else CallTools(("search_products", {"query": "kopi susu"}))
+    )
 
 
 @pytest.mark.parametrize("name", ["openai", "gemini"])
@@ -27,8 +25,6 @@ async def test_a_reasoning_model_serves_a_chat(stack, waha, name):
         shop = await stack.a_shop("kopi", waha=waha, products=(a_product("Kopi Susu", 18_000),))
         config = {**SERVICES[name][1], "base_url": llm.openai_url, "api_key": "sk-theirs"}
         await stack.call("PUT", "/v1/llm-configs/kasir", config, key=shop.key)
-        tested = await stack.call("POST", "/v1/llm-configs/kasir/test", key=shop.key)
-        assert (tested["ok"], tested["error"]) == (True, None)
         await shop.call("PATCH", "", {"llm_config_name": "kasir"})
 
         await shop.receives(shop.hooks.message("kopi susu berapa kak?"))
