@@ -219,6 +219,7 @@ def test_the_doctor_finds_it_healthy(platform: Up) -> None:
     told = ai_platform("doctor", "--data-dir", str(platform.data_dir))
     assert told.returncode == 0, told.stdout
     assert "failed" not in told.stdout
+    assert "ok      Models" in told.stdout
 
 
 def test_keys_can_be_made_while_it_runs(platform: Up) -> None:
