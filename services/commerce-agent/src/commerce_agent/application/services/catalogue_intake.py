@@ -64,7 +64,7 @@ class CatalogueIntake:
     tenant_id: TenantId
     currency: str
     at: datetime
-    warnings: Warnings = field(default_factory=Warnings)
+    warnings: Warnings = field(default_factory=Warnings, kw_only=True)
     _seen: dict[str, int] = field(default_factory=dict)
     """The row in which a SKU stood first."""
     _speakers: dict[ProductId, int] = field(default_factory=dict)

@@ -49,7 +49,7 @@ class CatalogueSheets:
             report = await self.imports.run(
                 tenant_id,
                 sheet,
-                lambda: CatalogueIntake(tenant_id, currency, at, warnings),
+                lambda: CatalogueIntake(tenant_id, currency, at, warnings=warnings),
                 dry_run=dry_run,
                 all_or_nothing=all_or_nothing,
                 show=show,

@@ -39,10 +39,16 @@ class ImportAnswer(Answer):
     unchanged: int
     failed: int
     faults: list[FaultAnswer] = Field(description="The first thousand.")
-    warnings: list[ImportWarningAnswer] = Field(description="Things to check that stopped no row.")
-    layout: str = Field(description="The program whose export this is, or `generic`.")
-    sheet: str | None = Field(description="The sheet that was read, if the file is a workbook.")
-    header_row: int = Field(description="0 for a vCard file.")
-    columns_read: list[ColumnReadAnswer]
-    columns_not_read: list[NotReadAnswer]
-    sheets_not_read: list[NotReadAnswer]
+    warnings: list[ImportWarningAnswer] = Field(
+        default=[], description="Things to check that stopped no row."
+    )
+    layout: str = Field(
+        default="generic", description="The program whose export this is, or `generic`."
+    )
+    sheet: str | None = Field(
+        default=None, description="The sheet that was read, if the file is a workbook."
+    )
+    header_row: int = Field(default=1, description="0 for a vCard file.")
+    columns_read: list[ColumnReadAnswer] = []
+    columns_not_read: list[NotReadAnswer] = []
+    sheets_not_read: list[NotReadAnswer] = []

@@ -1,6 +1,8 @@
 """The simulator's page: a phone on the screen."""
 
-from fastapi import APIRouter, Request
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Request
 from starlette.responses import HTMLResponse
 
 from gateway.application.ports.simulated_phone import SimulatedShop
@@ -27,9 +29,11 @@ async def choose(request: Request, simulator: Simulator) -> HTMLResponse:
 
 
 @router.get("/simulator/{tenant}", dependencies=PUBLIC)
-async def simulate(tenant: str, request: Request, simulator: Simulator) -> HTMLResponse:
+async def simulate(
+    tenant: str, simulator: Simulator, needs_no_key: Annotated[bool, Depends(is_open)] = True
+) -> HTMLResponse:
     """Show a tenant's simulator. Where a key is needed, the page names no shop until it has one."""
-    return _page(await simulator.shop(tenant) if is_open(request) else None)
+    return _page(await simulator.shop(tenant) if needs_no_key else None)
 
 
 def _page(shop: SimulatedShop | None) -> HTMLResponse:
