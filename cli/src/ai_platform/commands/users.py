@@ -49,10 +49,10 @@ def show(tenant: TenantOption, data_dir: DataDirOption = None) -> None:
 @_users.command("set-password")
 def set_password(
     email: Annotated[str, typer.Argument(help="Whose password.")],
+    data_dir: DataDirOption = None,
     tenant: Annotated[
         str | None, typer.Option(help="Slug or id of one shop; by default all of their shops.")
     ] = None,
-    data_dir: DataDirOption = None,
 ) -> None:
     """Give somebody a new password; wherever they are signed in, they are not any more."""
     password = _new_password()

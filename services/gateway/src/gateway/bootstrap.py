@@ -77,7 +77,6 @@ from gateway.application.passwords import Passwords
 from gateway.application.ports.idempotency import IdempotencyStore
 from gateway.application.ports.llm_work import OpenLLMWork
 from gateway.application.services.agent_configs import AgentConfigs
-from gateway.application.services.api_key_service import ApiKeyService
 from gateway.application.services.authentication import Authentication
 from gateway.application.services.chat_files import FilesOfMessages
 from gateway.application.services.dead_letter_service import DeadLetterService
@@ -172,7 +171,6 @@ class Container:
     webhook_access: WebhookAccess
     payment_webhook_access: PaymentWebhookAccess
     authentication: Authentication
-    api_keys: ApiKeyService
     login: StaffLogin
     staff: StaffService
     idempotency: IdempotencyStore
@@ -212,7 +210,6 @@ class Container:
     webhook_deliveries: WebhookDeliveries
     webhook_endpoints: WebhookEndpoints
     webhook_secrets: WebhookSecrets
-    callback_hosts: AllowedHosts
     open_models: OpenLLMWork
     llm_configs: LLMConfigs
     prompt_templates: PromptTemplates
@@ -303,9 +300,8 @@ def _assemble(
             StoredPaymentEndpoints(partial(SqlUnitOfWork, endpoints), keys, gateways.providers)
         ),
         authentication=Authentication(key_store, pepper, staff=login),
-        api_keys=ApiKeyService(key_store, pepper),
         login=login,
-        staff=StaffService(uow, SqlAccounts(database), passwords),
+        staff=StaffService(uow, SqlAccounts(database), passwords, login.clear_cache),
         idempotency=SqlIdempotencyStore(database, ciphers),
         readiness=_readiness(settings.observability, database, cache),
         addresses=addresses,
@@ -347,9 +343,8 @@ def _assemble(
         job_looks=looks,
         job_watch=JobWatch(looks, cache, stopping),
         webhook_deliveries=SqlWebhookDeliveries(database),
-        webhook_endpoints=SqlWebhookEndpoints(database, keys),
+        webhook_endpoints=SqlWebhookEndpoints(database, keys, callback_hosts),
         webhook_secrets=SqlWebhookSecrets(database, keys),
-        callback_hosts=callback_hosts,
         open_models=open_models,
         llm_configs=LLMConfigs(open_setups, open_models, cache),
         prompt_templates=PromptTemplates(open_setups),

@@ -30,6 +30,7 @@ from shared.messaging.port import Claim
 from shared.persistence.database import Database
 from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction
+from shared.security.addresses import AllowedHosts
 from shared.security.crypto import KeyRing, TenantCipher
 from shared.security.signatures import new_standard_secret
 
@@ -98,6 +99,8 @@ class SqlWebhookEndpoints:
 
     database: Database
     keys: KeyRing
+    hosts: AllowedHosts | None = None
+    """With it, a URL that can never be called is refused at once."""
 
     async def list(self, tenant_id: TenantId) -> Sequence[EndpointRow]:
         query = (
@@ -119,7 +122,7 @@ class SqlWebhookEndpoints:
         values = {
             "tenant": tenant_id,
             "id": endpoint_id,
-            "url": _https(url),
+            "url": _https(url, self.hosts),
             "description": description,
             "events": wanted_events([*events]),
             "nothing": UUID(int=0),
@@ -144,7 +147,7 @@ class SqlWebhookEndpoints:
         expected_version: int | None = None,
     ) -> EndpointRow:
         wanted = {
-            "url": None if changes.url is None else _https(changes.url),
+            "url": None if changes.url is None else _https(changes.url, self.hosts),
             "description": changes.description,
             "events": None if changes.events is None else wanted_events([*changes.events]),
             "active": changes.active,
@@ -335,7 +338,7 @@ def _endpoint(row: Row[Any]) -> EndpointRow:
     return EndpointRow(**row._mapping)
 
 
-def _https(url: str) -> str:
+def _https(url: str, hosts: AllowedHosts | None) -> str:
     """Whether it is public is judged when it is called: names change where they lead."""
     if len(url) > _LONGEST_URL or not url.isascii() or not url.isprintable() or " " in url:
         raise BadWebhookUrl
@@ -346,4 +349,6 @@ def _https(url: str) -> str:
         raise BadWebhookUrl from error
     if parts.scheme not in ("http", "https") or not host or parts.username is not None:
         raise BadWebhookUrl
+    if hosts and (reason := hosts.refusal(url)):
+        raise BadWebhookUrl(reason)
     return url

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Protocol
 
 from commerce_agent.domain.value_objects.ids import UserId
@@ -28,6 +28,8 @@ class Account:
     password_hash: str = field(repr=False)
     """The password that the account was created with. It opens no shop."""
     active: bool
+    locked_for: timedelta | None = None
+    """The remaining time of the lock that wrong passwords have set."""
     memberships: Sequence[Membership] = ()
     """Those that can be entered come first, by the shop's name."""
 
@@ -81,8 +83,22 @@ class Sessions(Protocol):
 
     async def find_account(self, email: str) -> Account | None: ...
 
-    async def begin(self, membership: Membership, digest: bytes) -> Session | None:
-        """Open a session. ``None``: member or shop is inactive, or the password has changed."""
+    async def note_failure(self, user_id: UserId) -> None:
+        """Count a wrong password against an account that is not locked."""
+        ...
+
+    async def begin(
+        self,
+        user_id: UserId,
+        digest: bytes,
+        *,
+        tenant: str | None,
+        password_hash: str | None = None,
+    ) -> Session | None:
+        """Open a session in the named shop, or in the person's first.
+
+        ``None``: member or shop is inactive, or ``password_hash`` is no longer the member's.
+        """
         ...
 
     async def replace_password(self, membership: Membership, password_hash: str) -> bool:

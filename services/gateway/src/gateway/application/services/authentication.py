@@ -10,6 +10,7 @@ from pydantic import SecretStr
 
 from gateway.application.ports.api_keys import ApiKeyStore, StoredKey
 from gateway.application.recent import Recent
+from gateway.application.services.api_key_service import ApiKeyService
 from gateway.application.services.staff_login import StaffLogin, caller_of
 from gateway.domain.entities.api_key import Caller, Scope
 from shared.kernel.errors import Forbidden, Unauthorized
@@ -37,6 +38,7 @@ class Authentication:
         staff: StaffLogin | None = None,
         now: Callable[[], float] = monotonic,
     ) -> None:
+        self.api_keys = ApiKeyService(store, pepper)
         self._pepper = pepper
         self._staff = staff
         self._keys: Recent[str, StoredKey | None] = Recent(store.find, ttl=KEYS_STAY, now=now)

@@ -82,7 +82,12 @@ class StaffLogin:
         if membership.password_hash is None:
             raise PasswordNotSet
         token = secrets.token_urlsafe(32)
-        session = await self._store.begin(membership, self._digest(token))
+        session = await self._store.begin(
+            membership.user_id,
+            self._digest(token),
+            tenant=membership.tenant_slug,
+            password_hash=membership.password_hash,
+        )
         if session is None:
             raise NoShop
         return SignedIn(session=session, token=token)

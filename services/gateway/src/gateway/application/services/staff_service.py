@@ -1,6 +1,6 @@
 """Who works in a shop, and how they get in."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
@@ -21,6 +21,8 @@ class StaffService:
     uow: UnitOfWorkFactory
     accounts: Accounts
     passwords: Passwords
+    on_change: Callable[[], None] = lambda: None
+    """Called after a member has changed, to drop cached sessions."""
 
     async def list(self, tenant_id: TenantId) -> Sequence[Member]:
         """Everybody who works or worked there, by name."""
@@ -110,6 +112,7 @@ class StaffService:
             if hashed is not None:
                 member.set_password(hashed, at=await uow.now())
             await uow.commit()
+        self.on_change()
         if hashed is not None:
             await self.accounts.unlock(user_id)
         return member

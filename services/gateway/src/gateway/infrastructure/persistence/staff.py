@@ -1,13 +1,16 @@
 """Accounts and sessions in PostgreSQL. Who signs in has no tenant yet: that is looked up as
 `ingest`; accounts, which several shops may share, are made as `operator`."""
 
+from contextlib import suppress
+
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Role, Sight
-from gateway.application.ports.staff import Account, Membership, Session
+from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session
+from gateway.domain.entities.staff import TooManyLogins
 from gateway.infrastructure.persistence.login_throttle import SqlLoginThrottle
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -15,20 +18,25 @@ from shared.persistence.unit_of_work import Transaction
 
 _FIND_ACCOUNT = text(
     """
-    SELECT u.id, u.password_hash AS first_hash, u.active, m.tenant_id, t.slug, m.password_hash
+    SELECT u.id, u.password_hash AS first_hash, u.active, m.tenant_id, t.slug, m.password_hash,
+           CASE WHEN locked_until > platform_now() THEN locked_until - platform_now() END AS locked
     FROM users u LEFT JOIN memberships m ON m.id = u.id LEFT JOIN tenants t ON t.id = m.tenant_id
     WHERE u.email = :email
     ORDER BY m.active AND t.status = 'active' DESC, m.password_hash IS NULL, t.name, t.id
     """
 )
-# the UPDATE locks the membership: a deactivation or a new password comes wholly before or after
+# locks the membership: a deactivation or a new password comes wholly before or after
 _BEGIN = text(
     """
     WITH member AS (
-        UPDATE memberships m SET seen_at = platform_now() FROM tenants t
-        WHERE m.tenant_id = :tenant AND m.id = :user AND m.active AND m.password_hash = :hash
-          AND t.id = m.tenant_id AND t.status = 'active'
-        RETURNING m.id, m.tenant_id
+        SELECT m.id, m.tenant_id FROM memberships m JOIN tenants t ON t.id = m.tenant_id
+        WHERE m.id = :user AND m.active AND t.status = 'active'
+          AND (CAST(:tenant AS text) IS NULL OR t.slug = :tenant)
+          AND (CAST(:hash AS text) IS NULL OR m.password_hash = :hash)
+        ORDER BY t.name, t.id LIMIT 1 FOR NO KEY UPDATE OF m
+    ), seen AS (
+        UPDATE memberships m SET seen_at = platform_now() FROM member
+        WHERE m.tenant_id = member.tenant_id AND m.id = member.id
     )
     INSERT INTO login_sessions (digest, user_id, tenant_id, ends_at)
     SELECT :digest, id, tenant_id, platform_now() + interval '14 days' FROM member
@@ -102,6 +110,7 @@ class SqlSessions:
             id=UserId(rows[0].id),
             password_hash=rows[0].first_hash,
             active=rows[0].active,
+            locked_for=rows[0].locked,
             memberships=[
                 Membership(
                     user_id=row.id,
@@ -114,15 +123,32 @@ class SqlSessions:
             ],
         )
 
-    async def begin(self, membership: Membership, digest: bytes) -> Session | None:
+    async def note_failure(self, user_id: UserId) -> None:
+        with suppress(TooManyLogins):
+            await self.throttle.charge(LoginAttempt(address=b"", user_id=user_id, client=None))
+
+    async def begin(
+        self,
+        user_id: UserId,
+        digest: bytes,
+        *,
+        tenant: str | None,
+        password_hash: str | None = None,
+    ) -> Session | None:
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
-            await connection.execute(_BEGIN, _parameters(membership) | {"digest": digest})
-            await connection.execute(_FORGET_OLD, {"user": membership.user_id})
+            parameters = {"user": user_id, "tenant": tenant, "hash": password_hash}
+            await connection.execute(_BEGIN, parameters | {"digest": digest})
+            await connection.execute(_FORGET_OLD, {"user": user_id})
             return await _session(connection, digest)
 
     async def replace_password(self, membership: Membership, password_hash: str) -> bool:
         async with Transaction(self._database, membership.tenant_id) as tx:
-            parameters = _parameters(membership) | {"new": password_hash}
+            parameters = {
+                "tenant": membership.tenant_id,
+                "user": membership.user_id,
+                "hash": membership.password_hash,
+                "new": password_hash,
+            }
             result = await tx.connection.execute(_REPLACE_PASSWORD, parameters)
             await tx.commit()
         return result.rowcount == 1
@@ -169,14 +195,6 @@ class SqlAccounts:
     async def unlock(self, user_id: UserId) -> None:
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
             await connection.execute(_UNLOCK_IF_ONE_SHOP, {"user": user_id})
-
-
-def _parameters(membership: Membership) -> dict[str, object]:
-    return {
-        "tenant": membership.tenant_id,
-        "user": membership.user_id,
-        "hash": membership.password_hash,
-    }
 
 
 async def _session(connection: AsyncConnection, digest: bytes) -> Session | None:

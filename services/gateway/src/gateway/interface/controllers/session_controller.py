@@ -18,6 +18,7 @@ from gateway.interface.schemas.sessions import (
 )
 
 router = APIRouter(tags=["members"])
+own = APIRouter(tags=["members"])
 
 
 @router.post("/v1/sessions", status_code=201, responses=errors(401, 403, 429), dependencies=PUBLIC)
@@ -32,7 +33,7 @@ async def sign_in(body: SessionCreate, request: Request) -> NewSessionAnswer:
     return NewSessionAnswer.of(signed_in.session, signed_in.token)
 
 
-@router.get("/v1/sessions/current", response_model=StaffSessionAnswer, name="get_current_session")
+@own.get("/v1/sessions/current", response_model=StaffSessionAnswer, name="get_current_session")
 async def get_session(request: Request, caller: CurrentCaller) -> Session:
     """Who has signed in, in which shop."""
     login = container_of(request).login
@@ -42,7 +43,7 @@ async def get_session(request: Request, caller: CurrentCaller) -> Session:
     return session
 
 
-@router.delete("/v1/sessions/current", status_code=204)
+@own.delete("/v1/sessions/current", status_code=204)
 async def sign_out(request: Request, caller: CurrentCaller) -> Response:
     """End the session everywhere."""
     token = bearer(request)
@@ -52,7 +53,7 @@ async def sign_out(request: Request, caller: CurrentCaller) -> Response:
     return Response(status_code=204)
 
 
-@router.put("/v1/sessions/current/password", status_code=204, responses=errors(429))
+@own.put("/v1/sessions/current/password", status_code=204, responses=errors(429))
 async def change_password(
     body: PasswordChange, request: Request, caller: CurrentCaller
 ) -> Response:

@@ -41,6 +41,7 @@ def include_routes(app: FastAPI) -> None:
         prompt_template_controller.router,
         agent_config_controller.router,
         llm_budget_controller.router,
+        session_controller.own,
         session_controller.router,
         media_controller.router,
         page_controller.router,

@@ -24,7 +24,9 @@ class MemberAnswer(Answer):
     sees: Sight
     available: bool
     active: bool
-    has_password: bool = Field(description="False: cannot sign in until an owner sets one.")
+    has_password: bool = Field(
+        default=True, description="False: cannot sign in until an owner sets one."
+    )
     seen_at: datetime | None
     version: int
 

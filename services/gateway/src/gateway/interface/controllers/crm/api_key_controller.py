@@ -18,14 +18,14 @@ Owner = Annotated[TenantId, Depends(TenantFor(Scope.ALL))]
 @router.get("")
 async def list_api_keys(tenant: Owner, request: Request) -> PageOf[ApiKeyAnswer]:
     """List all of the shop's API keys, oldest first, including revoked ones."""
-    keys = await container_of(request).api_keys.list(tenant)
+    keys = await container_of(request).authentication.api_keys.list(tenant)
     return PageOf(data=[ApiKeyAnswer.model_validate(key) for key in keys])
 
 
 @router.delete("/{key_id}", status_code=204)
 async def revoke_api_key(key_id: str, tenant: Owner, request: Request) -> Response:
     """Revoke an API key by its id or prefix. It and its streams stop within ten seconds."""
-    container = container_of(request)
-    await container.api_keys.revoke(tenant, key_id)
-    container.authentication.clear_cache()
+    authentication = container_of(request).authentication
+    await authentication.api_keys.revoke(tenant, key_id)
+    authentication.clear_cache()
     return Response(status_code=204)

@@ -2,11 +2,11 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Request
+from fastapi import APIRouter, Depends
 
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.crm.dependencies import CurrentCaller, Staff, TenantFor, container_of
+from gateway.crm.dependencies import CurrentCaller, Staff, TenantFor
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -42,9 +42,6 @@ async def change_member(
     tenant: Writer,
     staff: Staff,
     caller: CurrentCaller,
-    request: Request,
 ) -> Member:
     """Change a member. `active: false` or a new `password` ends their sessions and streams."""
-    member = await staff.change(tenant, user_id, **body.changes(), by=caller)
-    container_of(request).login.clear_cache()
-    return member
+    return await staff.change(tenant, user_id, **body.changes(), by=caller)

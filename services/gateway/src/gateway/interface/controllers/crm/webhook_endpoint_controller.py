@@ -4,15 +4,14 @@ from collections.abc import Sequence
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Depends, Response
 
 from commerce_agent.application.ports.webhook_endpoints import (
-    BadWebhookUrl,
     EndpointChanges,
     EndpointRow,
 )
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
-from gateway.crm.dependencies import Deliveries, KeyFor, Listeners, container_of
+from gateway.crm.dependencies import Deliveries, KeyFor, Listeners
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -48,17 +47,11 @@ async def list_endpoints(tenant: Reader, endpoints: Listeners) -> Sequence[Endpo
     return await endpoints.list(tenant)
 
 
-def _check_url(request: Request, url: str | None) -> None:
-    if url is not None and (reason := container_of(request).callback_hosts.refusal(url)):
-        raise BadWebhookUrl(reason)
-
-
 @router.post("", status_code=201, responses=errors(409))
 async def create_endpoint(
-    body: EndpointCreate, tenant: Writer, endpoints: Listeners, request: Request, response: Response
+    body: EndpointCreate, tenant: Writer, endpoints: Listeners, response: Response
 ) -> NewEndpointAnswer:
     """Tell an address of what happens from now on. The answer holds the secret, this once."""
-    _check_url(request, body.url)
     secret, endpoint = await endpoints.create(
         tenant, url=body.url, events=body.events, description=body.description
     )
@@ -83,11 +76,9 @@ async def change_endpoint(
     tenant: Writer,
     endpoints: Listeners,
     expected: Annotated[int | None, Depends(expected_version)],
-    request: Request,
     response: Response,
 ) -> EndpointRow:
     """Change what is given. One that is switched on again hears of what happens from then on."""
-    _check_url(request, body.url)
     changes = EndpointChanges(**body.changes())
     endpoint = await endpoints.change(tenant, endpoint_id, changes, expected_version=expected)
     tagged(response, endpoint.version)
