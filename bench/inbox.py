@@ -17,11 +17,11 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.ids import LabelId, UserId
 from commerce_agent.domain.value_objects.role import Sight, Viewer
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from commerce_agent.infrastructure.persistence.conversation_queries import (
+from commerce_agent.infrastructure.persistence.base.visibility import Seen
+from commerce_agent.infrastructure.persistence.conversations.queries import (
     FIRST_PAGE,
     page_statement,
 )
-from commerce_agent.infrastructure.persistence.seen import Seen
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database, open_database
 from shared.persistence.unit_of_work import Transaction

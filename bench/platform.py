@@ -16,7 +16,7 @@ import httpx2
 from pydantic import SecretStr
 
 from ai_platform.embedded.child import spawn, stop
-from gateway.application.services.api_key_service import ApiKeyService
+from gateway.application.services.auth.api_keys import ApiKeyService
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from shared.kernel.ids import TenantId
 from shared.persistence.database import open_database

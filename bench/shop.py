@@ -12,9 +12,11 @@ from functools import partial
 from langchain_core.language_models import BaseChatModel
 
 from commerce_agent.application.ports.shop_agent import ShopAgent
-from commerce_agent.application.services.conversation_service import ConversationService
-from commerce_agent.application.services.product_service import ProductService
-from commerce_agent.application.services.turn_tasks import TURN_TASK
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.tasks.turns import TURN_TASK
 from commerce_agent.bootstrap import Container, assemble, shop_agent
 from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
@@ -23,7 +25,7 @@ from llm_worker.bootstrap import model_transport
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller
-from llm_worker.infrastructure.persistence.setups import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
 from shared.cache.open import open_cache
 from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now

@@ -31,16 +31,16 @@ from bench.stages import REST, Stages
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.ports.shop_agent import CustomerCard, Heard, ShopCard
 from commerce_agent.application.ports.shop_agent import Turn as AgentTurn
-from commerce_agent.application.services.turn_journal import TurnJournal
-from commerce_agent.application.services.turn_reader import TurnReader
-from commerce_agent.application.services.turn_run import TurnRun
+from commerce_agent.application.services.turns.context_loader import TurnReader
+from commerce_agent.application.services.turns.journal import TurnJournal
+from commerce_agent.application.services.turns.runner import TurnRun
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, TurnId
 from commerce_agent.infrastructure.llm import crm_langgraph_runner
 from commerce_agent.infrastructure.llm.conversation_messages import build_messages
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
-from llm_worker.application.ports.setups import Setup
+from llm_worker.application.ports.llm_settings import Setup
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
@@ -48,7 +48,7 @@ from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.prepared import PreparedModel
-from llm_worker.infrastructure.persistence.setups import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
 from shared.config.settings import (
     CacheSettings,
     LlmSettings,

@@ -25,9 +25,9 @@ from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id_texts
 from shared.messaging.port import Queue
 from shared.observability.meters import Counter, Histogram
-from shared.persistence.begun import DRIVER_ERRORS
 from shared.persistence.connect import connect
 from shared.persistence.database import Database, SystemRole
+from shared.persistence.driver.connection import DRIVER_ERRORS
 
 log = structlog.get_logger()
 

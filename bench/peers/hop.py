@@ -94,8 +94,8 @@ class _Together:
     def __init__(self, database: Any) -> None:
         from sqlalchemy.dialects.postgresql import JSONB
 
-        from shared.kernel.gathered import Gathered
-        from shared.persistence.one_statement import OneStatement
+        from shared.kernel.batcher import Gathered
+        from shared.persistence.driver.single_statement import OneStatement
         from shared.persistence.outbox import enqueuing
 
         self._database = database

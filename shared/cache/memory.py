@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 from datetime import timedelta
 from time import monotonic
 
-from shared.cache.heard import Heard
+from shared.cache.subscription import Heard
 
 
 class MemoryCache:

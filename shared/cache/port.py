@@ -9,7 +9,7 @@ from contextlib import AbstractAsyncContextManager
 from datetime import timedelta
 from typing import Protocol
 
-from shared.cache.heard import Heard
+from shared.cache.subscription import Heard
 
 
 class Cache(Protocol):

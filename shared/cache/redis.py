@@ -14,10 +14,10 @@ from redis.asyncio import BlockingConnectionPool, Redis
 from redis.asyncio.client import PubSub
 from redis.exceptions import RedisError
 
-from shared.cache.heard import Heard
-from shared.kernel.gathered import LARGE, Gathered
+from shared.cache.subscription import Heard
+from shared.kernel.batcher import LARGE, Gathered
 from shared.kernel.waiting import sleep_until
-from shared.messaging.ending import end
+from shared.messaging.cancellation import end
 
 T = TypeVar("T")
 

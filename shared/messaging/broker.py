@@ -16,7 +16,7 @@ from aio_pika.abc import AbstractConnection
 from aio_pika.connection import make_url
 from aio_pika.exceptions import CONNECTION_EXCEPTIONS
 
-from shared.messaging.ending import end
+from shared.messaging.cancellation import end
 from shared.messaging.topology import PATIENCE_SECONDS
 
 BROKER_ERRORS = (*CONNECTION_EXCEPTIONS, TimeoutError)

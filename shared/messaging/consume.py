@@ -16,7 +16,7 @@ from shared.config.settings import QueueSettings
 from shared.kernel.errors import DomainError, TooMany, Unavailable
 from shared.kernel.waiting import sleep_until
 from shared.messaging.backoff import after_error, while_unavailable
-from shared.messaging.ending import end
+from shared.messaging.cancellation import end
 from shared.messaging.port import (
     ATTEMPTS_SPENT,
     Claim,

@@ -9,13 +9,13 @@ from dataclasses import dataclass
 from aio_pika.abc import AbstractIncomingMessage
 
 from shared.config.settings import QueueSettings
-from shared.messaging.ending import end
-from shared.messaging.hints import HintConsumer
+from shared.messaging.cancellation import end
 from shared.messaging.port import Queue
 from shared.messaging.postgres import PostgresTaskQueue
 from shared.messaging.relay import WINDOW, Relay
 from shared.messaging.rows import Picked, QueueRows
 from shared.messaging.topology import queue_name, row_id
+from shared.messaging.wake_up_consumer import HintConsumer
 from shared.messaging.waker import PostgresWaker
 from shared.persistence.database import Database
 

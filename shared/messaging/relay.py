@@ -23,8 +23,8 @@ from sqlalchemy import text
 from shared.kernel.ids import TenantId
 from shared.kernel.waiting import sleep_until
 from shared.messaging.broker import connect, keep
+from shared.messaging.cancellation import end
 from shared.messaging.delays import RUNGS, rung
-from shared.messaging.ending import end
 from shared.messaging.fair_pick import CLOCK, NEXT_DUE, UNTOUCHED, fair_pick
 from shared.messaging.port import Queue
 from shared.messaging.topology import PATIENCE_SECONDS, Hint, declare, delay_name

@@ -19,10 +19,10 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.fair_pick import CLOCK, DUE, NEXT_DUE, UNHELD, fair_pick
-from shared.messaging.lane import Lane
 from shared.messaging.port import Claim, ClaimLost, GiveUp, Queue
+from shared.messaging.queue_connection import Lane
 from shared.persistence.database import Database, SystemRole, system_transaction
-from shared.persistence.prepared import Prepared
+from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
 
 log = structlog.get_logger()

@@ -14,11 +14,11 @@ import asyncpg
 import structlog
 
 from shared.config.settings import DatabaseSettings
-from shared.messaging.ending import end
+from shared.messaging.cancellation import end
 from shared.messaging.port import Queue
-from shared.persistence.begun import DRIVER_ERRORS
 from shared.persistence.connect import connect
 from shared.persistence.database import DatabaseUnavailable
+from shared.persistence.driver.connection import DRIVER_ERRORS
 
 _CHANNEL = "platform_queue"
 _PAUSE = timedelta(milliseconds=4)

@@ -19,14 +19,14 @@ from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine
 from shared.config.settings import DatabaseSettings
 from shared.kernel.errors import Unavailable
 from shared.messaging.port import Queue, Waker
-from shared.persistence.begun import DRIVER_ERRORS, BeginningConnection, driver_of
 from shared.persistence.connect import (
     UnusableDatabaseUrl,
     create_engine,
     is_behind_pooler,
     require_session_pooling,
 )
-from shared.persistence.pool import FairPool, check_in, check_out
+from shared.persistence.driver.connection import DRIVER_ERRORS, BeginningConnection, driver_of
+from shared.persistence.driver.pool import FairPool, check_in, check_out
 
 _GOODBYE_SECONDS = 2.0
 _STATEMENTS_KEPT = 300

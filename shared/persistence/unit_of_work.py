@@ -15,8 +15,8 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim, ClaimLost, Finish, Queue, Task
 from shared.persistence.database import Database, commit, connection
+from shared.persistence.driver.prepared import Prepared
 from shared.persistence.outbox import enqueuing, event_rows, task_rows, telling
-from shared.persistence.prepared import Prepared
 
 _FINISH = Prepared("SELECT finish_task(:claim, :generation, :lease)")
 _WORK_AND_CLAIM = f"""

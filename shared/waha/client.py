@@ -17,7 +17,7 @@ import orjson
 from shared.waha.addresses import ChatAddress, is_chat, normalise, phone_of
 from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
 from shared.waha.identity import native_of
-from shared.waha.reading import Unreadable, as_dict, dig, moment, name, read_json
+from shared.waha.json_fields import Unreadable, as_dict, dig, moment, name, read_json
 from shared.waha.refusals import is_unknown_message
 
 _PAGE = 100

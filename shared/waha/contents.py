@@ -7,8 +7,8 @@ from urllib.parse import unquote, urlsplit
 
 from shared.waha.events import ContentType
 from shared.waha.identity import native_of
+from shared.waha.json_fields import LONGEST_TEXT, as_dict, dig, name, number, text
 from shared.waha.raw_message import RawMessage
-from shared.waha.reading import LONGEST_TEXT, as_dict, dig, name, number, text
 
 _MOST_CONTACTS = 20
 _WITH_THUMBNAIL = (

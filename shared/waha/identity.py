@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from shared.waha.addresses import AddressKind, ChatAddress, is_chat, kind, normalise
-from shared.waha.reading import as_dict, clean, dig, name
+from shared.waha.json_fields import as_dict, clean, dig, name
 
 _PREFIXED = re.compile(r"(true|false)_([^_]*@[^_]*)_(.+)\Z", re.DOTALL)
 _PARTICIPANT = re.compile(r"_[^_]*@[^_]*\Z")

@@ -29,8 +29,8 @@ from shared.waha.identity import (
     push_name,
     read_id,
 )
+from shared.waha.json_fields import Unreadable, dig, moment, name, number, read_json, text
 from shared.waha.raw_message import is_protocol_traffic
-from shared.waha.reading import Unreadable, dig, moment, name, number, read_json, text
 
 _HISTORY = "history"
 _NOBODY = Me()

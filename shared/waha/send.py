@@ -16,12 +16,12 @@ import orjson
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import Forbidden, Invalid, Unavailable
 from shared.kernel.retry_after import read_retry_after
-from shared.waha.answers import native_id_of_answer
 from shared.waha.client import read_at_most
 from shared.waha.errors import WahaRefused
 from shared.waha.identity import native_of
-from shared.waha.reading import dig, name
+from shared.waha.json_fields import dig, name
 from shared.waha.refusals import send_refusal
+from shared.waha.responses import native_id_of_answer
 
 VOICE_NOTE = "audio/ogg; codecs=opus"
 """What phones record, and play as a voice message."""

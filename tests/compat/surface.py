@@ -29,7 +29,6 @@ from shared.kernel.events import DomainEvent
 
 PACKAGES = ("shared", "llm_worker", "commerce_agent", "gateway", "messenger", "ai_platform")
 NOT_OFFERED = (
-    "llm_worker.infrastructure.llm.offline.",
     "llm_worker.infrastructure.llm.providers.",
     "shared.persistence.migrations.",
 )

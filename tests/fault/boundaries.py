@@ -401,7 +401,7 @@ def _wrap_uvicorn(crossings: _Crossings) -> None:
 
 def _wrap_shortcut(crossings: _Crossings) -> None:
     """Its requests have no tasks: all of them are one stage, which nobody can cancel."""
-    from gateway.interface.http.shortcut import ShortcutHttp
+    from gateway.interface.fast_path.protocol import ShortcutHttp
 
     def wrap(method: str, operation: Operation, what: str) -> None:
         do = getattr(ShortcutHttp, method)

@@ -20,16 +20,16 @@ from langchain_core.messages import AIMessage, BaseMessage, ToolMessage
 
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
-from commerce_agent.application.services.order_service import OrderService
-from commerce_agent.application.services.payment_checks import PaymentChecks
-from commerce_agent.application.services.product_service import ProductService
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
-from tests.integration.commerce_agent.conversation.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import Desk
 from tests.support import rows
 from tests.support.memory_journal import WorkerDied
 from tests.support.memory_provider import MemoryGateways, MemoryProvider

@@ -19,8 +19,8 @@ import asyncpg
 import httpx2
 
 from commerce_agent.application.ports.shop_agent import AgentOutcome, EffectKey, Journal, Turn
-from commerce_agent.application.services.customer_service import CustomerService
-from commerce_agent.application.services.turn_journal import TurnJournal
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.turns.journal import TurnJournal
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import CustomerId
 from messenger.bootstrap import make_routes
@@ -33,7 +33,7 @@ from shared.messaging.relay import Relay
 from shared.messaging.rows import QueueRows
 from shared.messaging.topology import row_id
 from shared.security.outbound import safe_transport
-from tests.integration.commerce_agent.conversation.conftest import Desk, open_desk
+from tests.integration.commerce_agent.conversations.conftest import Desk, open_desk
 from tests.integration.messenger.conftest import OneRound
 from tests.support import rows
 from tests.support.fake_waha import FakeWaha

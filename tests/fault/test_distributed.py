@@ -14,7 +14,7 @@ from uuid import uuid4
 import httpx2
 import pytest
 
-from commerce_agent.domain.services.customer_notices import hand_over_line
+from commerce_agent.domain.services.customer_texts.system import hand_over_line
 from shared.waha.events import MessageEvent
 from shared.waha.parsing import parse_event
 from tests.fault.crash_scenarios import posts_once

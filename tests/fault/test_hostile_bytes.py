@@ -13,8 +13,8 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
 from shared.waha.events import WahaEvent
+from shared.waha.json_fields import Unreadable
 from shared.waha.parsing import parse_event
-from shared.waha.reading import Unreadable
 from tests.fault.hostile.house import House, as_json
 from tests.support.waha_webhooks import ENGINES, Webhooks, file
 

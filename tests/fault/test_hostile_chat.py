@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from commerce_agent.domain.services.safe_templates import Fault, safe_answer
+from commerce_agent.domain.services.guardrails.fallback_replies import Fault, safe_answer
 from tests.fault.hostile.house import House, a_number, is_refused, open_house
 from tests.support.fake_llm import CallTools, FakeLlm, LlmRequest, Raw, Say, Step
 from tests.support.postgres import PostgresForTests

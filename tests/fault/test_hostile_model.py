@@ -21,7 +21,7 @@ from hypothesis.stateful import (
 from tests.fault.hostile_shop import CANARIES, MENU, Call, HostileShop, Move
 from tests.integration.commerce_agent.agent import conftest as agent
 from tests.integration.commerce_agent.agent.conftest import OpenShop
-from tests.integration.commerce_agent.conversation.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import Desk
 from tests.integration.commerce_agent.payments.conftest import an_account
 from tests.support import rows
 from tests.support.memory_provider import MemoryGateways, MemoryProvider

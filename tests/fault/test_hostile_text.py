@@ -24,18 +24,22 @@ import pytest
 import pytest_asyncio
 from langchain_core.messages import AIMessage, HumanMessage, SystemMessage
 
-from commerce_agent.domain.services.bubbles import split_bubbles
-from commerce_agent.domain.services.catalogue_words import CatalogueWords
-from commerce_agent.domain.services.customer_language import detect_language
-from commerce_agent.domain.services.message_text import heard_text
-from commerce_agent.domain.services.outgoing_check import LONGEST_DRAFT, check_draft, name_fact
-from commerce_agent.domain.services.search_synonyms import with_tenant_words
-from commerce_agent.domain.services.whatsapp_text import to_whatsapp
+from commerce_agent.domain.services.guardrails.reply_check import (
+    LONGEST_DRAFT,
+    check_draft,
+    name_fact,
+)
+from commerce_agent.domain.services.intents.language import detect_language
+from commerce_agent.domain.services.search.synonyms import with_tenant_words
+from commerce_agent.domain.services.search.vocabulary import CatalogueWords
+from commerce_agent.domain.services.text.message_text import heard_text
+from commerce_agent.domain.services.text.splitting import split_bubbles
+from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.llm.conversation_messages import as_data
 from commerce_agent.infrastructure.llm.prompts import repair_note
-from commerce_agent.infrastructure.persistence.catalogue_search import SqlCatalogueSearch
-from llm_worker.infrastructure.llm.answers import MAX_ANSWER_CHARACTERS, read_answer
+from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
+from llm_worker.infrastructure.llm.completions import MAX_ANSWER_CHARACTERS, read_answer
 from llm_worker.infrastructure.llm.offline_model import OfflineChatModel
 from llm_worker.infrastructure.llm.response_validator import validate_response
 from shared.config.settings import PlatformSettings, SecuritySettings
@@ -43,8 +47,8 @@ from shared.observability.logging import redact
 from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
+from shared.waha.json_fields import LONGEST_TEXT, Unreadable
 from shared.waha.parsing import parse_event
-from shared.waha.reading import LONGEST_TEXT, Unreadable
 from tests.fault.hostile.house import House, a_number, as_json, is_refused
 from tests.fault.hostile.listener import EvilListener, evil_listener
 from tests.integration.gateway.conftest import PEPPER, running

@@ -15,9 +15,9 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.agent_tools.context import error_result
-from commerce_agent.domain.services.customer_notices import hand_over_line, holding_line
-from commerce_agent.domain.services.safe_templates import Fault as Template
-from commerce_agent.domain.services.safe_templates import safe_answer
+from commerce_agent.domain.services.customer_texts.system import hand_over_line, holding_line
+from commerce_agent.domain.services.guardrails.fallback_replies import Fault as Template
+from commerce_agent.domain.services.guardrails.fallback_replies import safe_answer
 from commerce_agent.domain.services.turn_rules import next_try
 from llm_worker.infrastructure.llm.backoff import BackoffConfig
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitState

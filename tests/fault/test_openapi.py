@@ -28,7 +28,7 @@ from schemathesis.specs.openapi.checks import (
     status_code_conformance,
 )
 
-from gateway.application.services import llm_configs
+from gateway.application.services.llm import configs as llm_configs
 from gateway.interface import openapi
 from gateway.interface.routes.api import include_routes
 from shared.kernel.ids import new_id

@@ -11,7 +11,7 @@ import pytest
 import pytest_asyncio
 from asyncpg import Record
 
-from shared.persistence.begun import IDLE_SECONDS
+from shared.persistence.driver.connection import IDLE_SECONDS
 from tests.fault import plants
 from tests.support.fake_llm import FakeLlm, Hang, Say
 from tests.support.fake_waha import Delay, FakeWaha

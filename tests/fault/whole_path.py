@@ -29,7 +29,9 @@ import asyncpg
 import httpx2
 
 from commerce_agent.application.ports.shop_agent import ShopAgent
-from commerce_agent.application.services.conversation_service import ConversationService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
 from commerce_agent.bootstrap import Container, assemble, shop_agent
 from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
@@ -38,7 +40,7 @@ from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServer
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, breaker_config
-from llm_worker.infrastructure.persistence.setups import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
 from messenger.bootstrap import make_routes
 from shared.cache.memory import MemoryCache
 from shared.config.settings import (

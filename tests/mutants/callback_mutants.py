@@ -4,8 +4,8 @@ from tests.mutants.job_mutants import DESK, STATEMENTS
 from tests.mutants.mutant import Mutant
 
 AGENT = "services/commerce-agent/src/commerce_agent"
-SERVICE = f"{AGENT}/application/services/callback_service.py"
-DELIVERIES = f"{AGENT}/infrastructure/persistence/callbacks.py"
+SERVICE = f"{AGENT}/application/services/webhooks/callback_service.py"
+DELIVERIES = f"{AGENT}/infrastructure/persistence/webhooks/deliveries.py"
 SENDER = f"{AGENT}/infrastructure/webhooks/http_callbacks.py"
 TESTS = "tests/integration/gateway/jobs/test_callbacks.py"
 

@@ -8,7 +8,7 @@ WALL = "tests/integration/shared/persistence/test_row_level_security.py"
 UNIQUE = "tests/integration/shared/persistence/test_unique_walls.py"
 FILTERS = "tests/integration/commerce_agent/test_tenant_filters.py"
 RACES = "tests/integration/shared/test_inbox_races.py"
-SHORTCUT = "tests/integration/gateway/test_webhook_shortcut.py"
+SHORTCUT = "tests/integration/gateway/webhooks/test_webhook_fast_path.py"
 WEBHOOK = "services/gateway/src/gateway/interface/controllers/crm/webhook_controller.py"
 UNIQUE_VIOLATION = "DID NOT RAISE UniqueViolationError"
 
@@ -26,7 +26,7 @@ TENANCY = (
     Mutant(
         name="tenant-outlives-its-statement",
         breaks="the tenant of a job stays on the pooled connection",
-        file="shared/persistence/one_statement.py",
+        file="shared/persistence/driver/single_statement.py",
         old="CAST(:tenant AS text), true)",
         new="CAST(:tenant AS text), false)",
         tests=(
@@ -74,7 +74,7 @@ TENANCY = (
     Mutant(
         name="tenant-filter-dropped",
         breaks="a conversation is found by its id alone",
-        file=f"{PERSISTENCE}/conversation_repository.py",
+        file=f"{PERSISTENCE}/conversations/repository.py",
         old="_LOCK = select(conversations).where(*_MINE)",
         new='_LOCK = select(conversations).where(conversations.c.id == bindparam("conversation"))',
         tests=(f"{FILTERS}::test_nothing_of_another_tenant_is_found",),
@@ -83,7 +83,7 @@ TENANCY = (
     Mutant(
         name="tenant-filter-dropped-in-an-update",
         breaks="another tenant's messages are marked as answered",
-        file=f"{PERSISTENCE}/message_store.py",
+        file=f"{PERSISTENCE}/conversations/messages.py",
         old="messages.c.tenant_id == self._tenant_id,\n"
         "            messages.c.conversation_id == conversation_id,",
         new="messages.c.id.is_not(None),\n"
@@ -142,11 +142,11 @@ DOORS = (
     Mutant(
         name="shortcut-amid-a-request",
         breaks="a request is smuggled in the body of another",
-        file="services/gateway/src/gateway/interface/http/shortcut.py",
+        file="services/gateway/src/gateway/interface/fast_path/protocol.py",
         old="self._amid = True",
         new="self._amid = False",
         tests=(
-            "tests/unit/gateway/test_shortcut.py::test_the_body_of_an_answered_request_is_no_request",
+            "tests/unit/gateway/test_fast_path.py::test_the_body_of_an_answered_request_is_no_request",
         ),
         says="assert line.taken == []",
     ),
@@ -185,13 +185,13 @@ DOORS = (
     Mutant(
         name="store-looks-before-it-inserts",
         breaks="of two workers with the same message one fails",
-        file=f"{PERSISTENCE}/message_store.py",
+        file=f"{PERSISTENCE}/conversations/messages.py",
         old=".on_conflict_do_nothing(\n"
         '                index_elements=["tenant_id", "channel_id", "direction", "kind",'
         ' "native_id"]\n            )',
         new="",
         tests=(
-            "tests/integration/commerce_agent/conversation/test_store_races.py"
+            "tests/integration/commerce_agent/inbound/test_store_races.py"
             "::test_who_comes_second_hears_that_it_is_stored",
         ),
         says="assert set(outcomes) == {True, False}",
@@ -242,11 +242,11 @@ DOORS = (
     Mutant(
         name="draft-not-checked",
         breaks="the AI names a price that nobody supplied",
-        file="services/commerce-agent/src/commerce_agent/domain/services/outgoing_check.py",
+        file="services/commerce-agent/src/commerce_agent/domain/services/guardrails/reply_check.py",
         old="if not any((kind, claim.value) in known for kind in claim.kinds):",
         new="if False:",
         tests=(
-            "tests/unit/commerce_agent/domain/test_outgoing_check.py"
+            "tests/unit/commerce_agent/domain/guardrails/test_reply_check.py"
             "::test_a_sum_that_no_tool_made_is_refused",
         ),
         says='assert check_draft(draft, [Fact(AMOUNT, "25000")]) == [Problem(AMOUNT, "Rp50.000")]',

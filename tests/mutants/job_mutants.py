@@ -121,7 +121,7 @@ JOBS = (
     Mutant(
         name="budget-not-asked-in-conversations",
         breaks="a shop's customers are answered by models that it wants to pay no more today",
-        file="services/commerce-agent/src/commerce_agent/application/services/turn_limits.py",
+        file="services/commerce-agent/src/commerce_agent/application/services/turns/limits.py",
         old="if scene.is_over_budget:",
         new="if False:",
         tests=(
@@ -143,11 +143,11 @@ JOBS = (
     Mutant(
         name="shortcut-asks-for-no-scope",
         breaks="a key that may only read submits jobs",
-        file="services/gateway/src/gateway/interface/controllers/job_shortcut.py",
+        file="services/gateway/src/gateway/interface/fast_path/submit_job.py",
         old=" or not caller.may(Scope.JOBS_WRITE)",
         new="",
         tests=(
-            "tests/integration/gateway/jobs/test_job_shortcut.py"
+            "tests/integration/gateway/jobs/test_job_fast_path.py"
             "::test_who_may_not_submit_is_left_to_the_route",
         ),
         says="assert await client.answered(JOB, key | PLAIN) == refused",

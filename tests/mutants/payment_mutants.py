@@ -4,7 +4,7 @@ from tests.mutants.mutant import DID_NOT_RAISE, Mutant
 
 AGENT = "services/commerce-agent/src/commerce_agent"
 SERVICES = f"{AGENT}/application/services"
-STOCK = f"{AGENT}/infrastructure/persistence/stock.py"
+STOCK = f"{AGENT}/infrastructure/persistence/catalogue/stock.py"
 MIGRATION = "shared/persistence/migrations/versions/0009_payments.py"
 OUTCOMES = "tests/integration/commerce_agent/payments/test_payment_outcomes.py"
 CANCELLATION = "tests/integration/commerce_agent/payments/test_cancellation.py"
@@ -28,7 +28,7 @@ MONEY = (
     Mutant(
         name="webhook-believed",
         breaks="whoever can sign a webhook has paid",
-        file=f"{SERVICES}/payment_checks.py",
+        file=f"{SERVICES}/payments/status_sync.py",
         old="                answer = await find_status(gateway, payment)\n",
         new="""                from commerce_agent.application.ports import payment_gateway as port
 
@@ -46,7 +46,7 @@ MONEY = (
     Mutant(
         name="sandbox-accepted",
         breaks="play money pays a real order",
-        file=f"{SERVICES}/payment_outcomes.py",
+        file=f"{SERVICES}/payments/outcomes.py",
         old="if self.answer.is_production != self.payment.is_production:",
         new="if self.answer.reference is None:",
         tests=(f"{OUTCOMES}::test_play_money_does_not_pay_a_real_order",),
@@ -73,7 +73,7 @@ MONEY = (
     Mutant(
         name="hold-released-without-asking",
         breaks="the goods of somebody who is paying are sold to another",
-        file=f"{SERVICES}/hold_expiry.py",
+        file=f"{SERVICES}/orders/reservation_expiry.py",
         old="payment, wish = await open_payment(uow, order), order.called_off",
         new="payment, wish = None, order.called_off",
         tests=(f"{OUTCOMES}::test_before_goods_are_free_again_the_provider_ends_the_page",),
@@ -82,7 +82,7 @@ MONEY = (
     Mutant(
         name="order-cancelled-without-asking",
         breaks="the goods of somebody who has just paid are sold to another",
-        file=f"{SERVICES}/order_service.py",
+        file=f"{SERVICES}/orders/order_service.py",
         old="payment = await open_payment(uow, order)",
         new="payment = None",
         tests=(f"{CANCELLATION}::test_the_page_is_ended_before_the_goods_are_free",),
@@ -91,7 +91,7 @@ MONEY = (
     Mutant(
         name="overtaken-answer-counts",
         breaks="an old denial undoes the payment that came after it",
-        file=f"{SERVICES}/payment_checks.py",
+        file=f"{SERVICES}/payments/status_sync.py",
         old="return payment.status_at, payment.refund_key",
         new="return payment.created_at, payment.refund_key",
         tests=(f"{RACES}::test_an_answer_that_is_overtaken_undoes_nothing",),
@@ -109,7 +109,7 @@ MONEY = (
     Mutant(
         name="transaction-pays-twice",
         breaks="one DANA transaction pays two orders",
-        file=f"{SERVICES}/payment_checks.py",
+        file=f"{SERVICES}/payments/status_sync.py",
         old="if await _is_taken(uow, payment, answer):",
         new="if answer.reference is None:",
         tests=(f"{MIDTRANS}::test_of_two_payments_that_race_for_a_transaction_one_gets_it",),
@@ -118,7 +118,7 @@ MONEY = (
     Mutant(
         name="sandbox-for-everybody",
         breaks="a real customer pays with play money",
-        file=f"{SERVICES}/payment_account_service.py",
+        file=f"{SERVICES}/payments/payment_account_service.py",
         old="simulated_only=True,",
         new="simulated_only=False,",
         tests=(f"{SANDBOX}::test_a_real_customer_gets_no_link",),
@@ -160,7 +160,7 @@ MONEY = (
     Mutant(
         name="any-answer-is-a-yes",
         breaks="whatever a customer writes after the recap places the order",
-        file=f"{AGENT}/application/agent_tools/agreed.py",
+        file=f"{AGENT}/application/agent_tools/confirmation.py",
         old="return asked.question if is_yes else None",
         new="return asked.question if said else None",
         tests=(f"{SALE}::test_a_model_cannot_say_yes_for_the_customer",),

@@ -41,7 +41,7 @@ QUEUE = (
     Mutant(
         name="row-deleted-before-the-handlers-commit",
         breaks="the turn's row goes with the lease, not with the reply",
-        file="services/commerce-agent/src/commerce_agent/application/services/turn_reader.py",
+        file="services/commerce-agent/src/commerce_agent/application/services/turns/context_loader.py",
         old="await uow.commit()\n        return reading",
         new="uow.tx.finish_with_commit(self.claim)\n        await uow.commit()\n"
         "        return reading",

@@ -185,7 +185,7 @@ SENDING = (
     Mutant(
         name="echo-ends-a-running-call",
         breaks="the next bubble is called while this call still runs",
-        file="services/commerce-agent/src/commerce_agent/infrastructure/persistence/sends.py",
+        file="services/commerce-agent/src/commerce_agent/infrastructure/persistence/conversations/outbound_messages.py",
         old="claimed_at < platform_now() - CAST(:window AS interval)",
         new="CAST(:window AS interval) IS NOT NULL",
         tests=(f"{RULES}::test_echo_ends_nothing_while_its_call_is_running",),

@@ -5,13 +5,13 @@ from tests.mutants.queue_mutants import MIGRATION, RULES
 
 SERVICES = "services/commerce-agent/src/commerce_agent/application/services"
 PERSISTENCE = "services/commerce-agent/src/commerce_agent/infrastructure/persistence"
-TURNS = "tests/integration/commerce_agent/conversation/test_turns.py"
+TURNS = "tests/integration/commerce_agent/turns/test_turns.py"
 
 TURN = (
     Mutant(
         name="return-makes-no-work",
         breaks="what waits is not looked at when the conversation comes back to the AI",
-        file=f"{SERVICES}/returning.py",
+        file=f"{SERVICES}/conversations/return_to_ai.py",
         old="if await uow.messages.first_waiting_since(conversation.id) is not None:",
         new="if False:",
         tests=(f"{RULES}::test_return_makes_the_waiting_message_due_again",),
@@ -42,7 +42,7 @@ TURN = (
     Mutant(
         name="stopped-turn-ended",
         breaks="a takeover ends the turn, and its effects happen again in the next one",
-        file=f"{SERVICES}/turn_reader.py",
+        file=f"{SERVICES}/turns/context_loader.py",
         old="await self.close(uow, lease)\n            return None",
         new="await uow.turns.end_open(conversation.id, TurnOutcome.NOTHING_LEFT)\n"
         "            await self.close(uow, lease)\n"
@@ -64,7 +64,7 @@ TURN = (
     Mutant(
         name="draft-discarded-for-ever",
         breaks="a customer who goes on writing never gets an answer",
-        file=f"{SERVICES}/turn_reply.py",
+        file=f"{SERVICES}/turns/commit.py",
         old="inbound_seq=None if reading.last_draft else reading.inbound_seq,",
         new="inbound_seq=reading.inbound_seq,",
         tests=(f"{RULES}::test_disc_the_third_draft_answers_what_it_has_read",),
@@ -74,7 +74,7 @@ TURN = (
     Mutant(
         name="journal-not-fenced",
         breaks="a worker that lost the conversation goes on writing its journal",
-        file=f"{PERSISTENCE}/turn_store.py",
+        file=f"{PERSISTENCE}/turns/repository.py",
         old="AND lease_epoch = :epoch FOR NO KEY UPDATE",
         new="FOR NO KEY UPDATE",
         tests=(f"{TURNS}::test_every_write_of_a_stale_worker_raises_fenced",),
@@ -84,7 +84,7 @@ TURN = (
     Mutant(
         name="commit-not-fenced",
         breaks="a worker that lost the conversation commits its reply",
-        file=f"{PERSISTENCE}/conversation_repository.py",
+        file=f"{PERSISTENCE}/conversations/repository.py",
         old="    _RELEASE_LEASE.where(",
         new="    _ONE.values(lease_owner=None, lease_until=None).where(",
         tests=(f"{RULES}::test_nofence_the_commit_itself_asks_for_the_lease",),
@@ -147,7 +147,7 @@ TURN = (
     Mutant(
         name="lease-for-ever",
         breaks="the conversation of a worker that died is never taken again",
-        file=f"{PERSISTENCE}/conversation_repository.py",
+        file=f"{PERSISTENCE}/conversations/repository.py",
         old="or_(conversations.c.lease_until.is_(None), conversations.c.lease_until <= _NOW)",
         new="or_(conversations.c.lease_until.is_(None))",
         tests=(f"{RULES}::test_leaseforever_a_dead_workers_conversation_is_taken_by_the_next",),
@@ -157,7 +157,7 @@ TURN = (
     Mutant(
         name="lease-taken-from-its-holder",
         breaks="two workers answer one conversation at the same time",
-        file=f"{PERSISTENCE}/conversation_repository.py",
+        file=f"{PERSISTENCE}/conversations/repository.py",
         old="or_(conversations.c.lease_until.is_(None), conversations.c.lease_until <= _NOW)",
         new="or_(conversations.c.lease_epoch >= 0, conversations.c.lease_until <= _NOW)",
         tests=(f"{TURNS}::test_one_turn_at_a_time_a_taken_lease_postpones",),
@@ -166,7 +166,7 @@ TURN = (
     Mutant(
         name="owner-not-asked-at-the-commit",
         breaks="a reply is committed although staff have taken over",
-        file=f"{PERSISTENCE}/conversation_repository.py",
+        file=f"{PERSISTENCE}/conversations/repository.py",
         old='conversations.c.owner == bindparam("ai"),\n'
         '        conversations.c.owner_epoch == bindparam("as_owner"),\n',
         new='conversations.c.owner >= func.left(bindparam("ai"), 0),\n'

@@ -5,10 +5,14 @@ from dataclasses import dataclass
 
 from openpyxl import Workbook
 
-from commerce_agent.application.imports.options import ImportOptions, ListKind, ParseRequest
-from commerce_agent.application.imports.pipeline import parse_tables
-from commerce_agent.application.imports.report import FileReport, Warnings
 from commerce_agent.application.ports.sheets import SheetRow
+from commerce_agent.application.services.imports.options import (
+    ImportOptions,
+    ListKind,
+    ParseRequest,
+)
+from commerce_agent.application.services.imports.pipeline import parse_tables
+from commerce_agent.application.services.imports.report import FileReport, Warnings
 from commerce_agent.infrastructure.imports.formats import read_tables
 
 SHOPIFY_EXPORT = """\

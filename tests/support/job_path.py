@@ -33,7 +33,7 @@ from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.infrastructure.cache.job_news import CachedJobNews
+from llm_worker.infrastructure.cache.job_notifier import CachedJobNews
 from llm_worker.infrastructure.cache.text_deltas import text_deltas
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry, Monotonic
 from llm_worker.infrastructure.llm.langgraph_runner import LangGraphRunner
@@ -41,7 +41,7 @@ from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, breaker_config
 from llm_worker.infrastructure.persistence.jobs import SqlJobDesk
 from llm_worker.infrastructure.persistence.llm_config_repository import SqlLLMConfigRepository
-from llm_worker.infrastructure.persistence.setups import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
 from llm_worker.interface.handlers.message_handler import MessageHandler, RunningJobs
 from shared.cache.memory import MemoryCache
 from shared.config.settings import LlmSettings, PlatformSettings, QueueSettings, SecuritySettings

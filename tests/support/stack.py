@@ -29,9 +29,9 @@ from pydantic import SecretStr
 from ai_platform.audit.rules import Bounds
 from commerce_agent.domain.value_objects.role import Role, Sight
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.application.passwords import Passwords
-from gateway.application.services.api_key_service import ApiKeyService
-from gateway.application.services.staff_service import StaffService
+from gateway.application.services.auth.api_keys import ApiKeyService
+from gateway.application.services.auth.passwords import Passwords
+from gateway.application.services.auth.staff import StaffService
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.staff import SqlAccounts
 from shared.kernel.ids import TenantId, new_id

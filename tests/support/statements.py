@@ -19,10 +19,10 @@ from unittest.mock import patch
 
 from sqlalchemy import event
 
-from shared.messaging.lane import Lane
-from shared.persistence.begun import BeginningConnection
+from shared.messaging.queue_connection import Lane
 from shared.persistence.database import Database
-from shared.persistence.prepared import Prepared
+from shared.persistence.driver.connection import BeginningConnection
+from shared.persistence.driver.prepared import Prepared
 
 
 class Statements:

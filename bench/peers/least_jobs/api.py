@@ -11,7 +11,7 @@ from fastapi import FastAPI, Request
 from pydantic import BaseModel, Field
 
 from bench.peers.least_jobs import connect
-from shared.kernel.gathered import Gathered
+from shared.kernel.batcher import Gathered
 from shared.kernel.ids import new_id
 
 _SUBMIT = """

@@ -13,7 +13,7 @@ from bench.peers.bare_model import our_config
 from bench.peers.least_jobs import connect
 from llm_worker.bootstrap import open_models
 from shared.config.settings import LlmSettings
-from shared.kernel.gathered import Gathered
+from shared.kernel.batcher import Gathered
 from shared.observability.process import run_tuned
 
 _TAKE = """

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
-from gateway.application.services.authentication import Authentication
+from gateway.application.services.auth.bearer import Authentication
 from gateway.domain.entities.api_key import Scope
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from shared.persistence.database import Database

@@ -11,9 +11,9 @@ from ai_platform.demo.shop import kopi_braga
 from ai_platform.embedded import credentials
 from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.data_dir import DataDir
-from gateway.application.passwords import Passwords
-from gateway.application.services.authentication import Authentication
-from gateway.application.services.staff_login import StaffLogin
+from gateway.application.services.auth.bearer import Authentication
+from gateway.application.services.auth.login import StaffLogin
+from gateway.application.services.auth.passwords import Passwords
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import WrongLogin
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore

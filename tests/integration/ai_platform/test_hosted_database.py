@@ -13,12 +13,12 @@ from ai_platform.audit.report import look
 from ai_platform.doctor.services import check_database, check_schema
 from shared.config.settings import DatabaseSettings
 from shared.inbox import InboxEvent, InboxWriter
-from shared.messaging.lane import Lane
+from shared.messaging.queue_connection import Lane
 from shared.messaging.waker import open_waker
 from shared.persistence.connect import UnusableDatabaseUrl, connect
 from shared.persistence.database import DatabaseUnavailable, open_database
+from shared.persistence.driver.prepared import Prepared
 from shared.persistence.migrate import known_revisions, migrate
-from shared.persistence.prepared import Prepared
 from shared.persistence.roles import OWNER, RUNTIME
 from tests.support.hosted_postgres import PGBOUNCER, hosted_postgres, pgbouncer, write_certificate
 from tests.support.postgres import installed_bin_dir

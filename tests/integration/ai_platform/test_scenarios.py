@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
+from ai_platform.scenarios.environment import Stage, open_stage
 from ai_platform.scenarios.run import Result, run_scenario
 from ai_platform.scenarios.scenario import Filed, Scenario, read_folder
-from ai_platform.scenarios.stage import Stage, open_stage
 from tests.support.postgres import PostgresForTests
 
 FOLDER = Path(__file__).parents[2] / "scenarios"

@@ -6,7 +6,7 @@ import json
 import pytest
 from pydantic import SecretStr
 
-from gateway.application.services.authentication import Authentication
+from gateway.application.services.auth.bearer import Authentication
 from gateway.domain.entities.api_key import Scope
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from shared.security.crypto import new_secret_key

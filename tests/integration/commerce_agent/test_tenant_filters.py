@@ -30,9 +30,9 @@ from commerce_agent.domain.value_objects.ids import (
     ReplyId,
     TurnId,
 )
-from commerce_agent.infrastructure.persistence.callbacks import SqlCallbackDesk
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.persistence.webhook_delivery_queries import SqlWebhookDeliveries
+from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlCallbackDesk
+from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
 from messenger.domain import Outgoing, SendState
 from messenger.infrastructure.sends import SqlSends
 from shared.kernel.ids import InboxId, SendId, TenantId, new_id

@@ -8,7 +8,7 @@ from uuid import uuid4
 
 import pytest
 
-from llm_worker.application.ports.setups import Setup
+from llm_worker.application.ports.llm_settings import Setup
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.repositories.agent_config_repository import AgentConfigNotFound
 from llm_worker.domain.repositories.published import (

@@ -13,7 +13,7 @@ from pydantic import SecretStr
 from sqlalchemy.exc import DBAPIError
 from structlog.testing import capture_logs
 
-from llm_worker.application.ports.setups import Setup
+from llm_worker.application.ports.llm_settings import Setup
 from llm_worker.domain.entities.llm_config import InvalidLLMConfig, KeyNotAllowed, LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import (
     LLMConfigChanged,

@@ -22,12 +22,12 @@ from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFou
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.infrastructure.llm.answers import read_answer
 from llm_worker.infrastructure.llm.circuit_breaker import (
     CircuitBreakerRegistry,
     CircuitOpenError,
     CircuitState,
 )
+from llm_worker.infrastructure.llm.completions import read_answer
 from llm_worker.infrastructure.llm.errors import (
     ContextTooLong,
     ModelKeyInvalid,

@@ -6,7 +6,7 @@ import pytest
 from langchain_core.messages import HumanMessage
 
 from llm_worker.infrastructure.llm import errors
-from llm_worker.infrastructure.llm.answers import Answer, read_answer
+from llm_worker.infrastructure.llm.completions import Answer, read_answer
 from llm_worker.infrastructure.llm.errors import as_platform_error
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from tests.integration.llm_worker.conftest import SEARCH, STOCK, Provider

@@ -12,7 +12,7 @@ from langchain_core.messages import AIMessage, HumanMessage, SystemMessage, Tool
 from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.llm import errors
-from llm_worker.infrastructure.llm.answers import read_answer
+from llm_worker.infrastructure.llm.completions import read_answer
 from llm_worker.infrastructure.llm.errors import as_platform_error
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.prepared import ToolSet

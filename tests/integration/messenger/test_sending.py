@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from commerce_agent.application.services.chat_files import keep_file
+from commerce_agent.application.services.inbound.attachments import keep_file
 from shared.kernel.ids import new_id
 from shared.media.folder import MediaFolder
 from tests.integration.messenger.conftest import Desk

@@ -5,8 +5,8 @@ import pytest
 from PIL import Image
 
 from ai_platform.demo.colours import mix
+from ai_platform.demo.images import SIDE, draw, draw_missing
 from ai_platform.demo.motifs import MOTIFS
-from ai_platform.demo.pictures import SIDE, draw, draw_missing
 from ai_platform.demo.shop import Picture, kopi_braga
 from commerce_agent.domain.value_objects.phone import parse_phone
 

@@ -8,7 +8,7 @@ import pytest
 from pydantic import SecretStr
 
 from gateway.application.ports.api_keys import NewKey, StoredKey
-from gateway.application.services.authentication import Authentication, TenantSuspended
+from gateway.application.services.auth.bearer import Authentication, TenantSuspended
 from gateway.domain.entities.api_key import Scope
 from shared.kernel.errors import Unauthorized
 from shared.kernel.ids import TenantId

@@ -5,8 +5,8 @@ import asyncio
 import pytest
 
 from gateway.application.dto.job_dto import JobDTO
-from gateway.application.services.job_names import JobNames, UnknownModel, UnknownTemplate
-from llm_worker.application.ports.setups import SetupNames
+from gateway.application.services.jobs.name_check import JobNames, UnknownModel, UnknownTemplate
+from llm_worker.application.ports.llm_settings import SetupNames
 from shared.kernel.ids import TenantId, new_id
 
 SHOP = TenantId(new_id())

@@ -6,7 +6,7 @@ from uuid import UUID
 import pytest
 
 from gateway.application.ports.webhook_endpoints import Endpoint
-from gateway.application.services.webhook_access import (
+from gateway.application.services.webhooks.whatsapp_signature import (
     BadSignature,
     UnknownEndpoint,
     WebhookAccess,

@@ -11,9 +11,9 @@ import pytest
 from starlette.types import Message
 
 from gateway.application.ports.webhook_endpoints import Endpoint
-from gateway.application.services.webhook_access import WebhookAccess
+from gateway.application.services.webhooks.whatsapp_signature import WebhookAccess
 from gateway.interface.controllers.crm.webhook_controller import WhatsAppWebhook
-from gateway.interface.http.webhook_door import MAX_IN_FLIGHT, Room, TooBusy
+from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT, Room, TooBusy
 from shared.inbox import InboxEvent
 from shared.kernel.ids import ChannelId, TenantId
 from shared.security.signatures import hmac_sha512

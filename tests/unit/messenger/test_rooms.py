@@ -2,7 +2,7 @@
 
 import pytest
 
-from messenger.application.rooms import Rooms
+from messenger.application.bulkhead import Rooms
 from shared.kernel.ids import ChannelId, new_id
 from shared.messaging.port import Postpone
 

@@ -16,8 +16,8 @@ from ai_platform.backup.media import list_files
 from ai_platform.backup.progress import Progress
 from ai_platform.embedded.data_dir import DEFAULT_KEEP_BACKUPS, DataDir
 from ai_platform.errors import CommandFailed
-from shared.persistence.begun import DRIVER_ERRORS
 from shared.persistence.connect import connect
+from shared.persistence.driver.connection import DRIVER_ERRORS
 from shared.persistence.migrate import known_revisions
 
 DAILY: Final = "daily"

@@ -10,8 +10,8 @@ from ai_platform.backup.create import Source
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.environment import DATABASE
-from ai_platform.embedded.parts import DatabasePart
 from ai_platform.embedded.postgres import EmbeddedPostgres
+from ai_platform.embedded.processes import DatabasePart
 from ai_platform.errors import CommandFailed
 from ai_platform.targets import data_dir_at, serves_this_installation
 from shared.persistence.roles import OWNER

@@ -9,9 +9,9 @@ from typing import Final
 
 import asyncpg
 
-from commerce_agent.application.services.order_tasks import FOLLOW_UP_TASK, NOTICE_TASK
-from commerce_agent.application.services.payment_tasks import CHECK_TASK
-from commerce_agent.application.services.turn_tasks import TURN_TASK
+from commerce_agent.application.tasks.orders import FOLLOW_UP_TASK, NOTICE_TASK
+from commerce_agent.application.tasks.payments import CHECK_TASK
+from commerce_agent.application.tasks.turns import TURN_TASK
 from shared.jobs import CALLBACK, NEWS
 from shared.messaging.port import Queue
 

@@ -12,8 +12,8 @@ from rich.progress import TimeRemainingColumn as TimeLeft
 from rich.table import Table
 from rich.text import Text
 
-from commerce_agent.application.imports.report import FileWarning, NotRead
-from commerce_agent.application.services.sheet_import import ImportReport
+from commerce_agent.application.services.imports.report import FileWarning, NotRead
+from commerce_agent.application.services.imports.runner import ImportReport
 
 _SHOWN: Final = 20
 """Faults that are printed; the file itself says the rest."""

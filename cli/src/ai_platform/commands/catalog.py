@@ -12,9 +12,9 @@ from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
 
 if TYPE_CHECKING:
-    from commerce_agent.application.services.catalogue_sheets import CatalogueSheets
-    from commerce_agent.application.services.customer_sheets import CustomerSheets
-    from commerce_agent.application.services.sheet_import import ImportReport
+    from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+    from commerce_agent.application.services.imports.customer_service import CustomerSheets
+    from commerce_agent.application.services.imports.runner import ImportReport
     from shared.kernel.ids import TenantId
     from shared.persistence.database import Database
 
@@ -73,8 +73,8 @@ def import_file(
     from rich.console import Console
 
     from ai_platform.catalog.display import ImportProgress, print_report, report_as_json
-    from commerce_agent.application.imports.options import ImportOptions, parse_mapping
-    from commerce_agent.domain.imports.number_format import NumberFormat
+    from commerce_agent.application.services.imports.options import ImportOptions, parse_mapping
+    from commerce_agent.domain.services.imports.number_format import NumberFormat
 
     async def work() -> "ImportReport":
         options = ImportOptions(
@@ -140,11 +140,11 @@ async def _shop(
     from functools import partial
 
     from ai_platform.targets import find_target
-    from commerce_agent.application.services.catalogue_sheets import CatalogueSheets
-    from commerce_agent.application.services.customer_sheets import CustomerSheets
-    from commerce_agent.application.services.sheet_import import SheetImport
-    from commerce_agent.infrastructure.persistence.customer_queries import SqlCustomerQueries
-    from commerce_agent.infrastructure.persistence.product_queries import SqlProductQueries
+    from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+    from commerce_agent.application.services.imports.customer_service import CustomerSheets
+    from commerce_agent.application.services.imports.runner import SheetImport
+    from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
+    from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
     from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
     from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
     from shared.kernel.clock import utc_now
@@ -161,7 +161,7 @@ async def _shop(
 
 
 async def _tenant(database: "Database", named: str | None) -> "TenantId":
-    from commerce_agent.infrastructure.persistence.tenant_queries import SqlTenantQueries
+    from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 
     tenants = SqlTenantQueries(database)
     if named is not None:

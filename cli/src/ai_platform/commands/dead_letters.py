@@ -97,7 +97,7 @@ async def _redrive(
     path: Path | None, ids: Sequence[UUID], queue: str | None, kind: str | None
 ) -> int:
     from ai_platform.targets import find_target
-    from gateway.infrastructure.persistence.job_work import BEGUN_ANEW
+    from gateway.infrastructure.persistence.job_unit_of_work import BEGUN_ANEW
     from shared.messaging.dead_letters import AlreadyRedriven, find_dead_letter
     from shared.messaging.dead_letters import redrive as put_back
 

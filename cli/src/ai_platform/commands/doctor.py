@@ -26,7 +26,7 @@ async def _examine(path: Path | None, host: str, port: int) -> bool:
     from rich.console import Console
     from rich.markup import escape
 
-    from ai_platform.doctor.examination import examine
+    from ai_platform.doctor.checks import examine
     from ai_platform.doctor.report import State
     from ai_platform.targets import data_dir_at
 

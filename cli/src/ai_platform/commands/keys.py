@@ -13,7 +13,7 @@ from ai_platform.errors import CommandFailed
 
 if TYPE_CHECKING:
     from gateway.application.ports.api_keys import KeyRow
-    from gateway.application.services.api_key_service import ApiKeyService
+    from gateway.application.services.auth.api_keys import ApiKeyService
     from shared.kernel.ids import TenantId
 
 TenantFilter = Annotated[str | None, typer.Option(help="Only keys of this tenant (slug or id).")]
@@ -115,8 +115,8 @@ async def _open(
 ) -> "AsyncIterator[tuple[ApiKeyService, dict[TenantId | None, str | None]]]":
     """Yield the service and the selected tenants' slugs by id; ``None`` stands for operators."""
     from ai_platform.targets import find_target
-    from commerce_agent.infrastructure.persistence.tenant_queries import SqlTenantQueries
-    from gateway.application.services.api_key_service import ApiKeyService
+    from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
+    from gateway.application.services.auth.api_keys import ApiKeyService
     from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 
     if platform and tenant is not None:

@@ -12,7 +12,7 @@ import typer
 from ai_platform.commands.arguments import DataDirOption, run
 
 if TYPE_CHECKING:
-    from gateway.application.services.staff_service import StaffService
+    from gateway.application.services.auth.staff import StaffService
     from shared.kernel.ids import TenantId
     from shared.persistence.database import Database
 
@@ -106,7 +106,7 @@ async def _staff(
     tenant: str, data_dir: Path | None
 ) -> "AsyncIterator[tuple[StaffService, TenantId]]":
     from ai_platform.targets import find_target
-    from commerce_agent.infrastructure.persistence.tenant_queries import SqlTenantQueries
+    from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 
     async with find_target(data_dir).open() as database:
         tenant_id = (await SqlTenantQueries(database).named(tenant)).id
@@ -115,8 +115,8 @@ async def _staff(
 
 def _service(database: "Database") -> "StaffService":
     from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-    from gateway.application.passwords import Passwords
-    from gateway.application.services.staff_service import StaffService
+    from gateway.application.services.auth.passwords import Passwords
+    from gateway.application.services.auth.staff import StaffService
     from gateway.infrastructure.persistence.staff import SqlAccounts
 
     return StaffService(partial(SqlUnitOfWork, database), SqlAccounts(database), Passwords())

@@ -10,27 +10,29 @@ from pathlib import Path
 
 from pydantic import SecretStr
 
-from ai_platform.demo.pictures import draw_missing, file_name
+from ai_platform.demo.images import draw_missing, file_name
 from ai_platform.demo.shop import DemoProduct, DemoShop
 from ai_platform.embedded.credentials import DemoCredentials
 from commerce_agent.application.ports.catalogue_search import SearchSynonyms
 from commerce_agent.application.queries.tenant_queries import TenantQueries
-from commerce_agent.application.services.channel_service import ChannelService
-from commerce_agent.application.services.payment_account_service import PaymentAccountService
-from commerce_agent.application.services.product_service import ProductService
-from commerce_agent.application.services.tenant_service import TenantService
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
+)
+from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.domain.entities.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound
 from commerce_agent.domain.value_objects.role import Role
-from commerce_agent.infrastructure.persistence.search_synonyms import SqlSearchSynonyms
-from commerce_agent.infrastructure.persistence.tenant_queries import SqlTenantQueries
-from commerce_agent.infrastructure.persistence.tenant_repository import SqlTenantRegistry
+from commerce_agent.infrastructure.persistence.catalogue.synonyms import SqlSearchSynonyms
+from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
+from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.application.passwords import Passwords
 from gateway.application.ports.simulated_phone import SimulatedPhones
-from gateway.application.services.api_key_service import ApiKeyService
-from gateway.application.services.staff_service import StaffService
+from gateway.application.services.auth.api_keys import ApiKeyService
+from gateway.application.services.auth.passwords import Passwords
+from gateway.application.services.auth.staff import StaffService
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
 from gateway.infrastructure.persistence.staff import SqlAccounts

@@ -54,8 +54,8 @@ async def close_demo_login(data_dir: DataDir, database: Database) -> bool:
         return False
     # most starts do without the time that these imports take
     from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-    from gateway.application.passwords import Passwords
-    from gateway.application.services.staff_service import StaffService
+    from gateway.application.services.auth.passwords import Passwords
+    from gateway.application.services.auth.staff import StaffService
     from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
     from gateway.infrastructure.persistence.staff import SqlAccounts
 

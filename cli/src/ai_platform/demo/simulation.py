@@ -11,9 +11,9 @@ from rich.console import Console
 from rich.live import Live
 
 from ai_platform.chat.client import SimulatorClient
-from ai_platform.demo.passers_by import PasserBy, Street, a_wish
 from ai_platform.demo.shop import kopi_braga
-from ai_platform.demo.street_view import summary, view
+from ai_platform.demo.simulated_customers import PasserBy, Street, a_wish
+from ai_platform.demo.simulation_view import summary, view
 
 _FRAMES: Final = 4
 """A second."""

@@ -27,9 +27,9 @@ from ai_platform.embedded.data_dir import RunningServer, runtime_dir
 from ai_platform.embedded.environment import Addresses, has_simulator, service_environment
 from ai_platform.embedded.log_tail import LogTail, readable
 from ai_platform.embedded.options import UpOptions
-from ai_platform.embedded.parts import CachePart, DatabasePart, ServicePart
 from ai_platform.embedded.postgres import EmbeddedPostgres
 from ai_platform.embedded.prepare import create_empty_database
+from ai_platform.embedded.processes import CachePart, DatabasePart, ServicePart
 from ai_platform.embedded.restarts import Part, keep_running
 from ai_platform.embedded.screen import Screen
 from ai_platform.embedded.valkey import EmbeddedValkey

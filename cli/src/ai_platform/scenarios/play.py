@@ -6,14 +6,14 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Final
 
+from ai_platform.scenarios.environment import Stage
 from ai_platform.scenarios.scenario import Bubble, Pays, Pin, Scenario, Step
 from ai_platform.scenarios.staff import NothingThere, Staff
-from ai_platform.scenarios.stage import Stage
 from ai_platform.scenarios.texts import missing, present
 from commerce_agent.application.ports.sandbox_payments import SandboxPaymentEnded
-from commerce_agent.application.services.sandbox_page import SandboxAction
+from commerce_agent.application.services.payments.sandbox_page import SandboxAction
 from gateway.application.ports.simulated_phone import SimulatedShop
-from gateway.application.services.simulator_service import Location, Text
+from gateway.application.services.whatsapp.simulator import Location, Text
 from shared.inbox import InboxEvent
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ChannelId

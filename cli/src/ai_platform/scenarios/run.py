@@ -14,12 +14,12 @@ from pydantic import SecretStr
 from ai_platform.embedded.environment import DATABASE
 from ai_platform.embedded.postgres import EmbeddedPostgres
 from ai_platform.embedded.prepare import prepare_database
-from ai_platform.scenarios.ending import Found, differences
-from ai_platform.scenarios.laid_out import ShopKeeper
+from ai_platform.scenarios.environment import Stage, open_stage
+from ai_platform.scenarios.expectations import Found, differences
 from ai_platform.scenarios.play import Line, Play
 from ai_platform.scenarios.scenario import Filed
+from ai_platform.scenarios.shop_builder import ShopKeeper
 from ai_platform.scenarios.shops import shop_of
-from ai_platform.scenarios.stage import Stage, open_stage
 from ai_platform.scenarios.texts import missing, present
 from shared.config.settings import DatabaseSettings
 from shared.persistence.roles import OWNER, RUNTIME

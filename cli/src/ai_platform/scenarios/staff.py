@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from typing import Final
 from uuid import UUID
 
-from ai_platform.scenarios.stage import Stage
-from commerce_agent.application.services.product_service import ProductService
+from ai_platform.scenarios.environment import Stage
+from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
 from shared.kernel.ids import ConversationId, TenantId
 from shared.kernel.money import Money

@@ -19,52 +19,56 @@ from commerce_agent.application.ports.channel_files import ChannelFiles
 from commerce_agent.application.ports.channel_server import ChannelServers
 from commerce_agent.application.ports.payment_accounts import PaymentGateways
 from commerce_agent.application.ports.shop_agent import ShopAgent
-from commerce_agent.application.services.callback_service import CallbackService, Lines
-from commerce_agent.application.services.chat_files import FileIntake
 from commerce_agent.application.services.chatbot_orchestrator import (
     AgentRunner,
     ChatbotOrchestrator,
 )
-from commerce_agent.application.services.conversation_service import ConversationService
-from commerce_agent.application.services.customer_service import CustomerService
-from commerce_agent.application.services.gap_repair import GapRepairService
-from commerce_agent.application.services.hold_expiry import HoldExpiry
-from commerce_agent.application.services.inbox_service import InboxService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.conversations.inbox_service import InboxService
+from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.inbound.attachments import FileIntake
+from commerce_agent.application.services.inbound.customer_messages import MessageIntake
+from commerce_agent.application.services.inbound.history_backfill import GapRepairService
+from commerce_agent.application.services.inbound.message_changes import MessageChanges
+from commerce_agent.application.services.inbound.outgoing_echoes import OwnMessages
 from commerce_agent.application.services.label_service import LabelService
-from commerce_agent.application.services.lease_keeper import LeaseKeeper
-from commerce_agent.application.services.message_changes import MessageChanges
-from commerce_agent.application.services.message_intake import MessageIntake
-from commerce_agent.application.services.order_follow_up import OrderFollowUp
-from commerce_agent.application.services.order_notices import OrderNotices
-from commerce_agent.application.services.order_service import OrderService
-from commerce_agent.application.services.own_messages import OwnMessages
-from commerce_agent.application.services.payment_checks import PaymentChecks
-from commerce_agent.application.services.payment_news import PaymentNews
-from commerce_agent.application.services.payment_service import PaymentService
-from commerce_agent.application.services.reconciliation_service import ReconciliationService
-from commerce_agent.application.services.ticket_service import TicketService
-from commerce_agent.application.services.turn_limits import TurnLimits
-from commerce_agent.application.services.turn_service import TurnService
+from commerce_agent.application.services.notifications.orders import OrderNotices
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.orders.reservation_expiry import HoldExpiry
+from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.payments.reconciliation_service import (
+    ReconciliationService,
+)
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.payments.webhooks import PaymentNews
+from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.application.services.turns.lease import LeaseKeeper
+from commerce_agent.application.services.turns.limits import TurnLimits
+from commerce_agent.application.services.turns.turn_service import TurnService
+from commerce_agent.application.services.webhooks.callback_service import CallbackService, Lines
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.turn_rules import BufferRule
 from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
 from commerce_agent.infrastructure.cache.conversation_cache import ConversationCache
 from commerce_agent.infrastructure.maps.short_links import HttpMapLinks
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
-from commerce_agent.infrastructure.persistence.callbacks import SqlCallbackDesk
-from commerce_agent.infrastructure.persistence.catalogue_search import SqlCatalogueSearch
-from commerce_agent.infrastructure.persistence.chat_places import SqlPlaces
-from commerce_agent.infrastructure.persistence.order_queries import SqlOrderQueries
-from commerce_agent.infrastructure.persistence.product_queries import SqlProductQueries
-from commerce_agent.infrastructure.persistence.restore_gap import SqlRestoreGap
+from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
+from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
+from commerce_agent.infrastructure.persistence.channels.restore_gap import SqlRestoreGap
+from commerce_agent.infrastructure.persistence.conversations.locations import SqlPlaces
+from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.persistence.webhook_endpoints import SqlEventNews
+from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlCallbackDesk
+from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlEventNews
 from commerce_agent.infrastructure.waha.channel_files import StoredChannelFiles
 from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
 from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
 from commerce_agent.interface.handlers.routes import task_routes
-from llm_worker.application.ports.setups import Setups
+from llm_worker.application.ports.llm_settings import Setups
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.config.settings import PlatformSettings
@@ -228,8 +232,8 @@ async def _open_agent(
 ) -> AsyncIterator[ShopAgent]:
     from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
     from llm_worker.bootstrap import open_models
-    from llm_worker.infrastructure.cache.breaker_board import BreakerBoard
-    from llm_worker.infrastructure.persistence.setups import SqlSetups
+    from llm_worker.infrastructure.cache.breaker_status import BreakerBoard
+    from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
 
     async with AsyncExitStack() as opened:
         models = await opened.enter_async_context(

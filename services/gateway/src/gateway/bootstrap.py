@@ -11,43 +11,47 @@ from functools import lru_cache, partial
 from pydantic import SecretStr
 from sqlalchemy import text
 
-from commerce_agent.application.ports.announcements import Announcements
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
+from commerce_agent.application.ports.change_notifier import Announcements
 from commerce_agent.application.ports.webhook_endpoints import WebhookEndpoints
 from commerce_agent.application.ports.webhook_secrets import WebhookSecrets
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.queries.desk_queries import DeskQueries
+from commerce_agent.application.queries.helpdesk_queries import DeskQueries
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.ticket_queries import TicketQueries
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveries
-from commerce_agent.application.services.catalogue_sheets import CatalogueSheets
-from commerce_agent.application.services.channel_service import ChannelService
-from commerce_agent.application.services.conversation_service import ConversationService
-from commerce_agent.application.services.customer_service import CustomerService
-from commerce_agent.application.services.customer_sheets import CustomerSheets
-from commerce_agent.application.services.inbox_service import InboxService
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.conversations.inbox_service import InboxService
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+from commerce_agent.application.services.imports.customer_service import CustomerSheets
+from commerce_agent.application.services.imports.runner import SheetImport
 from commerce_agent.application.services.label_service import LabelService
-from commerce_agent.application.services.notice_templates import NoticeTemplateService
-from commerce_agent.application.services.order_service import OrderService
-from commerce_agent.application.services.payment_account_probe import PaymentAccountProbe
-from commerce_agent.application.services.payment_account_service import PaymentAccountService
-from commerce_agent.application.services.payment_checks import PaymentChecks
-from commerce_agent.application.services.payment_service import PaymentService
-from commerce_agent.application.services.product_service import ProductService
+from commerce_agent.application.services.notifications.templates import NoticeTemplateService
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
+)
+from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.payments.sandbox_page import SandboxPage
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
-from commerce_agent.application.services.sandbox_page import SandboxPage
-from commerce_agent.application.services.sheet_import import SheetImport
-from commerce_agent.application.services.tenant_service import TenantService
-from commerce_agent.application.services.ticket_boards import (
+from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
     TicketTemplateService,
 )
-from commerce_agent.application.services.ticket_service import TicketService
+from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.domain.value_objects.role import Viewer
@@ -55,59 +59,59 @@ from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from commerce_agent.infrastructure.payment.payment_gateways import StoredPaymentGateways
 from commerce_agent.infrastructure.payment.sandbox_client import notification
-from commerce_agent.infrastructure.persistence.catalogue_search import SqlCatalogueSearch
-from commerce_agent.infrastructure.persistence.channel_queries import SqlChannelQueries
-from commerce_agent.infrastructure.persistence.conversation_queries import SqlConversationQueries
-from commerce_agent.infrastructure.persistence.customer_queries import SqlCustomerQueries
-from commerce_agent.infrastructure.persistence.desk_queries import SqlDeskQueries
-from commerce_agent.infrastructure.persistence.order_queries import SqlOrderQueries
-from commerce_agent.infrastructure.persistence.payment_queries import SqlPaymentQueries
-from commerce_agent.infrastructure.persistence.product_queries import SqlProductQueries
-from commerce_agent.infrastructure.persistence.seen import Seen
-from commerce_agent.infrastructure.persistence.tenant_queries import SqlTenantQueries
-from commerce_agent.infrastructure.persistence.tenant_repository import SqlTenantRegistry
-from commerce_agent.infrastructure.persistence.ticket_queries import SqlTicketQueries
+from commerce_agent.infrastructure.persistence.base.visibility import Seen
+from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
+from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
+from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
+from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
+from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlDeskQueries
+from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
+from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
+from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.persistence.webhook_delivery_queries import SqlWebhookDeliveries
-from commerce_agent.infrastructure.persistence.webhook_endpoints import SqlWebhookEndpoints
-from commerce_agent.infrastructure.persistence.webhook_secrets import SqlWebhookSecrets
+from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlWebhookEndpoints
+from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
+from commerce_agent.infrastructure.persistence.webhooks.secrets import SqlWebhookSecrets
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
-from gateway.application.addresses import PublicAddresses
-from gateway.application.passwords import Passwords
 from gateway.application.ports.idempotency import IdempotencyStore
 from gateway.application.ports.llm_work import OpenLLMWork
-from gateway.application.services.agent_configs import AgentConfigs
-from gateway.application.services.authentication import Authentication
-from gateway.application.services.chat_files import FilesOfMessages
+from gateway.application.public_urls import PublicAddresses
+from gateway.application.services.auth.bearer import Authentication
+from gateway.application.services.auth.login import StaffLogin
+from gateway.application.services.auth.passwords import Passwords
+from gateway.application.services.auth.staff import StaffService
+from gateway.application.services.conversations.attachments import FilesOfMessages
+from gateway.application.services.conversations.live_stream import LiveStream
+from gateway.application.services.conversations.presence import Presence
+from gateway.application.services.conversations.reply_trace import Explanations
 from gateway.application.services.dead_letter_service import DeadLetterService
-from gateway.application.services.default_channel import DefaultChannel
-from gateway.application.services.default_payment_account import DefaultPaymentAccount
-from gateway.application.services.explanations import Explanations
-from gateway.application.services.job_looks import JobLooks
-from gateway.application.services.job_names import JobNames
+from gateway.application.services.defaults.channel import DefaultChannel
+from gateway.application.services.defaults.payment_account import DefaultPaymentAccount
 from gateway.application.services.job_service import OpenJobWork
-from gateway.application.services.job_submissions import JobSubmissions
-from gateway.application.services.job_watch import AWAITED, JobWatch
-from gateway.application.services.live_stream import LiveStream
-from gateway.application.services.llm_configs import LLMConfigs
-from gateway.application.services.payment_webhook_access import PaymentWebhookAccess
-from gateway.application.services.presence import Presence
-from gateway.application.services.product_pictures import ProductPictures
-from gateway.application.services.prompt_templates import PromptTemplates
+from gateway.application.services.jobs.name_check import JobNames
+from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.jobs.submission import JobSubmissions
+from gateway.application.services.jobs.watcher import AWAITED, JobWatch
+from gateway.application.services.llm.agents import AgentConfigs
+from gateway.application.services.llm.configs import LLMConfigs
+from gateway.application.services.llm.templates import PromptTemplates
+from gateway.application.services.product_images import ProductPictures
 from gateway.application.services.readiness import ReadinessService
-from gateway.application.services.simulator_service import SimulatorService
-from gateway.application.services.staff_login import StaffLogin
-from gateway.application.services.staff_service import StaffService
-from gateway.application.services.webhook_access import WebhookAccess
-from gateway.application.services.whatsapp_sending import WhatsAppSending
-from gateway.application.services.whatsapp_sessions import OpenWaha, WhatsAppSessions
+from gateway.application.services.webhooks.payment_signature import PaymentWebhookAccess
+from gateway.application.services.webhooks.whatsapp_signature import WebhookAccess
+from gateway.application.services.whatsapp.sending import WhatsAppSending
+from gateway.application.services.whatsapp.sessions import OpenWaha, WhatsAppSessions
+from gateway.application.services.whatsapp.simulator import SimulatorService
 from gateway.infrastructure.cache.job_cache import JobCache
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from gateway.infrastructure.persistence.idempotency import SqlIdempotencyStore
 from gateway.infrastructure.persistence.job_repository import accept_freely
-from gateway.infrastructure.persistence.job_work import BEGUN_ANEW, JobWork
-from gateway.infrastructure.persistence.llm_work import SqlLLMWork, open_setup_work
+from gateway.infrastructure.persistence.job_unit_of_work import BEGUN_ANEW, JobWork
+from gateway.infrastructure.persistence.llm_unit_of_work import SqlLLMWork, open_setup_work
 from gateway.infrastructure.persistence.message_files import SqlMessageFiles
 from gateway.infrastructure.persistence.payment_endpoints import StoredPaymentEndpoints
 from gateway.infrastructure.persistence.replies import SqlReplies
@@ -116,7 +120,7 @@ from gateway.infrastructure.persistence.staff import SqlAccounts, SqlSessions
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from gateway.infrastructure.persistence.webhook_endpoints import SqlEndpointSource
 from gateway.seeding import Seed, seeding
-from llm_worker.infrastructure.persistence.setups import names_of
+from llm_worker.infrastructure.persistence.llm_settings import names_of
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.config.settings import (

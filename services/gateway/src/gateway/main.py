@@ -13,12 +13,12 @@ from gateway.bootstrap import Container, build
 from gateway.interface import errors, openapi
 from gateway.interface.console.access import SignedOut, send_to_login
 from gateway.interface.controllers.crm import payment_webhook_controller, webhook_controller
-from gateway.interface.controllers.job_shortcut import JobShortcut
+from gateway.interface.fast_path.protocol import ShortcutHttp
+from gateway.interface.fast_path.submit_job import JobShortcut
 from gateway.interface.http.context import RequestContext
 from gateway.interface.http.limits import RequestLimits
 from gateway.interface.http.protocol import BoundedHttp, most_connections
 from gateway.interface.http.route_access import close_routes
-from gateway.interface.http.shortcut import ShortcutHttp
 from gateway.interface.http.stream_guard import StreamGuard
 from gateway.interface.pages import VendoredFiles
 from gateway.interface.routes.api import include_routes

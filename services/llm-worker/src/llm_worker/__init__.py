@@ -1,0 +1,1 @@
+import shared.compat  # noqa: F401 - keeps the names of earlier releases working

@@ -11,8 +11,8 @@ import shared.jobs
 from llm_worker.application.services.processing_service import ProcessingService
 from llm_worker.domain.value_objects.preset import service_hosts
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.infrastructure.cache.breaker_board import BreakerBoard
-from llm_worker.infrastructure.cache.job_news import CachedJobNews
+from llm_worker.infrastructure.cache.breaker_status import BreakerBoard
+from llm_worker.infrastructure.cache.job_notifier import CachedJobNews
 from llm_worker.infrastructure.cache.text_deltas import text_deltas
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.guards import Guards
@@ -21,7 +21,7 @@ from llm_worker.infrastructure.llm.llm_factory import LLMFactory, switch_tracing
 from llm_worker.infrastructure.llm.model_call import ModelCaller, breaker_config
 from llm_worker.infrastructure.llm.probe import ModelProbe
 from llm_worker.infrastructure.persistence.jobs import SqlJobDesk
-from llm_worker.infrastructure.persistence.setups import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
 from llm_worker.interface.handlers import probe_handler
 from llm_worker.interface.handlers.message_handler import (
     RUN_LIMIT,

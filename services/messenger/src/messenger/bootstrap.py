@@ -10,7 +10,7 @@ from time import monotonic
 
 import httpx2
 
-from messenger.application.rooms import Rooms
+from messenger.application.bulkhead import Rooms
 from messenger.application.send_handler import SendHandler
 from messenger.domain import Pace, Windows
 from messenger.infrastructure.channels import ChannelDirectory

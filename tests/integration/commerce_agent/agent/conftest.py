@@ -7,8 +7,10 @@ from typing import Any, TypeAlias
 
 import pytest
 
-from commerce_agent.application.services.conversation_service import ConversationService
-from commerce_agent.application.services.product_service import ProductService
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
 from commerce_agent.bootstrap import assemble, shop_agent
 from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
@@ -16,14 +18,14 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller
-from llm_worker.infrastructure.persistence.setups import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
 from shared.cache.memory import MemoryCache
 from shared.config.settings import LlmSettings, PlatformSettings, SecuritySettings
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.messaging.platform import open_work
 from shared.security.crypto import KeyRing
-from tests.integration.commerce_agent.conversation.conftest import (
+from tests.integration.commerce_agent.conversations.conftest import (
     Desk,
     FakeServers,
     chat_settings,

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from commerce_agent.application.ports.shop_agent import AgentUnavailable, Draft, Spoken
-from commerce_agent.infrastructure.persistence import journal_codec
+from commerce_agent.infrastructure.persistence.turns import journal_codec
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
 from shared.security.outbound import safe_transport

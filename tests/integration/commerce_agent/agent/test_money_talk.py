@@ -10,15 +10,15 @@ import pytest
 from langchain_core.messages import AIMessage, BaseMessage
 
 from commerce_agent.application.ports.payment_gateway import TransactionState
-from commerce_agent.application.services.payment_checks import PaymentChecks
-from commerce_agent.application.services.payment_service import PaymentService
+from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
 from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
 from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
 from tests.integration.commerce_agent.agent.test_sale import a_sale, recap_sent, results
-from tests.integration.commerce_agent.conversation.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import Desk
 from tests.support.memory_provider import MemoryGateways, MemoryProvider
 from tests.support.scripted_model import ScriptedModel, asks, says
 

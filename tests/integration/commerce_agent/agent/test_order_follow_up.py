@@ -7,8 +7,8 @@ from runpy import run_path
 
 import pytest
 
-from commerce_agent.application.services.order_service import OrderService
-from commerce_agent.application.services.payment_checks import PaymentChecks
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from shared.persistence.migrations import versions

@@ -7,7 +7,7 @@ from typing import Any
 from langchain_core.messages import BaseMessage, ToolMessage
 
 from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
-from tests.integration.commerce_agent.conversation.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import Desk
 from tests.support.memory_provider import MemoryProvider
 from tests.support.scripted_model import Answer, ScriptedModel, asks, says
 

@@ -5,11 +5,11 @@ import re
 
 import pytest
 
-from commerce_agent.domain.services.safe_templates import Fault, safe_answer
+from commerce_agent.domain.services.guardrails.fallback_replies import Fault, safe_answer
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
-from tests.integration.commerce_agent.conversation.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import Desk
 from tests.support.memory_journal import WorkerDied
 from tests.support.scripted_model import Answer, ScriptedModel, asks, says
 

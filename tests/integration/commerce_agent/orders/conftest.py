@@ -6,15 +6,15 @@ from functools import partial
 
 import pytest_asyncio
 
-from commerce_agent.application.services.customer_service import CustomerService
-from commerce_agent.application.services.product_service import ProductService
-from commerce_agent.application.services.tenant_service import TenantService
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.product import Product, ProductDraft, VariantDraft
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
-from commerce_agent.infrastructure.persistence.tenant_repository import SqlTenantRegistry
+from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money

@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 
 from commerce_agent.application.ports.stock import OutOfStock
-from commerce_agent.application.services.hold_expiry import HoldExpiry
-from commerce_agent.application.services.order_service import OrderService, TooManyHolds
-from commerce_agent.application.services.payment_checks import PaymentChecks
-from commerce_agent.application.services.product_service import ProductService
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.orders.order_service import OrderService, TooManyHolds
+from commerce_agent.application.services.orders.reservation_expiry import HoldExpiry
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
 from commerce_agent.domain.entities.customer import CustomerNotFound
 from commerce_agent.domain.entities.order import (
     BadQuantity,

@@ -12,7 +12,7 @@ from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.infrastructure.persistence.order_queries import SqlOrderQueries
+from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import new_id

@@ -11,16 +11,18 @@ import pytest_asyncio
 
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
-from commerce_agent.application.services.customer_service import CustomerService
-from commerce_agent.application.services.hold_expiry import HoldExpiry
-from commerce_agent.application.services.order_notices import OrderNotices
-from commerce_agent.application.services.order_service import OrderService
-from commerce_agent.application.services.payment_checks import PaymentChecks
-from commerce_agent.application.services.payment_news import PaymentNews
-from commerce_agent.application.services.payment_service import PaymentService
-from commerce_agent.application.services.product_service import ProductService
-from commerce_agent.application.services.reconciliation_service import ReconciliationService
-from commerce_agent.application.services.ticket_service import TicketService
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.notifications.orders import OrderNotices
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.orders.reservation_expiry import HoldExpiry
+from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.payments.reconciliation_service import (
+    ReconciliationService,
+)
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.payments.webhooks import PaymentNews
+from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payment_account import PaymentAccount

@@ -3,7 +3,7 @@
 import pytest
 
 from commerce_agent.application.ports.payment_gateway import TransactionState
-from commerce_agent.application.services.payment_service import NothingToPay
+from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.domain.entities.order import IllegalOrderTransition
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus

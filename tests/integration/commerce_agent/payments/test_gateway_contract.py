@@ -23,7 +23,9 @@ from commerce_agent.application.ports.payment_gateway import (
     TransactionState,
 )
 from commerce_agent.application.ports.sandbox_payments import SandboxState
-from commerce_agent.application.services.payment_account_service import PaymentAccountService
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
+)
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.payment.payment_gateways import PaymentProviders

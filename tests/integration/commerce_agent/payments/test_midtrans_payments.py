@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
-from commerce_agent.domain.services.payment_texts import payment_text
+from commerce_agent.domain.services.customer_texts.payments import payment_text
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from tests.integration.commerce_agent.payments.conftest import Till
 from tests.integration.commerce_agent.payments.wired import WiredShop, wire

@@ -7,7 +7,9 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.application.services.payment_account_service import PaymentAccountService
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
+)
 from commerce_agent.domain.entities.payment_account import (
     BadPaymentAccount,
     PaymentAccount,

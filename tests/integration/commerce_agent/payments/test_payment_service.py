@@ -10,7 +10,7 @@ from commerce_agent.application.ports.payment_gateway import (
     ProviderUnavailable,
     TransactionState,
 )
-from commerce_agent.application.services.payment_service import (
+from commerce_agent.application.services.payments.payment_service import (
     NoPaymentAccount,
     NothingToPay,
     PaymentTooLate,

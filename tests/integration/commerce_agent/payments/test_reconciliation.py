@@ -1,6 +1,6 @@
 """The day after: what the poller has missed is found, put right and written down."""
 
-from commerce_agent.infrastructure.persistence.payment_queries import SqlPaymentQueries
+from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from tests.integration.commerce_agent.payments.conftest import PRICE, Till
 

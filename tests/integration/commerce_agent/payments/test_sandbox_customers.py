@@ -7,7 +7,7 @@ from typing import Any, cast
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.services.payment_service import NoPaymentAccount
+from commerce_agent.application.services.payments.payment_service import NoPaymentAccount
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from shared.config.settings import HttpSettings, PlatformSettings

@@ -6,8 +6,10 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Generic, TypeVar, cast
 
-from commerce_agent.application.services.payment_account_service import PaymentAccountService
-from commerce_agent.application.services.payment_news import PaymentNews
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
+)
+from commerce_agent.application.services.payments.webhooks import PaymentNews
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.payment.payment_gateways import (
     PaymentProviders,

@@ -7,17 +7,17 @@ from functools import partial
 import pytest
 
 from commerce_agent.application.queries.ticket_queries import TicketFilter
-from commerce_agent.application.services.ticket_boards import (
+from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
     TicketTemplateService,
 )
-from commerce_agent.application.services.ticket_service import TicketChanges, TicketService
+from commerce_agent.application.services.tickets.ticket_service import TicketChanges, TicketService
 from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks, TicketNotFound
 from commerce_agent.domain.entities.ticket_board import BoardInUse, BoardNameTaken
 from commerce_agent.domain.entities.ticket_template import TemplateDraft, TicketTemplateNameTaken
 from commerce_agent.domain.value_objects.ids import TicketId
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
-from commerce_agent.infrastructure.persistence.ticket_queries import SqlTicketQueries
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database

@@ -6,7 +6,7 @@ from functools import partial
 import asyncpg
 import pytest
 
-from commerce_agent.application.services.ticket_opening import open_ticket
+from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.domain.entities.ticket import (
     ChecklistItem,
     Ticket,

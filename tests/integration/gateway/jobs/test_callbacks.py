@@ -14,9 +14,9 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.callbacks import Answered, Callback, Told
-from commerce_agent.application.services.callback_service import MOST_OF_ONE_TENANT
+from commerce_agent.application.services.webhooks.callback_service import MOST_OF_ONE_TENANT
 from commerce_agent.bootstrap import Container, build
-from commerce_agent.infrastructure.persistence.callbacks import SqlCallbackDesk
+from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlCallbackDesk
 from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
 from shared.config.settings import PlatformSettings
 from shared.jobs import CALLBACK, callback_task

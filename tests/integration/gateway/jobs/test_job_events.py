@@ -14,9 +14,9 @@ import pytest
 import pytest_asyncio
 
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
-from gateway.application.services.job_looks import JobLooks
 from gateway.application.services.job_service import JobWork
-from gateway.application.services.job_watch import (
+from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.jobs.watcher import (
     JobWatch,
     News,
     StatusNews,
@@ -27,9 +27,9 @@ from gateway.application.services.job_watch import (
 from gateway.bootstrap import Container, build
 from gateway.domain.value_objects.job_id import JobId
 from gateway.infrastructure.cache.job_cache import JobCache
-from shared.cache.heard import Heard
 from shared.cache.memory import MemoryCache
 from shared.cache.open import open_cache
+from shared.cache.subscription import Heard
 from shared.config.settings import CacheSettings
 from shared.jobs import ENDED, delta_news, progress_topic, reset_news, status_news, topic
 from shared.kernel.ids import TenantId

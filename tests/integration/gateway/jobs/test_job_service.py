@@ -14,10 +14,10 @@ import pytest_asyncio
 
 from commerce_agent.application.queries.page import BadCursor, BadLimit, encode_cursor
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
-from gateway.application.services.job_looks import JobLooks
-from gateway.application.services.job_names import JobNames
 from gateway.application.services.job_service import InvalidBatch, InvalidMoment
-from gateway.application.services.job_submissions import JobSubmissions
+from gateway.application.services.jobs.name_check import JobNames
+from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.jobs.submission import JobSubmissions
 from gateway.domain.entities.job import (
     IllegalJobTransition,
     InvalidJob,
@@ -36,8 +36,8 @@ from gateway.domain.value_objects.plain_json import InvalidData
 from gateway.domain.value_objects.prompt import InvalidPrompt
 from gateway.infrastructure.cache.job_cache import JobCache
 from gateway.infrastructure.persistence.job_repository import SqlJobRepository, accept_freely
-from gateway.infrastructure.persistence.job_work import JobWork
-from llm_worker.infrastructure.persistence.setups import names_of
+from gateway.infrastructure.persistence.job_unit_of_work import JobWork
+from llm_worker.infrastructure.persistence.llm_settings import names_of
 from shared.cache.memory import MemoryCache
 from shared.jobs import topic
 from shared.kernel.ids import TenantId, new_id

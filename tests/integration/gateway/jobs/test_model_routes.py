@@ -9,7 +9,7 @@ import orjson
 import pytest
 import pytest_asyncio
 
-from gateway.application.services import llm_configs
+from gateway.application.services.llm import configs as llm_configs
 from llm_worker.interface.handlers import probe_handler
 from shared.cache.open import open_cache
 from shared.config.settings import CacheSettings

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
-from gateway.infrastructure.persistence.job_work import BEGUN_ANEW
+from gateway.infrastructure.persistence.job_unit_of_work import BEGUN_ANEW
 from llm_worker.infrastructure.persistence.jobs import SqlJobDesk
 from shared.messaging.dead_letters import AlreadyRedriven, redrive
 from tests.support.fake_llm import FakeLlm

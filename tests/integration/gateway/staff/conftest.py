@@ -4,7 +4,7 @@ import pytest
 import pytest_asyncio
 from pwdlib.hashers.argon2 import Argon2Hasher
 
-from gateway.application import passwords
+from gateway.application.services.auth import passwords
 from tests.integration.gateway.conftest import a_key, running, settings_for
 
 PASSWORD = "kopi susu gula aren"

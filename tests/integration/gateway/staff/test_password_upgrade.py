@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from gateway.application.passwords import Passwords
+from gateway.application.services.auth.passwords import Passwords
 from shared.kernel.ids import new_id
 from shared.persistence.migrate import migrate
 from tests.integration.gateway.conftest import a_key, a_shop, is_problem, running, settings_for

@@ -11,9 +11,9 @@ import pytest_asyncio
 from commerce_agent.domain.entities.member import AlreadyMember, BadEmail, LastOwner, Member
 from commerce_agent.domain.value_objects.role import Role
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.application.passwords import Passwords
-from gateway.application.services.staff_login import StaffLogin, caller_of
-from gateway.application.services.staff_service import StaffService
+from gateway.application.services.auth.login import StaffLogin, caller_of
+from gateway.application.services.auth.passwords import Passwords
+from gateway.application.services.auth.staff import StaffService
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import (
     BadPassword,

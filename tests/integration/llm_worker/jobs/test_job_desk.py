@@ -15,13 +15,13 @@ from gateway.domain.value_objects.job_id import JobId
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.ports.jobs import Run, RunningJob
 from llm_worker.infrastructure.persistence.jobs import _COMPLETE, _TAKE_FREELY
-from llm_worker.infrastructure.persistence.setups import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
 from shared.jobs import ENDED
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.persistence.database import connection
-from shared.persistence.one_statement import OneStatement
-from shared.persistence.prepared import Prepared
+from shared.persistence.driver.prepared import Prepared
+from shared.persistence.driver.single_statement import OneStatement
 from shared.security.crypto import KeyRing
 from tests.support import rows
 from tests.support.job_path import JobPath

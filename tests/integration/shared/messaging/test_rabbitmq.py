@@ -11,8 +11,8 @@ import pytest
 import pytest_asyncio
 from aio_pika.exceptions import PublishError
 
+from shared.messaging.cancellation import end
 from shared.messaging.delays import RUNGS
-from shared.messaging.ending import end
 from shared.messaging.port import Finish, Queue, Task
 from shared.messaging.relay import Relay
 from shared.messaging.topology import Hint, dead_name, declare, delay_name, queue_name

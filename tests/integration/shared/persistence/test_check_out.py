@@ -4,8 +4,8 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncEngine
 
-from shared.persistence.begun import BeginningConnection, driver_of
 from shared.persistence.database import connection, make_engine
+from shared.persistence.driver.connection import BeginningConnection, driver_of
 from tests.support.postgres import TestDatabase
 
 

@@ -15,15 +15,13 @@ from sqlalchemy import Connection, MetaData, text
 from sqlalchemy.dialects.postgresql.base import ischema_names
 from sqlalchemy.ext.asyncio import create_async_engine
 
-from commerce_agent.infrastructure.persistence import (
-    desk_tables,
-    member_tables,
-    order_tables,
-    payment_tables,
-    sandbox_tables,
-    ticket_tables,
-)
 from commerce_agent.infrastructure.persistence import tables as commerce_tables
+from commerce_agent.infrastructure.persistence.helpdesk import tables as desk_tables
+from commerce_agent.infrastructure.persistence.orders import tables as order_tables
+from commerce_agent.infrastructure.persistence.payments import sandbox_tables
+from commerce_agent.infrastructure.persistence.payments import tables as payment_tables
+from commerce_agent.infrastructure.persistence.tenants import tables as member_tables
+from commerce_agent.infrastructure.persistence.tickets import tables as ticket_tables
 from gateway.infrastructure.persistence import tables as gateway_tables
 from llm_worker.infrastructure.persistence import tables as llm_tables
 from shared.persistence import tables as shared_tables

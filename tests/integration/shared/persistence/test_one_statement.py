@@ -14,8 +14,8 @@ from shared.persistence.database import (
     connection,
     make_engine,
 )
-from shared.persistence.one_statement import OneStatement
-from shared.persistence.prepared import Prepared
+from shared.persistence.driver.prepared import Prepared
+from shared.persistence.driver.single_statement import OneStatement
 from tests.integration.shared.persistence.test_prepared import INSERT, written
 from tests.support.postgres import TestDatabase
 

@@ -17,7 +17,7 @@ from shared.persistence.database import (
     DatabaseUnavailable,
     make_engine,
 )
-from shared.persistence.prepared import Prepared
+from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
 from tests.support.postgres import TestDatabase
 

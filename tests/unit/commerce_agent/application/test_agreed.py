@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.application.agent_tools.agreed import agreed_question
+from commerce_agent.application.agent_tools.confirmation import agreed_question
 from commerce_agent.application.ports.shop_agent import Asked, Heard, Question
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.recap import Recap

@@ -7,7 +7,7 @@ import pytest
 
 from commerce_agent.application.agent_tools.order_results import order_facts
 from commerce_agent.domain.entities.order import Order, OrderLine
-from commerce_agent.domain.services.outgoing_check import check_draft
+from commerce_agent.domain.services.guardrails.reply_check import check_draft
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.ids import TenantId, new_id

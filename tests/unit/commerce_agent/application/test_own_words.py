@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.application.agent_tools.own_words import is_harmless
+from commerce_agent.application.agent_tools.free_text import is_harmless
 
 WRITTEN = "kirim ke Jl. Melati 5 Blok B2-15 RT 03/05 Bandung 40111, hp 081234567890"
 

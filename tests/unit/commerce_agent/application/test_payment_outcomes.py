@@ -15,8 +15,8 @@ from typing import Any, Final
 import pytest
 
 from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
-from commerce_agent.application.services.order_service import cancel_order
-from commerce_agent.application.services.payment_outcomes import PaymentOutcome
+from commerce_agent.application.services.orders.order_service import cancel_order
+from commerce_agent.application.services.payments.outcomes import PaymentOutcome
 from commerce_agent.domain.entities.order import CallOff, Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.ticket import Ticket

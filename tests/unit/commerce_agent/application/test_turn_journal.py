@@ -2,7 +2,7 @@
 
 from commerce_agent.application.ports.shop_agent import Discarded, Spoken, ToolDone, ToolRequest
 from commerce_agent.application.ports.turn_store import Entry
-from commerce_agent.application.services.turn_journal import step_after
+from commerce_agent.application.services.turns.journal import step_after
 
 REQUEST = ToolRequest(id="1", name="check_stock", args={})
 ASKED = Spoken(text="", tool_calls=(REQUEST,))

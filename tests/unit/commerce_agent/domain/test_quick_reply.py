@@ -10,7 +10,7 @@ from commerce_agent.domain.entities.quick_reply import (
     normal_shortcut,
 )
 from commerce_agent.domain.services.reply_suggestions import suggested
-from commerce_agent.domain.services.variables import UnknownVariable
+from commerce_agent.domain.services.text.template_variables import UnknownVariable
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.ids import TenantId, new_id
 

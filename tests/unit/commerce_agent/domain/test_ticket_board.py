@@ -13,7 +13,7 @@ from commerce_agent.domain.entities.ticket_board import (
     TicketBoard,
 )
 from commerce_agent.domain.entities.ticket_template import TemplateDraft, TicketTemplate
-from commerce_agent.domain.services.variables import Filled, UnknownVariable, fill
+from commerce_agent.domain.services.text.template_variables import Filled, UnknownVariable, fill
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import TenantId, new_id

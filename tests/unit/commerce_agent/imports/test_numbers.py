@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from commerce_agent.domain.imports.number_format import NumberFormat
+from commerce_agent.domain.services.imports.number_format import NumberFormat
 from tests.support.import_files import a_workbook, products
 
 

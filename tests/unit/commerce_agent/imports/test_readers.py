@@ -6,8 +6,8 @@ from datetime import date
 
 import pytest
 
-from commerce_agent.application.imports.options import BadImportOption
 from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.services.imports.options import BadImportOption
 from tests.support.import_files import a_workbook, products
 
 HEADER = ["sku", "nama", "harga", "stok"]

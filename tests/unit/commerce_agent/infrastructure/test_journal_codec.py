@@ -22,7 +22,11 @@ from commerce_agent.application.ports.shop_agent import (
 )
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.ids import MessageId, ProductId, VariantId
-from commerce_agent.infrastructure.persistence.journal_codec import from_json, kind_of, to_json
+from commerce_agent.infrastructure.persistence.turns.journal_codec import (
+    from_json,
+    kind_of,
+    to_json,
+)
 
 TEXT = st.text(st.characters(exclude_categories=["Cs"]), max_size=30)
 JSON = st.recursive(

@@ -9,7 +9,7 @@ import pytest
 from openpyxl import Workbook, load_workbook
 
 from commerce_agent.application.ports.sheets import Pages, SheetFormat, UnreadableFile, Value
-from commerce_agent.domain.services.cells import Cell
+from commerce_agent.domain.services.imports.cells import Cell
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 
 FILES = SpreadsheetFiles()

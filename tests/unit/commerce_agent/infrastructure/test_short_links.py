@@ -6,7 +6,7 @@ from typing import Any
 import httpx2
 import pytest
 
-from commerce_agent.domain.services.map_links import ShortLink
+from commerce_agent.domain.services.text.map_links import ShortLink
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.infrastructure.maps.short_links import HttpMapLinks
 

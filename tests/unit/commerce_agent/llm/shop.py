@@ -21,7 +21,7 @@ from commerce_agent.application.ports.shop_agent import (
     Turn,
 )
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
-from commerce_agent.application.services.customer_service import CustomerService
+from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
@@ -33,7 +33,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
-from llm_worker.application.ports.setups import Setup
+from llm_worker.application.ports.llm_settings import Setup
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType

@@ -11,7 +11,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.infrastructure.llm.conversation_messages import as_data, build_messages
 from commerce_agent.infrastructure.llm.prompts import SHOP_WROTE_FIRST
 from commerce_agent.infrastructure.llm.tools.tool_registry import TOOLS_BY_STATE
-from llm_worker.infrastructure.llm.pictures import seen_by
+from llm_worker.infrastructure.llm.images import seen_by
 from tests.support.scripted_model import ScriptedModel, asks, says
 from tests.unit.commerce_agent.llm.shop import (
     CONFIG,

@@ -26,7 +26,7 @@ from commerce_agent.application.ports.shop_agent import (
     Spoken,
     ToolDone,
 )
-from commerce_agent.domain.services.safe_templates import Fault, safe_answer
+from commerce_agent.domain.services.guardrails.fallback_replies import Fault, safe_answer
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import (
     CROWD,

@@ -2,7 +2,7 @@
 
 from typing import Any, cast
 
-from commerce_agent.application.agent_tools.desk import DeskTools
+from commerce_agent.application.agent_tools.helpdesk import DeskTools
 from commerce_agent.application.ports.shop_agent import Draft
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from tests.support.scripted_model import ScriptedModel, asks, says

@@ -5,7 +5,7 @@ import string
 import pytest
 
 from commerce_agent.application.agent_tools.context import ToolOutcome, as_result
-from commerce_agent.application.agent_tools.handle_book import HandleBook, UnknownHandle
+from commerce_agent.application.agent_tools.handles import HandleBook, UnknownHandle
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.tools.tool_registry import TOOLS_BY_STATE, ToolRegistry
 from tests.unit.commerce_agent.llm.shop import a_product, a_variant

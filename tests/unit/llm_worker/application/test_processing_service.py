@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from llm_worker.application.dto.processing_dto import ProcessingRequest, RunRecord
-from llm_worker.application.ports.setups import Setup
+from llm_worker.application.ports.llm_settings import Setup
 from llm_worker.application.services.processing_service import Agent, ProcessingService
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig

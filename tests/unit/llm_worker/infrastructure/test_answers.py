@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from langchain_core.messages import AIMessage
 
-from llm_worker.infrastructure.llm.answers import (
+from llm_worker.infrastructure.llm.completions import (
     mend_arguments,
     read_answer,
     read_arguments,

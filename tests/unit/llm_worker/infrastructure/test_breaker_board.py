@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from llm_worker.bootstrap import open_models
-from llm_worker.infrastructure.cache.breaker_board import BreakerBoard
+from llm_worker.infrastructure.cache.breaker_status import BreakerBoard
 from llm_worker.infrastructure.llm.circuit_breaker import (
     CircuitBreakerConfig,
     CircuitBreakerRegistry,
@@ -86,7 +86,7 @@ async def test_the_board_is_kept_up_to_date(
     circuits: CircuitBreakerRegistry, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(
-        "llm_worker.infrastructure.cache.breaker_board.EVERY", timedelta(seconds=0.01)
+        "llm_worker.infrastructure.cache.breaker_status.EVERY", timedelta(seconds=0.01)
     )
     cache = MemoryCache()
     async with BreakerBoard(cache, circuits, "llm-worker").kept(), asyncio.timeout(20):

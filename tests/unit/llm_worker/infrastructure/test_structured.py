@@ -10,7 +10,7 @@ from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
-from llm_worker.infrastructure.llm.answers import Answer, ToolCall
+from llm_worker.infrastructure.llm.completions import Answer, ToolCall
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 from llm_worker.infrastructure.llm.structured import Form, best_method
 

@@ -11,7 +11,7 @@ import pytest
 from llm_worker.application.ports.jobs import RunningJob
 from llm_worker.infrastructure.cache import text_deltas as module
 from llm_worker.infrastructure.cache.text_deltas import TextDeltas, text_deltas
-from llm_worker.infrastructure.llm.answers import MAX_ANSWER_CHARACTERS
+from llm_worker.infrastructure.llm.completions import MAX_ANSWER_CHARACTERS
 from shared.cache.memory import MemoryCache
 from shared.jobs import progress_topic
 from shared.kernel.ids import TenantId

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from shared.waha.answers import native_id_of_answer
+from shared.waha.responses import native_id_of_answer
 
 
 @pytest.mark.parametrize(

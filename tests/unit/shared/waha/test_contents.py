@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.domain.services.message_text import heard_text
+from commerce_agent.domain.services.text.message_text import heard_text
 from shared.waha.events import IgnoredEvent
 from shared.waha.parsing import parse_event
 from tests.support.waha_webhooks import Webhooks

@@ -20,8 +20,8 @@ from shared.waha.events import (
     SessionStatusEvent,
     WahaEvent,
 )
+from shared.waha.json_fields import Unreadable
 from shared.waha.parsing import parse_event, parse_message
-from shared.waha.reading import Unreadable
 from tests.support.waha_webhooks import CUSTOMER, ENGINES, SHOP, Engine, Webhook, Webhooks, file
 
 LID = "99000000000001@lid"

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from shared.waha.reading import Unreadable, clean, dig, moment, number, read_json, text
+from shared.waha.json_fields import Unreadable, clean, dig, moment, number, read_json, text
 
 AT = datetime(2022, 11, 4, 11, 31, 25, tzinfo=UTC)
 

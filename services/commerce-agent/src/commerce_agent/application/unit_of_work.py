@@ -13,17 +13,17 @@ from types import TracebackType
 from typing import Any, Protocol, Self
 
 from commerce_agent.application.ports.channel_history import ChannelHistory
-from commerce_agent.application.ports.early_events import EarlyEvents
 from commerce_agent.application.ports.inbox import Inbox
 from commerce_agent.application.ports.message_store import MessageStore
 from commerce_agent.application.ports.notice_templates import NoticeTemplates
+from commerce_agent.application.ports.out_of_order_events import EarlyEvents
 from commerce_agent.application.ports.participants import Participants
 from commerce_agent.application.ports.payment_record import PaymentRecord
 from commerce_agent.application.ports.reconciliations import ReconciliationStore
 from commerce_agent.application.ports.send_store import SendStore
 from commerce_agent.application.ports.shop_agent import Effect, EffectKey, ToolDone
 from commerce_agent.application.ports.stock import Stock
-from commerce_agent.application.ports.turn_scene import Scenes
+from commerce_agent.application.ports.turn_snapshot import Scenes
 from commerce_agent.application.ports.turn_store import TurnStore
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository

@@ -16,53 +16,57 @@ from commerce_agent.application.ports.webhook_secrets import WebhookSecrets
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.queries.desk_queries import DeskQueries
+from commerce_agent.application.queries.helpdesk_queries import DeskQueries
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.ticket_queries import TicketQueries
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveries
-from commerce_agent.application.services.catalogue_sheets import CatalogueSheets
-from commerce_agent.application.services.channel_service import ChannelService
-from commerce_agent.application.services.conversation_service import ConversationService
-from commerce_agent.application.services.customer_service import CustomerService
-from commerce_agent.application.services.customer_sheets import CustomerSheets
-from commerce_agent.application.services.inbox_service import InboxService
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.conversations.inbox_service import InboxService
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.label_service import LabelService
-from commerce_agent.application.services.notice_templates import NoticeTemplateService
-from commerce_agent.application.services.order_service import OrderService
-from commerce_agent.application.services.payment_account_probe import PaymentAccountProbe
-from commerce_agent.application.services.payment_account_service import PaymentAccountService
-from commerce_agent.application.services.payment_service import PaymentService
-from commerce_agent.application.services.product_service import ProductService
+from commerce_agent.application.services.notifications.templates import NoticeTemplateService
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
+)
+from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
-from commerce_agent.application.services.tenant_service import TenantService
-from commerce_agent.application.services.ticket_boards import (
+from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
     TicketTemplateService,
 )
-from commerce_agent.application.services.ticket_service import TicketService
+from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.addresses import PublicAddresses
 from gateway.application.ports.llm_work import OpenLLMWork
-from gateway.application.services.agent_configs import AgentConfigs
-from gateway.application.services.chat_files import ChatFiles
+from gateway.application.public_urls import PublicAddresses
+from gateway.application.services.auth.staff import StaffService
+from gateway.application.services.conversations.attachments import ChatFiles
+from gateway.application.services.conversations.live_stream import LiveStream
+from gateway.application.services.conversations.presence import Presence
+from gateway.application.services.conversations.reply_trace import Explanations
 from gateway.application.services.dead_letter_service import DeadLetterService
-from gateway.application.services.explanations import Explanations
-from gateway.application.services.job_looks import JobLooks
 from gateway.application.services.job_service import OpenJobWork
-from gateway.application.services.job_submissions import JobSubmissions
-from gateway.application.services.job_watch import JobWatch
-from gateway.application.services.live_stream import LiveStream
-from gateway.application.services.llm_configs import LLMConfigs
-from gateway.application.services.presence import Presence
-from gateway.application.services.product_pictures import ProductPictures
-from gateway.application.services.prompt_templates import PromptTemplates
+from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.jobs.submission import JobSubmissions
+from gateway.application.services.jobs.watcher import JobWatch
+from gateway.application.services.llm.agents import AgentConfigs
+from gateway.application.services.llm.configs import LLMConfigs
+from gateway.application.services.llm.templates import PromptTemplates
+from gateway.application.services.product_images import ProductPictures
 from gateway.application.services.readiness import ReadinessService
-from gateway.application.services.staff_service import StaffService
-from gateway.application.services.whatsapp_sending import WhatsAppSending
-from gateway.application.services.whatsapp_sessions import WhatsAppSessions
+from gateway.application.services.whatsapp.sending import WhatsAppSending
+from gateway.application.services.whatsapp.sessions import WhatsAppSessions
 from gateway.bootstrap import Container, ServiceDesk
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.domain.entities.staff import MembersOnly

@@ -8,7 +8,7 @@ from starlette.responses import HTMLResponse, Response
 from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
-from gateway.interface.console.shown import FILTERS
+from gateway.interface.console.formatting import FILTERS
 
 _HERE = Path(__file__).parent
 

@@ -14,9 +14,9 @@ from uuid import UUID
 
 import structlog
 
+from messenger.application.bulkhead import Rooms
 from messenger.application.metrics import SEND_SECONDS, SENDS
 from messenger.application.ports import Channel, Channels, Sends
-from messenger.application.rooms import Rooms
 from messenger.domain import ClaimOutcome, Outgoing, Pace, SendState, Windows, hold
 from shared.cache.port import Cache
 from shared.kernel.errors import DomainError, Unavailable

@@ -18,8 +18,8 @@ from shared.media.kinds import is_private, picture_url
 from shared.waha.client import WahaClient
 from shared.waha.errors import WahaUnauthorized
 from shared.waha.events import MessageEvent
+from shared.waha.json_fields import Unreadable, number
 from shared.waha.parsing import parse_message
-from shared.waha.reading import Unreadable, number
 from shared.waha.send import VOICE_NOTE, NotSent, SendRefused, SessionNotReady, WahaSender
 
 _JPEG = "image/jpeg"

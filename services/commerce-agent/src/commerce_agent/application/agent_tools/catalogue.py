@@ -11,8 +11,8 @@ from commerce_agent.application.queries.product_queries import (
     ProductRow,
     VariantRow,
 )
-from commerce_agent.domain.services.money_text import format_money
-from commerce_agent.domain.services.outgoing_check import name_fact
+from commerce_agent.domain.services.guardrails.reply_check import name_fact
+from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.facts import Fact, FactKind
 from commerce_agent.domain.value_objects.ids import VariantId

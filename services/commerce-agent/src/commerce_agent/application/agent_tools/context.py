@@ -7,7 +7,7 @@ from typing import Any, Protocol, TypeAlias, TypeVar
 
 import orjson
 
-from commerce_agent.application.agent_tools.handle_book import HandleBook
+from commerce_agent.application.agent_tools.handles import HandleBook
 from commerce_agent.application.ports.shop_agent import (
     AnyHandle,
     Asked,

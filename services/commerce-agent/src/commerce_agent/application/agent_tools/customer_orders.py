@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from commerce_agent.application.agent_tools.context import AgentContext
-from commerce_agent.application.agent_tools.handle_book import UnknownOrder
+from commerce_agent.application.agent_tools.handles import UnknownOrder
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.order_status import OrderStatus

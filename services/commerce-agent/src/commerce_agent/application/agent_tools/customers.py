@@ -4,9 +4,9 @@ import re
 from dataclasses import dataclass
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.agent_tools.own_words import own_words
-from commerce_agent.application.services.customer_service import CustomerService
-from commerce_agent.domain.services.visible_text import visible_text
+from commerce_agent.application.agent_tools.free_text import own_words
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.domain.services.guardrails.visible_text import visible_text
 from commerce_agent.domain.value_objects.facts import Fact, FactKind
 
 _SHORT_NUMBER = re.compile(r"(?<!\d)\d{4,6}(?!\d)")

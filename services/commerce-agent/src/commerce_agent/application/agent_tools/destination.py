@@ -4,12 +4,12 @@ import re
 from dataclasses import dataclass
 
 from commerce_agent.application.agent_tools.context import AgentContext
-from commerce_agent.application.agent_tools.own_words import is_harmless, own_words
-from commerce_agent.application.ports.places import MapLinks, Place, Places
-from commerce_agent.application.services.customer_service import CustomerService
+from commerce_agent.application.agent_tools.free_text import is_harmless, own_words
+from commerce_agent.application.ports.locations import MapLinks, Place, Places
+from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.order import OrderIncomplete
-from commerce_agent.domain.services.map_links import ShortLink
-from commerce_agent.domain.services.order_texts import point_text
+from commerce_agent.domain.services.customer_texts.orders import point_text
+from commerce_agent.domain.services.text.map_links import ShortLink
 from commerce_agent.domain.value_objects.delivery import (
     PICK_UP,
     Delivery,

@@ -3,7 +3,9 @@
 from dataclasses import dataclass
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
-from commerce_agent.application.services.conversation_service import ConversationService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,10 +11,9 @@ from commerce_agent.application.agent_tools.context import (
     error_result,
 )
 from commerce_agent.application.ports.stock import OutOfStock
-from commerce_agent.application.services.order_service import Shown
+from commerce_agent.application.services.orders.order_service import Shown
 from commerce_agent.domain.entities.order import Order, OrderLine
-from commerce_agent.domain.services.money_text import format_money
-from commerce_agent.domain.services.order_texts import (
+from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
     cancelled_text,
     fee_text,
@@ -23,9 +22,10 @@ from commerce_agent.domain.services.order_texts import (
     placed_text,
     recap_text,
 )
-from commerce_agent.domain.services.outgoing_check import name_fact
+from commerce_agent.domain.services.guardrails.claims import Promise
+from commerce_agent.domain.services.guardrails.reply_check import name_fact
 from commerce_agent.domain.services.pricing import until_free_shipping
-from commerce_agent.domain.services.promises import Promise
+from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.block import Block, Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod

@@ -7,7 +7,7 @@ from commerce_agent.application.agent_tools import order_results as tell
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.destination import Destinations
-from commerce_agent.application.agent_tools.own_words import own_words
+from commerce_agent.application.agent_tools.free_text import own_words
 from commerce_agent.application.agent_tools.proposed_consent import (
     AnswersSomethingElse,
     NotAgreed,
@@ -16,7 +16,7 @@ from commerce_agent.application.agent_tools.proposed_consent import (
 from commerce_agent.application.ports.shop_agent import Asked
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.services.order_service import CUSTOMER, OrderService
+from commerce_agent.application.services.orders.order_service import CUSTOMER, OrderService
 from commerce_agent.domain.entities.order import (
     RECAP_STAYS,
     LineNotFound,

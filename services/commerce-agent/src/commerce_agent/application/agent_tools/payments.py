@@ -9,14 +9,21 @@ from commerce_agent.application.agent_tools.customer_orders import CustomerOrder
 from commerce_agent.application.agent_tools.order_results import order_facts
 from commerce_agent.application.ports.payment_gateway import ProviderUnavailable
 from commerce_agent.application.ports.shop_agent import AgentUnavailable
-from commerce_agent.application.services.payment_service import NoPaymentAccount, PaymentService
+from commerce_agent.application.services.payments.payment_service import (
+    NoPaymentAccount,
+    PaymentService,
+)
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.money_text import format_money
-from commerce_agent.domain.services.order_texts import clock_text, pay_text
-from commerce_agent.domain.services.outgoing_check import link_fact
-from commerce_agent.domain.services.payment_texts import is_being_confirmed, payment_text, spare
-from commerce_agent.domain.services.promises import Promise
+from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text
+from commerce_agent.domain.services.customer_texts.payments import (
+    is_being_confirmed,
+    payment_text,
+    spare,
+)
+from commerce_agent.domain.services.guardrails.claims import Promise
+from commerce_agent.domain.services.guardrails.reply_check import link_fact
+from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.block import Block
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.facts import Fact, FactKind

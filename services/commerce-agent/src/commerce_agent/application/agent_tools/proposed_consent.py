@@ -3,19 +3,18 @@
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.application.agent_tools.agreed import (
+from commerce_agent.application.agent_tools.confirmation import (
     agrees_to_cancel,
     answers_recap,
     returns_to_recap,
 )
 from commerce_agent.application.agent_tools.context import AgentContext
-from commerce_agent.application.agent_tools.own_words import is_harmless
+from commerce_agent.application.agent_tools.free_text import is_harmless
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.ports.shop_agent import Asked
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.agreement import agrees, calls_off
-from commerce_agent.domain.services.cancellation import empties_basket, objects_of_request
-from commerce_agent.domain.services.consent import (
+from commerce_agent.domain.services.intents.cancellation import empties_basket, objects_of_request
+from commerce_agent.domain.services.intents.consent import (
     Reservation,
     Terms,
     details,
@@ -25,7 +24,8 @@ from commerce_agent.domain.services.consent import (
     other_words,
     unquoted_remarks,
 )
-from commerce_agent.domain.services.courtesies import is_courtesy
+from commerce_agent.domain.services.intents.order_confirmation import agrees, calls_off
+from commerce_agent.domain.services.intents.thanks import is_courtesy
 from shared.kernel.errors import Conflict
 
 _ADVICE: Final = {

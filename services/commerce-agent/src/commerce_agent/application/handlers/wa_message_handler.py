@@ -8,18 +8,18 @@ from uuid import UUID
 
 import structlog
 
-from commerce_agent.application.ports.announcements import Announcements
+from commerce_agent.application.ports.change_notifier import Announcements
 from commerce_agent.application.ports.channel_server import ChannelServers
 from commerce_agent.application.ports.inbox import Arrival, InboxState
-from commerce_agent.application.services.channel_secrets import (
+from commerce_agent.application.services.channels.secrets import (
     PREVIOUS_WEBHOOK_SECRET,
     ChannelSecrets,
 )
-from commerce_agent.application.services.message_changes import MessageChanges
-from commerce_agent.application.services.message_intake import MessageIntake
-from commerce_agent.application.services.own_messages import OwnMessages
-from commerce_agent.application.services.repair_tasks import repair_task
-from commerce_agent.application.services.stored import Stored, ignored, kept, parked
+from commerce_agent.application.services.inbound.customer_messages import MessageIntake
+from commerce_agent.application.services.inbound.message_changes import MessageChanges
+from commerce_agent.application.services.inbound.outgoing_echoes import OwnMessages
+from commerce_agent.application.services.inbound.result import Stored, ignored, kept, parked
+from commerce_agent.application.tasks.backfill import repair_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import Channel, ChannelKind, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
@@ -40,8 +40,8 @@ from shared.waha.events import (
     SessionStatusEvent,
     WahaEvent,
 )
+from shared.waha.json_fields import Unreadable
 from shared.waha.parsing import parse_event
-from shared.waha.reading import Unreadable
 
 log = structlog.get_logger()
 

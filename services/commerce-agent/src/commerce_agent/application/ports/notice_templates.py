@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from commerce_agent.domain.services.order_notices import Occasion
+from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

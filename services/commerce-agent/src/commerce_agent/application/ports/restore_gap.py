@@ -2,7 +2,7 @@
 
 from typing import Protocol
 
-from commerce_agent.domain.services.order_notices import Occasion
+from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.ids import TenantId
 

@@ -7,9 +7,9 @@ from decimal import Decimal
 from enum import StrEnum
 from typing import BinaryIO, Final, Protocol, TypeAlias
 
-from commerce_agent.application.imports.options import ParseRequest
-from commerce_agent.application.imports.report import FileReport, RowFault
-from commerce_agent.domain.services.cells import Cell
+from commerce_agent.application.services.imports.options import ParseRequest
+from commerce_agent.application.services.imports.report import FileReport, RowFault
+from commerce_agent.domain.services.imports.cells import Cell
 from shared.kernel.errors import Invalid
 
 Value: TypeAlias = str | int | Decimal | bool | None

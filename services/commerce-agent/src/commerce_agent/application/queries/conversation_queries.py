@@ -8,7 +8,7 @@ from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.note import Note
-from commerce_agent.domain.services.message_text import describe, describe_attachment
+from commerce_agent.domain.services.text.message_text import describe, describe_attachment
 from commerce_agent.domain.value_objects.conversation_state import (
     ConversationState,
     ConversationStatus,

@@ -8,14 +8,14 @@ from commerce_agent.application.agent_tools.catalogue import CatalogueTools
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.customers import CustomerTools
-from commerce_agent.application.agent_tools.desk import DeskTools
 from commerce_agent.application.agent_tools.destination import Destinations
 from commerce_agent.application.agent_tools.hand_over import HandOverTools
+from commerce_agent.application.agent_tools.helpdesk import DeskTools
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
 from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
-from commerce_agent.application.ports.places import MapLinks, Places
+from commerce_agent.application.ports.locations import MapLinks, Places
 from commerce_agent.application.ports.shop_agent import (
     AgentOutcome,
     Journal,
@@ -23,13 +23,15 @@ from commerce_agent.application.ports.shop_agent import (
 )
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.services.conversation_service import ConversationService
-from commerce_agent.application.services.customer_service import CustomerService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.label_service import LabelService
-from commerce_agent.application.services.order_service import OrderService
-from commerce_agent.application.services.payment_service import PaymentService
-from commerce_agent.application.services.ticket_service import TicketService
-from llm_worker.application.ports.setups import Setup, Setups, setup_with
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.tickets.ticket_service import TicketService
+from llm_worker.application.ports.llm_settings import Setup, Setups, setup_with
 
 
 class AgentRunner(Protocol):

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from commerce_agent.application.services.variable_values import values_of
+from commerce_agent.application.services.conversations.template_variables import values_of
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.quick_reply import (
     QuickReply,
@@ -16,7 +16,7 @@ from commerce_agent.domain.entities.quick_reply import (
 from commerce_agent.domain.entities.ticket import TicketLinks
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.reply_suggestions import suggested
-from commerce_agent.domain.services.variables import fill
+from commerce_agent.domain.services.text.template_variables import fill
 from commerce_agent.domain.value_objects.ids import QuickReplyId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.domain.services import variables
+from commerce_agent.domain.services.text import template_variables as variables
 from commerce_agent.domain.value_objects.ids import QuickReplyId
 from commerce_agent.domain.value_objects.text import BadText, lines, optional_line, paragraph
 from shared.kernel.errors import Conflict, Invalid, NotFound

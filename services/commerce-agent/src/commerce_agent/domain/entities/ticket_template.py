@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.domain.entities.ticket import ChecklistItem, TicketDraft, TicketLinks
-from commerce_agent.domain.services import variables
+from commerce_agent.domain.services.text import template_variables as variables
 from commerce_agent.domain.value_objects.ids import BoardId, TicketTemplateId
 from commerce_agent.domain.value_objects.text import NAME_LENGTH, line, paragraph, tidy_line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority

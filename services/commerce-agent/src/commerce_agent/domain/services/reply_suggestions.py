@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from commerce_agent.domain.entities.quick_reply import QuickReply
-from commerce_agent.domain.services.search_words import SMALL_TALK, words_of
+from commerce_agent.domain.services.search.query_terms import SMALL_TALK, words_of
 
 
 def suggested(

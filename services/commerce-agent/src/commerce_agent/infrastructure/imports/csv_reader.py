@@ -8,7 +8,7 @@ from functools import partial
 from itertools import islice
 from typing import Final
 
-from commerce_agent.application.imports.table import Record, Table
+from commerce_agent.application.services.imports.table import Record, Table
 
 FORMULA_SIGNS: Final = ("=", "+", "-", "@", "\t", "\r")
 """Text that starts with one of these would be run by the program that opens the file."""

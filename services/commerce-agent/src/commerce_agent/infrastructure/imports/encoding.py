@@ -4,9 +4,9 @@ import codecs
 import re
 from typing import Final
 
-from commerce_agent.application.imports.options import BadImportOption
-from commerce_agent.application.imports.report import Warnings
 from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.services.imports.options import BadImportOption
+from commerce_agent.application.services.imports.report import Warnings
 
 _BYTE_ORDER_MARKS: Final = {
     codecs.BOM_UTF32_LE: "utf-32",  # before UTF-16, whose mark it starts with

@@ -11,22 +11,22 @@ from typing import Final
 
 import orjson
 
-from commerce_agent.application.imports.header import MissingColumn
-from commerce_agent.application.imports.options import (
+from commerce_agent.application.ports.sheets import SheetRow, UnreadableFile
+from commerce_agent.application.services.imports.header import MissingColumn
+from commerce_agent.application.services.imports.options import (
     BadImportOption,
     ImportOptions,
     ListKind,
     ParseRequest,
 )
-from commerce_agent.application.imports.report import (
+from commerce_agent.application.services.imports.report import (
     ColumnRead,
     FileReport,
     FileWarning,
     NotRead,
     RowFault,
 )
-from commerce_agent.application.ports.sheets import SheetRow, UnreadableFile
-from commerce_agent.domain.imports.number_format import NumberFormat
+from commerce_agent.domain.services.imports.number_format import NumberFormat
 from shared.kernel.errors import Invalid
 
 INPUT: Final = "input"

@@ -3,9 +3,9 @@
 import re
 from typing import Final
 
-from commerce_agent.application.imports.report import Warnings
-from commerce_agent.application.imports.table import Table
 from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.services.imports.report import Warnings
+from commerce_agent.application.services.imports.table import Table
 from commerce_agent.infrastructure.imports.csv_reader import read_csv
 from commerce_agent.infrastructure.imports.encoding import decode
 from commerce_agent.infrastructure.imports.vcard_reader import read_vcards

@@ -9,8 +9,8 @@ import sys
 from contextlib import suppress
 from pathlib import Path
 
-from commerce_agent.application.imports.pipeline import parse_tables
-from commerce_agent.application.imports.report import Warnings
+from commerce_agent.application.services.imports.pipeline import parse_tables
+from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.infrastructure.imports import exchange
 from commerce_agent.infrastructure.imports.formats import read_tables
 from shared.kernel.errors import Invalid

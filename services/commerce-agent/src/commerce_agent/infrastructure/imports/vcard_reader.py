@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
-from commerce_agent.application.imports.table import MAX_COLUMNS, Record, Table
+from commerce_agent.application.services.imports.table import MAX_COLUMNS, Record, Table
 
 _PROPERTY: Final = re.compile(r'(?:[\w-]+\.)?([\w-]+)((?:;(?:"[^"]*"|[^:;"])*)*):(.*)', re.DOTALL)
 _COLUMNS: Final = ("Name", "Phone", "Address", "Note")

@@ -20,7 +20,8 @@ from python_calamine import (
     SheetVisibleEnum,
 )
 
-from commerce_agent.application.imports.table import (
+from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.services.imports.table import (
     MAX_CELL_LENGTH,
     MAX_COLUMNS,
     DateText,
@@ -28,8 +29,7 @@ from commerce_agent.application.imports.table import (
     Record,
     Table,
 )
-from commerce_agent.application.ports.sheets import UnreadableFile
-from commerce_agent.domain.services.cells import EXCEL_PRECISION, Cell
+from commerce_agent.domain.services.imports.cells import EXCEL_PRECISION, Cell
 from commerce_agent.infrastructure.imports.xlsx_archive import (
     CellDetails,
     check_limits,

@@ -20,7 +20,7 @@ from commerce_agent.infrastructure.llm.prompts import (
     moment,
     repair_note,
 )
-from llm_worker.infrastructure.llm.lasting_prompt import system_message
+from llm_worker.infrastructure.llm.prompt_prefix import system_message
 from llm_worker.infrastructure.llm.provider_data import carrying
 
 _LONGEST_HEARD = 4000

@@ -29,13 +29,18 @@ from commerce_agent.application.ports.shop_agent import (
     ToolRequest,
     Turn,
 )
-from commerce_agent.domain.services.blocks import place, unknown_marks, without_mark, without_marks
-from commerce_agent.domain.services.customer_language import choose_language
-from commerce_agent.domain.services.message_text import without_quote
-from commerce_agent.domain.services.outgoing_check import check_draft, fixed_facts
-from commerce_agent.domain.services.safe_templates import Fault, safe_answer
-from commerce_agent.domain.services.staff_request import asks_for_staff
-from commerce_agent.domain.services.whatsapp_text import to_whatsapp
+from commerce_agent.domain.services.guardrails.fallback_replies import Fault, safe_answer
+from commerce_agent.domain.services.guardrails.reply_check import check_draft, fixed_facts
+from commerce_agent.domain.services.intents.language import choose_language
+from commerce_agent.domain.services.intents.staff_request import asks_for_staff
+from commerce_agent.domain.services.text.blocks import (
+    place,
+    unknown_marks,
+    without_mark,
+    without_marks,
+)
+from commerce_agent.domain.services.text.message_text import without_quote
+from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.facts import Fact
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.conversation_messages import Pictures, build_messages
@@ -48,7 +53,7 @@ from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
 from commerce_agent.infrastructure.llm.tools.payment_tools import PAY
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
-from llm_worker.application.ports.setups import Setup
+from llm_worker.application.ports.llm_settings import Setup
 from llm_worker.domain.services.llm_selector import NoModelFits, estimated_tokens
 from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply

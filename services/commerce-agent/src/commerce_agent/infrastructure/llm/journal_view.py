@@ -13,7 +13,7 @@ from commerce_agent.application.ports.shop_agent import (
     ToolDone,
     ToolRequest,
 )
-from commerce_agent.domain.services.blocks import newest
+from commerce_agent.domain.services.text.blocks import newest
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
 from commerce_agent.infrastructure.llm.tools.payment_tools import PAY

@@ -7,13 +7,13 @@ import orjson
 from langchain_core.tools import BaseTool, StructuredTool
 from pydantic import ValidationError
 
-from commerce_agent.application.agent_tools.agreed import agreed_question, own_text
+from commerce_agent.application.agent_tools.confirmation import agreed_question, own_text
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
     ToolOutcome,
     error_result,
 )
-from commerce_agent.application.agent_tools.handle_book import HandleBook
+from commerce_agent.application.agent_tools.handles import HandleBook
 from commerce_agent.application.ports.shop_agent import (
     Effect,
     EffectKey,

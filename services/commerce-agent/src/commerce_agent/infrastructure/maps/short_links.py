@@ -7,7 +7,7 @@ from typing import Final
 
 import httpx2
 
-from commerce_agent.domain.services.map_links import ShortLink, read_map_link
+from commerce_agent.domain.services.text.map_links import ShortLink, read_map_link
 from commerce_agent.domain.value_objects.delivery import Location
 from shared.security.addresses import AddressRefused
 from shared.security.outbound import open_client

@@ -4,7 +4,9 @@ from collections.abc import AsyncIterator
 from contextlib import aclosing, asynccontextmanager
 from functools import partial
 
-from commerce_agent.application.services.payment_account_service import PaymentAccountService
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
+)
 from commerce_agent.infrastructure.payment.payment_gateways import (
     PaymentProviders,
     StoredPaymentGateways,

@@ -7,7 +7,9 @@ from urllib.parse import urlsplit
 from commerce_agent.application.ports.payment_accounts import AccountKeys, webhook_path
 from commerce_agent.application.ports.payment_gateway import PaymentGateway
 from commerce_agent.application.ports.sandbox_payments import SandboxPayments
-from commerce_agent.application.services.payment_account_service import PaymentAccountService
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
+)
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider

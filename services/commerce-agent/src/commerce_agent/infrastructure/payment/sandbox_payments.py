@@ -18,8 +18,10 @@ from commerce_agent.application.ports.sandbox_payments import (
     SandboxState,
 )
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.infrastructure.persistence.payment_tables import payment_accounts
-from commerce_agent.infrastructure.persistence.sandbox_tables import sandbox_payments as pages
+from commerce_agent.infrastructure.persistence.payments.sandbox_tables import (
+    sandbox_payments as pages,
+)
+from commerce_agent.infrastructure.persistence.payments.tables import payment_accounts
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 from shared.persistence.database import Database, SystemRole, database_now, system_transaction

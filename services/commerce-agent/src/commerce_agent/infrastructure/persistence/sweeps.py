@@ -7,16 +7,16 @@ from uuid import UUID
 
 from sqlalchemy import Row, TextClause, text
 
-from commerce_agent.application.services.inbox_tasks import timer_task
-from commerce_agent.application.services.order_tasks import expiry_task
-from commerce_agent.application.services.payment_tasks import check_task, reconcile_task
-from commerce_agent.application.services.repair_tasks import repair_task
-from commerce_agent.application.services.ticket_tasks import clock_task
-from commerce_agent.application.services.turn_tasks import turn_task
-from commerce_agent.infrastructure.persistence.callbacks import task_of
-from commerce_agent.infrastructure.persistence.inbox import inbox_task
-from commerce_agent.infrastructure.persistence.sends import send_task
-from llm_worker.infrastructure.persistence.neglected_jobs import look_after
+from commerce_agent.application.tasks.backfill import repair_task
+from commerce_agent.application.tasks.conversations import timer_task
+from commerce_agent.application.tasks.orders import expiry_task
+from commerce_agent.application.tasks.payments import check_task, reconcile_task
+from commerce_agent.application.tasks.tickets import clock_task
+from commerce_agent.application.tasks.turns import turn_task
+from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
+from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
+from commerce_agent.infrastructure.persistence.webhooks.deliveries import task_of
+from llm_worker.infrastructure.persistence.overdue_jobs import look_after
 from shared.jobs import news_task
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, SendId, TenantId
 from shared.messaging.port import Task

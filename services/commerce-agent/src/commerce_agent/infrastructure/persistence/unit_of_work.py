@@ -7,10 +7,10 @@ from typing import Any, Self, cast
 from sqlalchemy import delete
 
 from commerce_agent.application.ports.channel_history import ChannelHistory
-from commerce_agent.application.ports.early_events import EarlyEvents
 from commerce_agent.application.ports.inbox import Inbox
 from commerce_agent.application.ports.message_store import MessageStore
 from commerce_agent.application.ports.notice_templates import NoticeTemplates
+from commerce_agent.application.ports.out_of_order_events import EarlyEvents
 from commerce_agent.application.ports.participants import Participants
 from commerce_agent.application.ports.payment_record import PaymentRecord
 from commerce_agent.application.ports.reconciliations import ReconciliationStore
@@ -23,11 +23,11 @@ from commerce_agent.application.ports.shop_agent import (
     ToolDone,
 )
 from commerce_agent.application.ports.stock import Stock
-from commerce_agent.application.ports.turn_scene import Scenes
+from commerce_agent.application.ports.turn_snapshot import Scenes
 from commerce_agent.application.ports.turn_store import Entry, TurnStore
-from commerce_agent.application.services.media_tasks import removal_task
-from commerce_agent.application.services.order_tasks import follow_up_task, notices_after
-from commerce_agent.application.services.turn_tasks import turn_task
+from commerce_agent.application.tasks.attachments import removal_task
+from commerce_agent.application.tasks.orders import follow_up_task, notices_after
+from commerce_agent.application.tasks.turns import turn_task
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, CustomerBusy
 from commerce_agent.domain.events.conversation_events import ConversationsMerged
@@ -65,48 +65,50 @@ from commerce_agent.domain.repositories.ticket_repository import (
 from commerce_agent.domain.services.alias_rules import complete
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.infrastructure.persistence.channel_history import SqlChannelHistory
-from commerce_agent.infrastructure.persistence.channel_repository import SqlChannelRepository
-from commerce_agent.infrastructure.persistence.conversation_merge import fold
-from commerce_agent.infrastructure.persistence.conversation_repository import (
+from commerce_agent.infrastructure.persistence.base.lazy import OnDemand, of_tenant, of_viewer
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.catalogue.repository import SqlProductRepository
+from commerce_agent.infrastructure.persistence.catalogue.stock import SqlStock
+from commerce_agent.infrastructure.persistence.channels.history import SqlChannelHistory
+from commerce_agent.infrastructure.persistence.channels.repository import SqlChannelRepository
+from commerce_agent.infrastructure.persistence.conversations.merge import fold
+from commerce_agent.infrastructure.persistence.conversations.messages import SqlMessageStore
+from commerce_agent.infrastructure.persistence.conversations.note_repository import (
+    SqlNoteRepository,
+)
+from commerce_agent.infrastructure.persistence.conversations.outbound_messages import SqlSendStore
+from commerce_agent.infrastructure.persistence.conversations.participants import SqlParticipants
+from commerce_agent.infrastructure.persistence.conversations.repository import (
     SqlConversationRepository,
 )
-from commerce_agent.infrastructure.persistence.customer_repository import SqlCustomerRepository
-from commerce_agent.infrastructure.persistence.early_events import SqlEarlyEvents
-from commerce_agent.infrastructure.persistence.forgetting import forget
-from commerce_agent.infrastructure.persistence.inbox import SqlInbox
-from commerce_agent.infrastructure.persistence.label_repository import SqlLabelRepository
-from commerce_agent.infrastructure.persistence.member_repository import SqlMemberRepository
-from commerce_agent.infrastructure.persistence.message_store import SqlMessageStore
-from commerce_agent.infrastructure.persistence.note_repository import SqlNoteRepository
-from commerce_agent.infrastructure.persistence.notice_templates import SqlNoticeTemplates
-from commerce_agent.infrastructure.persistence.on_demand import OnDemand, of_tenant, of_viewer
-from commerce_agent.infrastructure.persistence.order_repository import SqlOrderRepository
-from commerce_agent.infrastructure.persistence.participants import SqlParticipants
-from commerce_agent.infrastructure.persistence.payment_account_repository import (
+from commerce_agent.infrastructure.persistence.customers.erasure import forget
+from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
+from commerce_agent.infrastructure.persistence.helpdesk.label_repository import SqlLabelRepository
+from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import (
+    SqlQuickReplyRepository,
+)
+from commerce_agent.infrastructure.persistence.inbound.events import SqlInbox
+from commerce_agent.infrastructure.persistence.inbound.out_of_order_events import SqlEarlyEvents
+from commerce_agent.infrastructure.persistence.notifications.templates import SqlNoticeTemplates
+from commerce_agent.infrastructure.persistence.orders.repository import SqlOrderRepository
+from commerce_agent.infrastructure.persistence.payments.account_repository import (
     SqlPaymentAccountRepository,
 )
-from commerce_agent.infrastructure.persistence.payment_repository import (
+from commerce_agent.infrastructure.persistence.payments.reconciliations import SqlReconciliations
+from commerce_agent.infrastructure.persistence.payments.repository import (
     SqlPaymentRecord,
     SqlPaymentRepository,
 )
-from commerce_agent.infrastructure.persistence.product_repository import SqlProductRepository
-from commerce_agent.infrastructure.persistence.quick_reply_repository import (
-    SqlQuickReplyRepository,
-)
-from commerce_agent.infrastructure.persistence.reconciliations import SqlReconciliations
-from commerce_agent.infrastructure.persistence.seen import EVERYTHING, Seen
-from commerce_agent.infrastructure.persistence.sends import SqlSendStore
-from commerce_agent.infrastructure.persistence.stock import SqlStock
 from commerce_agent.infrastructure.persistence.tables import customers as customer_rows
-from commerce_agent.infrastructure.persistence.tenant_repository import SqlTenantRepository
-from commerce_agent.infrastructure.persistence.ticket_boards import (
+from commerce_agent.infrastructure.persistence.tenants.member_repository import SqlMemberRepository
+from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRepository
+from commerce_agent.infrastructure.persistence.tickets.boards import (
     SqlTicketBoardRepository,
     SqlTicketTemplateRepository,
 )
-from commerce_agent.infrastructure.persistence.ticket_repository import SqlTicketRepository
-from commerce_agent.infrastructure.persistence.turn_scenes import SqlScenes
-from commerce_agent.infrastructure.persistence.turn_store import SqlTurnStore
+from commerce_agent.infrastructure.persistence.tickets.repository import SqlTicketRepository
+from commerce_agent.infrastructure.persistence.turns.repository import SqlTurnStore
+from commerce_agent.infrastructure.persistence.turns.snapshot import SqlScenes
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction

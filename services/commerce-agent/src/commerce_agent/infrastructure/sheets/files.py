@@ -4,8 +4,8 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import AbstractAsyncContextManager
 from typing import BinaryIO
 
-from commerce_agent.application.imports.options import ParseRequest
 from commerce_agent.application.ports.sheets import Pages, ParsedSheet, Sheet, SheetFormat
+from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.infrastructure.imports.isolated_parser import IsolatedParser
 from commerce_agent.infrastructure.sheets.header import PlainSheet
 from commerce_agent.infrastructure.sheets.writing import write_csv, write_xlsx

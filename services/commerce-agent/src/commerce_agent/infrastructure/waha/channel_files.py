@@ -15,7 +15,7 @@ from shared.persistence.unit_of_work import Transaction
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
 from shared.waha.errors import WahaRefused
-from shared.waha.reading import dig
+from shared.waha.json_fields import dig
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,7 +11,7 @@ from commerce_agent.application.ports.channel_server import (
     NoHistory,
     SessionState,
 )
-from commerce_agent.application.services.channel_secrets import ChannelSecrets
+from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.domain.entities.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
 from shared.security.crypto import KeyRing

@@ -6,25 +6,27 @@ from typing import Final, TypeAlias
 
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
 from commerce_agent.application.ports.webhook_endpoints import EventNews
-from commerce_agent.application.services.callback_service import CallbackService
-from commerce_agent.application.services.chat_files import FileIntake
-from commerce_agent.application.services.gap_repair import GapRepairService
-from commerce_agent.application.services.hold_expiry import HoldExpiry
-from commerce_agent.application.services.inbox_service import InboxService
-from commerce_agent.application.services.inbox_tasks import CLOCK_TASK
-from commerce_agent.application.services.media_tasks import MEDIA_TASK, REMOVAL_TASK
-from commerce_agent.application.services.order_follow_up import OrderFollowUp
-from commerce_agent.application.services.order_notices import OrderNotices
-from commerce_agent.application.services.order_tasks import EXPIRE_TASK, FOLLOW_UP_TASK, NOTICE_TASK
-from commerce_agent.application.services.payment_checks import PaymentChecks
-from commerce_agent.application.services.payment_news import PaymentNews
-from commerce_agent.application.services.payment_tasks import CHECK_TASK, RECONCILE_TASK
-from commerce_agent.application.services.reconciliation_service import ReconciliationService
-from commerce_agent.application.services.repair_tasks import REPAIR_TASK
-from commerce_agent.application.services.ticket_service import TicketService
-from commerce_agent.application.services.ticket_tasks import TICKET_TASK
-from commerce_agent.application.services.turn_service import TurnService
-from commerce_agent.application.services.turn_tasks import TURN_TASK
+from commerce_agent.application.services.conversations.inbox_service import InboxService
+from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
+from commerce_agent.application.services.inbound.attachments import FileIntake
+from commerce_agent.application.services.inbound.history_backfill import GapRepairService
+from commerce_agent.application.services.notifications.orders import OrderNotices
+from commerce_agent.application.services.orders.reservation_expiry import HoldExpiry
+from commerce_agent.application.services.payments.reconciliation_service import (
+    ReconciliationService,
+)
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.payments.webhooks import PaymentNews
+from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.application.services.turns.turn_service import TurnService
+from commerce_agent.application.services.webhooks.callback_service import CallbackService
+from commerce_agent.application.tasks.attachments import MEDIA_TASK, REMOVAL_TASK
+from commerce_agent.application.tasks.backfill import REPAIR_TASK
+from commerce_agent.application.tasks.conversations import CLOCK_TASK
+from commerce_agent.application.tasks.orders import EXPIRE_TASK, FOLLOW_UP_TASK, NOTICE_TASK
+from commerce_agent.application.tasks.payments import CHECK_TASK, RECONCILE_TASK
+from commerce_agent.application.tasks.tickets import TICKET_TASK
+from commerce_agent.application.tasks.turns import TURN_TASK
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from shared.jobs import CALLBACK, NEWS

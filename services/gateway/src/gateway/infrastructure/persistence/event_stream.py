@@ -10,7 +10,7 @@ from uuid import UUID
 from sqlalchemy import text
 
 from commerce_agent.domain.value_objects.role import Viewer
-from commerce_agent.infrastructure.persistence.seen import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
 from gateway.application.ports.event_stream import Place, Told
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database

@@ -18,7 +18,7 @@ from gateway.application.ports.idempotency import (
     StillRunning,
 )
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
-from shared.kernel.gathered import Gathered
+from shared.kernel.batcher import Gathered
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, DatabaseUnavailable
 from shared.persistence.unit_of_work import Transaction

@@ -37,10 +37,10 @@ from shared.kernel.ids import TenantId
 from shared.messaging.fair_pick import CLOCK
 from shared.messaging.port import Queue
 from shared.persistence.database import Database
+from shared.persistence.driver.prepared import Prepared
+from shared.persistence.driver.single_statement import OneStatement
 from shared.persistence.metadata import NOW
-from shared.persistence.one_statement import OneStatement
 from shared.persistence.outbox import enqueuing, event_rows, task_rows, telling
-from shared.persistence.prepared import Prepared
 from shared.persistence.tables import job_attempts, job_batches, jobs
 from shared.persistence.unit_of_work import Transaction
 

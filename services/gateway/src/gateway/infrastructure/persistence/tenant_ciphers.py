@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from sqlalchemy import text
 
-from gateway.application.recent import Recent
+from gateway.application.ttl_cache import Recent
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction

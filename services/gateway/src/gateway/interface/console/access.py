@@ -11,7 +11,7 @@ from fastapi import Depends, Request
 from starlette.responses import RedirectResponse, Response
 
 from gateway.application.ports.staff import Session
-from gateway.application.services.staff_login import caller_of
+from gateway.application.services.auth.login import caller_of
 from gateway.crm.dependencies import container_of
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.http.origin import client_address, host_of, is_loopback

@@ -15,7 +15,7 @@ from commerce_agent.application.queries.conversation_queries import (
     ConversationRow,
 )
 from commerce_agent.application.queries.ticket_queries import TicketFilter
-from commerce_agent.application.services.inbox_service import InboxChanges
+from commerce_agent.application.services.conversations.inbox_service import InboxChanges
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import LabelId, UserId

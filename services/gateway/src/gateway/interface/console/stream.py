@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends
 from fastapi.sse import EventSourceResponse, ServerSentEvent
 
 from gateway.application.ports.event_stream import Place
-from gateway.application.services.live_stream import Passing
+from gateway.application.services.conversations.live_stream import Passing
 from gateway.crm.dependencies import Live
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.access import AtDesk

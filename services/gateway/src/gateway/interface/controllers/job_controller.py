@@ -12,8 +12,8 @@ from pydantic import BeforeValidator
 
 from gateway.application.dto.job_dto import BatchDTO, JobStatusDTO
 from gateway.application.ports.idempotency import Answer
-from gateway.application.services.job_looks import JobLooks
-from gateway.application.services.job_watch import (
+from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.jobs.watcher import (
     JobWatch,
     News,
     StatusNews,
@@ -34,7 +34,7 @@ from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute, EarlierAnswer
-from gateway.interface.http.patience import while_connected
+from gateway.interface.http.disconnect import while_connected
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, written_plainly
 from gateway.interface.schemas.jobs import (
     AttemptAnswer,

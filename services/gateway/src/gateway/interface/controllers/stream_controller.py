@@ -9,7 +9,7 @@ from fastapi.sse import EventSourceResponse, ServerSentEvent
 
 from commerce_agent.application.queries.page import BadCursor
 from gateway.application.ports.event_stream import Place, Told
-from gateway.application.services.live_stream import Passing
+from gateway.application.services.conversations.live_stream import Passing
 from gateway.crm.dependencies import CurrentCaller, Live, TenantHidden
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute

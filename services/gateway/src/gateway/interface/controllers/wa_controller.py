@@ -5,7 +5,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Depends, Header, Response
 
-from gateway.application.services.whatsapp_sessions import next_step
+from gateway.application.services.whatsapp.sessions import next_step
 from gateway.crm.dependencies import ChannelList, CurrentCaller, KeyFor, Sending, Sessions
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors

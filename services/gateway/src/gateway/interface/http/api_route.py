@@ -14,7 +14,7 @@ from starlette.exceptions import HTTPException
 from starlette.responses import Response
 
 from gateway.application.ports.idempotency import Answer, Attempt, IdempotencyStore, OutcomeUnknown
-from gateway.application.services import authentication
+from gateway.application.services.auth import bearer as authentication
 from gateway.crm.dependencies import container_of
 from gateway.domain.entities.api_key import Caller
 from gateway.interface import errors

@@ -2,7 +2,8 @@
 
 from fastapi import FastAPI
 
-from gateway.interface.console import inbox, login, password, people, tickets
+from gateway.interface.console import inbox, login, password, tickets
+from gateway.interface.console import participants as people
 from gateway.interface.console import stream as console_stream
 from gateway.interface.controllers import (
     agent_config_controller,

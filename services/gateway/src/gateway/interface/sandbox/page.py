@@ -11,8 +11,8 @@ from fastapi import APIRouter, Depends, Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 
 from commerce_agent.application.ports.sandbox_payments import SandboxPayment, SandboxPaymentEnded
-from commerce_agent.application.services.sandbox_page import SandboxAction, SandboxPage
-from commerce_agent.domain.services.money_text import format_money
+from commerce_agent.application.services.payments.sandbox_page import SandboxAction, SandboxPage
+from commerce_agent.domain.services.text.money_format import format_money
 from gateway.crm.dependencies import container_of
 from gateway.interface.controllers.crm.payment_webhook_controller import PREFIX
 from gateway.interface.http.route_access import PUBLIC

@@ -8,8 +8,8 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, Field, model_validator
 
-from commerce_agent.application.services.chat_files import BadFile
-from commerce_agent.application.services.inbox_service import InboxChanges
+from commerce_agent.application.services.conversations.inbox_service import InboxChanges
+from commerce_agent.application.services.inbound.attachments import BadFile
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, LabelId, NoteId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority

@@ -2,7 +2,7 @@
 
 from pydantic import Field
 
-from commerce_agent.domain.services.order_notices import PLACES, Occasion
+from commerce_agent.domain.services.customer_texts.order_notifications import PLACES, Occasion
 from commerce_agent.domain.value_objects.language import Language
 from gateway.interface.schemas.common import Answer, RequestBody
 

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from commerce_agent.application.services.order_service import Shown
+from commerce_agent.application.services.orders.order_service import Shown
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location

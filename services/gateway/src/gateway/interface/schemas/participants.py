@@ -5,7 +5,7 @@ from datetime import datetime
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.services.presence import Doing
+from gateway.application.services.conversations.presence import Doing
 from gateway.interface.schemas.common import Answer, RequestBody
 
 

@@ -8,8 +8,8 @@ from uuid import UUID
 from pydantic import Field, model_validator
 
 from gateway.application.ports.simulated_phone import PhoneMessage, SimulatedShop
-from gateway.application.services import simulator_service
-from gateway.application.services.simulator_service import Sent
+from gateway.application.services.whatsapp import simulator as simulator_service
+from gateway.application.services.whatsapp.simulator import Sent
 from gateway.interface.schemas.common import Answer, RequestBody
 from shared.kernel.ids import ChannelId, TenantId
 

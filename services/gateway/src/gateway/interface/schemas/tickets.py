@@ -7,7 +7,7 @@ from uuid import UUID
 
 from pydantic import Field, model_validator
 
-from commerce_agent.application.services.ticket_service import TicketChanges
+from commerce_agent.application.services.tickets.ticket_service import TicketChanges
 from commerce_agent.domain.entities.ticket import (
     MOST_ITEMS,
     MOST_WATCHERS,

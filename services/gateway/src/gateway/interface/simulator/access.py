@@ -5,7 +5,7 @@ from typing import Annotated
 from fastapi import Depends, Request
 
 from gateway.application.ports.simulated_phone import SimulatedShop
-from gateway.application.services.simulator_service import NoSimulator, SimulatorService
+from gateway.application.services.whatsapp.simulator import NoSimulator, SimulatorService
 from gateway.crm.dependencies import container_of
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.http.api_route import authenticate

@@ -10,7 +10,7 @@ from gateway.application.ports.simulated_phone import (
     PhoneMessage,
     SimulatedCustomer,
 )
-from gateway.application.services.simulator_service import NoSuchPhone
+from gateway.application.services.whatsapp.simulator import NoSuchPhone
 from gateway.crm.dependencies import container_of
 from gateway.interface.errors import errors
 from gateway.interface.http.files import file_answer

@@ -7,7 +7,7 @@ from fastapi import Depends, Request
 from starlette.types import ASGIApp, Message
 
 from gateway.application.ports.simulated_phone import SimulatedShop
-from gateway.application.services.simulator_service import Deliver
+from gateway.application.services.whatsapp.simulator import Deliver
 from gateway.crm.dependencies import container_of
 from gateway.interface.controllers.crm.webhook_controller import PREFIX
 from shared.kernel.errors import Unavailable

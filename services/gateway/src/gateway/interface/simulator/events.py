@@ -17,7 +17,7 @@ from gateway.bootstrap import Container
 from gateway.crm.dependencies import container_of
 from gateway.interface.errors import errors
 from gateway.interface.simulator.access import Shop
-from shared.cache.heard import Heard
+from shared.cache.subscription import Heard
 from shared.kernel.errors import Unavailable
 
 router = APIRouter(tags=["simulator"])

@@ -6,7 +6,7 @@ from fastapi import APIRouter, Depends, Request
 from starlette.responses import HTMLResponse
 
 from gateway.application.ports.simulated_phone import SimulatedShop
-from gateway.application.services.simulator_service import NoSimulator
+from gateway.application.services.whatsapp.simulator import NoSimulator
 from gateway.crm.dependencies import container_of
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page

@@ -10,7 +10,7 @@ from llm_worker.application.dto.processing_dto import (
     ProcessingResult,
     RunRecord,
 )
-from llm_worker.application.ports.setups import Setup, Setups, setup_with
+from llm_worker.application.ports.llm_settings import Setup, Setups, setup_with
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.llm_selector import estimated_tokens

@@ -6,10 +6,10 @@ from collections.abc import AsyncIterator
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 
 from llm_worker.application.ports.jobs import RunningJob
-from llm_worker.infrastructure.llm.answers import MAX_ANSWER_CHARACTERS, strip_reasoning
+from llm_worker.infrastructure.llm.completions import MAX_ANSWER_CHARACTERS, strip_reasoning
 from shared.cache.port import Cache
 from shared.jobs import delta_news, progress_topic, reset_news
-from shared.messaging.ending import end
+from shared.messaging.cancellation import end
 
 _PAUSE = 0.1
 """Seconds between two messages: a reader cannot tell, and a model may send a word in each."""

@@ -22,7 +22,6 @@ from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.services.processing_service import TextStream
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.prices import TokenUsage
-from llm_worker.infrastructure.llm.answers import Answer
 from llm_worker.infrastructure.llm.backoff import (
     BackoffConfig,
     RetryBudget,
@@ -37,12 +36,13 @@ from llm_worker.infrastructure.llm.circuit_breaker import (
     CircuitState,
     Monotonic,
 )
+from llm_worker.infrastructure.llm.completions import Answer
 from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
 from llm_worker.infrastructure.llm.errors import MalformedToolCall, ModelRefused, as_platform_error
 from llm_worker.infrastructure.llm.fallback import Failure, chain_error, max_retry_after
+from llm_worker.infrastructure.llm.images import seen_by
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.metrics import meters_of
-from llm_worker.infrastructure.llm.pictures import seen_by
 from llm_worker.infrastructure.llm.prepared import (
     PreparedModel,
     ToolSet,

@@ -24,12 +24,12 @@ from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 from pydantic import Field
 
-from llm_worker.infrastructure.llm.offline.deciding.tools import Call
-from llm_worker.infrastructure.llm.offline.dialogue import read_dialogue
-from llm_worker.infrastructure.llm.offline.jobs import answer_job, is_job
-from llm_worker.infrastructure.llm.offline.saying.phrases import OFFER_MARKS
-from llm_worker.infrastructure.llm.offline.structured import fill
-from llm_worker.infrastructure.llm.offline.turn import next_step
+from offline_model.dialogue import read_dialogue
+from offline_model.jobs import answer_job, is_job
+from offline_model.policy.tools import Call
+from offline_model.replies.phrases import OFFER_MARKS
+from offline_model.structured import fill
+from offline_model.turn import next_step
 
 MODEL_NAME = "offline-demo"
 _CHARACTERS_PER_TOKEN = 4

@@ -12,8 +12,8 @@ from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 
 from llm_worker.application.services.processing_service import TextStream
-from llm_worker.infrastructure.llm.answers import Answer, read_answer, read_text
-from llm_worker.infrastructure.llm.streamed_answer import StreamedAnswer
+from llm_worker.infrastructure.llm.completions import Answer, read_answer, read_text
+from llm_worker.infrastructure.llm.streamed_completion import StreamedAnswer
 
 _MOST_SETS = 64
 

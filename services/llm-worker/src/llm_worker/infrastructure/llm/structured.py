@@ -11,7 +11,7 @@ from pydantic import BaseModel, ValidationError
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
-from llm_worker.infrastructure.llm.answers import Answer, embedded_objects
+from llm_worker.infrastructure.llm.completions import Answer, embedded_objects
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 
 F = TypeVar("F", bound=BaseModel)

@@ -17,9 +17,9 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.ports.jobs import Run, RunningJob
-from llm_worker.infrastructure.persistence.llm_use import IS_SPENT, ITS_DAY, counted
+from llm_worker.infrastructure.persistence.llm_usage import IS_SPENT, ITS_DAY, counted
 from shared.jobs import ENDED, callback_task, run_task
-from shared.kernel.gathered import Gathered
+from shared.kernel.batcher import Gathered
 from shared.kernel.ids import TenantId, new_id, new_id_texts
 from shared.messaging.port import Claim, ClaimLost, Finish, Postpone, Queue
 from shared.persistence.database import (
@@ -29,9 +29,9 @@ from shared.persistence.database import (
     SystemRole,
     system_transaction,
 )
-from shared.persistence.one_statement import OneStatement
+from shared.persistence.driver.prepared import Prepared, Record
+from shared.persistence.driver.single_statement import OneStatement
 from shared.persistence.outbox import enqueuing, task_rows
-from shared.persistence.prepared import Prepared, Record
 from shared.persistence.unit_of_work import Transaction
 
 log = structlog.get_logger()

@@ -12,10 +12,10 @@ from llm_worker.domain.entities.llm_budget import (
     LLMUsage,
     OverBudget,
 )
-from llm_worker.infrastructure.persistence.llm_use import IS_SPENT, ITS_DAY
+from llm_worker.infrastructure.persistence.llm_usage import IS_SPENT, ITS_DAY
 from llm_worker.infrastructure.persistence.tables import llm_budgets
 from shared.kernel.ids import TenantId
-from shared.persistence.prepared import Prepared
+from shared.persistence.driver.prepared import Prepared
 
 _TODAY = text(
     f"""

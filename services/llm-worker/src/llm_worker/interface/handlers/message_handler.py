@@ -20,7 +20,7 @@ from llm_worker.application.ports.jobs import JobDesk, JobNews, Run, RunningJob
 from llm_worker.application.services.processing_service import ProcessingService, TextStream
 from llm_worker.domain.services.job_retry import GiveUp, after_failure
 from shared.kernel.errors import DomainError, Invalid
-from shared.messaging.ending import end
+from shared.messaging.cancellation import end
 from shared.messaging.port import Claim, ClaimLost
 from shared.observability.meters import Counter
 from shared.persistence.contention import retried

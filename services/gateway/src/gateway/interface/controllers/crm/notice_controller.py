@@ -5,7 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 
 from commerce_agent.application.ports.notice_templates import NoticeTemplate
-from commerce_agent.domain.services.order_notices import Occasion
+from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
 from commerce_agent.domain.value_objects.language import Language
 from gateway.crm.dependencies import Notices, TenantFor
 from gateway.domain.entities.api_key import Scope

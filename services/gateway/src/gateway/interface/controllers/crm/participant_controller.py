@@ -8,7 +8,7 @@ from fastapi import APIRouter, Depends
 
 from commerce_agent.application.queries.conversation_queries import DraftRow, ParticipantRow
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.services.presence import Present
+from gateway.application.services.conversations.presence import Present
 from gateway.crm.dependencies import (
     AtHand,
     ConversationList,

@@ -7,9 +7,14 @@ from collections.abc import Awaitable, Mapping, Sequence
 
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
-from gateway.application.services.webhook_access import UnknownEndpoint
+from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
 from gateway.bootstrap import Container
-from gateway.interface.http.webhook_door import HEADER_LENGTH, UUID_PATTERN, Address, WebhookDoor
+from gateway.interface.http.webhook_endpoint import (
+    HEADER_LENGTH,
+    UUID_PATTERN,
+    Address,
+    WebhookDoor,
+)
 from shared.inbox import InboxEvent
 
 PREFIX = "/v1/crm/webhook/payments/"

@@ -8,7 +8,7 @@ from commerce_agent.application.ports.catalogue_search import SearchResult
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from gateway.application.services.product_pictures import PICTURE_TYPES
+from gateway.application.services.product_images import PICTURE_TYPES
 from gateway.crm.dependencies import Catalogue, Pictures, Products, Search, TenantFor
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors

@@ -6,12 +6,12 @@ from typing import Annotated, Any, TypeAlias
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import StreamingResponse
 
-from commerce_agent.application.imports.options import ImportOptions, parse_mapping
 from commerce_agent.application.ports.sheets import SheetFormat
-from commerce_agent.application.services.catalogue_sheets import CatalogueSheets
-from commerce_agent.application.services.customer_sheets import CustomerSheets
-from commerce_agent.application.services.sheet_import import ImportReport
-from commerce_agent.domain.imports.number_format import NumberFormat
+from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+from commerce_agent.application.services.imports.customer_service import CustomerSheets
+from commerce_agent.application.services.imports.options import ImportOptions, parse_mapping
+from commerce_agent.application.services.imports.runner import ImportReport
+from commerce_agent.domain.services.imports.number_format import NumberFormat
 from gateway.crm.dependencies import TenantFor, get_catalogue_sheets, get_customer_sheets
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors

@@ -8,10 +8,10 @@ from collections.abc import Awaitable, Mapping, Reversible
 from functools import lru_cache, partial
 from time import perf_counter
 
-from gateway.application.services.webhook_access import UnknownEndpoint
+from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
 from gateway.bootstrap import Container
-from gateway.interface.http.shortcut import Reply
-from gateway.interface.http.webhook_door import (
+from gateway.interface.fast_path.protocol import Reply
+from gateway.interface.http.webhook_endpoint import (
     HEADER_LENGTH,
     LENGTH,
     UUID_PATTERN,

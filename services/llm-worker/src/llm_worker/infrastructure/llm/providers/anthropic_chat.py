@@ -25,9 +25,9 @@ from langchain_core.messages.tool import default_tool_parser, tool_call_chunk
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
-from llm_worker.infrastructure.llm.answers import mend_arguments
+from llm_worker.infrastructure.llm.completions import mend_arguments
 from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_answer
-from llm_worker.infrastructure.llm.lasting_prompt import lasting_and_changing
+from llm_worker.infrastructure.llm.prompt_prefix import lasting_and_changing
 from llm_worker.infrastructure.llm.provider_data import Replayed
 from llm_worker.infrastructure.llm.providers.chat_model import (
     Json,

@@ -18,7 +18,7 @@ from langchain_core.messages import (
 )
 from langchain_core.messages.tool import default_tool_parser, tool_call_chunk
 
-from llm_worker.infrastructure.llm.answers import mend_arguments
+from llm_worker.infrastructure.llm.completions import mend_arguments
 from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_answer
 from llm_worker.infrastructure.llm.provider_data import Replayed
 from llm_worker.infrastructure.llm.providers.chat_model import Json, Request, present

@@ -17,7 +17,7 @@ from langchain_core.utils.function_calling import convert_to_openai_tool
 from pydantic import Field, InstanceOf
 
 from llm_worker.domain.entities.llm_config import LLMConfig
-from llm_worker.infrastructure.llm.answers import MAX_ANSWER_CHARACTERS
+from llm_worker.infrastructure.llm.completions import MAX_ANSWER_CHARACTERS
 from llm_worker.infrastructure.llm.errors import (
     ContextTooLong,
     ModelRequestInvalid,

@@ -1,0 +1,106 @@
+"""The street in front of the shop, live in a terminal, and what the day came to."""
+
+from collections import Counter
+from collections.abc import Sequence
+from statistics import median, quantiles
+from typing import Final
+
+from rich.columns import Columns
+from rich.console import Group, RenderableType
+from rich.markup import escape
+from rich.panel import Panel
+from rich.progress_bar import ProgressBar
+from rich.table import Table
+from rich.text import Text
+
+from ai_platform.demo.simulated_customers import Mood, PasserBy
+
+_COLOURS: Final = {
+    Mood.COMING: "dim",
+    Mood.CHOOSING: "cyan",
+    Mood.FILLING: "blue",
+    Mood.READING: "magenta",
+    Mood.ORDERED: "yellow",
+    Mood.PAID: "bold green",
+    Mood.LEFT: "dim",
+    Mood.WAITED: "red",
+}
+_CHATS: Final = 6
+"""Conversations of which the last words are shown."""
+
+
+def view(shop: str, people: Sequence[PasserBy], *, seconds: float) -> RenderableType:
+    """How it stands now."""
+    gone = sum(who.is_gone for who in people)
+    bar = Table.grid(expand=True, padding=(0, 1))
+    bar.add_column(ratio=1)
+    bar.add_column(justify="right")
+    bar.add_row(
+        ProgressBar(total=len(people), completed=gone, complete_style="green"),
+        f"{gone}/{len(people)}  {int(seconds) // 60}:{int(seconds) % 60:02}",
+    )
+    faces = Columns(
+        [Text(f"{who.mood} {who.name.split()[0]}", _COLOURS[who.mood]) for who in people],
+        equal=True,
+        expand=True,
+    )
+    return Panel(
+        Group(bar, Text(), faces, Text(), _chats(people), _counts(people)),
+        title=f"☕ {escape(shop)}",
+        border_style="yellow",
+        padding=(1, 2),
+    )
+
+
+def summary(
+    people: Sequence[PasserBy], orders: Sequence[tuple[str, int]], *, seconds: float
+) -> Table:
+    """What came of it; ``orders`` are status and total of those that the shop has written down."""
+    waits = sorted(wait for who in people for wait in who.waits)
+    paid = [
+        total for status, total in orders if status not in ("confirmed", "cancelled", "expired")
+    ]
+    table = Table(box=None, show_header=False, pad_edge=False)
+    table.add_column(justify="right", style="bold")
+    table.add_column()
+    table.add_row(str(len(people)), f"customers in {seconds:.0f} s")
+    table.add_row(str(len(waits)), "messages answered")
+    if len(waits) > 1:
+        slow = quantiles(waits, n=20)[-1]
+        table.add_row(
+            f"{median(waits):.1f} s", f"to a whole answer, usually; {slow:.1f} s at worst"
+        )
+    table.add_row(str(len(orders)), "orders placed")
+    table.add_row(str(len(paid)), f"of them paid: Rp{sum(paid):,}".replace(",", "."))
+    if silent := sum(who.mood is Mood.WAITED for who in people):
+        table.add_row(str(silent), "left because nobody answered", style="red")
+    return table
+
+
+def _chats(people: Sequence[PasserBy]) -> Table:
+    chats = Table.grid(padding=(0, 1), expand=True)
+    chats.add_column(no_wrap=True, style="cyan")
+    chats.add_column(no_wrap=True, ratio=2, overflow="ellipsis")
+    chats.add_column(no_wrap=True, ratio=3, overflow="ellipsis", style="dim")
+    talking = [who for who in people if who.said and not who.is_gone]
+    for who in talking[-_CHATS:]:
+        heard = " ".join(who.heard.replace("*", "").split())
+        chats.add_row(who.name.split()[0], Text(who.said[-1]), Text(heard))
+    for _ in range(_CHATS - len(talking)):
+        chats.add_row("", "", "")
+    return chats
+
+
+def _counts(people: Sequence[PasserBy]) -> Text:
+    counted = Counter(who.mood for who in people)
+    told = (
+        (Mood.CHOOSING, "looking"),
+        (Mood.FILLING, "filling a basket"),
+        (Mood.READING, "reading the bill"),
+        (Mood.ORDERED, "ordered"),
+        (Mood.PAID, "paid"),
+    )
+    text = Text("\n")
+    for mood, words in told:
+        text.append(f"{mood} {counted[mood]} {words}   ", _COLOURS[mood])
+    return text

@@ -1,0 +1,185 @@
+"""The platform in one process, without pacing, on a database that is ours alone.
+
+A message takes the way of every message: inbox, store, turn, tools, send. Only who works is
+different: nothing happens by itself, `settle` does all that is due and returns.
+"""
+
+import asyncio
+import random
+from collections.abc import AsyncIterator, Mapping
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from datetime import timedelta
+from functools import partial
+
+import asyncpg
+from pydantic import SecretStr
+
+import commerce_agent.bootstrap
+import messenger.bootstrap
+from ai_platform.scenarios.clock import MovedClock
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.sandbox_page import SandboxPage
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.infrastructure.payment.open import open_payment_gateways
+from commerce_agent.infrastructure.payment.sandbox_client import notification
+from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from gateway.application.services.whatsapp.simulator import SimulatorService
+from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
+from shared.cache.memory import MemoryCache
+from shared.config.settings import (
+    CacheSettings,
+    ConversationSettings,
+    DatabaseSettings,
+    HttpSettings,
+    LlmSettings,
+    PlatformSettings,
+    QueueSettings,
+    SecuritySettings,
+    WahaSettings,
+)
+from shared.inbox import InboxWriter
+from shared.kernel.ids import TenantId
+from shared.media.folder import MediaFolder
+from shared.messaging.platform import Work, open_work
+from shared.messaging.port import Claim, ClaimLost, Postpone, Queue, Route
+from shared.persistence.connect import connect
+from shared.persistence.database import Database
+from shared.security.crypto import KeyRing, new_secret_key
+from shared.security.outbound import safe_transport
+
+_AT_ONCE = 20
+_INTAKE = "inbox."
+_NEXT_DUE = "SELECT min(available_at) FROM queue_messages WHERE tenant_id = $1"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Stage:
+    """Everything that a conversation needs, and the hands that do the workers' work."""
+
+    keys: KeyRing
+    clock: MovedClock
+    owner: asyncpg.Connection
+    """Sees all tenants: for looking at what came of a conversation."""
+    work: Work
+    inbox: InboxWriter
+    simulator: SimulatorService
+    routes: Mapping[str, Route]
+    sweeper: SqlSweeper
+    conversations: ConversationService
+    orders: OrderService
+    payments: SandboxPage
+    """What stands behind the payment links."""
+
+    @property
+    def database(self) -> Database:
+        return self.work.database
+
+    @property
+    def uow(self) -> "partial[SqlUnitOfWork]":
+        return partial(SqlUnitOfWork, self.database)
+
+    async def settle(self) -> None:
+        """Do all that is due, and what follows from it, until nothing is."""
+        while claims := [*await self._due(Queue.CRM_TASKS), *await self._due(Queue.WA_MESSAGES)]:
+            # a burst is stored before anybody answers it
+            for claim in sorted(claims, key=lambda claim: not claim.kind.startswith(_INTAKE)):
+                await self._do(claim)
+
+    async def wait(self, tenant_id: TenantId, duration: timedelta) -> None:
+        """Let time pass. What falls due meanwhile is done at its own time, not at the end."""
+        end = self.clock.now() + duration
+        while (due := await self.owner.fetchval(_NEXT_DUE, tenant_id)) and due < end:
+            await self.clock.advance(due - self.clock.now())
+            await self.settle()
+        await self.clock.advance(end - self.clock.now())
+        await self.sweeper.restore_lost_work()
+        await self.settle()
+
+    async def _due(self, queue: Queue) -> list[Claim]:
+        return list(await self.work.queue.claim(queue, _AT_ONCE, wait=timedelta(0)))
+
+    async def _do(self, claim: Claim) -> None:
+        try:
+            await self.routes[claim.kind].handle(claim)
+        except ClaimLost:
+            return
+        except Postpone as postponed:
+            await self.work.queue.release(claim, delay=postponed.delay)
+
+
+@asynccontextmanager
+async def open_stage(database: DatabaseSettings) -> AsyncIterator[Stage]:
+    """Open the platform on an empty, migrated database. Models are called as the environment says.
+
+    Raises:
+        DatabaseUnavailable: no answer.
+    """
+    settings = _settings(database)
+    keys = KeyRing(settings.security.master_key or SecretStr(""))
+    cache = MemoryCache()
+    async with (
+        _open_owner(database) as owner,
+        open_work(settings) as work,
+        commerce_agent.bootstrap.build(settings, work) as agent,
+        safe_transport(settings.outbound_hosts) as transport,
+        InboxWriter(work.database) as inbox,
+        open_payment_gateways(settings, work.database, keys) as gateways,
+    ):
+        clock, uow = MovedClock(owner), partial(SqlUnitOfWork, work.database)
+        sends = messenger.bootstrap.make_routes(
+            settings, work.database, cache, transport, sleep=_does_not_wait
+        )
+        yield Stage(
+            keys=keys,
+            clock=clock,
+            owner=owner,
+            work=work,
+            inbox=inbox,
+            simulator=SimulatorService(
+                phones=SqlSimulatedPhones(work.database),
+                media=MediaFolder(settings.http.media_dir),
+                media_url=lambda shop, native_id: f"http://localhost/{shop.slug}/{native_id}",
+                now=clock.now,
+                chance=random.Random(),
+            ),
+            routes={**agent.routes, **sends},
+            sweeper=agent.sweeper,
+            conversations=agent.conversations,
+            orders=OrderService(uow, PaymentChecks(uow, gateways)),
+            payments=SandboxPage(gateways.providers.sandbox, gateways.accounts, notification),
+        )
+
+
+def _settings(database: DatabaseSettings) -> PlatformSettings:
+    """As services read them, but alone on this machine and without a pause."""
+    return PlatformSettings(
+        database=database,
+        cache=CacheSettings(redis_url=None),
+        queue=QueueSettings(rabbitmq_url=None),
+        llm=LlmSettings(),
+        http=HttpSettings(simulator_enabled=True, public_base_url=None),
+        waha=WahaSettings(send_pace_seconds=0, typing_seconds_per_character=0),
+        security=SecuritySettings(master_key=new_secret_key()),
+        conversation=ConversationSettings(
+            message_buffer_initial_delay=0, message_buffer_max_delay=0
+        ),
+    )
+
+
+@asynccontextmanager
+async def _open_owner(database: DatabaseSettings) -> AsyncIterator[asyncpg.Connection]:
+    assert database.database_migration_url is not None, "its owner moves the clock"
+    connection = await connect(database.database_migration_url.get_secret_value())
+    try:
+        yield connection
+    finally:
+        await connection.close()
+
+
+async def _does_not_wait(_: float) -> None:
+    await asyncio.sleep(0)

@@ -1,0 +1,50 @@
+"""A scenario's shop on the stage, opened as an operator opens one."""
+
+from dataclasses import dataclass
+
+from ai_platform.scenarios.environment import Stage
+from ai_platform.scenarios.shops import WrittenShop
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.domain.entities.channel import ChannelKind
+from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.infrastructure.persistence.catalogue.synonyms import SqlSearchSynonyms
+from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
+from gateway.application.ports.simulated_phone import SimulatedShop
+from shared.kernel.ids import TenantId
+
+
+@dataclass(frozen=True, slots=True)
+class ShopKeeper:
+    """Opens shops; each scenario gets its own, whatever others do in theirs."""
+
+    stage: Stage
+    config: str
+    """The name of the model that answers."""
+
+    async def open(self, shop: WrittenShop, slug: str) -> SimulatedShop:
+        """Raises what the services raise when the shop is written wrongly."""
+        stage = self.stage
+        tenants = TenantService(
+            stage.uow, SqlTenantRegistry(stage.database), stage.keys, stage.clock.now
+        )
+        tenant = await tenants.create(
+            slug=slug,
+            name=shop.name,
+            language=shop.language,
+            profile=shop.profile,
+            llm_config_name=self.config,
+        )
+        await tenants.sell_by(tenant.id, SellingRules(shipping=shop.shipping_rule))
+        await self._connect(tenant.id)
+        await stage.payments.accounts.ensure_sandbox(tenant.id)
+        await ProductService(stage.uow, stage.clock.now).create_many(tenant.id, shop.drafts())
+        await SqlSearchSynonyms(stage.database).put(tenant.id, shop.synonyms)
+        return await stage.simulator.shop(slug)
+
+    async def _connect(self, tenant_id: TenantId) -> None:
+        channels = ChannelService(self.stage.uow, self.stage.keys, self.stage.clock.now)
+        await channels.create(
+            tenant_id, kind=ChannelKind.SIMULATOR, name="Simulator", session="simulator"
+        )

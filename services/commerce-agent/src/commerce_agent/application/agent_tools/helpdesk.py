@@ -1,0 +1,63 @@
+"""What the agent leaves for staff: labels on the conversation, and tickets."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+import orjson
+
+from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
+from commerce_agent.application.services.label_service import LabelService
+from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.domain.value_objects.facts import Fact, FactKind
+
+
+@dataclass(frozen=True, slots=True)
+class DeskTools:
+    """Labels and tickets of the conversation in which the customer writes."""
+
+    labels: LabelService
+    tickets: TicketService
+
+    async def label_conversation(
+        self, context: AgentContext, *, labels: Sequence[str], reason: str = ""
+    ) -> ToolOutcome:
+        """Names that the shop does not know are told back. Raises `Fenced`."""
+        result = await self.labels.label_by_ai(
+            context.tenant_id,
+            context.conversation_id,
+            labels,
+            reason=reason,
+            effect=context.effect(),
+        )
+        return ToolOutcome(result=result, committed=True)
+
+    async def get_available_labels(self, context: AgentContext) -> ToolOutcome:
+        return ToolOutcome(result=await self.labels.available(context.tenant_id))
+
+    async def remove_label(self, context: AgentContext, *, label: str) -> ToolOutcome:
+        """Raises `LabelNotFound`, `Fenced`."""
+        result = await self.labels.unlabel_by_ai(
+            context.tenant_id, context.conversation_id, label, effect=context.effect()
+        )
+        return ToolOutcome(result=result, committed=True)
+
+    async def get_ticket_status(self, context: AgentContext) -> ToolOutcome:
+        """Only tickets of the customer who writes."""
+        result = await self.tickets.told_in_chat(context.tenant_id, context.conversation_id)
+        numbers = [str(each["ticket"]) for each in orjson.loads(result)["tickets"]]
+        facts = tuple(Fact(FactKind.ORDER_NUMBER, number) for number in numbers)
+        return ToolOutcome(result=result, facts=facts)
+
+    async def create_ticket(
+        self, context: AgentContext, *, subject: str, description: str
+    ) -> ToolOutcome:
+        """The customer may be told the ticket's number. Raises `BadText`, `Fenced`."""
+        result = await self.tickets.open_in_chat(
+            context.tenant_id,
+            context.conversation_id,
+            subject=subject,
+            description=description,
+            effect=context.effect(),
+        )
+        number = Fact(FactKind.ORDER_NUMBER, str(orjson.loads(result)["ticket"]))
+        return ToolOutcome(result=result, facts=(number,), committed=True)

@@ -1,0 +1,245 @@
+"""What people do in conversations: take over, answer, give back, hand over."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+import orjson
+
+from commerce_agent.application.ports.change_notifier import Announcements
+from commerce_agent.application.ports.message_store import AnsweredHow
+from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.ports.shop_agent import EffectKey, ToolDone
+from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
+from commerce_agent.application.services.conversations.return_to_ai import give_back, plan_return
+from commerce_agent.application.services.conversations.ticket_replies import answer_tickets
+from commerce_agent.application.services.customers.sender_lookup import meet
+from commerce_agent.application.services.notifications.send import bubbles, notify, respect_opt_out
+from commerce_agent.application.services.quick_reply_service import ReplyIncomplete, expand
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.ticket import TicketLinks
+from commerce_agent.domain.events.conversation_events import StaffReplied
+from commerce_agent.domain.value_objects.conversation_state import Owner
+from commerce_agent.domain.value_objects.ids import ReplyId, UserId
+from commerce_agent.domain.value_objects.phone import parse_phone
+from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId, new_id
+
+_LONGEST_CAPTION: Final = 1024
+
+HANDED_OVER: Final = orjson.dumps({"handed_over": True}).decode()
+"""What the tool tells the model."""
+
+
+@dataclass(frozen=True, slots=True)
+class ConversationService:
+    """Conversations of one tenant at a time. ``actor`` names the person or key that acts."""
+
+    uow: UnitOfWorkFactory
+    announcements: Announcements
+
+    async def take_over(
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        *,
+        actor: str,
+        member_id: UserId | None = None,
+    ) -> Conversation:
+        """A person answers from here on; nothing of the AI's that was not claimed yet is sent. A
+        conversation of nobody's belongs to ``member_id`` then.
+
+        Raises:
+            ConversationNotFound: there is no such conversation.
+        """
+        async with self.uow(tenant_id) as uow:
+            conversation = await uow.conversations.get(conversation_id)
+            at = await uow.now()
+            conversation.take_over(actor=actor, at=at, member=member_id)
+            await plan_return(uow, conversation, at=at)
+            await uow.commit()
+        await self.announcements.conversation_changed(tenant_id, conversation_id)
+        return conversation
+
+    async def return_to_ai(
+        self, tenant_id: TenantId, conversation_id: ConversationId, *, actor: str
+    ) -> Conversation:
+        """The AI answers again, at once what waits.
+
+        Raises:
+            ConversationNotFound: there is no such conversation.
+            NotOwnedByPerson: the AI has it already.
+        """
+        async with self.uow(tenant_id) as uow:
+            conversation = await uow.conversations.get(conversation_id)
+            await give_back(uow, conversation, actor=actor, at=await uow.now())
+            await uow.commit()
+        await self.announcements.conversation_changed(tenant_id, conversation_id)
+        return conversation
+
+    async def send_as_staff(
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        text: str,
+        *,
+        actor: str,
+        reply_to: str | None = None,
+        member_id: UserId | None = None,
+        file: Mapping[str, Any] | None = None,
+    ) -> tuple[SendId, ...]:
+        """Answer as a person: takes the conversation over, and answers all that waited.
+
+        ``reply_to`` is the WhatsApp id of a message to quote; ``member_id`` is whose draft this
+        was, and whose the conversation is now if it was nobody's. ``file`` is one that `keep_file`
+        has stored; a short text stands below it.
+
+        Raises:
+            ConversationNotFound: there is no such conversation.
+            NothingToSend: the text is empty.
+            ReplyIncomplete: the quick reply that it begins with would have a gap.
+        """
+        async with self.uow(tenant_id) as uow:
+            conversation = await uow.conversations.get(conversation_id)
+            said = await _written_out(uow, conversation, text, file, staff=actor)
+            sent = await _answer(
+                uow, conversation, said, actor=actor, member_id=member_id, reply_to=reply_to
+            )
+            if member_id is not None:
+                await uow.participants.keep_draft(conversation.id, member_id, "")
+            await uow.commit()
+        await self.announcements.conversation_changed(tenant_id, conversation_id)
+        return sent
+
+    async def send_notice(
+        self, tenant_id: TenantId, conversation_id: ConversationId, text: str, *, actor: str
+    ) -> tuple[SendId, ...]:
+        """Tell the customer something without answering them: the owner stays, what waits waits.
+
+        Raises:
+            ConversationNotFound: there is no such conversation.
+            WantsNoMessages: the customer has opted out of what they did not ask for.
+            NothingToSend: the text is empty.
+        """
+        async with self.uow(tenant_id) as uow:
+            conversation = await uow.conversations.get(conversation_id)
+            sent = await notify(uow, conversation, text, author=actor)
+            await uow.commit()
+        await self.announcements.conversation_changed(tenant_id, conversation_id)
+        return sent
+
+    async def open(self, tenant_id: TenantId, channel_id: ChannelId, *, phone: str) -> Conversation:
+        """The conversation with this phone number on this channel, made if there is none: a way to
+        tell them something.
+
+        Raises:
+            ChannelNotFound: there is no such channel.
+            BadPhone: this is no phone number.
+            WantsNoMessages: the customer has opted out of what they did not ask for.
+        """
+        address = f"{parse_phone(phone).removeprefix('+')}@c.us"
+        async with self.uow(tenant_id) as uow:
+            channel = await uow.channels.get(channel_id)
+            customer = await meet(uow, tenant_id, (address,))
+            respect_opt_out(customer)
+            conversation = await uow.conversations.open(channel.id, customer.id, address=address)
+            await uow.commit()
+        return conversation
+
+    async def hand_over(
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        *,
+        reason: str,
+        summary: str,
+        team: str | None = None,
+        effect: EffectKey | None = None,
+    ) -> str:
+        """Ask staff to go on and tell the customer so. Somebody who has it already keeps it.
+
+        Returns:
+            The tool's result; for an effect that has happened before, what it returned then.
+
+        Raises:
+            ConversationNotFound: there is no such conversation.
+            Fenced: the effect's worker has lost the conversation.
+        """
+        async with self.uow(tenant_id, effect) as uow:
+            if uow.replayed is not None:
+                return uow.replayed
+            conversation = await uow.conversations.get(conversation_id)
+            if conversation.owner is not Owner.PERSON:
+                await hand_over_to_staff(
+                    uow, conversation, HandOver(reason=reason, summary=summary, team=team)
+                )
+            await uow.commit(
+                None if effect is None else ToolDone(request=effect.request, result=HANDED_OVER)
+            )
+        await self.announcements.conversation_changed(tenant_id, conversation_id)
+        return HANDED_OVER
+
+
+async def _written_out(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    text: str,
+    file: Mapping[str, Any] | None,
+    *,
+    staff: str,
+) -> list[Bubble]:
+    """The text's bubbles, with the quick reply that its shortcut stands for."""
+    if file is not None and not text.strip():
+        return [Bubble(media=file)]
+    links = TicketLinks(conversation_id=conversation.id, customer_id=conversation.customer_id)
+    expanded = await expand(uow, text, links, staff=staff)
+    if expanded.missing:
+        raise ReplyIncomplete(missing=", ".join(expanded.missing))
+    if expanded.reply is not None:
+        await uow.quick_replies.count_use(expanded.reply)
+    picture = [Bubble(media={"type": "image", "path": expanded.image})] if expanded.image else []
+    said = bubbles(expanded.text)
+    if file is None:
+        return picture + said
+    if file["type"] != "voice" and len(said) == 1 and len(said[0].body) <= _LONGEST_CAPTION:
+        return [*picture, Bubble(body=said[0].body, media=file)]
+    return [*picture, Bubble(media=file), *said]
+
+
+async def _answer(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    said: list[Bubble],
+    *,
+    actor: str,
+    member_id: UserId | None,
+    reply_to: str | None,
+) -> tuple[SendId, ...]:
+    at = await uow.now()
+    reply_id = ReplyId(new_id())
+    conversation.take_over(actor=actor, at=at, member=member_id)
+    await plan_return(uow, conversation, at=at)
+    conversation.settle(oldest_waiting=None)
+    conversation.unread = 0
+    await uow.messages.settle(conversation.id, AnsweredHow.PERSON, by=reply_id, with_unclaimed=True)
+    await uow.turns.end_open(conversation.id, TurnOutcome.ANSWERED_BY_PERSON)
+    sent = await uow.sends.add(
+        conversation,
+        said,
+        kind=SendKind.STAFF,
+        reply_id=reply_id,
+        author=actor,
+        reply_to=reply_to,
+    )
+    await answer_tickets(uow, conversation, actor=actor, at=at)
+    uow.tx.record(
+        StaffReplied(
+            tenant_id=conversation.tenant_id,
+            conversation_id=conversation.id,
+            occurred_at=at,
+            reply_id=reply_id,
+            actor=actor,
+        )
+    )
+    return tuple(sent)

@@ -1,0 +1,61 @@
+"""Asking staff to go on: one set of effects, whoever asks."""
+
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from commerce_agent.application.ports.message_store import AnsweredHow
+from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.services.conversations.return_to_ai import plan_return
+from commerce_agent.application.services.notifications.order_placed import announce_placed
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.ticket import PLATFORM
+from commerce_agent.domain.services.customer_texts.system import (
+    away_line,
+    hand_over_line,
+    language_of,
+)
+from commerce_agent.domain.value_objects.ids import ReplyId
+from shared.kernel.ids import new_id
+
+
+async def hand_over_to_staff(
+    uow: UnitOfWork, conversation: Conversation, handover: HandOver
+) -> None:
+    """The customer is told, a person owns the conversation, what waited is theirs and the turn is
+    over; all in the unit of work that the caller commits."""
+    at = await uow.now()
+    conversation.hand_over(handover, at=at)
+    await plan_return(uow, conversation, at=at)
+    await _give_to_somebody(uow, conversation, at=at)
+    reply_id = ReplyId(new_id())
+    await uow.messages.settle(
+        conversation.id, AnsweredHow.HANDED_OVER, by=reply_id, with_unclaimed=True
+    )
+    await uow.turns.end_open(conversation.id, TurnOutcome.HANDED_OVER)
+    tenant = await uow.tenants.get(conversation.tenant_id)
+    language = await language_for(uow, conversation)
+    await announce_placed(uow, conversation, language)
+    opens = tenant.business_hours.next_opening(at)
+    if opens > at:
+        there = opens.astimezone(ZoneInfo(tenant.timezone))
+        line = away_line(language, there, tenant.service.away)
+    else:
+        line = hand_over_line(language, tenant.profile.hours)
+    await uow.sends.add(conversation, [Bubble(body=line)], kind=SendKind.NOTICE, reply_id=reply_id)
+
+
+async def _give_to_somebody(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:
+    """Whoever has it keeps it; else it is somebody's turn who is there."""
+    team = (conversation.handover and conversation.handover.team) or conversation.team
+    if conversation.assignee is None:
+        member = await uow.members.next_in_turn(team or None)
+        conversation.assign(member.id if member else None, team, actor=PLATFORM, at=at)
+
+
+async def language_for(uow: UnitOfWork, conversation: Conversation) -> str:
+    """The language of what the platform itself says in this conversation."""
+    customer = await uow.customers.get(conversation.customer_id)
+    tenant = await uow.tenants.get(conversation.tenant_id)
+    return language_of(customer.language, tenant.language)

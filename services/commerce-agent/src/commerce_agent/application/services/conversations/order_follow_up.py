@@ -1,0 +1,55 @@
+"""Brings a conversation up to date with its customer's orders when no turn does."""
+
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Final
+from uuid import UUID
+
+from commerce_agent.application.ports.change_notifier import Announcements
+from commerce_agent.application.services.conversations.hand_over import language_for
+from commerce_agent.application.services.notifications.order_placed import announce_placed
+from commerce_agent.application.tasks.orders import FOLLOW_UP_DELAY
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.value_objects.conversation_state import Owner
+from shared.kernel.ids import ConversationId
+from shared.messaging.port import Claim, Postpone
+
+MAX_DELAY: Final = timedelta(minutes=1)
+
+
+@dataclass(frozen=True, slots=True)
+class OrderFollowUp:
+    """Handles ``order.follow_up``, keyed by conversation.
+
+    The reply that announces an order can be lost after the order is committed: staff take over, or
+    the customer deletes their yes. This task is committed with the order and announces it then.
+    """
+
+    uow: UnitOfWorkFactory
+    announcements: Announcements
+
+    async def handle(self, claim: Claim) -> None:
+        """Update the conversation's state and announce orders that no reply has announced.
+
+        Raises:
+            ClaimLost: another worker did.
+            Postpone: the AI's own reply is still on its way.
+        """
+        conversation_id = ConversationId(UUID(claim.key))
+        async with self.uow(claim.tenant_id) as uow:
+            conversation = await uow.conversations.find(conversation_id)
+            if conversation is not None:
+                unannounced = await uow.sends.unannounced_orders(conversation)
+                is_replying = conversation.owner is Owner.AI and (
+                    conversation.first_unanswered_at is not None
+                    or any(each.is_queued for each in unannounced)
+                )
+                if unannounced and is_replying:
+                    waited = await uow.now() - unannounced[0].placed_at
+                    raise Postpone(min(max(waited / 2, FOLLOW_UP_DELAY), MAX_DELAY))
+                if unannounced:
+                    await announce_placed(uow, conversation, await language_for(uow, conversation))
+                await uow.conversations.follow_orders(conversation.customer_id)
+            uow.tx.finish_with_commit(claim)
+            await uow.commit()
+        await self.announcements.conversation_changed(claim.tenant_id, conversation_id)

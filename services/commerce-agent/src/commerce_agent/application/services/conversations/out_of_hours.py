@@ -1,0 +1,46 @@
+"""Who writes to a person at night hears when somebody will answer."""
+
+from datetime import datetime, timedelta
+from typing import Final
+from uuid import uuid5
+from zoneinfo import ZoneInfo
+
+from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.services.customer_texts.system import language_of, later_line
+from commerce_agent.domain.value_objects.conversation_state import Owner
+from commerce_agent.domain.value_objects.ids import ReplyId
+
+_NAME: Final = "away {opens}"
+
+
+async def say_when_staff_answer(
+    uow: UnitOfWork, conversation: Conversation, customer: Customer, *, at: datetime
+) -> None:
+    """Once until the shop opens, and not while staff work late."""
+    if conversation.owner is not Owner.PERSON or not customer.may_be_told:
+        return
+    tenant = await uow.tenants.get(conversation.tenant_id)
+    hours, there = tenant.business_hours, _last_there(conversation, tenant.service.ai_returns_after)
+    opens = hours.next_opening(at)
+    if opens == at or (there and hours.next_opening(there) == opens):
+        return
+    reply_id = ReplyId(uuid5(conversation.id, _NAME.format(opens=opens.isoformat())))
+    if not await uow.sends.has(reply_id):
+        line = later_line(
+            language_of(customer.language, tenant.language),
+            opens.astimezone(ZoneInfo(tenant.timezone)),
+            tenant.service.away,
+        )
+        await uow.sends.add(
+            conversation, [Bubble(body=line)], kind=SendKind.NOTICE, reply_id=reply_id
+        )
+
+
+def _last_there(conversation: Conversation, pause: timedelta | None) -> datetime | None:
+    """When staff last did something: the AI returns so long after it."""
+    if conversation.ai_returns_at is None or pause is None:
+        return conversation.owner_since
+    return conversation.ai_returns_at - pause

@@ -1,0 +1,39 @@
+"""The AI comes back: by a button, by time, or because staff are done."""
+
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from commerce_agent.application.tasks.turns import turn_task
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+
+
+async def give_back(
+    uow: UnitOfWork, conversation: Conversation, *, actor: str, at: datetime
+) -> None:
+    """The AI answers again, at once what waits, and is told of the time in between.
+
+    Raises:
+        NotOwnedByPerson: the AI has it already.
+    """
+    tenant = await uow.tenants.get(conversation.tenant_id)
+    note = _meanwhile(conversation, actor=actor, at=at, zone=ZoneInfo(tenant.timezone))
+    conversation.return_to_ai(actor=actor, at=at, note=note)
+    if await uow.messages.first_waiting_since(conversation.id) is not None:
+        await uow.tx.enqueue(turn_task(conversation.id))
+
+
+async def plan_return(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:
+    """Staff have said or done something: the AI waits anew, as long as the shop wants."""
+    pause = (await uow.tenants.get(conversation.tenant_id)).service.ai_returns_after
+    conversation.ai_returns_at = None if pause is None else at + pause
+
+
+def _meanwhile(conversation: Conversation, *, actor: str, at: datetime, zone: ZoneInfo) -> str:
+    since = conversation.owner_since
+    span = f"from {since.astimezone(zone):%d %b %H:%M} to " if since else "until "
+    return (
+        f"The shop's staff had this conversation {span}{at.astimezone(zone):%d %b %H:%M}"
+        f" ({conversation.owner_reason}), then {actor} gave it back to you. What they agreed with"
+        " the customer holds."
+    )

@@ -1,0 +1,79 @@
+"""A shop's customers into spreadsheets and out of them."""
+
+from collections.abc import AsyncIterator, Callable
+from dataclasses import dataclass
+from typing import BinaryIO, Final
+
+from commerce_agent.application.ports.sheets import Pages, SheetFiles, SheetFormat, Value
+from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
+from commerce_agent.application.queries.page import LARGEST_PAGE
+from commerce_agent.application.services.imports.customer_writer import COLUMNS, CustomerIntake
+from commerce_agent.application.services.imports.options import (
+    ImportOptions,
+    ListKind,
+    ParseRequest,
+)
+from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
+from commerce_agent.domain.services.text.money_format import in_major_units
+from shared.kernel.clock import Clock
+from shared.kernel.ids import TenantId
+
+_TOLD: Final = ("total_orders", "total_spent", "vip", "blocked")
+"""Columns that are written and never read: orders and staff decide them."""
+
+
+@dataclass(frozen=True, slots=True)
+class CustomerSheets:
+    """The customers of one tenant at a time."""
+
+    files: SheetFiles
+    imports: SheetImport
+    customers: CustomerQueries
+    now: Clock
+
+    async def take_in(
+        self,
+        tenant_id: TenantId,
+        file: BinaryIO,
+        *,
+        dry_run: bool = False,
+        all_or_nothing: bool = False,
+        show: Callable[[ImportReport], None] = lambda _: None,
+        options: ImportOptions | None = None,
+    ) -> ImportReport:
+        """Import a contact list; `CustomerIntake` says what each row does.
+
+        Raises as `SheetFiles.parse` does, before anything is changed.
+        """
+        request = ParseRequest(ListKind.CUSTOMERS, options or ImportOptions())
+        at = self.now()
+        async with self.files.parse(file, request) as sheet:
+            report = await self.imports.run(
+                tenant_id,
+                sheet,
+                lambda: CustomerIntake(tenant_id, at),
+                dry_run=dry_run,
+                all_or_nothing=all_or_nothing,
+                show=show,
+            )
+        report.describe(sheet.report)
+        return report
+
+    def give_out(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
+        """All customers as a file, as `take_in` reads it, the newest first."""
+        return self.files.write(form, (*COLUMNS.names, *_TOLD), self._pages(tenant_id))
+
+    async def _pages(self, tenant_id: TenantId) -> Pages:
+        cursor = None
+        while True:
+            page = await self.customers.list(tenant_id, limit=LARGEST_PAGE, cursor=cursor)
+            yield [
+                [*(getattr(row, name) for name in COLUMNS.names), *_told(row)] for row in page.data
+            ]
+            cursor = page.next_cursor
+            if cursor is None:
+                return
+
+
+def _told(row: CustomerRow) -> tuple[Value, ...]:
+    return row.total_orders, in_major_units(row.total_spent), row.is_vip, row.blocked

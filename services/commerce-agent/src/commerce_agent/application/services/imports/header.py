@@ -1,0 +1,140 @@
+"""Find the header of a table below titles, empty rows and export details."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import islice, zip_longest
+from typing import Final
+
+from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.services.imports.columns import Column, detect_layout, match_columns
+from commerce_agent.application.services.imports.layouts import Layout
+from commerce_agent.application.services.imports.options import (
+    BadImportOption,
+    ListKind,
+    ParseRequest,
+)
+from commerce_agent.application.services.imports.table import MAX_COLUMNS, Record, Table
+from commerce_agent.domain.value_objects.text import tidy_line
+from shared.kernel.errors import Invalid
+
+MAX_ROWS_ABOVE_HEADER: Final = 50
+_REQUIRED: Final = {
+    ListKind.PRODUCTS: ({"sku"}, {"name", "price"}, {"parent_sku"}),
+    ListKind.CUSTOMERS: ({"phone"},),
+}
+"""A header needs all the fields of one of these sets."""
+_ADVICE: Final = {
+    ListKind.PRODUCTS: (
+        "sku",
+        "Products need a code ('sku', 'kode', 'kode produk'), or else both a name ('name', 'nama', "
+        "'menu') and a price ('price', 'harga').",
+    ),
+    ListKind.CUSTOMERS: (
+        "phone",
+        "Customers need a phone number ('phone', 'no hp', 'whatsapp', 'telepon', 'mobile').",
+    ),
+}
+_MAX_NAMES_SHOWN: Final = 30
+
+
+class MissingColumn(Invalid):
+    """The list lacks a column that it cannot do without. ``data['column']`` names it."""
+
+    code = "missing_column"
+
+
+@dataclass(frozen=True, slots=True)
+class Header:
+    """A row that may name the columns."""
+
+    row: int
+    last_row: int
+    """Differs from ``row`` for a header of two rows."""
+    layout: Layout
+    columns: Sequence[Column]
+    is_complete: bool
+    """It has the required fields and every column of the caller's mapping."""
+
+    @property
+    def fields(self) -> set[str]:
+        return {column.field for column in self.columns if column.field}
+
+
+def find_header(table: Table, request: ParseRequest) -> Header | None:
+    """The first complete header, else the row that comes closest; ``None`` for an empty table."""
+    records = list(islice(table.records(), MAX_ROWS_ABOVE_HEADER + 1))
+    candidates = []
+    for record, below in zip_longest(records, records[1:]):
+        header = _header(record.number, record.number, _titles(record), request)
+        if below and (joined := _join(header, below)):
+            header = _header(record.number, below.number, joined, request)
+        # one known word alone may be a label in a letterhead, such as "Telepon"
+        if header.is_complete and len(header.fields) > 1:
+            return header
+        candidates.append(header)
+    return max(candidates, key=_likelihood, default=None)
+
+
+def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[str]) -> Invalid:
+    """The error for a file without a complete header: what was found, and what would do."""
+    found = [column.title for column in header.columns if column.title]
+    listed = f"Row {header.row} has the columns {_quoted(found)}."
+    if len(sheets) > 1:
+        listed += f" The sheets are {_quoted(sheets)}; a hidden one is read only if it is named."
+    if unknown := _unmatched(header.columns, request):
+        return BadImportOption(f"the mapped column {unknown[0]!r} is not in the file. {listed}")
+    field, needed = _ADVICE[request.kind]
+    return MissingColumn(
+        f"the file names no column {field!r}. {listed} {needed} Rename the columns, or map "
+        f"them as in 'HEADER={field}'.",
+        column=field,
+        found=found[:_MAX_NAMES_SHOWN],
+    )
+
+
+def _header(row: int, last_row: int, titles: Sequence[str], request: ParseRequest) -> Header:
+    layout = detect_layout(titles, request.kind)
+    columns = match_columns(titles, layout, request)
+    fields = {column.field for column in columns if column.title}
+    has_required = any(fields >= required for required in _REQUIRED[request.kind])
+    return Header(row, last_row, layout, columns, has_required and not _unmatched(columns, request))
+
+
+def _likelihood(header: Header) -> tuple[bool, int, int]:
+    words = sum(column.title[:1].isalpha() for column in header.columns)
+    return header.is_complete, len(header.fields), words
+
+
+def _titles(record: Record) -> list[str]:
+    if any(record.cells[MAX_COLUMNS:]):
+        raise UnreadableFile(f"row {record.number} has more than {MAX_COLUMNS:,} columns")
+    return [tidy_line(str(cell or "")[:200]) for cell in record.cells[:MAX_COLUMNS]]
+
+
+def _join(header: Header, below: Record) -> list[str] | None:
+    """Join a header of two rows, where "Harga" spans "Beli" and "Jual" in the row below."""
+    pairs = list(zip_longest((c.title for c in header.columns), _titles(below), fillvalue=""))
+    first_upper, first_lower = next((pair for pair in pairs if any(pair)), ("", ""))
+    if (
+        len(header.fields) < 2
+        or not first_upper
+        or first_lower not in ("", first_upper)
+        or not any(lower and not upper for upper, lower in pairs)
+        or any(character.isdigit() for _, lower in pairs for character in lower)
+    ):
+        return None
+    titles, group = [], ""
+    for upper, lower in pairs:
+        group = upper or group
+        titles.append(f"{group} {lower}" if lower not in ("", upper) else upper)
+    return titles
+
+
+def _unmatched(columns: Sequence[Column], request: ParseRequest) -> list[str]:
+    mapped = request.options.columns
+    return [header for header in mapped if not any(c.is_called(header) for c in columns)]
+
+
+def _quoted(names: Sequence[str]) -> str:
+    shown = ", ".join(repr(name[:40]) for name in names[:_MAX_NAMES_SHOWN])
+    return f"{shown}, …" if len(names) > _MAX_NAMES_SHOWN else shown

@@ -1,0 +1,60 @@
+"""What the caller of an import can specify where a file does not speak for itself."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Final
+
+from commerce_agent.domain.services.imports.number_format import NumberFormat
+from shared.kernel.errors import Invalid
+
+IGNORE: Final = "ignore"
+"""In a column mapping: do not read this column."""
+
+
+class BadImportOption(Invalid):
+    """The column mapping, sheet or encoding does not fit this file."""
+
+    code = "bad_import_option"
+
+
+class ListKind(StrEnum):
+    """What the rows of a file are."""
+
+    PRODUCTS = "products"
+    CUSTOMERS = "customers"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportOptions:
+    """Each option replaces something that is otherwise detected."""
+
+    columns: Mapping[str, str] = field(default_factory=dict)
+    """Field names by header, or by position as in ``#3``."""
+    sheet: str | None = None
+    number_format: NumberFormat | None = None
+    encoding: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ParseRequest:
+    """Everything that parsing a file depends on, apart from the file."""
+
+    kind: ListKind
+    options: ImportOptions
+    currency: str = ""
+
+
+def parse_mapping(pairs: Iterable[str]) -> dict[str, str]:
+    """Read ``HEADER=FIELD`` pairs. Raises `BadImportOption`."""
+    mapping: dict[str, str] = {}
+    for pair in pairs:
+        header, _, name = (part.strip() for part in pair.rpartition("="))
+        if not header or not name:
+            raise BadImportOption(
+                f"write a column mapping as HEADER=FIELD, such as 'Harga Ecer=price', "
+                f"not {pair[:60]!r}"
+            )
+        if mapping.setdefault(header, name.lower()) != name.lower():
+            raise BadImportOption(f"the column {header[:60]!r} is mapped to two fields")
+    return mapping

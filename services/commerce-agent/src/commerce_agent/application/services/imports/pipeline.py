@@ -1,0 +1,138 @@
+"""The import pipeline: pick a sheet, find its header, map columns, validate rows, report.
+
+It touches no database. Its rows have the column names and plain values of our own export.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from itertools import takewhile
+
+from commerce_agent.application.ports.sheets import SheetRow, UnreadableFile
+from commerce_agent.application.services.imports.customers import customer_rows
+from commerce_agent.application.services.imports.header import (
+    Header,
+    explain_incomplete,
+    find_header,
+)
+from commerce_agent.application.services.imports.layouts import GENERIC
+from commerce_agent.application.services.imports.options import (
+    IGNORE,
+    BadImportOption,
+    ListKind,
+    ParseRequest,
+)
+from commerce_agent.application.services.imports.products import ProductRows
+from commerce_agent.application.services.imports.report import (
+    ColumnRead,
+    FileReport,
+    NotRead,
+    RowFault,
+    Warnings,
+)
+from commerce_agent.application.services.imports.rows import Rows
+from commerce_agent.application.services.imports.table import MAX_CELL_LENGTH, Table
+
+
+def parse_tables(
+    tables: Sequence[Table],
+    request: ParseRequest,
+    warnings: Warnings,
+    emit: Callable[[SheetRow], object],
+) -> FileReport:
+    """Pass each data row of a file to ``emit``, and report how the file was read.
+
+    Raises:
+        UnreadableFile: the file is empty or beyond a limit.
+        MissingColumn: no sheet has a header with the required columns.
+        BadImportOption: an option names a column, field or sheet that does not exist.
+    """
+    _check_mapping(request)
+    table, header = _pick_table(tables, request)
+    if above := list(takewhile(lambda record: record.number < header.row, table.records())):
+        numbers = (record.number for record in above)
+        warnings.add("rows_skipped", "not imported: text above the header", *numbers)
+    rows = Rows(table, header, warnings)
+    parsed: Iterable[SheetRow] = (
+        ProductRows(rows, request, warnings)
+        if request.kind is ListKind.PRODUCTS
+        else customer_rows(rows, warnings)
+    )
+    count, has_images = 0, False
+    for row in parsed:
+        emit(_bounded(row))
+        count, has_images = count + 1, has_images or "images" in row.cells
+    if not count:
+        warnings.add("no_rows", "there are no rows below the header")
+
+    report = FileReport(
+        expected=count,
+        layout=table.layout or header.layout.name,
+        sheet=table.name,
+        header_row=header.row,
+        sheets_not_read=[
+            NotRead(
+                other.name or "",
+                "it is hidden" if other.hidden else "name it as the sheet to import it",
+            )
+            for other in tables
+            if other is not table
+        ],
+        warnings=warnings.summary(),
+    )
+    _report_columns(report, rows, has_images=has_images)
+    return report
+
+
+def _check_mapping(request: ParseRequest) -> None:
+    fields = [*GENERIC[request.kind].aliases, IGNORE]
+    mapped = list(request.options.columns.values())
+    for field in mapped:
+        if field not in fields:
+            raise BadImportOption(
+                f"{field[:40]!r} is not a field. Write a column mapping as HEADER=FIELD, "
+                f"with one of: {', '.join(fields)}"
+            )
+        if field != IGNORE and mapped.count(field) > 1:
+            raise BadImportOption(f"two columns are mapped to {field}")
+
+
+def _pick_table(tables: Sequence[Table], request: ParseRequest) -> tuple[Table, Header]:
+    """The sheet that was asked for, else the first visible one with a complete header."""
+    candidates = [table for table in tables if not table.hidden]
+    if wanted := request.options.sheet:
+        key = wanted.strip().casefold()
+        candidates = [table for table in tables if (table.name or "").strip().casefold() == key]
+        if not candidates:
+            names = ", ".join(repr(table.name) for table in tables if table.name) or "none"
+            raise BadImportOption(f"the file has no sheet {wanted[:40]!r}; its sheets: {names}")
+    headers = []
+    for table in candidates:
+        if header := find_header(table, request):
+            if header.is_complete:
+                return table, header
+            headers.append(header)
+    if not headers:
+        raise UnreadableFile("the file or sheet is empty")
+    closest = max(headers, key=lambda header: len(header.fields))
+    raise explain_incomplete(closest, request, [table.name or "" for table in tables])
+
+
+def _bounded(row: SheetRow) -> SheetRow:
+    """Keep huge texts away from the process that stores the rows."""
+    for field, cell in row.cells.items():
+        if isinstance(cell, str) and len(cell) > MAX_CELL_LENGTH:
+            detail = f"the text is longer than {MAX_CELL_LENGTH:,} characters"
+            fault = RowFault(row=row.number, column=field, code="bad_text", detail=detail)
+            return SheetRow(row.number, {}, [fault])
+    return row
+
+
+def _report_columns(report: FileReport, rows: Rows, *, has_images: bool) -> None:
+    for column in sorted(rows.columns, key=lambda column: column.index):
+        is_filled = column.index in rows.filled
+        if column.field == "images" and is_filled and not has_images:
+            report.columns_not_read.append(NotRead(column.name, "pictures are not downloaded"))
+        elif column.field:
+            report.columns_read.append(ColumnRead(column.name, column.field))
+        elif is_filled or column.title:
+            reason = column.reason if is_filled else "it is empty"
+            report.columns_not_read.append(NotRead(column.name, reason))

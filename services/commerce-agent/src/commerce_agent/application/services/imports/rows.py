@@ -1,0 +1,191 @@
+"""The data rows below a header, with their cells by field."""
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import Final, TypeVar
+
+from commerce_agent.application.ports.sheets import SheetRow
+from commerce_agent.application.services.imports.columns import Column, choose_columns
+from commerce_agent.application.services.imports.header import Header
+from commerce_agent.application.services.imports.layouts import SHOPEE
+from commerce_agent.application.services.imports.report import RowFault, Warnings
+from commerce_agent.application.services.imports.table import (
+    MAX_COLUMNS,
+    FailedFormula,
+    Record,
+    Table,
+)
+from commerce_agent.domain.services.imports.cells import BadCell, Cell, read_text
+from commerce_agent.domain.value_objects.text import tidy_line
+from shared.kernel.errors import DomainError, Invalid
+
+T = TypeVar("T")
+
+_MAX_HINT_ROWS: Final = 6
+_HINT: Final = re.compile(r"wajib|opsional|required|optional|mandatory|hanya baca", re.IGNORECASE)
+_TOTAL: Final = re.compile(
+    r"(?:(?:grand|sub) ?)?(?:total|jumlah)"
+    r"(?: (?:total|harga|stok|stock|nilai|barang|produk|items?|semua|keseluruhan))? ?:?",
+    re.IGNORECASE,
+)
+_SPLIT_NUMBER: Final = re.compile(r"\D*\d{1,3},(\d{3})(?:\.\d+)?")
+_KEYS: Final = ("sku", "name", "handle", "phone", "first_name")
+
+
+class MissingCell(Invalid):
+    """This row cannot do without that cell."""
+
+    code = "missing_cell"
+
+
+@dataclass(slots=True)
+class Row:
+    """One data row. Reading a bad cell records a fault and returns ``None``."""
+
+    number: int
+    cells: dict[str, list[tuple[Column, Cell]]]
+    """The cells that are not empty, by field, the best column first."""
+    marks_errors: bool
+    faults: list[RowFault] = field(default_factory=list)
+
+    def cell(self, name: str) -> Cell | None:
+        return self.cells[name][0][1] if name in self.cells else None
+
+    def word(self, name: str) -> str:
+        """The cell in lower case, for comparing with keywords."""
+        return str(self.cell(name) or "").lower() if self.cell(name) != 0 else "0"
+
+    def read(self, name: str, reader: Callable[[Cell], T]) -> T | None:
+        if name not in self.cells:
+            return None
+        column, cell = self.cells[name][0]
+        try:
+            if isinstance(cell, FailedFormula):
+                result = f"says {cell}" if cell else "has no result: open and save the workbook"
+                raise BadCell(f"the formula in this cell {result}")
+            return reader(cell)
+        except DomainError as error:
+            self.fail(error, column)
+            return None
+
+    def text(self, name: str) -> str:
+        """The cell as text, with its line breaks."""
+        return self.read(name, self._text) or ""
+
+    def line(self, name: str) -> str:
+        """The cell as one line of text."""
+        return tidy_line(self.text(name), longest=10_000) if name in self.cells else ""
+
+    def fail(self, error: DomainError, column: Column | None = None) -> None:
+        self.faults.append(RowFault.of(self.number, error, column.name.lower() if column else ""))
+
+    def result(self, values: dict[str, Cell | None]) -> SheetRow:
+        """The row under the names of our own export."""
+        if self.faults:
+            return SheetRow(self.number, {}, self.faults)
+        return SheetRow(self.number, {k: v for k, v in values.items() if v is not None and v != ""})
+
+    def _text(self, cell: Cell) -> str:
+        return str(cell) if isinstance(cell, str) and self.marks_errors else read_text(cell)
+
+
+class Rows:
+    """The rows of a table, without hints, totals and repeated headers. Can be iterated again."""
+
+    def __init__(self, table: Table, header: Header, warnings: Warnings) -> None:
+        self._table, self._header, self._warnings = table, header, warnings
+        self.layout = header.layout
+        self.filled: set[int] = set()
+        """The indexes of the columns that have content."""
+        for record in self._records():
+            cells = record.cells[:MAX_COLUMNS]
+            self.filled.update(index for index, cell in enumerate(cells) if cell is not None)
+        self.columns = choose_columns(header.columns, self.filled, warnings)
+        self._read = [column for column in self.columns if column.field]
+        self.fields = {column.field for column in self._read}
+        self._read_width = max(column.index for column in self._read) + 1
+        self._named_width = max(column.index for column in header.columns if column.title) + 1
+
+    def has_content(self, name: str) -> bool:
+        return any(column.field == name and column.index in self.filled for column in self._read)
+
+    def __iter__(self) -> Iterator[Row]:
+        above_data = True
+        for position, record in enumerate(self._records()):
+            row = self._row(record)
+            above_data = above_data and position < _MAX_HINT_ROWS and self._is_hint(record, row)
+            skipped = "hints below the header" if above_data else self._why_skipped(record, row)
+            if skipped:
+                self._warnings.add("rows_skipped", f"not imported: {skipped}", record.number)
+                continue
+            if problem := record.problem or self._misalignment(record, row):
+                row.cells = {k: v for k, v in row.cells.items() if k in _KEYS}
+                row.faults.append(
+                    RowFault(row=row.number, column="", code="malformed_row", detail=problem)
+                )
+            elif self._table.separator and len(record.cells) < self._read_width:
+                detail = "the row has fewer cells than the header: check that none is left out"
+                self._warnings.add("short_row", detail, row.number)
+            yield row
+
+    def _records(self) -> Iterator[Record]:
+        return (each for each in self._table.records() if each.number > self._header.last_row)
+
+    def _row(self, record: Record) -> Row:
+        row = Row(record.number, {}, self._table.marks_errors)
+        for column in self._read:
+            if (
+                column.index < len(record.cells)
+                and (cell := record.cells[column.index]) is not None
+            ):
+                row.cells.setdefault(column.field, []).append((column, cell))
+        return row
+
+    def _is_hint(self, record: Record, row: Row) -> bool:
+        """Templates explain their columns in the first rows: units, "Wajib", or a sentence."""
+        if record.problem:
+            return False
+        if self.layout is SHOPEE and self.fields & {"handle", "price"}:
+            return not _is_number(row.cell("handle")) and not _is_number(row.cell("price"))
+        numbers = [row.word(name) for name in ("price", "on_hand", "phone") if name in row.cells]
+        if any(len(text) < 30 and any(map(str.isdigit, text)) for text in numbers):
+            return False
+        if any(_HINT.match(text) for text in numbers):
+            return True
+        return bool(numbers) and not any(row.word(name).strip("-") for name in _KEYS[:3])
+
+    def _why_skipped(self, record: Record, row: Row) -> str:
+        cells = [each[0] for each in row.cells.values()]
+        if cells and all(cell == column.title for column, cell in cells):
+            return "the header is repeated"
+        texts = (cell for cell in record.cells if cell is not None and not _is_number(cell))
+        first = next(texts, None)
+        is_keyed = row.cell("sku") not in (None, first) or "phone" in row.cells
+        if _TOTAL.fullmatch(str(first)) and next(texts, None) is None and not is_keyed:
+            return "a row of totals"
+        return ""
+
+    def _misalignment(self, record: Record, row: Row) -> str:
+        """Detect a separator inside an unquoted value, which shifts all later cells."""
+        separator, width = self._table.separator, len(self._header.columns)
+        if not separator:
+            return ""
+        advice = f"put quotes around values that contain {separator!r}"
+        if _has_content(record.cells[width:]):
+            return f"the row has {len(record.cells)} cells but the header has {width}: {advice}"
+        if separator == "," and "price" in row.cells:
+            index = row.cells["price"][0][0].index
+            joined = ",".join(str(cell) for cell in record.cells[index : index + 2])
+            is_long = len(record.cells) > width or _has_content(record.cells[self._named_width :])
+            if (match := _SPLIT_NUMBER.fullmatch(joined)) and (is_long or match[1][0] == "0"):
+                return f"the price {joined} is split over two cells: {advice}"
+        return ""
+
+
+def _has_content(cells: Sequence[Cell | None]) -> bool:
+    return any(cell is not None for cell in cells)
+
+
+def _is_number(cell: Cell | None) -> bool:
+    return re.fullmatch(r"(?:Rp\.? ?)?-?\d[\d., ]*", str(cell)) is not None

@@ -1,0 +1,261 @@
+"""A customer's message becomes work for the AI, once."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from commerce_agent.application.ports.inbox import Arrival
+from commerce_agent.application.ports.message_store import AnsweredHow, NewMessage, StoredMessage
+from commerce_agent.application.services.conversations.out_of_hours import say_when_staff_answer
+from commerce_agent.application.services.conversations.ticket_replies import object_to_resolved
+from commerce_agent.application.services.customers.sender_lookup import meet
+from commerce_agent.application.services.inbound.auto_replies import correct_early_auto_replies
+from commerce_agent.application.services.inbound.opt_out import keep_wish
+from commerce_agent.application.services.inbound.out_of_order_events import apply_early
+from commerce_agent.application.services.inbound.result import Stored, ignored, kept
+from commerce_agent.application.tasks.attachments import fetch_later
+from commerce_agent.application.tasks.turns import turn_task
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.events.conversation_events import MessageReceived
+from commerce_agent.domain.services.alias_rules import reply_address
+from commerce_agent.domain.services.auto_replies import ChatLine
+from commerce_agent.domain.services.intents.opt_out import wants_messages
+from commerce_agent.domain.services.intents.thanks import is_courtesy
+from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
+from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
+from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
+from shared.kernel.ids import new_id
+from shared.waha.events import ContentType, MessageEvent
+
+
+@dataclass(frozen=True, slots=True)
+class MessageIntake:
+    """Stores what customers wrote. Callers commit."""
+
+    buffer: BufferRule
+
+    async def take(
+        self,
+        uow: UnitOfWork,
+        channel: Channel,
+        arrival: Arrival,
+        event: MessageEvent,
+        addresses: tuple[str, ...],
+    ) -> Stored:
+        """Store a message, or see that it is stored already. ``addresses`` are the sender's."""
+        known = await uow.messages.find(channel.id, event.native_id, direction="in")
+        if known is None:
+            customer = await meet(uow, channel.tenant_id, addresses, push_name=event.push_name)
+            conversation = await open_conversation(uow, channel, customer, addresses)
+            if await self._store(uow, channel, arrival, event, conversation, customer):
+                return kept(conversation.id)
+            known = await uow.messages.find(channel.id, event.native_id, direction="in")
+            assert known is not None, "insert-first met a row that is not there"
+        return await self._again(uow, channel, arrival, event, addresses, known)
+
+    async def _again(
+        self,
+        uow: UnitOfWork,
+        channel: Channel,
+        arrival: Arrival,
+        event: MessageEvent,
+        addresses: tuple[str, ...],
+        known: StoredMessage,
+    ) -> Stored:
+        """The same id again: a duplicate, a message decrypted at last, or a forged id."""
+        if len(addresses) > 1:  # this delivery may tell us that two addresses are one person's
+            await meet(uow, channel.tenant_id, addresses)
+        senders = await uow.customers.find_by_addresses(addresses)
+        known = await uow.messages.find(channel.id, event.native_id, direction="in") or known
+        sender = next((each for each in senders if each.id == known.customer_id), None)
+        if sender is None:
+            reason = "other_sender"
+        elif not event.answerable:
+            return ignored("duplicate")
+        elif _is_stub(known):
+            return await self._replace_stub(uow, channel, arrival, event, addresses, sender)
+        elif (known.original, known.content_type) != (event.text, event.content_type.value):
+            reason = "other_content"
+        else:
+            return ignored("duplicate")
+        await uow.messages.keep_anomaly(
+            channel_id=channel.id, message_id=known.id, inbox_id=arrival.id, reason=reason
+        )
+        return kept(None, f"anomaly_{reason}")
+
+    async def _replace_stub(
+        self,
+        uow: UnitOfWork,
+        channel: Channel,
+        arrival: Arrival,
+        event: MessageEvent,
+        addresses: tuple[str, ...],
+        customer: Customer,
+    ) -> Stored:
+        """Store a message over its stub. The sender's phone resends what was not decrypted."""
+        conversation = await open_conversation(uow, channel, customer, addresses)
+        stub = await uow.messages.find(channel.id, event.native_id, direction="in")
+        if stub is None or not _is_stub(stub):  # replaced while we waited for the lock
+            return ignored("duplicate")
+        conversation.unread = max(conversation.unread - 1, 0)  # it is counted again below
+        await self._store(uow, channel, arrival, event, conversation, customer, replaces=stub.id)
+        return kept(conversation.id)
+
+    async def _store(
+        self,
+        uow: UnitOfWork,
+        channel: Channel,
+        arrival: Arrival,
+        event: MessageEvent,
+        conversation: Conversation,
+        customer: Customer,
+        *,
+        replaces: MessageId | None = None,
+    ) -> bool:
+        now = await uow.now()
+        message_id = replaces or MessageId(new_id())
+        await correct_early_auto_replies(
+            uow, conversation, chat_line(message_id, event, arrival), now=now
+        )
+        sent_at = sent_when(event, arrival)
+        wanted = wants_messages(event.text, opted_out=customer.opted_out)
+        how = _how(event, sent_at, now, conversation, customer, is_wish=wanted is not None)
+        if channel.restored_at is not None and sent_at < channel.restored_at:
+            how = AnsweredHow.RECOVERED  # the installation that was backed up may have answered it
+        seen = await uow.messages.typed_since(conversation.id, sent_at) if how is None else None
+        if seen is not None:
+            how = AnsweredHow.PERSON
+        message = NewMessage(
+            id=message_id,
+            channel_id=channel.id,
+            conversation_id=conversation.id,
+            direction="in",
+            native_id=event.native_id,
+            sender=event.sender,
+            seq=conversation.inbound_seq + 1 if how is None else None,
+            content_type=event.content_type.value,
+            body=event.text,
+            content=event.content,
+            reply_to=event.reply_to,
+            inbox_id=arrival.id,
+            inbox_sequence=arrival.sequence,
+            recovered=how is AnsweredHow.RECOVERED or arrival.from_gap_repair,
+            answered_how=how,
+            answered_by=None if seen is None else ReplyId(seen),
+            sent_at=sent_at,
+            received_at=arrival.received_at,
+        )
+        if replaces is not None:
+            await uow.messages.replace(message)
+        elif not await uow.messages.add(message):
+            return False
+        await fetch_later(uow, message_id, event.content)
+        if wanted is not None:
+            answered = how is AnsweredHow.NOTHING_TO_ANSWER
+            await keep_wish(
+                uow, conversation, customer, message_id, wanted=wanted, answered=answered
+            )
+        is_revoked = await apply_early(uow, channel, conversation, message_id, event.native_id)
+        if how is None and not is_revoked:
+            conversation.hear(sent_at=sent_at, now=now)
+            await object_to_resolved(uow, conversation, event.text, at=now)
+            await schedule(uow, conversation, self.buffer, now=now)
+            if not is_courtesy(event.text):
+                await say_when_staff_answer(uow, conversation, customer, at=now)
+        else:
+            conversation.see(sent_at)
+            if how is None:
+                conversation.hear_anew()  # it has its place among what the customer said
+            elif not is_revoked and await _needs_staff(uow, conversation, customer, event, message):
+                conversation.mark_unread(now=now)
+        uow.tx.record(
+            MessageReceived(
+                tenant_id=conversation.tenant_id,
+                conversation_id=conversation.id,
+                occurred_at=now,
+                message_id=message_id,
+                direction="in",
+                recovered=how is AnsweredHow.RECOVERED,
+            )
+        )
+        return True
+
+
+async def open_conversation(
+    uow: UnitOfWork, channel: Channel, customer: Customer, addresses: tuple[str, ...]
+) -> Conversation:
+    """The customer's conversation on this channel, locked; replies go where they now belong."""
+    conversation = await uow.conversations.open(channel.id, customer.id, address=addresses[0])
+    conversation.address = reply_address(
+        addresses[0], customer.addresses, present=conversation.address
+    )
+    return conversation
+
+
+async def schedule(
+    uow: UnitOfWork, conversation: Conversation, buffer: BufferRule, *, now: datetime
+) -> None:
+    """Make the AI look at what waits, after a quiet moment; not while somebody else answers."""
+    since = conversation.first_unanswered_at
+    if conversation.owner is Owner.AI and since is not None:
+        due = buffer.due(now=now, first_unanswered_at=since)
+        await uow.tx.enqueue(turn_task(conversation.id, available_at=due))
+
+
+def sent_when(event: MessageEvent, arrival: Arrival) -> datetime:
+    """WhatsApp's time, or that of arrival; what is dated ahead of our clock was written when it
+    arrived, so that it keeps its order whoever of several workers is first."""
+    return min(event.sent_at or arrival.received_at, arrival.received_at)
+
+
+def chat_line(message_id: MessageId, event: MessageEvent, arrival: Arrival) -> ChatLine:
+    """Describe an arriving message for the rules on automatic replies."""
+    is_plain = event.content_type is ContentType.TEXT and event.reply_to is None
+    return ChatLine(
+        id=message_id,
+        from_shop=event.from_me,
+        text=event.text if is_plain else None,
+        sent_at=sent_when(event, arrival),
+        received_at=arrival.received_at,
+    )
+
+
+def _is_stub(message: StoredMessage) -> bool:
+    is_empty = message.content_type == ContentType.UNKNOWN and message.body is None
+    return is_empty and not message.is_revoked
+
+
+async def _needs_staff(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    customer: Customer,
+    event: MessageEvent,
+    message: NewMessage,
+) -> bool:
+    """Whether the message is too old or unreadable for the AI, and no person has seen it."""
+    is_skipped = message.answered_how is AnsweredHow.RECOVERED or not event.answerable
+    if not is_skipped or customer.blocked or is_courtesy(event.text):
+        return False
+    return await uow.messages.typed_since(conversation.id, message.sent_at) is None
+
+
+def _how(
+    event: MessageEvent,
+    sent_at: datetime,
+    now: datetime,
+    conversation: Conversation,
+    customer: Customer,
+    *,
+    is_wish: bool,
+) -> AnsweredHow | None:
+    """Why this message waits for no answer of the AI, if it does not. A bare "makasih" calls nobody
+    back to what is resolved."""
+    if is_recovered(sent_at=sent_at, now=now, from_history=event.recovered_hint):
+        return AnsweredHow.RECOVERED
+    if customer.blocked:
+        return AnsweredHow.REFUSED
+    is_over = conversation.status is ConversationStatus.RESOLVED and is_courtesy(event.text)
+    needs_none = is_over or is_wish or not event.answerable
+    return AnsweredHow.NOTHING_TO_ANSWER if needs_none else None

@@ -1,0 +1,34 @@
+"""Customers say in a word whether they want messages that they did not ask for."""
+
+from uuid import uuid5
+
+from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.services.customer_texts.system import language_of
+from commerce_agent.domain.services.intents.opt_out import opt_line
+from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
+
+
+async def keep_wish(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    customer: Customer,
+    message_id: MessageId,
+    *,
+    wanted: bool,
+    answered: bool,
+) -> None:
+    """Remember what the message asked for, and say so unless it is an old one or nobody answers."""
+    at = await uow.now()
+    customer.opt_in(at=at) if wanted else customer.opt_out(at=at)
+    if answered:
+        shop = await uow.tenants.get(customer.tenant_id)
+        line = opt_line(language_of(customer.language, shop.language), wanted=wanted)
+        await uow.sends.add(
+            conversation,
+            [Bubble(body=line)],
+            kind=SendKind.NOTICE,
+            reply_id=ReplyId(uuid5(message_id, "wish")),
+        )

@@ -1,0 +1,35 @@
+"""Tells a customer that their order is placed when the AI's reply does not."""
+
+from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text, placed_text
+from commerce_agent.domain.value_objects.conversation_state import Owner
+from commerce_agent.domain.value_objects.ids import ReplyId
+from shared.kernel.ids import new_id
+
+
+async def announce_placed(uow: UnitOfWork, conversation: Conversation, language: str) -> None:
+    """Send number, total and payment link of each order placed in this chat and not yet announced.
+
+    The notice answers the customer's own yes, so it ignores quiet hours and an opt-out. The caller
+    holds the conversation's lock and commits.
+    """
+    for each in await uow.sends.unannounced_orders(conversation):
+        if each.is_queued and conversation.owner is Owner.AI:
+            continue  # a queued reply is dropped only when the owner changes
+        order = await uow.orders.get(each.order_id)
+        timezone, now = (await uow.tenants.get(order.tenant_id)).timezone, await uow.now()
+        parts = [placed_text(order, language, timezone=timezone, now=now)]
+        for payment in await uow.payments.of_order(order.id):
+            if payment.status.is_open and payment.url:
+                until = clock_text(payment.closes_at, timezone=timezone, now=now)
+                parts.append(
+                    pay_text(order, language, amount=payment.amount, url=payment.url, until=until)
+                )
+        await uow.sends.add(
+            conversation,
+            [Bubble(body="\n\n".join(parts))],
+            kind=SendKind.NOTICE,
+            reply_id=ReplyId(new_id()),
+        )

@@ -1,0 +1,153 @@
+"""Telling customers what becomes of their orders: once for each event, whatever is killed when."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Final
+from uuid import UUID, uuid5
+from zoneinfo import ZoneInfo
+
+from commerce_agent.application.ports.change_notifier import Announcements
+from commerce_agent.application.ports.restore_gap import RestoreGap
+from commerce_agent.application.services.notifications.send import notify
+from commerce_agent.application.tasks.orders import notice_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.customer_texts.order_notifications import (
+    USUAL,
+    Occasion,
+    filled,
+)
+from commerce_agent.domain.services.customer_texts.orders import clock_text
+from commerce_agent.domain.services.customer_texts.payments import is_being_confirmed
+from commerce_agent.domain.services.customer_texts.system import language_of
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod
+from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from shared.kernel.money import Money
+from shared.messaging.port import Claim
+
+AUTHOR: Final = "platform"
+
+
+@dataclass(frozen=True, slots=True)
+class OrderNotices:
+    """Handles ``order.notice``, whose key names the occasion, the order, and of money that moved
+    which time it was; the payload says how much.
+
+    A notice goes into the conversation in which the customer was last heard. Who has none, wants
+    none or is blocked gets none.
+    """
+
+    uow: UnitOfWorkFactory
+    announcements: Announcements
+    restore_gap: RestoreGap | None = None
+
+    async def handle(self, claim: Claim) -> None:
+        """Commit the notice with the end of its work.
+
+        Raises:
+            ClaimLost: somebody else did.
+        """
+        occasion, order_id, *_ = claim.key.split(" ")
+        is_old_news = self.restore_gap is not None and await self.restore_gap.covers(
+            claim.tenant_id, OrderId(UUID(order_id)), Occasion(occasion)
+        )
+        async with self.uow(claim.tenant_id) as uow:
+            conversation = await uow.conversations.find_by_order(OrderId(UUID(order_id)))
+            order = await uow.orders.find(OrderId(UUID(order_id)))
+            if conversation is not None and order is not None and not is_old_news:
+                await self._tell(uow, Occasion(occasion), conversation, order, claim)
+            uow.tx.finish_with_commit(claim)
+            await uow.commit()
+        if conversation is not None:
+            await self.announcements.conversation_changed(claim.tenant_id, conversation.id)
+
+    async def _tell(
+        self,
+        uow: UnitOfWork,
+        occasion: Occasion,
+        conversation: Conversation,
+        order: Order,
+        claim: Claim,
+    ) -> None:
+        tenant = await uow.tenants.get(order.tenant_id)
+        customer = await uow.customers.get(order.customer_id)
+        at = await uow.now()
+        payments = await uow.payments.of_order(order.id)
+        if not customer.may_be_told or not _is_still_true(occasion, order, payments, at):
+            return
+        if occasion.can_wait:
+            local = at.astimezone(ZoneInfo(tenant.timezone))
+            later = tenant.selling.quiet_hours.over_at(local)
+            if later is not None:
+                await uow.tx.enqueue(notice_task(occasion, order.id, at=later))
+                return
+        if occasion is Occasion.SHIPPED and _is_fetched(order):
+            occasion = Occasion.READY
+        language = language_of(customer.language, tenant.language)
+        own = await uow.notices.find(occasion, language)
+        if own is not None and not own.is_sent:
+            return
+        text = filled(
+            own.text if own else USUAL[occasion][language],
+            _values(tenant, customer, order, payments, language, at)
+            | {"amount": format_money(_moved(claim) or order.total, language)},
+            language,
+        )
+        reply_id = ReplyId(uuid5(order.id, claim.key))
+        if text and not await uow.sends.has(reply_id):
+            await notify(uow, conversation, text, author=AUTHOR, reply_id=reply_id)
+
+
+def _moved(claim: Claim) -> Money | None:
+    return Money(claim.payload["amount"], claim.payload["currency"]) if claim.payload else None
+
+
+def _is_still_true(
+    occasion: Occasion, order: Order, payments: Sequence[Payment], at: datetime
+) -> bool:
+    """What waited, or was redriven, may have been overtaken."""
+    if occasion in (Occasion.REMINDER, Occasion.EXPIRED) and is_being_confirmed(order, payments):
+        return False  # both say that nothing was paid
+    if occasion is Occasion.REMINDER:
+        return order.status.holds_stock and not (order.is_overdue(at) or order.called_off)
+    if occasion is Occasion.EXPIRED:
+        return order.status is OrderStatus.EXPIRED
+    if occasion is Occasion.UNMATCHED:
+        return any(each.balance.unapplied for each in payments)
+    return True
+
+
+def _is_fetched(order: Order) -> bool:
+    return order.delivery is not None and order.delivery.method is DeliveryMethod.PICK_UP
+
+
+def _values(
+    tenant: Tenant,
+    customer: Customer,
+    order: Order,
+    payments: Sequence[Payment],
+    language: str,
+    at: datetime,
+) -> dict[str, str | None]:
+    link = next((each.url for each in reversed(payments) if each.status.is_open), None)
+    until = None
+    if order.expires_at is not None:
+        until = clock_text(order.expires_at, timezone=tenant.timezone, now=at)
+    return {
+        "name": customer.name,
+        "shop": tenant.name,
+        "number": order.number,
+        "total": format_money(order.total, language),
+        "items": "\n".join(f"{line.quantity} × {line.name}" for line in order.lines),
+        "address": order.delivery.address if order.delivery else None,
+        "tracking": order.tracking,
+        "held_until": until,
+        "payment_link": link,
+    }

@@ -1,0 +1,103 @@
+"""The day after: do our books say what the providers' say?"""
+
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Final
+
+import structlog
+
+from commerce_agent.application.ports.payment_gateway import (
+    AccountRefused,
+    ProviderRefused,
+    ProviderUnavailable,
+    TransactionState,
+    TransactionStatus,
+)
+from commerce_agent.application.ports.reconciliations import Books, Difference
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.tasks.payments import reconcile_task
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.value_objects.ids import PaymentId
+from shared.kernel.ids import TenantId
+from shared.messaging.port import Claim, Postpone
+
+log = structlog.get_logger()
+
+_LATER: Final = timedelta(minutes=15)
+_AT_ONCE: Final = 100
+"""Payments that one handling compares; the rest of the day is the next one's."""
+
+
+@dataclass(frozen=True, slots=True)
+class ReconciliationService:
+    """Handles ``payments.reconcile``. Whatever the poller has missed in its day is found here, put
+    right as any answer is, and written down."""
+
+    uow: UnitOfWorkFactory
+    checks: PaymentChecks
+
+    async def handle(self, claim: Claim) -> None:
+        """Go on with a day.
+
+        Raises:
+            ClaimLost: somebody else did.
+            Postpone: a provider does not answer.
+        """
+        day = date.fromisoformat(claim.key)
+        for _ in range(_AT_ONCE):
+            async with self.uow(claim.tenant_id) as uow:
+                payment_id = await uow.reconciliations.next(day)
+            if payment_id is None:
+                break
+            await self._compare(claim.tenant_id, day, payment_id)
+        async with self.uow(claim.tenant_id) as uow:
+            if await uow.reconciliations.next(day) is None:
+                await uow.reconciliations.close(day)
+            else:
+                await uow.tx.enqueue(reconcile_task(day))
+            uow.tx.finish_with_commit(claim)
+            await uow.commit()
+
+    async def _compare(self, tenant_id: TenantId, day: date, payment_id: PaymentId) -> None:
+        try:
+            checked = await self.checks.check(tenant_id, payment_id)
+        except (ProviderUnavailable, ProviderRefused, AccountRefused) as error:
+            raise Postpone(_LATER) from error
+        difference = None
+        if checked.heard.answer is not None:
+            difference = difference_between(checked.before, checked.heard.answer)
+        if difference is not None:
+            log.warning("books_differ", payment_id=str(payment_id), day=day.isoformat())
+        async with self.uow(tenant_id) as uow:
+            await uow.reconciliations.note(day, payment_id, difference)
+            await uow.commit()
+
+
+def difference_between(payment: Payment, answer: TransactionStatus) -> Difference | None:
+    """What the provider says otherwise than we did; what staff sent back by hand it cannot know."""
+    balance = payment.balance
+    ours = Books(
+        status=payment.status.value,
+        captured=balance.captured,
+        refunded=balance.refunded - payment.by_hand,
+    )
+    captured = answer.amount.amount if answer.state.has_money and answer.amount else 0
+    refunded = answer.refunded.amount if answer.refunded else 0
+    if answer.state is TransactionState.REFUNDED:
+        refunded = captured
+    elif answer.refunds_unavailable:
+        refunded = ours.refunded
+    elif payment.customer_fee:
+        refunded = min(refunded, captured)
+    theirs = Books(status=answer.state.value, captured=captured, refunded=refunded)
+    known = payment.is_counted(answer.provider_id) if captured else not payment.status.has_money
+    if known and ours.refunded == theirs.refunded:
+        return None
+    return Difference(
+        payment_id=payment.id,
+        reference=payment.reference,
+        currency=balance.currency,
+        ours=ours,
+        theirs=theirs,
+    )

@@ -1,0 +1,129 @@
+"""How a shop arranges its tickets: boards, and templates for what comes often."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from commerce_agent.application.services.conversations.template_variables import values_of
+from commerce_agent.application.services.tickets.opening import complete_links, open_ticket
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.ticket import Ticket, TicketLinks
+from commerce_agent.domain.entities.ticket_board import BoardInUse, Column, TicketBoard
+from commerce_agent.domain.entities.ticket_template import TemplateDraft, TicketTemplate
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.value_objects.ids import BoardId, TicketTemplateId
+from shared.kernel.ids import TenantId
+
+
+@dataclass(frozen=True, slots=True)
+class TicketBoardService:
+    uow: UnitOfWorkFactory
+
+    async def create(
+        self, tenant_id: TenantId, *, name: str, columns: Iterable[Column] | None = None
+    ) -> TicketBoard:
+        """Raises `BoardNameTaken`, `BadBoard`, `BadText`."""
+        async with self.uow(tenant_id) as uow:
+            await uow.ticket_boards.default()  # a shop's first own board is its second
+            board = TicketBoard.create(tenant_id=tenant_id, name=name, at=await uow.now())
+            board.change(columns=columns)
+            uow.ticket_boards.add(board)
+            await uow.commit()
+        return board
+
+    async def change(
+        self,
+        tenant_id: TenantId,
+        board_id: BoardId,
+        *,
+        name: str | None = None,
+        columns: Iterable[Column] | None = None,
+        make_default: bool = False,
+        expected_version: int | None = None,
+    ) -> TicketBoard:
+        """Raises `BoardNotFound`, `ChangedMeanwhile`, `BoardNameTaken`, `BadBoard`, `BadText`."""
+        async with self.uow(tenant_id) as uow:
+            board = await uow.ticket_boards.get(board_id)
+            expect_version(board.version, expected_version)
+            board.change(name=name, columns=columns)
+            if make_default and not board.is_default:
+                (await uow.ticket_boards.default()).is_default = False
+                await uow.flush()  # there is never a second, not even for a moment
+                board.is_default = True
+            await uow.commit()
+        return board
+
+    async def remove(self, tenant_id: TenantId, board_id: BoardId) -> None:
+        """Raises `BoardNotFound`, `BoardInUse`."""
+        async with self.uow(tenant_id) as uow:
+            board = await uow.ticket_boards.get(board_id)
+            if board.is_default:
+                raise BoardInUse
+            await uow.ticket_boards.remove(board)
+            await uow.commit()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Applied:
+    """A ticket made from a template; what is ``missing`` left a gap in its text."""
+
+    ticket: Ticket
+    missing: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class TicketTemplateService:
+    uow: UnitOfWorkFactory
+
+    async def create(self, tenant_id: TenantId, content: TemplateDraft) -> TicketTemplate:
+        """Raises `TicketTemplateNameTaken`, `BoardNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            await _board_must_exist(uow, content)
+            template = TicketTemplate.create(content, tenant_id=tenant_id, at=await uow.now())
+            uow.ticket_templates.add(template)
+            await uow.commit()
+        return template
+
+    async def change(
+        self,
+        tenant_id: TenantId,
+        template_id: TicketTemplateId,
+        content: TemplateDraft,
+        *,
+        expected_version: int | None = None,
+    ) -> TicketTemplate:
+        """Raises `TicketTemplateNotFound`, `ChangedMeanwhile`, and as `create`."""
+        async with self.uow(tenant_id) as uow:
+            template = await uow.ticket_templates.get(template_id)
+            expect_version(template.version, expected_version)
+            await _board_must_exist(uow, content)
+            template.content = content
+            await uow.commit()
+        return template
+
+    async def remove(self, tenant_id: TenantId, template_id: TicketTemplateId) -> None:
+        """Raises `TicketTemplateNotFound`. Tickets that were made from it stay."""
+        async with self.uow(tenant_id) as uow:
+            await uow.ticket_templates.remove(await uow.ticket_templates.get(template_id))
+            await uow.commit()
+
+    async def apply(
+        self, tenant_id: TenantId, template_id: TicketTemplateId, links: TicketLinks, *, actor: str
+    ) -> Applied:
+        """Open a ticket from it, about these things.
+
+        Raises:
+            TicketTemplateNotFound, ConversationNotFound, OrderNotFound, CustomerNotFound: as they
+                say.
+        """
+        async with self.uow(tenant_id) as uow:
+            links = await complete_links(uow, links)
+            template = await uow.ticket_templates.get(template_id)
+            draft, missing = template.draft(await values_of(uow, links, staff=actor), links)
+            ticket = await open_ticket(uow, draft, opened_by=actor)
+            await uow.commit()
+        return Applied(ticket=ticket, missing=missing)
+
+
+async def _board_must_exist(uow: UnitOfWork, content: TemplateDraft) -> None:
+    if content.board_id is not None:
+        await uow.ticket_boards.get(content.board_id)

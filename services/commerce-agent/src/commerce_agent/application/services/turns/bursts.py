@@ -1,0 +1,36 @@
+"""Keeps a burst of messages in one turn when storing them is slow."""
+
+from datetime import datetime, timedelta
+from typing import Final
+
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+from shared.waha.events import MessageEvent
+from shared.waha.json_fields import Unreadable
+from shared.waha.parsing import parse_event
+
+MAX_STORE_WAIT: Final = timedelta(seconds=45)
+"""Counted from the first unanswered message, so that a stuck event cannot silence a chat."""
+
+
+async def has_unstored_messages(
+    uow: UnitOfWork, conversation: Conversation, *, now: datetime
+) -> bool:
+    """Whether the turn should wait for a message that the inbox has accepted but not stored.
+
+    The quiet window starts when a message is stored, so it says nothing about these. The caller
+    holds the conversation's lock, which keeps the answer true until it commits.
+    """
+    since = conversation.first_unanswered_at
+    if since is None or now - since > MAX_STORE_WAIT:
+        return False
+    bodies = await uow.inbox.unsettled_of(conversation.customer_id)
+    return any(_is_customer_message(body) for body in bodies)
+
+
+def _is_customer_message(body: bytes) -> bool:
+    try:
+        event = parse_event(body)
+    except Unreadable:
+        return False
+    return isinstance(event, MessageEvent) and not event.from_me

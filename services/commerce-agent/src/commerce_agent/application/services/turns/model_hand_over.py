@@ -1,0 +1,34 @@
+"""Handing a conversation to staff because the shop's models refuse to answer."""
+
+from commerce_agent.application.ports.shop_agent import AgentMisconfigured
+from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
+from commerce_agent.application.services.tickets.opening import open_ticket
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+
+_NEXT_STEPS = (
+    "Until this is fixed, every conversation is handed over to staff. Afterwards, test the model"
+    ' (POST /v1/llm-configs/{name}/test) and choose "Return to AI" in those conversations.'
+)
+
+
+async def hand_over_for_model(
+    uow: UnitOfWork, conversation: Conversation, error: AgentMisconfigured
+) -> None:
+    """Hand over with the cause, and open one ticket per shop, model, cause and day.
+
+    The ticket is linked to no customer, who would otherwise be told of it. The caller commits.
+    """
+    now = await uow.now()
+    conversation.delay(cause=error.cause, at=now)
+    await hand_over_to_staff(uow, conversation, HandOver(reason=error.cause, summary=error.detail))
+    name = (await uow.tenants.get(conversation.tenant_id)).llm_config_name
+    ticket = TicketDraft(
+        subject=f"The AI cannot answer: check the model {name}",
+        description=f"{error.detail}\n\n{_NEXT_STEPS.format(name=name)}\nCode: {error.cause}",
+        priority=TicketPriority.URGENT,
+        source_key=f"model {name} {error.cause} {now.date()}",
+    )
+    await open_ticket(uow, ticket, opened_by=PLATFORM)

@@ -1,0 +1,70 @@
+"""The work that orders leave for later: the end of their hold, and what customers are told."""
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from typing import Final, Protocol
+from uuid import UUID
+
+from commerce_agent.domain.events.order_events import (
+    OrderExpired,
+    OrderPaid,
+    OrderShipped,
+)
+from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentRefunded
+from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
+from shared.kernel.events import DomainEvent
+from shared.messaging.port import Queue, Task
+
+EXPIRE_TASK: Final = "order.expire"
+NOTICE_TASK: Final = "order.notice"
+FOLLOW_UP_TASK: Final = "order.follow_up"
+FOLLOW_UP_DELAY: Final = timedelta(seconds=3)
+
+
+class Holding(Protocol):
+    """An order, or as much of its row as the sweep sees."""
+
+    @property
+    def id(self) -> UUID: ...
+
+    @property
+    def expires_at(self) -> datetime | None: ...
+
+
+def expiry_task(order: Holding) -> Task:
+    return Task(
+        queue=Queue.CRM_TASKS, kind=EXPIRE_TASK, key=str(order.id), available_at=order.expires_at
+    )
+
+
+def follow_up_task(conversation_id: UUID) -> Task:
+    return Task(
+        queue=Queue.CRM_TASKS, kind=FOLLOW_UP_TASK, key=str(conversation_id), delay=FOLLOW_UP_DELAY
+    )
+
+
+def notice_task(occasion: Occasion, order_id: UUID, *, at: datetime | None = None) -> Task:
+    return Task(
+        queue=Queue.CRM_TASKS, kind=NOTICE_TASK, key=f"{occasion} {order_id}", available_at=at
+    )
+
+
+def notices_after(event: DomainEvent) -> Iterator[Task]:
+    """What a customer is to be told, because this happened."""
+    if isinstance(event, OrderPaid | OrderShipped | OrderExpired):
+        yield notice_task(Occasion(event.name), event.order_id)
+    elif isinstance(event, PaymentRefunded):
+        yield _money_notice_task(Occasion.REFUNDED, event)
+    elif isinstance(event, PaymentReceived) and not event.applied:
+        yield _money_notice_task(Occasion.UNMATCHED, event)
+
+
+def _money_notice_task(occasion: Occasion, event: PaymentReceived | PaymentRefunded) -> Task:
+    """Of an order money may come and go more than once: each time is a notice of its own."""
+    moved = f"{event.payment_id} {event.occurred_at.isoformat()}"
+    return Task(
+        queue=Queue.CRM_TASKS,
+        kind=NOTICE_TASK,
+        key=f"{occasion} {event.order_id} {moved}",
+        payload={"amount": event.amount, "currency": event.currency},
+    )

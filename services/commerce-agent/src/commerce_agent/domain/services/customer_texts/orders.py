@@ -1,0 +1,233 @@
+"""Orders as their customers read them: recap, basket, confirmation, state. Nobody else words them,
+so an amount in a chat is always the amount in the order."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from typing import Final
+from zoneinfo import ZoneInfo
+
+from commerce_agent.domain.entities.order import Order, OrderLine, PriceChange
+from commerce_agent.domain.services.pricing import Charge, ChargeKind
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from shared.kernel.money import Money
+
+_TEXTS: Final = {
+    "id": {
+        "basket": "🛒 *Keranjang*",
+        "basket_empty": "🛒 Keranjang kosong.",
+        "recap": "🧾 *Ringkasan pesanan*",
+        "subtotal": "Subtotal: {amount}",
+        "total": "*Total: {amount}*",
+        "shipping": "Dikirim ke: {address}",
+        "pick_up": "Diambil di toko",
+        "point": "Titik di peta",
+        "note": "Catatan: {note}",
+        "repriced": "⚠️ Harga {name} berubah dari {was} menjadi {now}.",
+        "ask": "Balas *YA* atau *{code}* untuk memesan.",
+        "placed": "✅ Pesanan *{number}* sudah kami catat.\nTotal: {total}",
+        "hold": "Barangnya kami simpan sampai {until}.",
+        "order": "📦 Pesanan *{number}*: {status}",
+        "order_short": "*{number}* – {total} – {status}",
+        "tracking": "Nomor resi: {tracking}",
+        "cancelled": "Pesanan *{number}* dibatalkan.",
+        "called_off": "Permintaan batal untuk pesanan *{number}* sudah kami catat. Mohon jangan "
+        "dibayar lagi; kami masih memastikan ke penyedia pembayaran.",
+        "basket_cancelled": "Keranjangnya sudah dikosongkan.",
+        "no_orders": "Belum ada pesanan.",
+        "reversed": "batal, karena pembayarannya ditarik lagi",
+        "pay": "💳 Pembayaran pesanan *{number}*: *{amount}*\n{url}\nBayar sebelum {until}.",
+    },
+    "en": {
+        "basket": "🛒 *Your basket*",
+        "basket_empty": "🛒 Your basket is empty.",
+        "recap": "🧾 *Your order*",
+        "subtotal": "Subtotal: {amount}",
+        "total": "*Total: {amount}*",
+        "shipping": "Ship to: {address}",
+        "pick_up": "You pick it up at the shop",
+        "point": "Point on the map",
+        "note": "Note: {note}",
+        "repriced": "⚠️ The price of {name} has changed from {was} to {now}.",
+        "ask": "Reply *YES* or *{code}* to order.",
+        "placed": "✅ We have your order *{number}*.\nTotal: {total}",
+        "hold": "We keep it for you until {until}.",
+        "order": "📦 Order *{number}*: {status}",
+        "order_short": "*{number}* – {total} – {status}",
+        "tracking": "Tracking number: {tracking}",
+        "cancelled": "Order *{number}* is cancelled.",
+        "called_off": "We have noted that order *{number}* is to be cancelled. Please do not pay "
+        "it any more; we are still checking with the payment provider.",
+        "basket_cancelled": "Your basket is empty again.",
+        "no_orders": "There are no orders yet.",
+        "reversed": "called off, as its payment was taken back",
+        "pay": "💳 Payment of order *{number}*: *{amount}*\n{url}\nPlease pay before {until}.",
+    },
+}
+_STATUS: Final = {
+    "id": {
+        OrderStatus.DRAFT: "masih di keranjang",
+        OrderStatus.CONFIRMED: "menunggu pembayaran",
+        OrderStatus.PAID: "sudah dibayar",
+        OrderStatus.PROCESSING: "sedang disiapkan",
+        OrderStatus.SHIPPED: "dalam pengiriman",
+        OrderStatus.DELIVERED: "sudah diterima",
+        OrderStatus.CANCELLED: "dibatalkan",
+        OrderStatus.EXPIRED: "kedaluwarsa karena belum dibayar",
+        OrderStatus.REFUNDED: "dananya sudah dikembalikan",
+    },
+    "en": {
+        OrderStatus.DRAFT: "still in the basket",
+        OrderStatus.CONFIRMED: "waiting for payment",
+        OrderStatus.PAID: "paid",
+        OrderStatus.PROCESSING: "being prepared",
+        OrderStatus.SHIPPED: "on its way",
+        OrderStatus.DELIVERED: "delivered",
+        OrderStatus.CANCELLED: "cancelled",
+        OrderStatus.EXPIRED: "expired, as it was not paid in time",
+        OrderStatus.REFUNDED: "refunded",
+    },
+}
+_FEES: Final = {
+    "id": {
+        ChargeKind.SHIPPING: "Ongkir",
+        ChargeKind.SERVICE: "Biaya layanan",
+        ChargeKind.DISCOUNT: "Potongan",
+    },
+    "en": {
+        ChargeKind.SHIPPING: "Shipping",
+        ChargeKind.SERVICE: "Service fee",
+        ChargeKind.DISCOUNT: "Discount",
+    },
+}
+
+
+def basket_text(order: Order, language: str) -> str:
+    """What is in the basket so far. No fees: nobody has worked them out yet."""
+    words = _words(language)
+    if not order.lines:
+        return words["basket_empty"]
+    subtotal = words["subtotal"].format(amount=format_money(order.subtotal, language))
+    return "\n".join((words["basket"], *_lines(order.lines, language), subtotal))
+
+
+def recap_text(order: Order, repriced: Sequence[PriceChange], language: str) -> str:
+    """Everything that a yes agrees to, and the question, of an order after `Order.show`."""
+    assert order.shown is not None
+    words = _words(language)
+    parts = [
+        "\n".join(
+            words["repriced"].format(
+                name=change.line.name,
+                was=format_money(change.line.unit_price, language),
+                now=format_money(change.price, language),
+            )
+            for change in repriced
+        ),
+        "\n".join((words["recap"], *_bill(order, language))),
+        words["ask"].format(code=order.shown.code),
+    ]
+    return "\n\n".join(filter(None, parts))
+
+
+def placed_text(order: Order, language: str, *, timezone: str, now: datetime) -> str:
+    """A confirmed order: its number, what it costs, and until when it is kept."""
+    words = _words(language)
+    text = words["placed"].format(number=order.number, total=format_money(order.total, language))
+    if order.note:
+        text = f"{text}\n{words['note'].format(note=order.note)}"
+    if order.expires_at is None:
+        return text
+    until = clock_text(order.expires_at, timezone=timezone, now=now)
+    return f"{text}\n{words['hold'].format(until=until)}"
+
+
+def order_text(order: Order, language: str) -> str:
+    """One order in full: where it stands and what is in it."""
+    words = _words(language)
+    head = words["order"].format(number=order.number, status=status_text(order, language))
+    tracking = words["tracking"].format(tracking=order.tracking) if order.tracking else ""
+    return "\n".join(filter(None, (head, tracking, *_bill(order, language))))
+
+
+def orders_text(orders: Sequence[Order], language: str) -> str:
+    """Several orders, a line for each."""
+    words = _words(language)
+    lines = (
+        words["order_short"].format(
+            number=order.number,
+            total=format_money(order.total, language),
+            status=status_text(order, language),
+        )
+        for order in orders
+    )
+    return "\n".join(lines) or words["no_orders"]
+
+
+def cancelled_text(order: Order, language: str) -> str:
+    """That it is cancelled, or will be once it is known that nobody has paid."""
+    said = "cancelled" if order.number else "basket_cancelled"
+    if order.status is not OrderStatus.CANCELLED:
+        said = "called_off"
+    return _words(language)[said].format(number=order.number)
+
+
+def pay_text(order: Order, language: str, *, amount: Money, url: str, until: str) -> str:
+    """Where to pay how much, and until when."""
+    return _words(language)["pay"].format(
+        number=order.number, amount=format_money(amount, language), url=url, until=until
+    )
+
+
+def status_text(order: Order, language: str) -> str:
+    if order.is_reversed:
+        return _words(language)["reversed"]
+    return _STATUS.get(language, _STATUS["id"])[order.status]
+
+
+def point_text(language: str) -> str:
+    """An address of which nothing is known but a point on the map."""
+    return _words(language)["point"]
+
+
+def fee_text(charge: Charge, language: str) -> str:
+    """What a charge is called."""
+    return charge.label or _FEES.get(language, _FEES["id"])[charge.kind]
+
+
+def clock_text(moment: datetime, *, timezone: str, now: datetime) -> str:
+    """``15.30`` by the shop's clock, and ``18/12 09.00`` where it is not today."""
+    there, today = (each.astimezone(ZoneInfo(timezone)) for each in (moment, now))
+    return there.strftime("%H.%M" if there.date() == today.date() else "%d/%m %H.%M")
+
+
+def _bill(order: Order, language: str) -> Iterator[str]:
+    words = _words(language)
+    yield from _lines(order.lines, language)
+    if order.charges:
+        yield words["subtotal"].format(amount=format_money(order.subtotal, language))
+    for charge in order.charges:
+        yield f"{fee_text(charge, language)}: {format_money(charge.amount, language)}"
+    yield words["total"].format(amount=format_money(order.total, language))
+    if order.delivery is not None:
+        yield _delivery(order.delivery, language)
+    if order.note:
+        yield words["note"].format(note=order.note)
+
+
+def _lines(lines: Sequence[OrderLine], language: str) -> Iterator[str]:
+    for position, line in enumerate(lines, start=1):
+        amount = format_money(line.amount, language)
+        yield f"{position}. {line.name} × {line.quantity} – {amount}"
+
+
+def _delivery(delivery: Delivery, language: str) -> str:
+    words = _words(language)
+    if delivery.method is DeliveryMethod.PICK_UP:
+        return words["pick_up"]
+    return words["shipping"].format(address=" ".join(delivery.address.split()))
+
+
+def _words(language: str) -> dict[str, str]:
+    return _TEXTS.get(language, _TEXTS["id"])

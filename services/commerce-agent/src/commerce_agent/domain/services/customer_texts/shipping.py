@@ -1,0 +1,49 @@
+"""What a shop charges for bringing an order, in words: customers ask before they buy.
+
+The fee of an order is still worked out by `pricing` alone.
+"""
+
+from collections.abc import Iterator, Mapping
+from typing import Final
+
+from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.services.text.money_format import format_money
+from shared.kernel.money import Money
+
+_TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
+    "id": {
+        "flat": "Ongkir {fee} per pesanan",
+        "tier": "sampai {reach:g} km {fee}",
+        "tiers": "Ongkir menurut jarak dari toko: {tiers}",
+        "free_from": "tanpa ongkir mulai belanja {amount}",
+        "no_pick_up": "Pesanan hanya dikirim, tidak bisa diambil sendiri.",
+    },
+    "en": {
+        "flat": "Shipping costs {fee} per order",
+        "tier": "up to {reach:g} km {fee}",
+        "tiers": "Shipping costs depend on the distance from the shop: {tiers}",
+        "free_from": "nothing for orders from {amount}",
+        "no_pick_up": "Orders are only delivered and cannot be picked up.",
+    },
+}
+
+
+def delivery_terms(rule: ShippingRule, currency: str, language: str) -> Iterator[str]:
+    """One sentence for each thing that the rule settles; none where nothing is charged."""
+    words = _TEXTS["en" if language == "en" else "id"]
+
+    def money(amount: int) -> str:
+        return format_money(Money(amount, currency), language)
+
+    told: list[str] = []
+    if rule.tiers:
+        tiers = [words["tier"].format(reach=t.kilometres, fee=money(t.fee)) for t in rule.tiers]
+        told.append(words["tiers"].format(tiers=", ".join(tiers)))
+    elif rule.flat_fee:
+        told.append(words["flat"].format(fee=money(rule.flat_fee)))
+    if told and rule.free_from is not None:
+        told.append(words["free_from"].format(amount=money(rule.free_from)))
+    if told:
+        yield f"{'; '.join(told)}."
+    if not rule.pick_up:
+        yield words["no_pick_up"]

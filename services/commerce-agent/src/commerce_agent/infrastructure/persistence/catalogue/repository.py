@@ -1,0 +1,289 @@
+"""Products and their variants in SQL."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, NoReturn
+from uuid import UUID
+
+from sqlalchemy import TextClause, func, select, text, union
+from sqlalchemy.exc import IntegrityError
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.entities.product import (
+    Product,
+    ProductNotFound,
+    SkuTaken,
+    StockBelowReserved,
+    Variant,
+)
+from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.infrastructure.persistence.base.bulk import insert_many, of_rows, recordset
+from commerce_agent.infrastructure.persistence.base.identity_map import Kept, Row, violated
+from commerce_agent.infrastructure.persistence.catalogue.stock import note_counts
+from commerce_agent.infrastructure.persistence.tables import products, variants
+from shared.kernel.events import DomainEvent
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+SHOWN = [column for column in products.c if column.name != "search"]
+"""A product's columns; the search vector is long and says nothing to people."""
+
+
+_PLAN_ANEW = text("SET LOCAL plan_cache_mode = force_custom_plan")
+_KEEP_PLANS = text("SET LOCAL plan_cache_mode = auto")
+"""A list is often taken into an empty catalogue. A plan that was made then and is kept reads all
+that has come in since, once for each few rows."""
+_OWN = ("name", "category", "description", "active", "images")
+_SOLD_AS = ("name", "price", "currency", "attributes", "active")
+_RAISE_VERSION, _DESCRIBE = (
+    of_rows(
+        f"""
+        UPDATE products p SET {"".join(f"{name} = r.{name}, " for name in columns)}
+            version = r.version + 1, updated_at = platform_now()
+        FROM {recordset(products, ("id", "version", *columns))}
+        WHERE p.tenant_id = :tenant AND p.id = r.id AND p.version = r.version
+        """  # noqa: S608 - our own columns
+    )
+    for columns in ((), _OWN)
+)
+"""Texts that are written are read anew for the search, so they are written only if they changed."""
+_WRITE_VARIANTS = of_rows(
+    f"""
+    UPDATE variants v SET {", ".join(f"{name} = r.{name}" for name in _SOLD_AS)},
+        on_hand = v.on_hand + r.found
+    FROM {recordset(variants, ("id", *_SOLD_AS), counted="bigint", found="bigint")}
+    WHERE v.tenant_id = :tenant AND v.id = r.id
+      AND (r.found = 0 OR v.on_hand = r.counted AND v.reserved <= v.on_hand + r.found)
+    RETURNING v.id
+    """  # noqa: S608 - our own columns
+)
+
+
+class SqlProductRepository:
+    """The catalogue of one tenant, inside its transaction.
+
+    ``variants.reserved`` is read here and written by orders alone.
+    """
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+        self._kept: Kept[Product] = Kept(_to_row)
+
+    async def get(self, product_id: ProductId) -> Product:
+        product = await self.find(product_id)
+        if product is None:
+            raise ProductNotFound
+        return product
+
+    async def find(self, product_id: ProductId) -> Product | None:
+        known = self._kept.find(product_id)
+        if known is not None:
+            return known
+        query = select(*SHOWN).where(
+            products.c.tenant_id == self._tenant_id, products.c.id == product_id
+        )
+        row = (await self._connection.execute(query)).mappings().one_or_none()
+        if row is None:
+            return None
+        sold_as = (
+            select(variants)
+            .where(variants.c.tenant_id == self._tenant_id, variants.c.product_id == product_id)
+            .order_by(variants.c.position, variants.c.id)
+        )
+        rows = (await self._connection.execute(sold_as)).mappings().all()
+        return self._kept.load(_to_product(row, rows))
+
+    async def find_listed(
+        self, *, skus: Iterable[str], names: Iterable[str], lock: bool
+    ) -> tuple[Product, ...]:
+        wanted = union(
+            select(variants.c.product_id).where(
+                variants.c.tenant_id == self._tenant_id, variants.c.sku == func.any(list(skus))
+            ),
+            select(products.c.id).where(
+                products.c.tenant_id == self._tenant_id, products.c.name == func.any(list(names))
+            ),
+        )
+        await self._connection.execute(_PLAN_ANEW)
+        ids = (await self._connection.execute(wanted)).scalars().all()
+        found = await self._load(ids, lock=lock) if ids else ()
+        await self._connection.execute(_KEEP_PLANS)
+        return found
+
+    async def _load(self, ids: Sequence[UUID], *, lock: bool) -> tuple[Product, ...]:
+        listed = (
+            select(*SHOWN)
+            .where(products.c.tenant_id == self._tenant_id, products.c.id == func.any(ids))
+            .order_by(products.c.id)
+        )
+        sold_as = (
+            select(variants)
+            .where(variants.c.tenant_id == self._tenant_id, variants.c.product_id == func.any(ids))
+            .order_by(variants.c.sku)  # as orders lock them
+        )
+        if lock:
+            listed, sold_as = listed.with_for_update(), sold_as.with_for_update()
+        rows = (await self._connection.execute(listed)).mappings().all()
+        found: dict[ProductId, list[Mapping[Any, Any]]] = {row["id"]: [] for row in rows}
+        for variant in (await self._connection.execute(sold_as)).mappings():
+            found[variant["product_id"]].append(variant)
+        return tuple(
+            self._kept.load(
+                _to_product(row, sorted(found[row["id"]], key=lambda v: (v["position"], v["id"])))
+            )
+            for row in rows
+        )
+
+    async def taken_skus(self, skus: Iterable[str]) -> frozenset[str]:
+        query = select(variants.c.sku).where(
+            variants.c.tenant_id == self._tenant_id, variants.c.sku == func.any(list(skus))
+        )
+        return frozenset((await self._connection.execute(query)).scalars())
+
+    def add(self, product: Product) -> None:
+        self._kept.add(product)
+
+    async def flush(self) -> list[DomainEvent]:
+        await self._insert(self._kept.new())
+        changed = list(self._kept.changed())
+        only_variants = [product for product, was, _ in changed if was.keys() == {"variants"}]
+        await self._write(_RAISE_VERSION, only_variants)
+        await self._write(_DESCRIBE, [p for p, was, _ in changed if was.keys() != {"variants"}])
+        added, counted = [], []
+        for product, _, before in changed:
+            known = {variant.id: variant for variant in before["variants"]}
+            for position, variant in enumerate(product.variants):
+                old = known.get(variant.id)
+                if old is None:
+                    added.append(self._variant_row(product, position, variant))
+                elif old != variant:
+                    counted.append((old, variant))
+        await self._insert_variants(added)
+        await self._write_variants(counted)
+        return self._kept.settle()
+
+    async def _insert(self, new: Sequence[Product]) -> None:
+        await insert_many(
+            self._connection,
+            products,
+            [{"tenant_id": self._tenant_id} | _product_row(product) for product in new],
+        )
+        await self._insert_variants(
+            [
+                self._variant_row(product, position, variant)
+                for product in new
+                for position, variant in enumerate(product.variants)
+            ]
+        )
+
+    async def _write(self, statement: TextClause, changed: Sequence[Product]) -> None:
+        if not changed:
+            return
+        rows = [_product_row(product) for product in changed]
+        written = await self._connection.execute(
+            statement, {"tenant": self._tenant_id, "rows": rows}
+        )
+        if written.rowcount != len(rows):
+            raise ChangedMeanwhile
+        for product in changed:
+            product.version += 1
+
+    async def _insert_variants(self, rows: Sequence[Row]) -> None:
+        try:
+            await insert_many(self._connection, variants, rows)
+        except IntegrityError as error:
+            if violated(error) == "uq_variants_tenant_id_sku":
+                raise SkuTaken([row["sku"] for row in rows]) from error
+            raise
+        found = {row["id"]: row["on_hand"] for row in rows}
+        await note_counts(self._connection, self._tenant_id, found)
+
+    async def _write_variants(self, changed: Sequence[tuple[Variant, Variant]]) -> None:
+        """Orders change stock without the product's version: a count taken before is refused."""
+        if not changed:
+            return
+        found = {new.id: new.on_hand - old.on_hand for old, new in changed}
+        rows = [
+            {"id": new.id, "counted": old.on_hand, "found": found[new.id], **_variant_columns(new)}
+            for old, new in changed
+        ]
+        values = {"tenant": self._tenant_id, "rows": rows}
+        written = set((await self._connection.execute(_WRITE_VARIANTS, values)).scalars())
+        for old, new in changed:
+            if new.id not in written:
+                await self._refuse(old, new)
+        await note_counts(self._connection, self._tenant_id, found)
+
+    async def _refuse(self, old: Variant, new: Variant) -> NoReturn:
+        mine = (variants.c.tenant_id == self._tenant_id) & (variants.c.id == new.id)
+        on_hand = await self._connection.scalar(select(variants.c.on_hand).where(mine))
+        if on_hand == old.on_hand:
+            raise StockBelowReserved(sku=new.sku, wanted=new.on_hand)
+        raise ChangedMeanwhile
+
+    def _variant_row(self, product: Product, position: int, variant: Variant) -> Row:
+        return {
+            "tenant_id": self._tenant_id,
+            "id": variant.id,
+            "product_id": product.id,
+            "position": position,
+            "sku": variant.sku,
+            "reserved": variant.reserved,
+        } | _variant_columns(variant)
+
+
+def _variant_columns(variant: Variant) -> Row:
+    """The columns that the catalogue may change."""
+    return {
+        "name": variant.name,
+        "price": variant.price.amount,
+        "currency": variant.price.currency,
+        "on_hand": variant.on_hand,
+        "attributes": dict(variant.attributes),
+        "active": variant.active,
+    }
+
+
+def _product_row(product: Product) -> Row:
+    row = {"id": product.id, "version": product.version} | _to_row(product)
+    del row["variants"]
+    return row
+
+
+def _to_row(product: Product) -> Row:
+    return {
+        "name": product.name,
+        "category": product.category,
+        "description": product.description,
+        "active": product.active,
+        "images": list(product.images),
+        "variants": product.variants,
+    }
+
+
+def _to_product(row: Mapping[Any, Any], sold_as: Sequence[Mapping[Any, Any]]) -> Product:
+    return Product(
+        id=ProductId(row["id"]),
+        tenant_id=TenantId(row["tenant_id"]),
+        name=row["name"],
+        category=row["category"],
+        description=row["description"],
+        active=row["active"],
+        images=tuple(row["images"]),
+        variants=tuple(_to_variant(variant) for variant in sold_as),
+        version=row["version"],
+    )
+
+
+def _to_variant(row: Mapping[Any, Any]) -> Variant:
+    return Variant(
+        id=VariantId(row["id"]),
+        sku=row["sku"],
+        name=row["name"],
+        price=Money(row["price"], row["currency"]),
+        on_hand=row["on_hand"],
+        reserved=row["reserved"],
+        attributes=row["attributes"],
+        active=row["active"],
+    )

@@ -1,0 +1,112 @@
+"""Stock in SQL: one conditional UPDATE for each SKU, and a row for each change."""
+
+from collections import Counter
+from collections.abc import Mapping
+from typing import Any
+
+from sqlalchemy import bindparam, insert, select, update
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.infrastructure.persistence.base.bulk import insert_many
+from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
+from commerce_agent.infrastructure.persistence.tables import variants
+from shared.kernel.ids import TenantId, new_id
+
+_MINE = (
+    variants.c.tenant_id == bindparam("tenant"),
+    variants.c.id == bindparam("variant"),
+)
+_WANTED = bindparam("wanted", type_=variants.c.reserved.type)
+_RESERVE = (
+    update(variants)
+    .where(*_MINE, variants.c.on_hand - variants.c.reserved >= _WANTED)
+    .values(reserved=variants.c.reserved + _WANTED)
+)
+_RELEASE = update(variants).where(*_MINE).values(reserved=variants.c.reserved - _WANTED)
+_CONSUME = _RELEASE.values(on_hand=variants.c.on_hand - _WANTED)
+_PUT_BACK = update(variants).where(*_MINE).values(on_hand=variants.c.on_hand + _WANTED)
+_MOVEMENT = insert(stock_movements)
+_LEFT = select(variants.c.on_hand - variants.c.reserved).where(*_MINE)
+
+
+class SqlStock:
+    """Keeps the promises of `Stock`."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+
+    async def reserve(self, order: Order) -> None:
+        for (sku, variant_id), wanted in _sorted(order):
+            if not await self._update(_RESERVE, variant_id, wanted):
+                left = await self._connection.scalar(_LEFT, self._key(variant_id))
+                raise OutOfStock(sku=sku, wanted=wanted, available=left or 0)
+            await self._note(order, variant_id, "reserved", reserved=wanted)
+
+    async def release(self, order: Order) -> None:
+        for (_, variant_id), wanted in _sorted(order):
+            await self._update(_RELEASE, variant_id, wanted)
+            await self._note(order, variant_id, "released", reserved=-wanted)
+
+    async def consume(self, order: Order) -> None:
+        for (_, variant_id), wanted in _sorted(order):
+            await self._update(_CONSUME, variant_id, wanted)
+            await self._note(order, variant_id, "consumed", reserved=-wanted, on_hand=-wanted)
+
+    async def put_back(self, order: Order) -> None:
+        for (_, variant_id), wanted in _sorted(order):
+            await self._update(_PUT_BACK, variant_id, wanted)
+            await self._note(order, variant_id, "returned", on_hand=wanted)
+
+    async def _update(self, statement: Any, variant_id: VariantId, wanted: int) -> bool:
+        done = await self._connection.execute(statement, self._key(variant_id) | {"wanted": wanted})
+        return bool(done.rowcount)
+
+    async def _note(
+        self, order: Order, variant_id: VariantId, kind: str, *, reserved: int = 0, on_hand: int = 0
+    ) -> None:
+        await self._connection.execute(
+            _MOVEMENT,
+            {
+                "tenant_id": self._tenant_id,
+                "id": new_id(),
+                "variant_id": variant_id,
+                "kind": kind,
+                "on_hand": on_hand,
+                "reserved": reserved,
+                "order_id": order.id,
+            },
+        )
+
+    def _key(self, variant_id: VariantId) -> dict[str, Any]:
+        return {"tenant": self._tenant_id, "variant": variant_id}
+
+
+def _sorted(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
+    """How many of which variant, by SKU: everybody locks rows in this order."""
+    wanted: Counter[tuple[str, VariantId]] = Counter()
+    for line in order.lines:
+        wanted[line.sku, line.variant_id] += line.quantity
+    return sorted(wanted.items())
+
+
+async def note_counts(
+    connection: AsyncConnection, tenant_id: TenantId, added: Mapping[VariantId, int]
+) -> None:
+    """Say that so many more (or fewer) of these were found on the shelf than the rows said."""
+    rows = [
+        {
+            "tenant_id": tenant_id,
+            "id": new_id(),
+            "variant_id": variant_id,
+            "kind": "counted",
+            "on_hand": number,
+            "reserved": 0,
+        }
+        for variant_id, number in added.items()
+        if number
+    ]
+    await insert_many(connection, stock_movements, rows)

@@ -1,0 +1,54 @@
+"""The gap that a restore leaves, in SQL."""
+
+from dataclasses import dataclass
+from typing import Final
+
+from sqlalchemy import text
+
+from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
+from commerce_agent.domain.value_objects.ids import OrderId
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+
+_HOLD_ENDED = text(
+    """
+    SELECT EXISTS (
+        SELECT FROM orders o JOIN channels c ON c.tenant_id = o.tenant_id
+        WHERE o.tenant_id = :tenant AND o.id = :order AND o.expires_at < c.restored_at)
+    """
+)
+# A restore has the provider asked about each payment. What its first answer changes is old news.
+_MONEY_MOVED = text(
+    """
+    SELECT EXISTS (
+        SELECT FROM payments p JOIN channels c ON c.tenant_id = p.tenant_id
+        WHERE p.tenant_id = :tenant AND p.order_id = :order
+          AND p.created_at < c.restored_at AND p.status_at > c.restored_at
+          AND p.status_at <= (SELECT min(e.created_at) FROM payment_events e
+                              WHERE e.tenant_id = p.tenant_id AND e.payment_id = p.id
+                                AND e.asked_at > c.restored_at))
+    """
+)
+_QUERIES: Final = {
+    Occasion.EXPIRED: _HOLD_ENDED,
+    Occasion.CANCELLED: _HOLD_ENDED,
+    Occasion.PAID: _MONEY_MOVED,
+    Occasion.UNMATCHED: _MONEY_MOVED,
+    Occasion.REFUNDED: _MONEY_MOVED,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class SqlRestoreGap:
+    """Implements `RestoreGap`."""
+
+    database: Database
+
+    async def covers(self, tenant_id: TenantId, order_id: OrderId, occasion: Occasion) -> bool:
+        query = _QUERIES.get(occasion)
+        if query is None:
+            return False
+        async with Transaction(self.database, tenant_id) as tx:
+            found = await tx.connection.execute(query, {"tenant": tenant_id, "order": order_id})
+            return bool(found.scalar_one())

@@ -1,0 +1,50 @@
+"""The places that customers sent, out of their messages."""
+
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from commerce_agent.application.ports.locations import Place
+from commerce_agent.domain.services.text.map_links import find_map_link
+from commerce_agent.domain.value_objects.delivery import BadLocation, Location
+from shared.kernel.ids import ConversationId, TenantId
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+
+_LATEST: Final = text(
+    r"""
+    SELECT body, content FROM messages
+    WHERE tenant_id = :tenant AND conversation_id = :conversation AND direction = 'in'
+      AND kind = 'message' AND revoked_at IS NULL
+      AND received_at > platform_now() - interval '1 day'
+      AND (content_type = 'location' OR body ~* '(google\.|goo\.gl/|g\.co/)')
+    ORDER BY sent_at DESC, inbox_sequence DESC NULLS LAST LIMIT 5
+    """
+)
+
+
+class SqlPlaces:
+    """Keeps the promise of `Places`."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def latest(self, tenant_id: TenantId, conversation_id: ConversationId) -> Place | None:
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = await tx.connection.execute(
+                _LATEST, {"tenant": tenant_id, "conversation": conversation_id}
+            )
+            found = (_place(row.body or "", row.content) for row in rows)
+            return next((place for place in found if place is not None), None)
+
+
+def _place(body: str, content: Any) -> Place | None:
+    if "latitude" not in content:
+        link = find_map_link(body)
+        return None if link is None else Place(link)
+    try:
+        location = Location(content["latitude"], content["longitude"])
+    except BadLocation:
+        return None
+    named = (str(content.get(key) or "").strip() for key in ("name", "address"))
+    return Place(location, ", ".join(filter(None, named)))

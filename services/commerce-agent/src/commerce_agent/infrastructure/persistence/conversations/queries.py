@@ -1,0 +1,451 @@
+"""Conversations as screens see them, in SQL."""
+
+import re
+from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import TextClause, select, text
+
+from commerce_agent.application.queries.conversation_queries import (
+    EVERY,
+    ActivityRow,
+    ConversationFilter,
+    ConversationRow,
+    DraftRow,
+    LabelMark,
+    MessageRow,
+    ParticipantRow,
+    ReplyNotFound,
+    StepRow,
+    TurnRow,
+)
+from commerce_agent.application.queries.page import (
+    Page,
+    checked_limit,
+    decode_cursor,
+    encode_cursor,
+    page_of,
+)
+from commerce_agent.domain.entities.conversation import ConversationNotFound
+from commerce_agent.domain.entities.note import Note
+from commerce_agent.domain.services.text.message_text import describe
+from commerce_agent.domain.value_objects.conversation_state import (
+    ConversationState,
+    ConversationStatus,
+    Owner,
+)
+from commerce_agent.domain.value_objects.ids import (
+    CustomerId,
+    LabelId,
+    ReplyId,
+    TurnId,
+    UserId,
+)
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.conversations.note_repository import to_note
+from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes
+from commerce_agent.infrastructure.persistence.tables import LATEST
+from commerce_agent.infrastructure.persistence.turns.snapshot import PLACE
+from shared.kernel.ids import ChannelId, ConversationId, TenantId
+from shared.persistence.database import Database
+from shared.persistence.tables import ACTIVITY
+from shared.persistence.unit_of_work import Transaction
+
+_NEVER = datetime(1970, 1, 1, tzinfo=UTC)
+_PREVIEW = 120
+
+_FROM_CHAT = "CASE m.direction WHEN 'in' THEN 'customer' ELSE 'phone' END"
+_FROM_US = "CASE s.kind WHEN 'ai' THEN 'ai' WHEN 'staff' THEN 'staff' ELSE 'platform' END"
+_THREAD = f"""
+    SELECT m.id, m.direction, {_FROM_CHAT} AS by,
+           m.kind, m.content_type, m.body AS text, m.content,
+           CASE WHEN m.direction = 'in' THEN coalesce(m.answered_how, 'waiting') ELSE 'sent' END
+               AS state,
+           CAST(m.content->>'ack' AS smallint) AS ack, m.native_id, m.reply_to,
+           m.answered_by AS reply_id, NULL AS author, NULL AS error_code,
+           NULL AS error_detail, m.recovered,
+           m.sent_at AS at, m.edited_at, m.revoked_at, {{place}} AS place
+    FROM messages m WHERE m.tenant_id = :tenant AND m.conversation_id = {{conversation}}
+    UNION ALL
+    SELECT s.id, 'out', {_FROM_US}, 'message',
+           coalesce(s.media->>'type', 'text'), s.body, coalesce(s.media, '{{{{}}}}'),
+           s.state, s.ack, coalesce(s.native_id, s.echoed_id), s.reply_to, s.reply_id, s.author,
+           s.error_code, CASE s.state WHEN 'failed' THEN s.error_detail END,
+           false, s.created_at, NULL, NULL, s.created_at
+    FROM sends s WHERE s.tenant_id = :tenant AND s.conversation_id = {{conversation}}
+"""  # noqa: S608 - only our own expressions are put in
+
+
+def _thread(conversation: str) -> str:
+    """Both sides of one conversation; ``place`` orders them."""
+    return _THREAD.format(conversation=conversation, place=PLACE.format(m="m."))
+
+
+_MESSAGES = text(
+    f"""
+    SELECT * FROM ({_thread(":conversation")}) AS thread
+    WHERE (place, id) < (:at, :id) ORDER BY place DESC, id DESC LIMIT :limit
+    """  # noqa: S608 - only our own column names are put in
+)
+# The page is cut before anything is joined to it: a preview is looked up for what is shown only.
+_CONVERSATIONS = f"""
+    SELECT c.id, c.channel_id, c.customer_id, k.name AS customer_name, k.phone AS customer_phone,
+           c.address, c.owner, c.owner_reason, c.state, c.trouble, c.handover,
+           c.first_unanswered_at, c.last_message_at, c.version, c.created_at, c.status, c.priority,
+           c.unread, coalesce(c.waiting_since, c.first_unanswered_at) AS waiting_since, c.assignee,
+           (SELECT m.name FROM memberships m
+            WHERE m.tenant_id = c.tenant_id AND m.id = c.assignee) AS assignee_name,
+           c.team, c.snoozed_until, c.ai_returns_at,
+           (SELECT jsonb_agg(jsonb_build_array(l.id, l.name, l.color) ORDER BY l.name)
+            FROM conversation_labels s
+            JOIN labels l ON l.tenant_id = s.tenant_id AND l.id = s.label_id
+            WHERE s.tenant_id = c.tenant_id AND s.conversation_id = c.id AND s.removed_at IS NULL)
+               AS labels,
+           (SELECT count(*) FROM messages m WHERE m.tenant_id = c.tenant_id
+            AND m.conversation_id = c.id AND m.direction = 'in' AND m.answered_how IS NULL)
+               AS unanswered,
+           last.by AS last_by, last.body AS last_body, last.content_type AS last_type,
+           last.content AS last_content
+    FROM ({{page}}) AS c
+    JOIN customers k ON k.tenant_id = c.tenant_id AND k.id = c.customer_id
+    LEFT JOIN LATERAL (
+        (SELECT {_FROM_CHAT} AS by, m.body, m.content_type, m.content,
+                {PLACE.format(m="m.")} AS place
+         FROM messages m WHERE m.tenant_id = c.tenant_id AND m.conversation_id = c.id
+           AND m.kind = 'message' AND m.revoked_at IS NULL
+         ORDER BY m.received_at DESC LIMIT 1)
+        UNION ALL
+        (SELECT {_FROM_US}, s.body, coalesce(s.media->>'type', 'text'),
+                coalesce(s.media, '{{{{}}}}'), s.created_at
+         FROM sends s WHERE s.tenant_id = c.tenant_id AND s.conversation_id = c.id
+           AND s.state <> 'cancelled'
+         ORDER BY s.seq DESC LIMIT 1)
+        ORDER BY place DESC LIMIT 1
+    ) AS last ON true
+"""  # noqa: S608 - only our own column names are put in
+_ONE = "SELECT * FROM conversations WHERE tenant_id = :tenant AND id = :conversation AND {seen}"
+_LATEST_FIRST = f"""
+    SELECT * FROM conversations WHERE tenant_id = :tenant AND ({LATEST}, id) < (:at, :id) {{which}}
+    ORDER BY {LATEST} DESC, id DESC LIMIT :limit
+"""  # noqa: S608 - only our own conditions are put in
+# In a subquery of its own: the planner would otherwise search once itself, for its estimate.
+_FOUND = "id = ANY (CAST((SELECT conversations_found(:text, :words)) AS uuid[]))"
+_LABELLED = """
+    EXISTS (SELECT FROM conversation_labels l WHERE l.tenant_id = conversations.tenant_id
+            AND l.conversation_id = conversations.id AND l.label_id = :label
+            AND l.removed_at IS NULL)
+"""
+_PARTICIPANTS = text(
+    """
+    SELECT p.member_id, m.name, p.added_by, p.created_at AS since
+    FROM participants p JOIN memberships m ON m.tenant_id = p.tenant_id AND m.id = p.member_id
+    WHERE p.tenant_id = :tenant AND p.conversation_id = :conversation ORDER BY m.name, m.id
+    """
+)
+_BETWEEN = text(
+    f"""
+    SELECT id, name, body, occurred_at FROM domain_events
+    WHERE tenant_id = :tenant AND conversation_key = :conversation
+      AND {ACTIVITY} AND id < :id
+    ORDER BY id DESC LIMIT :limit
+    """  # noqa: S608 - only our own condition is put in
+)
+_TURN = """
+    SELECT * FROM turns WHERE tenant_id = :tenant AND id = coalesce(
+        (SELECT id FROM turns WHERE tenant_id = :tenant AND reply_id = :reply LIMIT 1),
+        (SELECT turn_id FROM sends WHERE tenant_id = :tenant AND reply_id = :reply
+         AND turn_id IS NOT NULL LIMIT 1))
+    AND {beside}
+"""
+_STEPS = text(
+    "SELECT * FROM turn_steps WHERE tenant_id = :tenant AND turn_id = :turn ORDER BY step, call"
+)
+FIRST_PAGE = {"at": datetime(9999, 1, 1, tzinfo=UTC), "id": UUID(int=2**128 - 1)}
+
+
+class SqlConversationQueries:
+    """Answers `ConversationQueries`; what is not ``seen`` is not there."""
+
+    def __init__(self, database: Database, seen: Seen = EVERYTHING) -> None:
+        self._database = database
+        self._seen = seen
+        self._one = seen.text(_CONVERSATIONS.format(page=_ONE.format(seen=seen.condition)))
+        self._turn = seen.text(_TURN.format(beside=seen.beside("turns")))
+
+    async def get(self, tenant_id: TenantId, conversation_id: ConversationId) -> ConversationRow:
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (
+                (
+                    await tx.connection.execute(
+                        self._one, {"tenant": tenant_id, "conversation": conversation_id}
+                    )
+                )
+                .mappings()
+                .one_or_none()
+            )
+        if row is None:
+            raise ConversationNotFound
+        return _conversation(row)
+
+    async def list(
+        self,
+        tenant_id: TenantId,
+        which: ConversationFilter = EVERY,
+        *,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[ConversationRow]:
+        limit = checked_limit(limit)
+        statement, wanted = page_statement(which, self._seen)
+        values = {"tenant": tenant_id, "limit": limit + 1, **wanted, **_position(cursor)}
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = (await tx.connection.execute(statement, values)).mappings().all()
+        return page_of(
+            [_conversation(row) for row in rows],
+            limit,
+            lambda row: encode_cursor(at=(row.last_message_at or _NEVER).isoformat(), id=row.id),
+        )
+
+    async def messages(
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        *,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[MessageRow]:
+        limit = checked_limit(limit)
+        values = {"tenant": tenant_id, "conversation": conversation_id, "limit": limit + 1}
+        position = _position(cursor)
+        await self.get(tenant_id, conversation_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = (await tx.connection.execute(_MESSAGES, values | position)).mappings().all()
+        page = page_of(
+            rows, limit, lambda row: encode_cursor(at=row["place"].isoformat(), id=row["id"])
+        )
+        return Page(tuple(_message(row) for row in page.data), page.next_cursor)
+
+    async def activity(
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        *,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[ActivityRow]:
+        limit = checked_limit(limit)
+        before = FIRST_PAGE["id"] if cursor is None else decode_cursor(cursor, id=UUID)["id"]
+        values = {"tenant": tenant_id, "conversation": str(conversation_id), "limit": limit + 1}
+        await self.get(tenant_id, conversation_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = (await tx.connection.execute(_BETWEEN, values | {"id": before})).all()
+        found = [
+            ActivityRow(id=row.id, name=row.name, body=row.body, at=row.occurred_at) for row in rows
+        ]
+        return page_of(found, limit, lambda row: encode_cursor(id=row.id))
+
+    async def notes(
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        *,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[Note]:
+        limit = checked_limit(limit)
+        query = select(notes).where(
+            notes.c.tenant_id == tenant_id, notes.c.conversation_id == conversation_id
+        )
+        if cursor is not None:
+            query = query.where(notes.c.id < decode_cursor(cursor, id=UUID)["id"])
+        await self.get(tenant_id, conversation_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            found = await tx.connection.execute(query.order_by(notes.c.id.desc()).limit(limit + 1))
+            written = [to_note(row) for row in found.mappings()]
+        return page_of(written, limit, lambda note: encode_cursor(id=note.id))
+
+    async def participants(
+        self, tenant_id: TenantId, conversation_id: ConversationId
+    ) -> Sequence[ParticipantRow]:
+        await self.get(tenant_id, conversation_id)
+        names = {"tenant": tenant_id, "conversation": conversation_id}
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = (await tx.connection.execute(_PARTICIPANTS, names)).all()
+        return [ParticipantRow(**row._mapping) for row in rows]
+
+    async def draft(
+        self, tenant_id: TenantId, conversation_id: ConversationId, member_id: UserId
+    ) -> DraftRow | None:
+        await self.get(tenant_id, conversation_id)
+        query = select(drafts.c.body, drafts.c.updated_at).filter_by(
+            tenant_id=tenant_id, conversation_id=conversation_id, member_id=member_id
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (await tx.connection.execute(query)).one_or_none()
+        return None if row is None else DraftRow(text=row.body, updated_at=row.updated_at)
+
+    async def why(self, tenant_id: TenantId, reply_id: ReplyId) -> TurnRow:
+        async with Transaction(self._database, tenant_id) as tx:
+            turn = (
+                (await tx.connection.execute(self._turn, {"tenant": tenant_id, "reply": reply_id}))
+                .mappings()
+                .one_or_none()
+            )
+            if turn is None:
+                raise ReplyNotFound
+            steps = (
+                (await tx.connection.execute(_STEPS, {"tenant": tenant_id, "turn": turn["id"]}))
+                .mappings()
+                .all()
+            )
+        return _turn(turn, tuple(_step(step) for step in steps))
+
+
+def page_statement(
+    which: ConversationFilter, seen: Seen = EVERYTHING
+) -> tuple[TextClause, dict[str, Any]]:
+    """The list's SQL for what is asked, without a condition too many, and its values."""
+    same = {
+        "owner": which.owner,
+        "status": which.status,
+        "priority": which.priority,
+        "assignee": which.assignee,
+        "team": which.team,
+    }
+    values: dict[str, Any] = {name: value for name, value in same.items() if value is not None}
+    wanted = [f"{name} = :{name}" for name in values]
+    if seen.values:
+        wanted.append(seen.condition)
+    if which.unread is not None:
+        wanted.append("unread > 0" if which.unread else "unread = 0")
+    if which.label_id is not None:
+        wanted.append(_LABELLED)
+        values["label"] = which.label_id
+    if which.text:
+        wanted.append(_FOUND)
+        values |= {"text": f"%{_literal(which.text)}%", "words": _words(which.text)}
+    page = _LATEST_FIRST.format(which="".join(f" AND {each}" for each in wanted))
+    shown = _CONVERSATIONS.format(page=page)
+    return seen.text(f"{shown} ORDER BY {LATEST} DESC, c.id DESC"), values
+
+
+def _words(text: str) -> str | None:
+    """All of them, each as a beginning, as PostgreSQL asks for words."""
+    return " & ".join(f"{word}:*" for word in re.findall(r"[^\W_]+", text)) or None
+
+
+def _literal(text: str) -> str:
+    """With ILIKE's own signs meant as themselves."""
+    return re.sub(r"([\\%_])", r"\\\1", text)
+
+
+def _position(cursor: str | None) -> dict[str, Any]:
+    if cursor is None:
+        return FIRST_PAGE
+    return decode_cursor(cursor, at=_moment, id=UUID)
+
+
+def _moment(written: str) -> datetime:
+    """Raises ValueError, OverflowError: no moment, or one that no database has."""
+    moment = datetime.fromisoformat(written)
+    if moment.tzinfo is None:
+        raise ValueError("a moment has a zone")
+    return moment.astimezone(UTC)
+
+
+def _conversation(row: Mapping[Any, Any]) -> ConversationRow:
+    preview = None
+    if row["last_type"] is not None:
+        preview = describe(row["last_type"], row["last_body"], row["last_content"])[:_PREVIEW]
+    return ConversationRow(
+        id=ConversationId(row["id"]),
+        channel_id=ChannelId(row["channel_id"]),
+        customer_id=CustomerId(row["customer_id"]),
+        customer_name=row["customer_name"],
+        customer_phone=row["customer_phone"],
+        address=row["address"],
+        owner=Owner(row["owner"]),
+        owner_reason=row["owner_reason"],
+        state=ConversationState(row["state"]),
+        trouble=row["trouble"],
+        handover=row["handover"],
+        unanswered=row["unanswered"],
+        first_unanswered_at=row["first_unanswered_at"],
+        last_message_at=row["last_message_at"],
+        last_text=preview,
+        last_by=row["last_by"],
+        version=row["version"],
+        created_at=row["created_at"],
+        status=ConversationStatus(row["status"]),
+        priority=TicketPriority(row["priority"]),
+        unread=row["unread"],
+        waiting_since=row["waiting_since"],
+        assignee=row["assignee"],
+        assignee_name=row["assignee_name"],
+        team=row["team"],
+        snoozed_until=row["snoozed_until"],
+        ai_returns_at=row["ai_returns_at"],
+        labels=tuple(
+            LabelMark(id=LabelId(UUID(label_id)), name=name, color=color)
+            for label_id, name, color in row["labels"] or ()
+        ),
+    )
+
+
+def _message(row: Mapping[Any, Any]) -> MessageRow:
+    return MessageRow(
+        id=row["id"],
+        direction=row["direction"],
+        by=row["by"],
+        kind=row["kind"],
+        content_type=row["content_type"],
+        text=row["text"],
+        content=row["content"],
+        state=row["state"],
+        ack=row["ack"],
+        native_id=row["native_id"],
+        reply_to=row["reply_to"],
+        reply_id=ReplyId(row["reply_id"]) if row["reply_id"] else None,
+        author=row["author"],
+        error_code=row["error_code"],
+        error_detail=row["error_detail"],
+        recovered=row["recovered"],
+        at=row["at"],
+        edited_at=row["edited_at"],
+        revoked_at=row["revoked_at"],
+    )
+
+
+def _step(row: Mapping[Any, Any]) -> StepRow:
+    return StepRow(
+        step=row["step"],
+        call=row["call"],
+        kind=row["kind"],
+        name=row["name"],
+        body={name: value for name, value in row["body"].items() if name != "provider_data"},
+        result=row["result"],
+        milliseconds=row["milliseconds"],
+        at=row["created_at"],
+    )
+
+
+def _turn(row: Mapping[Any, Any], steps: tuple[StepRow, ...]) -> TurnRow:
+    return TurnRow(
+        id=TurnId(row["id"]),
+        conversation_id=ConversationId(row["conversation_id"]),
+        state=row["state"],
+        outcome=row["outcome"],
+        reply_id=ReplyId(row["reply_id"]) if row["reply_id"] else None,
+        discards=row["discards"],
+        llm_config_name=row["llm_config_name"],
+        model=row["model"],
+        prompt_version=row["prompt_version"],
+        tokens_in=row["tokens_in"],
+        tokens_out=row["tokens_out"],
+        started_at=row["started_at"],
+        ended_at=row["ended_at"],
+        steps=steps,
+    )

@@ -1,0 +1,418 @@
+"""Conversations in PostgreSQL: the row's lock is what everything about one queues up for."""
+
+from collections.abc import Collection, Mapping, Sequence
+from datetime import timedelta
+from functools import lru_cache
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import (
+    BigInteger,
+    Select,
+    bindparam,
+    func,
+    literal_column,
+    or_,
+    select,
+    text,
+    update,
+)
+from sqlalchemy.dialects.postgresql import INTERVAL, insert
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.entities.channel import ChannelKind
+from commerce_agent.domain.entities.conversation import (
+    Conversation,
+    ConversationNotFound,
+    HandOver,
+)
+from commerce_agent.domain.repositories.conversation_repository import (
+    BegunCommit,
+    Lease,
+    LeaseTaken,
+)
+from commerce_agent.domain.value_objects.conversation_state import (
+    ConversationState,
+    ConversationStatus,
+    Owner,
+)
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.tables import conversations
+from shared.kernel.events import DomainEvent
+from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
+from shared.persistence.driver.prepared import Prepared
+from shared.persistence.tables import channels
+
+_NOW = func.platform_now()
+_MINE = (
+    conversations.c.tenant_id == bindparam("tenant"),
+    conversations.c.id == bindparam("conversation"),
+)
+_HELD = (
+    *_MINE,
+    conversations.c.lease_epoch == bindparam("epoch"),
+    conversations.c.lease_owner == bindparam("worker"),
+)
+_ONE = update(conversations).where(*_MINE)
+_LOCK = select(conversations).where(*_MINE).with_for_update(key_share=True)
+_LOCK_THEIRS = (
+    select(conversations)
+    .where(
+        conversations.c.tenant_id == bindparam("tenant"),
+        conversations.c.channel_id == bindparam("channel"),
+        conversations.c.customer_id == bindparam("customer"),
+    )
+    .with_for_update(key_share=True)
+)
+_FOR = bindparam("lease", type_=INTERVAL)
+_TAKE_LEASE = Prepared(
+    _ONE.where(or_(conversations.c.lease_until.is_(None), conversations.c.lease_until <= _NOW))
+    .values(
+        lease_owner=bindparam("worker"),
+        lease_until=_NOW + _FOR,
+        lease_epoch=conversations.c.lease_epoch + 1,
+    )
+    .returning(*conversations.c)
+)
+_RENEW_LEASES = text(
+    """
+    WITH mine AS (
+        SELECT * FROM unnest(
+            CAST(:conversations AS uuid[]), CAST(:workers AS uuid[]), CAST(:epochs AS bigint[])
+        ) AS given (id, lease_owner, lease_epoch)
+    ), free AS MATERIALIZED (
+        SELECT c.id FROM conversations c JOIN mine USING (id, lease_owner, lease_epoch)
+        WHERE c.tenant_id = :tenant
+        FOR NO KEY UPDATE OF c SKIP LOCKED
+    ), renewed AS (
+        UPDATE conversations SET lease_until = platform_now() + :lease
+        WHERE tenant_id = :tenant AND id IN (SELECT id FROM free)
+    )
+    SELECT c.id FROM conversations c JOIN mine USING (id, lease_owner, lease_epoch)
+    WHERE c.tenant_id = :tenant
+    """
+).bindparams(bindparam("lease", type_=INTERVAL))
+_RELEASE_LEASE = update(conversations).where(*_HELD).values(lease_owner=None, lease_until=None)
+_HEARD = bindparam("heard", type_=BigInteger)
+_BEGIN_COMMIT = Prepared(
+    _RELEASE_LEASE.where(
+        conversations.c.owner == bindparam("ai"),
+        conversations.c.owner_epoch == bindparam("as_owner"),
+        or_(_HEARD.is_(None), conversations.c.inbound_seq == _HEARD),
+    ).returning(
+        *conversations.c,
+        _NOW.label("now"),
+        literal_column(INBOX_IS_BEHIND.format(tenant="conversations.tenant_id")).label("behind"),
+    )
+)
+_FOLLOW_ORDERS = text(
+    """
+    WITH theirs AS MATERIALIZED (
+        SELECT status, confirmed_at FROM orders
+        WHERE tenant_id = :tenant AND customer_id = :customer
+    ), stale AS MATERIALIZED (
+        SELECT c.id, latest.state FROM conversations c, (
+            SELECT CASE WHEN status = 'confirmed' THEN 'payment'
+                        WHEN status IN ('cancelled', 'expired') THEN 'browsing'
+                        ELSE 'completed' END AS state
+            FROM theirs WHERE status <> 'draft'
+            ORDER BY status = 'confirmed' DESC, confirmed_at DESC NULLS LAST LIMIT 1) AS latest
+        WHERE c.tenant_id = :tenant AND c.customer_id = :customer AND c.state <> latest.state
+          AND (c.state = 'payment' OR (c.state IN ('ordering', 'checkout')
+                                       AND NOT EXISTS (SELECT FROM theirs WHERE status = 'draft')))
+    ), free AS MATERIALIZED (
+        SELECT c.id, stale.state FROM conversations c JOIN stale USING (id)
+        WHERE c.tenant_id = :tenant AND c.state IN ('ordering', 'checkout', 'payment')
+        FOR NO KEY UPDATE OF c SKIP LOCKED
+    ), moved AS (
+        UPDATE conversations c SET state = free.state FROM free
+        WHERE c.tenant_id = :tenant AND c.id = free.id
+    )
+    SELECT id, state, id IN (SELECT id FROM free) AS is_moved FROM stale
+    """
+)
+"""An unpaid order means ``payment``; else the latest order decides. A basket keeps its state."""
+_TRIES = 5
+"""A conversation can be merged away between two statements; its customer then has another."""
+
+
+class SqlConversationRepository:
+    """Keeps the promises of `ConversationRepository`; writes only the columns that changed. What is
+    not ``seen`` is not found; one that is opened belongs to whoever sees only some."""
+
+    def __init__(
+        self, connection: AsyncConnection, tenant_id: TenantId, seen: Seen = EVERYTHING
+    ) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+        self._seen = seen
+        self._loaded: dict[ConversationId, tuple[Conversation, dict[str, Any]]] = {}
+
+    async def get(self, conversation_id: ConversationId) -> Conversation:
+        found = await self.find(conversation_id)
+        if found is None:
+            raise ConversationNotFound(conversation=str(conversation_id))
+        return found
+
+    async def find(self, conversation_id: ConversationId) -> Conversation | None:
+        if conversation_id in self._loaded:
+            return self._loaded[conversation_id][0]
+        return await self._first(self._visible(_LOCK), self._key(conversation_id))
+
+    async def open(
+        self, channel_id: ChannelId, customer_id: CustomerId, *, address: str
+    ) -> Conversation:
+        theirs = {"tenant": self._tenant_id, "channel": channel_id, "customer": customer_id}
+        for _ in range(_TRIES):
+            found = await self._first(self._visible(_LOCK_THEIRS), theirs)
+            if found is not None:
+                return found
+            await self._connection.execute(
+                insert(conversations)
+                .values(
+                    tenant_id=self._tenant_id,
+                    id=new_id(),
+                    channel_id=channel_id,
+                    customer_id=customer_id,
+                    address=address,
+                    assignee=self._seen.values.get("viewer"),
+                )
+                .on_conflict_do_nothing(index_elements=["tenant_id", "channel_id", "customer_id"])
+            )
+        raise ConversationNotFound(channel=str(channel_id))
+
+    async def find_by_order(self, order_id: OrderId) -> Conversation | None:
+        buyer = select(orders.c.customer_id).where(
+            orders.c.tenant_id == self._tenant_id, orders.c.id == order_id
+        )
+        latest = (
+            select(conversations)
+            .where(
+                conversations.c.tenant_id == self._tenant_id,
+                conversations.c.customer_id == buyer.scalar_subquery(),
+            )
+            .order_by(conversations.c.last_message_at.desc().nulls_last(), conversations.c.id)
+            .limit(1)
+            .with_for_update(key_share=True)
+        )
+        return await self._first(latest, {})
+
+    async def follow_orders(self, customer_id: CustomerId) -> list[ConversationId]:
+        values = {"tenant": self._tenant_id, "customer": customer_id}
+        rows = (await self._connection.execute(_FOLLOW_ORDERS, values)).all()
+        for row in rows:
+            if row.is_moved and row.id in self._loaded:
+                conversation, stored = self._loaded[row.id]
+                conversation.state, stored["state"] = ConversationState(row.state), row.state
+        return [row.id for row in rows if not row.is_moved]
+
+    async def is_simulated(self, customer_id: CustomerId) -> bool:
+        query = (
+            select(func.bool_and(channels.c.kind == ChannelKind.SIMULATOR.value))
+            .select_from(conversations.join(channels))
+            .where(
+                conversations.c.tenant_id == self._tenant_id,
+                conversations.c.customer_id == customer_id,
+            )
+        )
+        return bool(await self._connection.scalar(query))
+
+    async def of_customers(self, customer_ids: Sequence[CustomerId]) -> list[Conversation]:
+        """All conversations of these customers, locked in id order.
+
+        Raises:
+            ConversationNotFound: one of them is not seen.
+        """
+        theirs = (
+            select(conversations)
+            .where(
+                conversations.c.tenant_id == self._tenant_id,
+                conversations.c.customer_id.in_(customer_ids),
+            )
+            .order_by(conversations.c.id)
+            .with_for_update(key_share=True)
+        )
+        rows = (await self._connection.execute(theirs)).mappings().all()
+        if self._seen.values:
+            visible = (await self._connection.execute(self._visible(theirs))).all()
+            if len(visible) < len(rows):
+                raise ConversationNotFound
+        return [self._known(row) for row in rows]
+
+    async def take_lease(
+        self, conversation_id: ConversationId, *, worker: UUID, for_: timedelta
+    ) -> Lease | LeaseTaken | None:
+        values = {"worker": worker, "lease": for_, **self._key(conversation_id)}
+        if leased := await _TAKE_LEASE.fetch(self._connection, values):
+            [row] = leased
+            self._known(row)
+            return Lease(conversation_id=conversation_id, worker=worker, epoch=row["lease_epoch"])
+        taken = (
+            await self._connection.execute(
+                select(conversations.c.lease_until).where(*self._mine(conversation_id))
+            )
+        ).one_or_none()
+        return None if taken is None else LeaseTaken(taken.lease_until)
+
+    async def renew_leases(
+        self, leases: Collection[Lease], *, for_: timedelta
+    ) -> Collection[Lease]:
+        values = {
+            "tenant": self._tenant_id,
+            "conversations": [lease.conversation_id for lease in leases],
+            "workers": [lease.worker for lease in leases],
+            "epochs": [lease.epoch for lease in leases],
+            "lease": for_,
+        }
+        ours = set((await self._connection.execute(_RENEW_LEASES, values)).scalars())
+        return {lease for lease in leases if lease.conversation_id in ours}
+
+    async def release_lease(self, lease: Lease) -> None:
+        await self._connection.execute(_RELEASE_LEASE, self._held(lease))
+
+    async def begin_commit(
+        self, lease: Lease, *, owner_epoch: int, inbound_seq: int | None
+    ) -> BegunCommit | None:
+        values = {
+            "ai": Owner.AI.value,
+            "as_owner": owner_epoch,
+            "heard": inbound_seq,
+            **self._held(lease),
+        }
+        begun = await _BEGIN_COMMIT.fetch(self._connection, values)
+        if not begun:
+            return None
+        [row] = begun
+        return BegunCommit(self._remember(row), row["now"], inbox_is_behind=row["behind"])
+
+    async def flush(self) -> list[DomainEvent]:
+        events: list[DomainEvent] = []
+        for conversation, before in self._loaded.values():
+            after = _columns(conversation)
+            changed = {name: value for name, value in after.items() if value != before[name]}
+            if changed:
+                values = {f"new_{name}": value for name, value in changed.items()}
+                await _change(tuple(changed)).fetch(
+                    self._connection, values | self._key(conversation.id)
+                )
+                before.update(changed)
+            events += conversation.pull_events()
+        return events
+
+    def forget(self, conversation_id: ConversationId) -> list[DomainEvent]:
+        """Drop a conversation that was merged away, and hand over its events."""
+        conversation, _ = self._loaded.pop(conversation_id)
+        return conversation.pull_events()
+
+    def _visible(self, statement: Select[Any]) -> Select[Any]:
+        if not self._seen.values:
+            return statement
+        return statement.where(self._seen.text(self._seen.condition))
+
+    async def _first(self, statement: Any, values: dict[str, Any]) -> Conversation | None:
+        row = (await self._connection.execute(statement, values)).mappings().one_or_none()
+        return None if row is None else self._known(row)
+
+    def _known(self, row: Mapping[Any, Any]) -> Conversation:
+        """One row is one object: asked twice, the same conversation comes back."""
+        known = self._loaded.get(row["id"])
+        return known[0] if known else self._remember(row)
+
+    def _remember(self, row: Mapping[Any, Any]) -> Conversation:
+        conversation = _conversation(row)
+        self._loaded[conversation.id] = (conversation, _columns(conversation))
+        return conversation
+
+    def _mine(self, conversation_id: ConversationId) -> tuple[Any, Any]:
+        return (
+            conversations.c.tenant_id == self._tenant_id,
+            conversations.c.id == conversation_id,
+        )
+
+    def _key(self, conversation_id: ConversationId) -> dict[str, Any]:
+        return {"tenant": self._tenant_id, "conversation": conversation_id}
+
+    def _held(self, lease: Lease) -> dict[str, Any]:
+        return {"epoch": lease.epoch, "worker": lease.worker, **self._key(lease.conversation_id)}
+
+
+@lru_cache(maxsize=128)
+def _change(names: tuple[str, ...]) -> Prepared:
+    """The statement that writes these columns of one conversation."""
+    new = {name: bindparam(f"new_{name}", type_=conversations.c[name].type) for name in names}
+    return Prepared(_ONE.values(new))
+
+
+def _conversation(row: Mapping[Any, Any]) -> Conversation:
+    return Conversation(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        channel_id=row["channel_id"],
+        customer_id=row["customer_id"],
+        address=row["address"],
+        owner=Owner(row["owner"]),
+        owner_epoch=row["owner_epoch"],
+        owner_reason=row["owner_reason"],
+        lease_epoch=row["lease_epoch"],
+        inbound_seq=row["inbound_seq"],
+        out_seq=row["out_seq"],
+        first_unanswered_at=row["first_unanswered_at"],
+        state=ConversationState(row["state"]),
+        failed_turns=row["failed_turns"],
+        incident_since=row["incident_since"],
+        trouble=row["trouble"],
+        handover=HandOver(**row["handover"]) if row["handover"] else None,
+        last_message_at=row["last_message_at"],
+        objects_until=row["objects_until"],
+        status=ConversationStatus(row["status"]),
+        priority=TicketPriority(row["priority"]),
+        unread=row["unread"],
+        waiting_since=row["waiting_since"],
+        assignee=row["assignee"],
+        team=row["team"],
+        owner_since=row["owner_since"],
+        snoozed_until=row["snoozed_until"],
+        ai_returns_at=row["ai_returns_at"],
+    )
+
+
+def _columns(conversation: Conversation) -> dict[str, Any]:
+    """What verbs may change. The lease is not among it: only its own statements write it."""
+    handover = conversation.handover
+    return {
+        "customer_id": conversation.customer_id,
+        "address": conversation.address,
+        "owner": conversation.owner.value,
+        "owner_epoch": conversation.owner_epoch,
+        "owner_reason": conversation.owner_reason,
+        "inbound_seq": conversation.inbound_seq,
+        "out_seq": conversation.out_seq,
+        "first_unanswered_at": conversation.first_unanswered_at,
+        "state": conversation.state.value,
+        "failed_turns": conversation.failed_turns,
+        "incident_since": conversation.incident_since,
+        "trouble": conversation.trouble,
+        "handover": None
+        if handover is None
+        else {
+            "reason": handover.reason,
+            "summary": handover.summary,
+            "team": handover.team,
+        },
+        "last_message_at": conversation.last_message_at,
+        "objects_until": conversation.objects_until,
+        "status": conversation.status.value,
+        "priority": conversation.priority.value,
+        "unread": conversation.unread,
+        "waiting_since": conversation.waiting_since,
+        "assignee": conversation.assignee,
+        "team": conversation.team,
+        "owner_since": conversation.owner_since,
+        "snoozed_until": conversation.snoozed_until,
+        "ai_returns_at": conversation.ai_returns_at,
+        "next_at": conversation.next_at,
+    }

@@ -1,0 +1,130 @@
+"""Labels in SQL."""
+
+from collections.abc import Collection, Sequence
+from uuid import UUID
+
+from sqlalchemy import RowMapping, TextClause, bindparam
+from sqlalchemy.dialects.postgresql import JSONB
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.entities.label import (
+    ConversationLabel,
+    Label,
+    LabelNameTaken,
+    LabelNotFound,
+)
+from commerce_agent.domain.repositories.label_repository import Standing
+from commerce_agent.domain.value_objects.ids import LabelId
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import Mapped, OneRowRepository
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.helpdesk.tables import labels
+from shared.kernel.ids import ConversationId, TenantId, new_ids
+
+# Sorted, so that two batches that meet take the index's entries in the same order.
+_APPLY = """
+    INSERT INTO conversation_labels (tenant_id, id, conversation_id, label_id, applied_by, actor,
+                                     reason, confidence, batch_id)
+    SELECT :tenant, l.id, l.conversation_id, l.label_id, l.applied_by, l.actor, l.reason,
+           l.confidence, :batch
+    FROM jsonb_to_recordset(:labels) AS l (
+        id uuid, conversation_id uuid, label_id uuid, applied_by text, actor text, reason text,
+        confidence double precision)
+    JOIN conversations
+        ON conversations.tenant_id = :tenant AND conversations.id = l.conversation_id AND {seen}
+    ORDER BY l.conversation_id, l.label_id
+    ON CONFLICT (tenant_id, conversation_id, label_id) WHERE removed_at IS NULL DO NOTHING
+    RETURNING conversation_id, label_id
+"""
+_TAKE_OFF = """
+    UPDATE conversation_labels SET removed_by = :actor, removed_at = platform_now()
+    WHERE tenant_id = :tenant AND conversation_id = :conversation AND label_id = :label
+      AND removed_at IS NULL AND {beside}
+"""
+_UNDO = """
+    UPDATE conversation_labels SET removed_by = :actor, removed_at = platform_now()
+    WHERE tenant_id = :tenant AND batch_id = :batch AND removed_at IS NULL
+      AND {beside}
+    RETURNING conversation_id, label_id
+"""
+
+
+class SqlLabelRepository(OneRowRepository[Label]):
+    def __init__(
+        self, connection: AsyncConnection, tenant_id: TenantId, seen: Seen = EVERYTHING
+    ) -> None:
+        super().__init__(connection, tenant_id, _LABELS)
+        self._seen = seen
+
+    async def usable(self) -> Sequence[Label]:
+        found = await self._all(labels.c.active)
+        return sorted(found, key=lambda label: label.name)
+
+    async def apply(
+        self, labels: Collection[ConversationLabel], *, batch_id: UUID
+    ) -> Sequence[Standing]:
+        rows = [
+            {
+                "id": row_id,
+                "conversation_id": label.conversation_id,
+                "label_id": label.label_id,
+                "applied_by": label.applied_by,
+                "actor": label.actor,
+                "reason": label.reason,
+                "confidence": label.confidence,
+            }
+            for row_id, label in zip(new_ids(len(labels)), labels, strict=True)
+        ]
+        names = {"tenant": self._tenant_id, "batch": batch_id, "labels": rows}
+        statement = self._seen.text(_APPLY.format(seen=self._seen.condition))
+        put_on = statement.bindparams(bindparam("labels", type_=JSONB))
+        return [Standing(*row) for row in await self._connection.execute(put_on, names)]
+
+    async def take_off(
+        self, conversation_id: ConversationId, label_id: LabelId, *, actor: str
+    ) -> bool:
+        names = {
+            "tenant": self._tenant_id,
+            "conversation": conversation_id,
+            "label": label_id,
+            "actor": actor,
+        }
+        return (await self._connection.execute(self._standing(_TAKE_OFF), names)).rowcount == 1
+
+    async def undo(self, batch_id: UUID, *, actor: str) -> Sequence[Standing]:
+        names = {"tenant": self._tenant_id, "batch": batch_id, "actor": actor}
+        gone = await self._connection.execute(self._standing(_UNDO), names)
+        return [Standing(*row) for row in gone]
+
+    def _standing(self, statement: str) -> TextClause:
+        return self._seen.text(statement.format(beside=self._seen.beside("conversation_labels")))
+
+
+def _to_row(label: Label) -> Row:
+    return {
+        "name": label.name,
+        "color": label.color,
+        "description": label.description,
+        "active": label.active,
+    }
+
+
+def to_label(row: RowMapping) -> Label:
+    return Label(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        name=row["name"],
+        color=row["color"],
+        description=row["description"],
+        active=row["active"],
+        version=row["version"],
+    )
+
+
+_LABELS = Mapped(
+    table=labels,
+    to_row=_to_row,
+    from_row=to_label,
+    missing=LabelNotFound,
+    refusals={"uq_labels_tenant_id_name": LabelNameTaken},
+)

@@ -1,0 +1,141 @@
+"""Labels and quick replies as screens see them, in SQL."""
+
+import builtins
+
+from sqlalchemy import func, or_, select
+
+from commerce_agent.application.queries.helpdesk_queries import StandingLabel
+from commerce_agent.application.queries.page import (
+    Page,
+    checked_limit,
+    decode_cursor,
+    encode_cursor,
+    page_of,
+)
+from commerce_agent.domain.entities.conversation import ConversationNotFound
+from commerce_agent.domain.entities.label import AppliedBy, Label, LabelNotFound
+from commerce_agent.domain.entities.quick_reply import QuickReply, QuickReplyNotFound
+from commerce_agent.domain.value_objects.ids import LabelId, QuickReplyId
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.helpdesk.label_repository import to_label
+from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import to_quick_reply
+from commerce_agent.infrastructure.persistence.helpdesk.tables import (
+    conversation_labels,
+    labels,
+    quick_replies,
+)
+from shared.kernel.ids import ConversationId, TenantId
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+
+_STANDING = """
+    SELECT s.label_id, l.name, l.color, s.applied_by, s.actor,
+           s.reason, s.confidence, s.applied_at
+    FROM conversations
+    LEFT JOIN conversation_labels s ON s.tenant_id = conversations.tenant_id
+        AND s.conversation_id = conversations.id AND s.removed_at IS NULL
+    LEFT JOIN labels l ON l.tenant_id = s.tenant_id AND l.id = s.label_id
+    WHERE conversations.tenant_id = :tenant AND conversations.id = :conversation AND {seen}
+    ORDER BY l.name
+"""
+
+
+class SqlDeskQueries:
+    """Answers `DeskQueries`, each in a transaction of its own; conversations that are not ``seen``
+    are not there, and not counted."""
+
+    def __init__(self, database: Database, seen: Seen = EVERYTHING) -> None:
+        self._database = database
+        self._standing = seen.text(_STANDING.format(seen=seen.condition))
+        self._counted = seen.text(seen.beside("conversation_labels"))
+
+    async def label(self, tenant_id: TenantId, label_id: LabelId) -> Label:
+        query = select(labels).where(labels.c.tenant_id == tenant_id, labels.c.id == label_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (await tx.connection.execute(query)).mappings().one_or_none()
+        if row is None:
+            raise LabelNotFound
+        return to_label(row)
+
+    async def labels(self, tenant_id: TenantId) -> builtins.list[tuple[Label, int]]:
+        standing = (
+            select(conversation_labels.c.label_id, func.count().label("count"))
+            .where(
+                conversation_labels.c.tenant_id == tenant_id,
+                conversation_labels.c.removed_at.is_(None),
+                self._counted,
+            )
+            .group_by(conversation_labels.c.label_id)
+            .subquery()
+        )
+        query = (
+            select(labels, func.coalesce(standing.c.count, 0).label("conversations"))
+            .outerjoin(standing, standing.c.label_id == labels.c.id)
+            .where(labels.c.tenant_id == tenant_id)
+            .order_by(labels.c.name)
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = (await tx.connection.execute(query)).mappings().all()
+        return [(to_label(row), row["conversations"]) for row in rows]
+
+    async def labels_on(
+        self, tenant_id: TenantId, conversation_id: ConversationId
+    ) -> builtins.list[StandingLabel]:
+        names = {"tenant": tenant_id, "conversation": conversation_id}
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = (await tx.connection.execute(self._standing, names)).all()
+        if not rows:
+            raise ConversationNotFound
+        return [
+            StandingLabel(
+                label_id=row.label_id,
+                name=row.name,
+                color=row.color,
+                applied_by=AppliedBy(row.applied_by),
+                actor=row.actor,
+                reason=row.reason,
+                confidence=row.confidence,
+                applied_at=row.applied_at,
+            )
+            for row in rows
+            if row.label_id is not None
+        ]
+
+    async def quick_reply(self, tenant_id: TenantId, reply_id: QuickReplyId) -> QuickReply:
+        query = select(quick_replies).where(
+            quick_replies.c.tenant_id == tenant_id, quick_replies.c.id == reply_id
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (await tx.connection.execute(query)).mappings().one_or_none()
+        if row is None:
+            raise QuickReplyNotFound
+        return to_quick_reply(row)
+
+    async def quick_replies(
+        self,
+        tenant_id: TenantId,
+        *,
+        limit: int = 50,
+        cursor: str | None = None,
+        category: str | None = None,
+        team: str | None = None,
+        search: str | None = None,
+    ) -> Page[QuickReply]:
+        limit = checked_limit(limit)
+        query = select(quick_replies).where(quick_replies.c.tenant_id == tenant_id)
+        if cursor is not None:
+            after = decode_cursor(cursor, shortcut=str)["shortcut"]
+            query = query.where(quick_replies.c.shortcut > after)
+        if category is not None:
+            query = query.where(quick_replies.c.category == category)
+        if team is not None:
+            query = query.where(quick_replies.c.team.in_(["", team]))
+        if search:
+            columns = (quick_replies.c.shortcut, quick_replies.c.content)
+            found = (column.icontains(search, autoescape=True) for column in columns)
+            query = query.where(or_(*found))
+        query = query.order_by(quick_replies.c.shortcut).limit(limit + 1)
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = (await tx.connection.execute(query)).mappings().all()
+        replies = [to_quick_reply(row) for row in rows]
+        return page_of(replies, limit, lambda reply: encode_cursor(shortcut=reply.draft.shortcut))

@@ -1,0 +1,73 @@
+"""Quick replies in SQL."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import RowMapping, update
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.entities.quick_reply import (
+    QuickReply,
+    QuickReplyNotFound,
+    ReplyDraft,
+    ShortcutTaken,
+)
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import Mapped, OneRowRepository
+from commerce_agent.infrastructure.persistence.helpdesk.tables import quick_replies
+from shared.kernel.ids import TenantId
+
+
+class SqlQuickReplyRepository(OneRowRepository[QuickReply]):
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        super().__init__(connection, tenant_id, _REPLIES)
+
+    async def find_by_shortcut(self, shortcut: str) -> QuickReply | None:
+        return await self._first(quick_replies.c.shortcut == shortcut, quick_replies.c.active)
+
+    async def usable(self) -> Sequence[QuickReply]:
+        return await self._all(quick_replies.c.active)
+
+    async def count_use(self, reply: QuickReply) -> None:
+        await self._connection.execute(
+            update(quick_replies)
+            .where(quick_replies.c.tenant_id == self._tenant_id, quick_replies.c.id == reply.id)
+            .values(used=quick_replies.c.used + 1)
+        )
+
+
+def _to_row(reply: QuickReply) -> Row:
+    draft = reply.draft
+    return {
+        "shortcut": draft.shortcut,
+        "content": draft.content,
+        "category": draft.category,
+        "team": draft.team,
+        "image": draft.image,
+        "active": reply.active,
+    }
+
+
+def to_quick_reply(row: RowMapping) -> QuickReply:
+    return QuickReply(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        draft=ReplyDraft(
+            shortcut=row["shortcut"],
+            content=row["content"],
+            category=row["category"],
+            team=row["team"],
+            image=row["image"],
+        ),
+        active=row["active"],
+        used=row["used"],
+        version=row["version"],
+    )
+
+
+_REPLIES = Mapped(
+    table=quick_replies,
+    to_row=_to_row,
+    from_row=to_quick_reply,
+    missing=QuickReplyNotFound,
+    refusals={"uq_quick_replies_tenant_id_shortcut": ShortcutTaken},
+)

@@ -1,0 +1,278 @@
+"""Orders and their lines in SQL."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Select, bindparam, delete, func, insert, select, text, update
+from sqlalchemy.dialects.postgresql import insert as upsert
+from sqlalchemy.ext.asyncio import AsyncConnection
+from sqlalchemy.types import Text
+
+from commerce_agent.domain.entities.order import CallOff, Order, OrderLine, OrderNotFound
+from commerce_agent.domain.services.pricing import Charge, ChargeKind
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
+from commerce_agent.domain.value_objects.ids import (
+    CustomerId,
+    OrderId,
+    ProductId,
+    ReplyId,
+    VariantId,
+)
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.recap import Recap
+from commerce_agent.infrastructure.persistence.base.identity_map import Kept, Row, write_changes
+from commerce_agent.infrastructure.persistence.orders.tables import (
+    order_lines,
+    order_numbers,
+    orders,
+)
+from shared.kernel.events import DomainEvent
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+_LOCK_BASKET = text(
+    "SELECT pg_advisory_xact_lock(hashtextextended('basket ' || :tenant || ' ' || :customer, 0))"
+).bindparams(bindparam("tenant", type_=Text), bindparam("customer", type_=Text))
+
+
+class SqlOrderRepository:
+    """The orders of one tenant, inside its transaction."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+        self._kept: Kept[Order] = Kept(_to_row)
+
+    async def get(self, order_id: OrderId) -> Order:
+        order = await self.find(order_id)
+        if order is None:
+            raise OrderNotFound
+        return order
+
+    async def find(self, order_id: OrderId) -> Order | None:
+        return self._kept.find(order_id) or await self._first(orders.c.id == order_id)
+
+    async def find_by_number(self, number: str) -> Order | None:
+        return await self._first(orders.c.number == number)
+
+    async def find_draft(self, customer_id: CustomerId) -> Order | None:
+        await self._connection.execute(
+            _LOCK_BASKET, {"tenant": str(self._tenant_id), "customer": str(customer_id)}
+        )
+        return await self._first(
+            (orders.c.customer_id == customer_id) & (orders.c.status == OrderStatus.DRAFT)
+        )
+
+    async def count_holds(self, customer_id: CustomerId) -> int:
+        holding = [status for status in OrderStatus if status.holds_stock]
+        query = select(func.count()).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.customer_id == customer_id,
+            orders.c.status.in_(holding),
+        )
+        return int((await self._connection.execute(query)).scalar_one())
+
+    async def next_number(self, month: str) -> int:
+        claim = (
+            upsert(order_numbers)
+            .values(tenant_id=self._tenant_id, month=month, last=1)
+            .on_conflict_do_update(
+                index_elements=["tenant_id", "month"], set_={"last": order_numbers.c.last + 1}
+            )
+            .returning(order_numbers.c.last)
+        )
+        return int((await self._connection.execute(claim)).scalar_one())
+
+    async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
+        await self._connection.execute(
+            update(orders)
+            .where(orders.c.tenant_id == self._tenant_id, orders.c.customer_id == source)
+            .values(customer_id=target)
+        )
+
+    def add(self, order: Order) -> None:
+        self._kept.add(order)
+
+    async def flush(self) -> list[DomainEvent]:
+        for order in self._kept.new():
+            row = _to_row(order)
+            lines = row.pop("lines")
+            await self._connection.execute(
+                insert(orders).values(
+                    tenant_id=self._tenant_id,
+                    id=order.id,
+                    customer_id=order.customer_id,
+                    currency=order.currency,
+                    created_at=order.created_at,
+                    version=order.version,
+                    **row,
+                )
+            )
+            await self._write_lines(order, lines, before=())
+        for order, changes, before in self._kept.changed():
+            own = {name: value for name, value in changes.items() if name != "lines"}
+            await write_changes(
+                self._connection,
+                orders,
+                tenant_id=self._tenant_id,
+                aggregate=order,
+                changes=own | {"updated_at": func.platform_now()},
+            )
+            if "lines" in changes:
+                await self._write_lines(order, changes["lines"], before=before["lines"])
+        return self._kept.settle()
+
+    async def _first(self, which: Any) -> Order | None:
+        query = select(orders).where(orders.c.tenant_id == self._tenant_id, which).with_for_update()
+        found = await read_orders(self._connection, self._tenant_id, query)
+        return self._kept.load(found[0]) if found else None
+
+    async def _write_lines(
+        self, order: Order, lines: Sequence[OrderLine], *, before: Sequence[OrderLine]
+    ) -> None:
+        """All of them anew: a basket is small, and its draft is the only time they change."""
+        if before:
+            await self._connection.execute(
+                delete(order_lines).where(
+                    order_lines.c.tenant_id == self._tenant_id,
+                    order_lines.c.order_id == order.id,
+                )
+            )
+        if lines:
+            await self._connection.execute(
+                insert(order_lines),
+                [
+                    {
+                        "tenant_id": self._tenant_id,
+                        "order_id": order.id,
+                        "variant_id": line.variant_id,
+                        "position": position,
+                        "product_id": line.product_id,
+                        "sku": line.sku,
+                        "name": line.name,
+                        "unit_price": line.unit_price.amount,
+                        "quantity": line.quantity,
+                    }
+                    for position, line in enumerate(lines)
+                ],
+            )
+
+
+async def read_orders(
+    connection: AsyncConnection, tenant_id: TenantId, query: Select[Any]
+) -> list[Order]:
+    """The orders of a query over `orders`, each with its lines, for one more statement in all."""
+    rows = (await connection.execute(query)).mappings().all()
+    if not rows:
+        return []
+    held = (
+        select(order_lines)
+        .where(
+            order_lines.c.tenant_id == tenant_id,
+            order_lines.c.order_id.in_([row["id"] for row in rows]),
+        )
+        .order_by(order_lines.c.position)
+    )
+    lines: dict[OrderId, list[Mapping[Any, Any]]] = {row["id"]: [] for row in rows}
+    for line in (await connection.execute(held)).mappings():
+        lines[line["order_id"]].append(line)
+    return [_to_order(row, lines[row["id"]]) for row in rows]
+
+
+def _to_row(order: Order) -> Row:
+    return {
+        "number": order.number,
+        "status": order.status.value,
+        "subtotal": order.subtotal.amount,
+        "charges": [
+            {"kind": each.kind.value, "amount": each.amount.amount, "label": each.label}
+            for each in order.charges
+        ],
+        "charged": order.total.amount - order.subtotal.amount,
+        "total": order.total.amount,
+        "delivery": _delivery_row(order.delivery),
+        "note": order.note,
+        "shown_digest": order.shown.digest if order.shown else None,
+        "shown_at": order.shown_at,
+        "asked_in": order.asked_in,
+        "confirmed_at": order.confirmed_at,
+        "expires_at": order.expires_at,
+        "called_off": _called_off_row(order.called_off),
+        "tracking": order.tracking,
+        "is_reversed": order.is_reversed,
+        "lines": order.lines,
+    }
+
+
+def _called_off_row(wish: CallOff | None) -> Row | None:
+    if wish is None:
+        return None
+    return {"actor": wish.actor, "reason": wish.reason, "at": wish.at.isoformat()}
+
+
+def _to_called_off(row: Mapping[str, Any] | None) -> CallOff | None:
+    if row is None:
+        return None
+    return CallOff(actor=row["actor"], reason=row["reason"], at=datetime.fromisoformat(row["at"]))
+
+
+def _delivery_row(delivery: Delivery | None) -> Row | None:
+    if delivery is None:
+        return None
+    place = delivery.location
+    return {
+        "method": delivery.method.value,
+        "address": delivery.address,
+        "location": [place.latitude, place.longitude] if place else None,
+    }
+
+
+def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Order:
+    currency = row["currency"]
+    return Order(
+        id=OrderId(row["id"]),
+        tenant_id=TenantId(row["tenant_id"]),
+        customer_id=CustomerId(row["customer_id"]),
+        currency=currency,
+        created_at=row["created_at"],
+        status=OrderStatus(row["status"]),
+        number=row["number"],
+        lines=tuple(_to_line(line, currency) for line in lines),
+        delivery=_to_delivery(row["delivery"]),
+        charges=tuple(
+            Charge(ChargeKind(each["kind"]), Money(each["amount"], currency), each["label"])
+            for each in row["charges"]
+        ),
+        note=row["note"],
+        shown=Recap(row["shown_digest"]) if row["shown_digest"] else None,
+        shown_at=row["shown_at"],
+        asked_in=ReplyId(row["asked_in"]) if row["asked_in"] else None,
+        confirmed_at=row["confirmed_at"],
+        expires_at=row["expires_at"],
+        called_off=_to_called_off(row["called_off"]),
+        tracking=row["tracking"],
+        is_reversed=row["is_reversed"],
+        version=row["version"],
+    )
+
+
+def _to_line(row: Mapping[Any, Any], currency: str) -> OrderLine:
+    return OrderLine(
+        variant_id=VariantId(row["variant_id"]),
+        product_id=ProductId(row["product_id"]),
+        sku=row["sku"],
+        name=row["name"],
+        unit_price=Money(row["unit_price"], currency),
+        quantity=row["quantity"],
+    )
+
+
+def _to_delivery(row: Mapping[str, Any] | None) -> Delivery | None:
+    if row is None:
+        return None
+    return Delivery(
+        method=DeliveryMethod(row["method"]),
+        address=row["address"],
+        location=Location(*row["location"]) if row["location"] else None,
+    )

@@ -1,0 +1,132 @@
+"""Payment accounts in SQL."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from sqlalchemy import delete, insert, select
+from sqlalchemy.exc import IntegrityError
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.entities.payment_account import (
+    PaymentAccount,
+    PaymentAccountInUse,
+    PaymentAccountNameTaken,
+    PaymentAccountNotFound,
+)
+from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.value_objects.ids import PaymentAccountId
+from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.infrastructure.persistence.base.identity_map import (
+    Kept,
+    Row,
+    violated,
+    write_changes,
+)
+from commerce_agent.infrastructure.persistence.payments.tables import payment_accounts
+from shared.kernel.events import DomainEvent
+from shared.kernel.ids import TenantId
+
+
+class SqlPaymentAccountRepository:
+    """The payment accounts of one tenant, inside its transaction."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+        self._kept: Kept[PaymentAccount] = Kept(_to_row)
+
+    async def get(self, account_id: PaymentAccountId) -> PaymentAccount:
+        account = await self.find(account_id)
+        if account is None:
+            raise PaymentAccountNotFound
+        return account
+
+    async def find(self, account_id: PaymentAccountId) -> PaymentAccount | None:
+        known = self._kept.find(account_id)
+        if known is not None:
+            return known
+        query = select(payment_accounts).where(
+            payment_accounts.c.tenant_id == self._tenant_id, payment_accounts.c.id == account_id
+        )
+        row = (await self._connection.execute(query)).mappings().one_or_none()
+        return None if row is None else self._kept.load(_to_account(row))
+
+    async def all(self) -> Sequence[PaymentAccount]:
+        query = (
+            select(payment_accounts)
+            .where(payment_accounts.c.tenant_id == self._tenant_id)
+            .order_by(payment_accounts.c.id)
+        )
+        rows = (await self._connection.execute(query)).mappings()
+        return [self._kept.load(_to_account(row)) for row in rows]
+
+    def add(self, account: PaymentAccount) -> None:
+        self._kept.add(account)
+
+    async def remove(self, account: PaymentAccount) -> None:
+        gone = delete(payment_accounts).where(
+            payment_accounts.c.tenant_id == self._tenant_id, payment_accounts.c.id == account.id
+        )
+        try:
+            await self._connection.execute(gone)
+        except IntegrityError as error:
+            raise PaymentAccountInUse from error
+
+    async def flush(self) -> list[DomainEvent]:
+        try:
+            # whoever gives the default up goes first: there is never more than one
+            for account, changes, _ in sorted(self._kept.changed(), key=lambda c: c[0].is_default):
+                await write_changes(
+                    self._connection,
+                    payment_accounts,
+                    tenant_id=self._tenant_id,
+                    aggregate=account,
+                    changes=changes,
+                )
+            for account in self._kept.new():
+                await self._connection.execute(
+                    insert(payment_accounts).values(
+                        tenant_id=self._tenant_id,
+                        id=account.id,
+                        version=account.version,
+                        **_to_row(account),
+                    )
+                )
+        except IntegrityError as error:
+            match violated(error):
+                case "uq_payment_accounts_tenant_id_name":
+                    raise PaymentAccountNameTaken from error
+                case "uq_payment_accounts_default":
+                    raise ChangedMeanwhile from error
+            raise
+        return self._kept.settle()
+
+
+def _to_row(account: PaymentAccount) -> Row:
+    return {
+        "provider": account.provider.value,
+        "name": account.name,
+        "is_production": account.is_production,
+        "secret_key_ciphertext": account.secret_key_ciphertext,
+        "webhook_secret_ciphertext": account.webhook_secret_ciphertext,
+        "active": account.active,
+        "is_default": account.is_default,
+        "simulated_only": account.simulated_only,
+    }
+
+
+def _to_account(row: Mapping[Any, Any]) -> PaymentAccount:
+    webhook_secret = row["webhook_secret_ciphertext"]
+    return PaymentAccount(
+        id=PaymentAccountId(row["id"]),
+        tenant_id=TenantId(row["tenant_id"]),
+        provider=PaymentProvider(row["provider"]),
+        name=row["name"],
+        is_production=row["is_production"],
+        secret_key_ciphertext=bytes(row["secret_key_ciphertext"]),
+        webhook_secret_ciphertext=None if webhook_secret is None else bytes(webhook_secret),
+        active=row["active"],
+        is_default=row["is_default"],
+        simulated_only=row["simulated_only"],
+        version=row["version"],
+    )

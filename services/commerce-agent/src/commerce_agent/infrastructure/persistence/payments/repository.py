@@ -1,0 +1,251 @@
+"""Attempts to pay, their ledger, and what providers said of them, in SQL."""
+
+import json
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Select, func, insert, select, text
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.application.ports.payment_gateway import TransactionStatus
+from commerce_agent.application.ports.payment_record import Question
+from commerce_agent.domain.entities.payment import Payment, PaymentNotFound, ReportedSettlement
+from commerce_agent.domain.value_objects.balance import Balance, Posting
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
+from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.infrastructure.persistence.base.identity_map import Kept, Row, write_changes
+from commerce_agent.infrastructure.persistence.payments.tables import (
+    ledger_entries,
+    payment_events,
+    payments,
+)
+from shared.kernel.events import DomainEvent
+from shared.kernel.ids import TenantId, new_id
+from shared.kernel.money import Money
+
+_LOCK_TRANSACTION = text(
+    "SELECT pg_advisory_xact_lock(hashtextextended('transaction ' || :tenant || ' ' || :id, 0))"
+)
+
+
+class SqlPaymentRepository:
+    """The payments of one tenant, inside its transaction."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+        self._kept: Kept[Payment] = Kept(_to_row)
+
+    async def get(self, payment_id: PaymentId) -> Payment:
+        payment = await self.find(payment_id)
+        if payment is None:
+            raise PaymentNotFound
+        return payment
+
+    async def find(self, payment_id: PaymentId) -> Payment | None:
+        known = self._kept.find(payment_id)
+        return known or next(iter(await self._select(payments.c.id == payment_id)), None)
+
+    async def find_by_reference(
+        self, reference: str, account_id: PaymentAccountId | None = None
+    ) -> Payment | None:
+        which = payments.c.reference == reference
+        if account_id is not None:
+            which &= payments.c.account_id == account_id
+        return next(iter(await self._select(which)), None)
+
+    async def find_by_provider_id(self, provider_id: str) -> Payment | None:
+        return next(iter(await self._select(payments.c.provider_id == provider_id)), None)
+
+    async def of_order(self, order_id: OrderId) -> Sequence[Payment]:
+        return await self._select(payments.c.order_id == order_id)
+
+    def add(self, payment: Payment) -> None:
+        self._kept.add(payment)
+
+    async def flush(self) -> list[DomainEvent]:
+        for payment in self._kept.new():
+            values = {
+                "tenant_id": self._tenant_id,
+                "id": payment.id,
+                "order_id": payment.order_id,
+                "account_id": payment.account_id,
+                "is_production": payment.is_production,
+                "reference": payment.reference,
+                "amount": payment.amount.amount,
+                "currency": payment.amount.currency,
+                "created_at": payment.created_at,
+                "closes_at": payment.closes_at,
+                "version": payment.version,
+            }
+            await self._connection.execute(insert(payments).values(values | _to_row(payment)))
+            await self._post(payment, payment.pull_postings())
+        for payment, changes, _ in self._kept.changed():
+            await write_changes(
+                self._connection,
+                payments,
+                tenant_id=self._tenant_id,
+                aggregate=payment,
+                changes=changes | {"updated_at": func.platform_now()},
+            )
+            await self._post(payment, payment.pull_postings())
+        return self._kept.settle()
+
+    async def _select(self, which: Any) -> list[Payment]:
+        query = (
+            select(payments)
+            .where(payments.c.tenant_id == self._tenant_id, which)
+            .order_by(payments.c.id)
+        )
+        found = (await self._connection.execute(query)).mappings()
+        return [self._kept.load(to_payment(row)) for row in found]
+
+    async def _post(self, payment: Payment, postings: Sequence[Posting]) -> None:
+        entries = [
+            {
+                "tenant_id": self._tenant_id,
+                "id": new_id(),
+                "posting_id": posting_id,
+                "payment_id": payment.id,
+                "account": account.value,
+                "amount": amount,
+                "currency": posting.amount.currency,
+            }
+            for posting_id, posting in ((new_id(), posting) for posting in postings)
+            for account, amount in (
+                (posting.debit, posting.amount.amount),
+                (posting.credit, -posting.amount.amount),
+            )
+        ]
+        if entries:
+            await self._connection.execute(insert(ledger_entries), entries)
+
+
+class SqlPaymentRecord:
+    """Keeps the promises of `PaymentRecord`."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+
+    async def keep(
+        self,
+        payment_id: PaymentId,
+        question: Question,
+        answer: TransactionStatus,
+        *,
+        asked_at: datetime,
+    ) -> None:
+        await self._connection.execute(
+            insert(payment_events).values(
+                tenant_id=self._tenant_id,
+                id=new_id(),
+                payment_id=payment_id,
+                question=question.value,
+                asked_at=asked_at,
+                reference=answer.reference,
+                state=answer.state.value,
+                amount=answer.amount.amount if answer.amount else None,
+                currency=answer.amount.currency if answer.amount else None,
+                refunded=answer.refunded.amount if answer.refunded else None,
+                provider_id=answer.provider_id,
+                is_production=answer.is_production,
+                is_reference_inferred=answer.is_reference_inferred,
+                # as text: JSONB would refuse characters that JSON may hold
+                raw=json.dumps(answer.raw, default=str, separators=(",", ":")),
+            )
+        )
+
+    async def belongs_to_another(
+        self, transaction_id: str, payment_id: PaymentId, *, only_inferred: bool = False
+    ) -> bool:
+        names = {"tenant": str(self._tenant_id), "id": transaction_id}
+        await self._connection.execute(_LOCK_TRANSACTION, names)
+        query = self._owner(transaction_id).where(payments.c.id != payment_id)
+        if only_inferred:
+            query = query.where(payment_events.c.is_reference_inferred)
+        return await self._connection.scalar(query) is not None
+
+    async def find_payment_id(self, provider_id: str) -> PaymentId | None:
+        found = await self._connection.scalar(self._owner(provider_id))
+        return None if found is None else PaymentId(found)
+
+    def _owner(self, provider_id: str) -> Select[Any]:
+        return (
+            select(payments.c.id)
+            .join(payment_events)
+            .where(
+                payment_events.c.tenant_id == self._tenant_id,
+                payment_events.c.provider_id == provider_id,
+                payment_events.c.reference == payments.c.reference,
+            )
+            .limit(1)
+        )
+
+
+def _to_row(payment: Payment) -> Row:
+    balance = payment.balance
+    return {
+        "status": payment.status.value,
+        "status_at": payment.status_at,
+        "check_at": payment.check_at,
+        "url": payment.url,
+        "provider_id": payment.provider_id,
+        "page_token": payment.page_token,
+        "transaction_ids": list(payment.transaction_ids),
+        "unconfirmed_id": payment.unconfirmed.provider_id if payment.unconfirmed else "",
+        "unconfirmed_at": payment.unconfirmed.at if payment.unconfirmed else None,
+        "customer_fee": payment.customer_fee,
+        "method": payment.method,
+        "paid_ids": list(payment.paid_ids),
+        "paid_currency": balance.currency,
+        "captured": balance.captured,
+        "refunded": balance.refunded,
+        "allocated": balance.allocated,
+        "unapplied": balance.unapplied,
+        "by_hand": payment.by_hand,
+        "refund_asked": payment.refund_asked,
+        "refunds_dropped": payment.refunds_dropped,
+        "refund_actor": payment.refund_actor,
+        "refund_reason": payment.refund_reason,
+    }
+
+
+def to_payment(row: Mapping[Any, Any]) -> Payment:
+    return Payment(
+        id=PaymentId(row["id"]),
+        tenant_id=TenantId(row["tenant_id"]),
+        order_id=OrderId(row["order_id"]),
+        account_id=PaymentAccountId(row["account_id"]),
+        is_production=row["is_production"],
+        reference=row["reference"],
+        amount=Money(row["amount"], row["currency"]),
+        created_at=row["created_at"],
+        closes_at=row["closes_at"],
+        status=PaymentStatus(row["status"]),
+        status_at=row["status_at"],
+        check_at=row["check_at"],
+        url=row["url"],
+        provider_id=row["provider_id"],
+        page_token=row["page_token"],
+        transaction_ids=tuple(row["transaction_ids"]),
+        unconfirmed=row["unconfirmed_at"]
+        and ReportedSettlement(row["unconfirmed_id"], row["unconfirmed_at"]),
+        customer_fee=row["customer_fee"],
+        method=row["method"],
+        paid_ids=tuple(row["paid_ids"]),
+        balance=Balance(
+            currency=row["paid_currency"],
+            captured=row["captured"],
+            refunded=row["refunded"],
+            allocated=row["allocated"],
+            unapplied=row["unapplied"],
+        ),
+        by_hand=row["by_hand"],
+        refund_asked=row["refund_asked"],
+        refunds_dropped=row["refunds_dropped"],
+        refund_actor=row["refund_actor"],
+        refund_reason=row["refund_reason"],
+        version=row["version"],
+    )

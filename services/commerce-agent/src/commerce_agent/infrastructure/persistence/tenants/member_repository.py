@@ -1,0 +1,108 @@
+"""The people of a shop in SQL."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import RowMapping, bindparam, text
+from sqlalchemy.ext.asyncio import AsyncConnection
+from sqlalchemy.types import Text
+
+from commerce_agent.domain.entities.member import (
+    ONLINE_FOR,
+    AlreadyMember,
+    Member,
+    MemberNotFound,
+)
+from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.role import Role, Sight
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import Mapped, OneRowRepository
+from commerce_agent.infrastructure.persistence.tenants.tables import memberships
+from shared.kernel.ids import TenantId
+
+_ALONE = text(
+    "SELECT pg_advisory_xact_lock(hashtextextended('members ' || :tenant, 0))"
+).bindparams(bindparam("tenant", type_=Text))
+_OWNERS = text(
+    "SELECT count(*) FROM memberships WHERE tenant_id = :tenant AND role = 'owner' AND active"
+)
+_IN_TURN = text(
+    """
+    UPDATE memberships SET given_at = platform_now()
+    WHERE tenant_id = :tenant AND id = (
+        SELECT id FROM memberships
+        WHERE tenant_id = :tenant AND active AND available
+          AND seen_at > platform_now() - CAST(:online AS interval)
+          AND (CAST(:team AS text) IS NULL OR team = :team)
+        ORDER BY given_at NULLS FIRST, id LIMIT 1
+    ) RETURNING *
+    """
+)
+
+
+class SqlMemberRepository(OneRowRepository[Member]):
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        super().__init__(connection, tenant_id, _MEMBERS)
+
+    async def working(self, user_id: UserId) -> Member:
+        member = await self.get(user_id)
+        if not member.active:
+            raise MemberNotFound
+        return member
+
+    async def active(self) -> Sequence[Member]:
+        return await self._all(memberships.c.active)
+
+    async def all(self) -> Sequence[Member]:
+        return await self._all()
+
+    async def owners(self) -> int:
+        await self._connection.execute(_ALONE, {"tenant": str(self._tenant_id)})
+        return int(await self._connection.scalar(_OWNERS, {"tenant": self._tenant_id}) or 0)
+
+    async def next_in_turn(self, team: str | None = None) -> Member | None:
+        await self._connection.execute(_ALONE, {"tenant": str(self._tenant_id)})
+        names = {"tenant": self._tenant_id, "team": team, "online": ONLINE_FOR}
+        row = (await self._connection.execute(_IN_TURN, names)).mappings().one_or_none()
+        return None if row is None else self._kept.load(to_member(row))
+
+
+def _to_row(member: Member) -> Row:
+    return {
+        "name": member.name,
+        "email": member.email,
+        "role": member.role.value,
+        "team": member.team,
+        "sees": member.sees.value,
+        "available": member.available,
+        "active": member.active,
+        "password_hash": member.password_hash,
+    }
+
+
+def to_member(row: RowMapping) -> Member:
+    return Member(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        name=row["name"],
+        email=row["email"],
+        role=Role(row["role"]),
+        team=row["team"],
+        sees=Sight(row["sees"]),
+        available=row["available"],
+        active=row["active"],
+        password_hash=row["password_hash"],
+        seen_at=row["seen_at"],
+        version=row["version"],
+    )
+
+
+_MEMBERS = Mapped(
+    table=memberships,
+    to_row=_to_row,
+    from_row=to_member,
+    missing=MemberNotFound,
+    refusals={
+        "pk_memberships": AlreadyMember,
+        "uq_memberships_tenant_id_email": AlreadyMember,
+    },
+)

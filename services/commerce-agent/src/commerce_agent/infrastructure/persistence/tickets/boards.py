@@ -1,0 +1,135 @@
+"""Boards and templates of tickets in SQL."""
+
+from sqlalchemy import RowMapping, text
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.entities.ticket_board import (
+    BoardInUse,
+    BoardNameTaken,
+    BoardNotFound,
+    Column,
+    TicketBoard,
+)
+from commerce_agent.domain.entities.ticket_template import (
+    TemplateDraft,
+    TicketTemplate,
+    TicketTemplateNameTaken,
+    TicketTemplateNotFound,
+)
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import Mapped, OneRowRepository
+from commerce_agent.infrastructure.persistence.tickets.tables import ticket_boards, ticket_templates
+from shared.kernel.ids import TenantId
+from shared.persistence.database import database_now
+
+_ALONE = text(
+    "INSERT INTO ticket_numbers AS n (tenant_id, last) VALUES (:tenant, 0)"
+    " ON CONFLICT (tenant_id) DO UPDATE SET last = n.last"
+)
+
+
+class SqlTicketBoardRepository(OneRowRepository[TicketBoard]):
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        super().__init__(connection, tenant_id, _BOARDS)
+
+    async def default(self) -> TicketBoard:
+        found = self._new_default() or await self._first(ticket_boards.c.is_default)
+        if found is not None:
+            return found
+        await self._connection.execute(_ALONE, {"tenant": self._tenant_id})
+        found = await self._first(ticket_boards.c.is_default)  # somebody was quicker
+        if found is None:
+            found = TicketBoard.create(
+                tenant_id=self._tenant_id,
+                name="Tickets",
+                at=await database_now(self._connection),
+                is_default=True,
+            )
+            self.add(found)
+        return found
+
+    def _new_default(self) -> TicketBoard | None:
+        return next((board for board in self._kept.new() if board.is_default), None)
+
+
+class SqlTicketTemplateRepository(OneRowRepository[TicketTemplate]):
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        super().__init__(connection, tenant_id, _TEMPLATES)
+
+
+def _board_row(board: TicketBoard) -> Row:
+    return {
+        "name": board.name,
+        "columns": [
+            {"name": column.name, "statuses": [status.value for status in column.statuses]}
+            for column in board.columns
+        ],
+        "is_default": board.is_default,
+        "created_at": board.created_at,
+    }
+
+
+def to_board(row: RowMapping) -> TicketBoard:
+    return TicketBoard(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        name=row["name"],
+        columns=tuple(
+            Column(column["name"], tuple(map(TicketStatus, column["statuses"])))
+            for column in row["columns"]
+        ),
+        created_at=row["created_at"],
+        is_default=row["is_default"],
+        version=row["version"],
+    )
+
+
+def _template_row(template: TicketTemplate) -> Row:
+    content = template.content
+    return {
+        "name": content.name,
+        "subject": content.subject,
+        "description": content.description,
+        "priority": content.priority.value,
+        "board_id": content.board_id,
+        "checklist": list(content.checklist),
+        "created_at": template.created_at,
+    }
+
+
+def to_template(row: RowMapping) -> TicketTemplate:
+    return TicketTemplate(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        content=TemplateDraft(
+            name=row["name"],
+            subject=row["subject"],
+            description=row["description"],
+            priority=TicketPriority(row["priority"]),
+            board_id=row["board_id"],
+            checklist=tuple(row["checklist"]),
+        ),
+        created_at=row["created_at"],
+        version=row["version"],
+    )
+
+
+_BOARDS = Mapped(
+    table=ticket_boards,
+    to_row=_board_row,
+    from_row=to_board,
+    missing=BoardNotFound,
+    refusals={
+        "uq_ticket_boards_tenant_id_name": BoardNameTaken,
+        "fk_tickets_tenant_id_board_id_ticket_boards": BoardInUse,
+        "fk_ticket_templates_tenant_id_board_id_ticket_boards": BoardInUse,
+    },
+)
+_TEMPLATES = Mapped(
+    table=ticket_templates,
+    to_row=_template_row,
+    from_row=to_template,
+    missing=TicketTemplateNotFound,
+    refusals={"uq_ticket_templates_tenant_id_name": TicketTemplateNameTaken},
+)

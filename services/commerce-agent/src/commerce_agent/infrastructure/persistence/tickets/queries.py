@@ -1,0 +1,236 @@
+"""Tickets as screens see them, in SQL."""
+
+import builtins
+from decimal import Decimal
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, RowMapping, Select, func, or_, select
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.application.queries.page import (
+    Page,
+    checked_limit,
+    decode_cursor,
+    encode_cursor,
+    page_of,
+)
+from commerce_agent.application.queries.ticket_queries import Change, TicketFilter
+from commerce_agent.domain.entities.ticket import Comment, Ticket, TicketNotFound
+from commerce_agent.domain.entities.ticket_board import BoardNotFound, TicketBoard
+from commerce_agent.domain.entities.ticket_template import TicketTemplate, TicketTemplateNotFound
+from commerce_agent.domain.value_objects.ids import BoardId, TicketId, TicketTemplateId
+from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.tickets.boards import to_board, to_template
+from commerce_agent.infrastructure.persistence.tickets.repository import to_ticket
+from commerce_agent.infrastructure.persistence.tickets.tables import (
+    ticket_boards,
+    ticket_comments,
+    ticket_events,
+    ticket_templates,
+    tickets,
+)
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+
+
+class SqlTicketQueries:
+    """Answers `TicketQueries`, each in a transaction of its own; tickets of a conversation that is
+    not ``seen`` are not there."""
+
+    def __init__(self, database: Database, seen: Seen = EVERYTHING) -> None:
+        self._database = database
+        self._seen = seen.text(seen.beside("tickets"))
+
+    async def get(self, tenant_id: TenantId, ticket_id: TicketId) -> Ticket:
+        found = await self._select(tenant_id, self._tickets(tenant_id, tickets.c.id == ticket_id))
+        if not found:
+            raise TicketNotFound
+        return to_ticket(found[0])
+
+    async def list(
+        self,
+        tenant_id: TenantId,
+        which: TicketFilter,
+        *,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[Ticket]:
+        limit = checked_limit(limit)
+        wanted = _wanted(which)
+        if cursor is not None:
+            wanted.append(tickets.c.id < decode_cursor(cursor, id=UUID)["id"])
+        query = self._tickets(tenant_id, *wanted).order_by(tickets.c.id.desc()).limit(limit + 1)
+        found = [to_ticket(row) for row in await self._select(tenant_id, query)]
+        return page_of(found, limit, lambda ticket: encode_cursor(id=ticket.id))
+
+    async def to_do(self, tenant_id: TenantId) -> int:
+        unsolved = self._tickets(tenant_id, tickets.c.status.in_(UNSOLVED))
+        counted = unsolved.with_only_columns(func.count().label("count"))
+        [row] = await self._select(tenant_id, counted)
+        return int(row["count"])
+
+    async def on_board(
+        self,
+        tenant_id: TenantId,
+        board_id: BoardId,
+        *,
+        column: str | None = None,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[Ticket]:
+        limit = checked_limit(limit)
+        board = await self.board(tenant_id, board_id)
+        wanted = [tickets.c.board_id == board_id]
+        if column is not None:
+            wanted.append(tickets.c.status.in_(board.column(column).statuses))
+        if cursor is not None:
+            wanted.append(tickets.c.rank > decode_cursor(cursor, rank=_rank)["rank"])
+        query = self._tickets(tenant_id, *wanted).order_by(tickets.c.rank).limit(limit + 1)
+        page = page_of(
+            await self._select(tenant_id, query),
+            limit,
+            lambda row: encode_cursor(rank=row["rank"]),
+        )
+        return Page(tuple(to_ticket(row) for row in page.data), page.next_cursor)
+
+    async def comments(
+        self,
+        tenant_id: TenantId,
+        ticket_id: TicketId,
+        *,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[Comment]:
+        page = await self._told(tenant_id, ticket_comments, ticket_id, limit, cursor)
+        return Page(tuple(_comment(row) for row in page.data), page.next_cursor)
+
+    async def history(
+        self,
+        tenant_id: TenantId,
+        ticket_id: TicketId,
+        *,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[Change]:
+        page = await self._told(tenant_id, ticket_events, ticket_id, limit, cursor)
+        return Page(tuple(_change(row) for row in page.data), page.next_cursor)
+
+    async def board(self, tenant_id: TenantId, board_id: BoardId) -> TicketBoard:
+        query = select(ticket_boards).where(
+            ticket_boards.c.tenant_id == tenant_id, ticket_boards.c.id == board_id
+        )
+        found = await self._select(tenant_id, query)
+        if not found:
+            raise BoardNotFound
+        return to_board(found[0])
+
+    async def boards(self, tenant_id: TenantId) -> builtins.list[TicketBoard]:
+        query = (
+            select(ticket_boards)
+            .where(ticket_boards.c.tenant_id == tenant_id)
+            .order_by(ticket_boards.c.is_default.desc(), ticket_boards.c.name)
+        )
+        return [to_board(row) for row in await self._select(tenant_id, query)]
+
+    async def template(self, tenant_id: TenantId, template_id: TicketTemplateId) -> TicketTemplate:
+        query = select(ticket_templates).where(
+            ticket_templates.c.tenant_id == tenant_id, ticket_templates.c.id == template_id
+        )
+        found = await self._select(tenant_id, query)
+        if not found:
+            raise TicketTemplateNotFound
+        return to_template(found[0])
+
+    async def templates(self, tenant_id: TenantId) -> builtins.list[TicketTemplate]:
+        query = (
+            select(ticket_templates)
+            .where(ticket_templates.c.tenant_id == tenant_id)
+            .order_by(ticket_templates.c.name)
+        )
+        return [to_template(row) for row in await self._select(tenant_id, query)]
+
+    async def _told(
+        self, tenant_id: TenantId, table: Any, ticket_id: TicketId, limit: int, cursor: str | None
+    ) -> Page[RowMapping]:
+        """What a table says of one ticket, in order."""
+        limit = checked_limit(limit)
+        query = select(table).where(table.c.tenant_id == tenant_id, table.c.ticket_id == ticket_id)
+        if cursor is not None:
+            query = query.where(table.c.id > decode_cursor(cursor, id=UUID)["id"])
+        await self.get(tenant_id, ticket_id)
+        rows = await self._select(tenant_id, query.order_by(table.c.id).limit(limit + 1))
+        return page_of(rows, limit, lambda row: encode_cursor(id=row["id"]))
+
+    def _tickets(self, tenant_id: TenantId, *which: ColumnElement[bool]) -> Select[Any]:
+        return select(tickets).where(tickets.c.tenant_id == tenant_id, self._seen, *which)
+
+    async def _select(self, tenant_id: TenantId, query: Select[Any]) -> builtins.list[RowMapping]:
+        async with Transaction(self._database, tenant_id) as tx:
+            return await _rows(tx.connection, query)
+
+
+async def _rows(connection: AsyncConnection, query: Select[Any]) -> list[RowMapping]:
+    return list((await connection.execute(query)).mappings())
+
+
+def _wanted(which: TicketFilter) -> list[ColumnElement[bool]]:
+    same = {
+        "status": which.status,
+        "priority": which.priority,
+        "assignee": which.assignee,
+        "conversation_id": which.conversation_id,
+        "customer_id": which.customer_id,
+        "order_id": which.order_id,
+    }
+    wanted = [tickets.c[name] == value for name, value in same.items() if value is not None]
+    if which.watcher is not None:
+        wanted.append(tickets.c.watchers.contains([which.watcher]))
+    if which.unsolved is not None:
+        to_do = tickets.c.status.in_(UNSOLVED)
+        wanted.append(to_do if which.unsolved else ~to_do)
+    if which.breached is not None:
+        late = or_(
+            tickets.c.first_reply_breached_at.is_not(None),
+            tickets.c.resolution_breached_at.is_not(None),
+        )
+        wanted.append(late if which.breached else ~late)
+    if which.text:
+        said = tickets.c.subject.icontains(which.text, autoescape=True)
+        number = which.text.removeprefix("#")
+        is_number = number.isascii() and number.isdecimal() and len(number) < 10
+        wanted.append(or_(said, tickets.c.number == int(number)) if is_number else said)
+    return wanted
+
+
+def _rank(written: str) -> Decimal:
+    """Raises ValueError: no number, or one that no board has."""
+    try:
+        rank = Decimal(written)
+    except ArithmeticError as error:
+        raise ValueError("no number") from error
+    if not rank.is_finite() or abs(rank.adjusted()) > 1000:
+        raise ValueError("no place")
+    return rank
+
+
+def _comment(row: RowMapping) -> Comment:
+    return Comment(
+        id=row["id"],
+        author=row["author"],
+        text=row["body"],
+        public=row["public"],
+        created_at=row["created_at"],
+    )
+
+
+def _change(row: RowMapping) -> Change:
+    return Change(
+        id=row["id"],
+        name=row["name"],
+        actor=row["actor"],
+        body=row["body"],
+        occurred_at=row["occurred_at"],
+    )

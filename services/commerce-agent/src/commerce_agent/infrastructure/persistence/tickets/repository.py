@@ -1,0 +1,317 @@
+"""Tickets in SQL."""
+
+from typing import Any
+
+from sqlalchemy import RowMapping, TextClause, bindparam, func, insert, select, text, update
+from sqlalchemy.dialects.postgresql import insert as upsert
+from sqlalchemy.types import Text
+
+from commerce_agent.application.tasks.tickets import clock_task
+from commerce_agent.domain.entities.ticket import (
+    ChecklistItem,
+    Comment,
+    Ticket,
+    TicketLinks,
+    TicketNotFound,
+)
+from commerce_agent.domain.events.ticket_events import TicketEvent
+from commerce_agent.domain.services.sla import SlaClock
+from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, TicketId
+from commerce_agent.domain.value_objects.ticket_status import (
+    UNSOLVED,
+    TicketPriority,
+    TicketStatus,
+)
+from commerce_agent.infrastructure.persistence.base.identity_map import Kept, Row, write_changes
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.tickets.tables import (
+    ticket_comments,
+    ticket_events,
+    ticket_numbers,
+    tickets,
+)
+from shared.kernel.events import DomainEvent
+from shared.kernel.ids import ConversationId, new_ids
+from shared.persistence.unit_of_work import Transaction
+
+_LOCK_SOURCE = text(
+    "SELECT pg_advisory_xact_lock(hashtextextended('ticket ' || :tenant || ' ' || :source, 0))"
+).bindparams(bindparam("tenant", type_=Text), bindparam("source", type_=Text))
+_LAST = (
+    "(SELECT coalesce(floor(max(rank)), 0) + 1 FROM tickets"
+    " WHERE tenant_id = :tenant AND board_id = :board)"
+)
+_PLACE_FIRST = text(
+    """
+    UPDATE tickets SET updated_at = platform_now(), rank = (
+        SELECT ceil(min(rank)) - 1 FROM tickets WHERE tenant_id = :tenant AND board_id = :board)
+    WHERE tenant_id = :tenant AND id = :ticket
+    """
+)
+# Halfway to the next of the whole board, so that no two ever share a place. Halves are exact.
+_PLACE_AFTER = text(
+    """
+    UPDATE tickets SET updated_at = platform_now(), rank = trim_scale((before.rank + coalesce((
+        SELECT min(rank) FROM tickets
+        WHERE tenant_id = :tenant AND board_id = :board AND rank > before.rank AND id <> :ticket
+    ), before.rank + 2)) * 0.5)
+    FROM (SELECT rank FROM tickets
+          WHERE tenant_id = :tenant AND board_id = :board AND id = :after) AS before
+    WHERE tenant_id = :tenant AND id = :ticket
+    """
+)
+_SHOWN = 5
+"""So many of a customer's tickets are told in a chat."""
+_CLOCKS = ("first_reply", "resolution")
+_CLOCK_FIELDS = ("target", "due_at", "left", "warned_at", "breached_at")
+
+
+class SqlTicketRepository:
+    """The tickets of one tenant, inside its transaction; those of a conversation that is not
+    ``seen`` are not found."""
+
+    def __init__(self, tx: Transaction, seen: Seen = EVERYTHING) -> None:
+        self._tx = tx
+        self._connection = tx.connection
+        self._tenant_id = tx.tenant_id
+        self._seen = seen
+        self._kept: Kept[Ticket] = Kept(_to_row)
+
+    async def get(self, ticket_id: TicketId) -> Ticket:
+        ticket = await self.find(ticket_id)
+        if ticket is None:
+            raise TicketNotFound
+        return ticket
+
+    async def find(self, ticket_id: TicketId) -> Ticket | None:
+        return self._kept.find(ticket_id) or await self._first(tickets.c.id == ticket_id)
+
+    async def conversation_of(self, ticket_id: TicketId) -> ConversationId | None:
+        query = select(tickets.c.conversation_id).where(
+            tickets.c.tenant_id == self._tenant_id, tickets.c.id == ticket_id, *self._visible()
+        )
+        row = (await self._connection.execute(query)).one_or_none()
+        if row is None:
+            raise TicketNotFound
+        conversation: ConversationId | None = row.conversation_id
+        return conversation
+
+    async def unanswered_in(self, conversation_id: ConversationId) -> list[Ticket]:
+        return await self._all(
+            tickets.c.conversation_id == conversation_id,
+            tickets.c.replied_at.is_(None),
+            tickets.c.status.in_(UNSOLVED),
+        )
+
+    async def resolved_in(self, conversation_id: ConversationId) -> list[Ticket]:
+        return await self._all(
+            tickets.c.conversation_id == conversation_id,
+            tickets.c.status == TicketStatus.RESOLVED,
+        )
+
+    async def of_customer(
+        self, customer_id: CustomerId, *, number: int | None = None
+    ) -> list[Ticket]:
+        query = select(tickets).where(
+            tickets.c.tenant_id == self._tenant_id, tickets.c.customer_id == customer_id
+        )
+        if number is not None:
+            query = query.where(tickets.c.number == number)
+        query = query.order_by(tickets.c.id.desc()).limit(_SHOWN)
+        return [to_ticket(row) for row in (await self._connection.execute(query)).mappings()]
+
+    async def find_by_source(self, source_key: str) -> Ticket | None:
+        names = {"tenant": str(self._tenant_id), "source": source_key}
+        await self._connection.execute(_LOCK_SOURCE, names)
+        new = next((each for each in self._kept.new() if each.source_key == source_key), None)
+        return new or await self._first(tickets.c.source_key == source_key)
+
+    async def next_number(self) -> int:
+        return await self._hold(step=1)
+
+    async def place(self, ticket: Ticket, *, after: TicketId | None) -> None:
+        await self._hold(step=0)
+        statement = _PLACE_FIRST if after is None else _PLACE_AFTER
+        names = {"tenant": self._tenant_id, "board": ticket.board_id, "ticket": ticket.id}
+        if after is not None:
+            names["after"] = after
+        if (await self._connection.execute(statement, names)).rowcount != 1:
+            raise TicketNotFound("that ticket is not on this board")
+
+    async def comment(self, ticket: Ticket, comment: Comment) -> None:
+        await self._connection.execute(
+            insert(ticket_comments).values(
+                tenant_id=self._tenant_id,
+                id=comment.id,
+                ticket_id=ticket.id,
+                author=comment.author,
+                body=comment.text,
+                public=comment.public,
+                created_at=comment.created_at,
+            )
+        )
+
+    async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
+        await self._connection.execute(
+            update(tickets)
+            .where(tickets.c.tenant_id == self._tenant_id, tickets.c.customer_id == source)
+            .values(customer_id=target)
+        )
+
+    def add(self, ticket: Ticket) -> None:
+        self._kept.add(ticket)
+
+    async def flush(self) -> list[DomainEvent]:
+        for ticket in self._kept.new():
+            await self._connection.execute(
+                insert(tickets).values(
+                    tenant_id=self._tenant_id,
+                    id=ticket.id,
+                    number=ticket.number,
+                    opened_by=ticket.opened_by,
+                    source_key=ticket.source_key,
+                    created_at=ticket.created_at,
+                    version=ticket.version,
+                    rank=self._last_place(ticket.board_id),
+                    **_to_row(ticket),
+                )
+            )
+            await self._remind(ticket)
+        for ticket, changes, _ in self._kept.changed():
+            if "board_id" in changes:
+                await self._hold(step=0)
+                changes["rank"] = self._last_place(ticket.board_id)
+            if "next_at" in changes:
+                await self._remind(ticket)
+            await write_changes(
+                self._connection,
+                tickets,
+                tenant_id=self._tenant_id,
+                aggregate=ticket,
+                changes=changes | {"updated_at": func.platform_now()},
+            )
+        events = self._kept.settle()
+        await self._keep_history(events)
+        return events
+
+    async def _hold(self, *, step: int) -> int:
+        """Queue up for the shop's numbers and places, and count on."""
+        claim = (
+            upsert(ticket_numbers)
+            .values(tenant_id=self._tenant_id, last=step)
+            .on_conflict_do_update(
+                index_elements=["tenant_id"], set_={"last": ticket_numbers.c.last + step}
+            )
+            .returning(ticket_numbers.c.last)
+        )
+        return int((await self._connection.execute(claim)).scalar_one())
+
+    def _last_place(self, board_id: BoardId) -> Any:
+        return text(_LAST).bindparams(tenant=self._tenant_id, board=board_id)
+
+    async def _remind(self, ticket: Ticket) -> None:
+        if ticket.next_at is not None:
+            await self._tx.enqueue(clock_task(ticket))
+
+    async def _keep_history(self, events: list[DomainEvent]) -> None:
+        told = [event for event in events if isinstance(event, TicketEvent)]
+        if told:
+            rows = [
+                {
+                    "tenant_id": self._tenant_id,
+                    "id": event_id,
+                    "ticket_id": event.ticket_id,
+                    "name": event.name,
+                    "actor": event.actor,
+                    "body": _said(event),
+                    "occurred_at": event.occurred_at,
+                }
+                for event_id, event in zip(new_ids(len(told)), told, strict=True)
+            ]
+            await self._connection.execute(insert(ticket_events), rows)
+
+    def _visible(self) -> list[TextClause]:
+        return [self._seen.text(self._seen.beside("tickets"))] if self._seen.values else []
+
+    async def _first(self, which: Any) -> Ticket | None:
+        found = await self._all(which)
+        return found[0] if found else None
+
+    async def _all(self, *which: Any) -> list[Ticket]:
+        query = (
+            select(tickets)
+            .where(tickets.c.tenant_id == self._tenant_id, *self._visible(), *which)
+            .order_by(tickets.c.id)
+            .with_for_update(key_share=True)
+        )
+        rows = (await self._connection.execute(query)).mappings()
+        return [self._kept.load(to_ticket(row)) for row in rows]
+
+
+def _said(event: TicketEvent) -> dict[str, Any]:
+    return {k: v for k, v in event.body().items() if k not in ("ticket_id", "actor")}
+
+
+def _to_row(ticket: Ticket) -> Row:
+    return {
+        "subject": ticket.subject,
+        "description": ticket.description,
+        "status": ticket.status.value,
+        "priority": ticket.priority.value,
+        "conversation_id": ticket.links.conversation_id,
+        "customer_id": ticket.links.customer_id,
+        "order_id": ticket.links.order_id,
+        "payment_id": ticket.links.payment_id,
+        "board_id": ticket.board_id,
+        "assignee": ticket.assignee,
+        "watchers": list(ticket.watchers),
+        "checklist": [{"text": item.text, "done": item.done} for item in ticket.checklist],
+        "replied_at": ticket.replied_at,
+        "resolved_at": ticket.resolved_at,
+        "closed_at": ticket.closed_at,
+        "next_at": ticket.next_at,
+        **{
+            f"{name}_{field}": getattr(getattr(ticket, name), field, None)
+            for name in _CLOCKS
+            for field in _CLOCK_FIELDS
+        },
+    }
+
+
+def to_ticket(row: RowMapping) -> Ticket:
+    clocks = {name: _to_clock(row, name) for name in _CLOCKS}
+    return Ticket(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        number=row["number"],
+        subject=row["subject"],
+        opened_by=row["opened_by"],
+        created_at=row["created_at"],
+        board_id=row["board_id"],
+        description=row["description"],
+        status=TicketStatus(row["status"]),
+        priority=TicketPriority(row["priority"]),
+        links=TicketLinks(
+            conversation_id=row["conversation_id"],
+            customer_id=row["customer_id"],
+            order_id=row["order_id"],
+            payment_id=row["payment_id"],
+        ),
+        assignee=row["assignee"],
+        watchers=tuple(row["watchers"]),
+        checklist=tuple(ChecklistItem(item["text"], item["done"]) for item in row["checklist"]),
+        source_key=row["source_key"],
+        first_reply=clocks["first_reply"],
+        resolution=clocks["resolution"],
+        replied_at=row["replied_at"],
+        resolved_at=row["resolved_at"],
+        closed_at=row["closed_at"],
+        next_at=row["next_at"],
+        version=row["version"],
+    )
+
+
+def _to_clock(row: RowMapping, name: str) -> SlaClock | None:
+    if row[f"{name}_target"] is None:
+        return None
+    return SlaClock(**{field: row[f"{name}_{field}"] for field in _CLOCK_FIELDS})

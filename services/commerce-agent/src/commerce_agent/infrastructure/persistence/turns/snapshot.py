@@ -1,0 +1,257 @@
+"""Scenes in one statement: a turn pays for round trips before anything else."""
+
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from typing import Any, Final
+from uuid import UUID
+
+from sqlalchemy import text
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.application.ports.message_store import Waiting
+from commerce_agent.application.ports.shop_agent import Asked, CustomerCard, Question, Said
+from commerce_agent.application.ports.turn_snapshot import Scene
+from commerce_agent.application.ports.turn_store import OpenTurn
+from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
+from commerce_agent.domain.services.intents.shop_questions import (
+    RECAP_SIGN,
+    after_recap,
+    asks_something_else,
+)
+from commerce_agent.domain.services.text.message_text import describe
+from commerce_agent.domain.services.turn_rules import REPLIES_WITHIN
+from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId, TurnId
+from commerce_agent.domain.value_objects.recap import Recap
+from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
+from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant
+from commerce_agent.infrastructure.persistence.turns.journal_codec import handle_from_json
+from llm_worker.infrastructure.persistence.llm_usage import IS_SPENT
+from shared.kernel.ids import TenantId
+from shared.persistence.driver.prepared import Prepared, Record
+from shared.persistence.tables import ACTIVITY
+
+_TURNS_WITHIN: Final = timedelta(hours=1)
+
+PLACE = "least({m}sent_at + interval '999 ms', greatest({m}sent_at, {m}received_at))"
+"""When a customer's message was said, among our own: WhatsApp tells whole seconds, so within that
+second the moment of arrival decides."""
+
+_HISTORY = f"""
+    SELECT jsonb_agg(jsonb_build_array(by, content_type, body, content, at) ORDER BY at, tie)
+    FROM (
+        SELECT * FROM (
+            (SELECT CASE direction WHEN 'in' THEN 'customer' ELSE 'staff' END AS by, content_type,
+                    body, content, {PLACE.format(m="")} AS at, coalesce(inbox_sequence, 0) AS tie
+             FROM messages
+             WHERE tenant_id = :tenant AND conversation_id = :conversation AND kind = 'message'
+               AND revoked_at IS NULL AND (direction = 'out' OR answered_how IS NOT NULL)
+             ORDER BY sent_at DESC, inbox_sequence DESC NULLS LAST LIMIT :limit)
+            UNION ALL
+            (SELECT CASE kind WHEN 'staff' THEN 'staff' ELSE 'ai' END, 'text', body,
+                    coalesce(media, '{{}}'), created_at, seq
+             FROM sends
+             WHERE tenant_id = :tenant AND conversation_id = :conversation AND kind <> 'holding'
+               AND state NOT IN ('failed', 'cancelled')
+             ORDER BY seq DESC LIMIT :limit)
+            UNION ALL
+            (SELECT 'platform', 'text', body->>'note', '{{}}', occurred_at, 0
+             FROM domain_events
+             WHERE tenant_id = :tenant AND conversation_key = CAST(c.id AS text)
+               AND {ACTIVITY} AND name = 'conversation.returned'
+             ORDER BY id DESC LIMIT :limit)
+        ) AS said ORDER BY at DESC, tie DESC LIMIT :limit
+    ) AS last
+"""  # noqa: S608 - only our own column names are put in
+_STAMP = """
+    SELECT concat_ws('.', c.inbound_seq, c.out_seq, c.owner_epoch,
+        (SELECT concat_ws('.', count(*) FILTER (WHERE answered_how IS NOT NULL),
+                          count(*) FILTER (WHERE revoked_at IS NOT NULL), count(*),
+                          extract(epoch FROM max(edited_at)))
+         FROM messages m WHERE m.tenant_id = c.tenant_id AND m.conversation_id = c.id),
+        (SELECT count(*) FROM sends s WHERE s.tenant_id = c.tenant_id
+         AND s.conversation_id = c.id AND s.state IN ('failed', 'cancelled')))
+    FROM conversations c WHERE c.tenant_id = :tenant AND c.id = :conversation
+"""
+_WAITING = f"""
+    SELECT jsonb_agg(jsonb_build_array(id, content_type, body, content, reply_to,
+                                       {PLACE.format(m="")})
+                     ORDER BY sent_at, inbox_sequence, id)
+    FROM messages
+    WHERE tenant_id = :tenant AND conversation_id = :conversation
+      AND direction = 'in' AND answered_how IS NULL
+"""  # noqa: S608 - only our own column names are put in
+_FOLLOWED_AT = f"""
+    least(
+        (SELECT min(CASE s.kind WHEN 'ai' THEN recap.at ELSE s.created_at END) FROM sends s
+         WHERE s.tenant_id = c.tenant_id AND s.conversation_id = c.id AND s.seq > recap.seq
+           AND s.state NOT IN ('failed', 'cancelled')),
+        (SELECT min({PLACE.format(m="m.")}) FROM messages m
+         WHERE m.tenant_id = c.tenant_id AND m.conversation_id = c.id AND m.direction = 'out'
+           AND m.kind = 'message' AND m.received_at > recap.at))
+"""  # noqa: S608 - only our own column names are put in
+"""When the shop next spoke after the recap, through us or on the phone. An AI reply counts from the
+recap on: it answers something that the customer wrote in between."""
+_SHOWN = f"""
+    SELECT jsonb_agg(jsonb_build_array(native_id, body, reply_id = o.asked_in) ORDER BY seq)
+    FROM (SELECT * FROM sends s
+          WHERE s.tenant_id = c.tenant_id AND s.conversation_id = c.id AND s.seq <= recap.seq
+          ORDER BY s.seq DESC LIMIT :limit) AS s
+    WHERE reply_id = o.asked_in OR (kind = 'ai' AND strpos(body, '{RECAP_SIGN}') > 0)
+"""  # noqa: S608 - constants
+"""The bubbles of the recap's reply, and earlier recaps: the same one may have been shown twice."""
+_ASKED = f"""
+    SELECT jsonb_build_object(
+        'order', o.id, 'digest', o.shown_digest, 'reply', o.asked_in, 'note', o.note,
+        'delivery', o.delivery->>'method', 'address', o.delivery->>'address',
+        'at', recap.at, 'followed_at', {_FOLLOWED_AT}, 'bubbles', ({_SHOWN}))
+    FROM orders o, LATERAL (
+        SELECT max(s.ended_at) AS at, max(s.seq) AS seq FROM sends s
+        WHERE s.tenant_id = o.tenant_id AND s.reply_id = o.asked_in AND s.conversation_id = c.id
+        HAVING bool_and(s.state = 'sent')) AS recap
+    WHERE o.tenant_id = c.tenant_id AND o.customer_id = c.customer_id AND o.status = 'draft'
+"""  # noqa: S608 - constants
+_RECENT_REPLIES = """
+    SELECT count(DISTINCT reply_id) FROM sends
+    WHERE tenant_id = :tenant AND conversation_id = :conversation AND kind = 'ai'
+      AND state <> 'cancelled' AND created_at > moment.now - CAST(:replies_within AS interval)
+"""
+_RECENT_TURNS = """
+    SELECT CAST(sum((
+        SELECT count(*) FROM turns o WHERE o.tenant_id = :tenant AND o.conversation_id = theirs.id
+        AND o.started_at > moment.now - CAST(:turns_within AS interval))) AS bigint)
+    FROM conversations theirs
+    WHERE theirs.tenant_id = :tenant AND theirs.customer_id = c.customer_id
+"""
+"""No join: planned for young tables, that reads all conversations for each of the shop's turns."""
+_IS_OVER_BUDGET = f"""
+    SELECT FROM llm_budgets b LEFT JOIN llm_usage u ON u.tenant_id = b.tenant_id
+        AND u.day = CAST(moment.now AT TIME ZONE shop.timezone AS date)
+    WHERE b.tenant_id = c.tenant_id AND {IS_SPENT}
+"""
+_SCENE = Prepared(
+    f"""
+    WITH moment AS MATERIALIZED (SELECT platform_now() AS now),
+    stamp (value) AS MATERIALIZED ({_STAMP})
+    SELECT shop.*, moment.now, stamp.value AS stamp, c.handles,
+           t.id AS turn_id, t.discards,
+           customer.name AS customer_name, customer.language AS customer_language,
+           coalesce(customer.address, '') <> '' AS has_address, customer.note,
+           ({_WAITING}) AS waiting, ({_ASKED}) AS asked,
+           CASE WHEN stamp.value IS DISTINCT FROM CAST(:known AS text) THEN ({_HISTORY}) END
+               AS history,
+           ({_RECENT_REPLIES}) AS recent_replies, ({_RECENT_TURNS}) AS recent_turns,
+           EXISTS ({_IS_OVER_BUDGET}) AS is_over_budget,
+           {INBOX_IS_BEHIND.format(tenant="c.tenant_id")} AS inbox_is_behind
+    FROM conversations c
+    JOIN tenants shop ON shop.id = c.tenant_id
+    JOIN customers customer ON customer.tenant_id = c.tenant_id AND customer.id = c.customer_id
+    LEFT JOIN turns t
+        ON t.tenant_id = c.tenant_id AND t.conversation_id = c.id AND t.state = 'open',
+    moment, stamp
+    WHERE c.tenant_id = :tenant AND c.id = :conversation
+    """  # noqa: S608 - constants
+)
+_SEES = text(
+    "SELECT sees_images FROM llm_configs WHERE name = :name AND active"
+    " ORDER BY tenant_id IS NULL, version DESC LIMIT 1"
+)
+
+
+class SqlScenes:
+    """Keeps the promises of `Scenes`."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+
+    async def read(
+        self, conversation: Conversation, *, known_stamp: str | None, history: int
+    ) -> Scene:
+        values = {
+            "tenant": self._tenant_id,
+            "conversation": conversation.id,
+            "known": known_stamp,
+            "limit": history,
+            "replies_within": REPLIES_WITHIN,
+            "turns_within": _TURNS_WITHIN,
+        }
+        found = await _SCENE.fetch(self._connection, values)
+        if not found:
+            raise ConversationNotFound(conversation=str(conversation.id))
+        [row] = found
+        return Scene(
+            now=row["now"],
+            tenant=to_tenant(row),
+            customer=CustomerCard(
+                name=row["customer_name"],
+                language=row["customer_language"],
+                has_address=row["has_address"],
+                note=row["note"],
+            ),
+            open_turn=_open_turn(row),
+            waiting=tuple(_waiting(*each) for each in row["waiting"] or ()),
+            stamp=row["stamp"],
+            history=None if row["stamp"] == known_stamp else _history(row["history"] or ()),
+            handles=tuple(handle_from_json(handle) for handle in row["handles"]),
+            asked=_asked(row["asked"]) if row["asked"] else None,
+            recent_replies=row["recent_replies"],
+            recent_turns=row["recent_turns"],
+            is_over_budget=row["is_over_budget"],
+            inbox_is_behind=row["inbox_is_behind"],
+        )
+
+    async def sees_pictures(self, llm_config_name: str) -> bool:
+        return bool(await self._connection.scalar(_SEES, {"name": llm_config_name}))
+
+
+def _open_turn(row: Record) -> OpenTurn | None:
+    if row["turn_id"] is None:
+        return None
+    return OpenTurn(id=TurnId(row["turn_id"]), discards=row["discards"])
+
+
+def _asked(row: Mapping[str, Any]) -> Asked:
+    recap, at = Recap(row["digest"]), datetime.fromisoformat(row["at"])
+    reply = "\n".join(body for _, body, is_current in row["bubbles"] if is_current)
+    superseded_at = row["followed_at"] and datetime.fromisoformat(row["followed_at"])
+    if asks_something_else(after_recap(reply, recap.code) or ""):
+        superseded_at = at
+    return Asked(
+        question=Question(order_id=OrderId(UUID(row["order"])), recap=recap),
+        at=at,
+        native_ids=tuple(
+            native_id
+            for native_id, body, is_current in row["bubbles"]
+            if native_id and _shows_only_recap(body, recap, is_current=is_current)
+        ),
+        delivery=row["delivery"] or "",
+        address=row["address"] or "",
+        note=row["note"],
+        reply_id=ReplyId(UUID(row["reply"])),
+        superseded_at=superseded_at,
+    )
+
+
+def _shows_only_recap(body: str, recap: Recap, *, is_current: bool) -> bool:
+    """Check whether a yes that quotes this bubble can only mean the recap."""
+    if (rest := after_recap(body, recap.code)) is not None:
+        return not asks_something_else(rest)
+    return is_current and (RECAP_SIGN in body or (bool(body) and not asks_something_else(body)))
+
+
+def _waiting(
+    message_id: str, content_type: str, body: str, content: Any, reply_to: str, sent_at: str
+) -> Waiting:
+    return Waiting(
+        id=MessageId(UUID(message_id)),
+        content_type=content_type,
+        body=body,
+        content=content,
+        reply_to=reply_to,
+        sent_at=datetime.fromisoformat(sent_at),
+    )
+
+
+def _history(said: Any) -> tuple[Said, ...]:
+    told = ((by, describe(*what), datetime.fromisoformat(at)) for by, *what, at in said)
+    return tuple(Said(by=by, text=text, at=at) for by, text, at in told if text)

@@ -1,0 +1,354 @@
+"""Endpoints in SQL, and the work of telling them what has happened."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, fields
+from datetime import datetime
+from typing import Any, Final
+from urllib.parse import urlsplit
+from uuid import UUID
+
+from sqlalchemy import Row, delete, func, insert, select, text, update
+from sqlalchemy.dialects.postgresql import UUID as PG_UUID
+from sqlalchemy.sql.expression import bindparam
+
+from commerce_agent.application.ports.webhook_endpoints import (
+    BadWebhookUrl,
+    EndpointChanges,
+    EndpointRow,
+    TooManyEndpoints,
+    WebhookEndpointNotFound,
+)
+from commerce_agent.application.ports.webhook_secrets import OVERLAP
+from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.value_objects.event_names import wanted_events
+from commerce_agent.infrastructure.persistence.tables import webhook_deliveries, webhook_endpoints
+from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
+from shared.jobs import delivery_task, news_task
+from shared.kernel.ids import TenantId, new_id, new_ids
+from shared.messaging.port import Claim
+from shared.persistence.database import Database
+from shared.persistence.metadata import NOW
+from shared.persistence.unit_of_work import Transaction
+from shared.security.addresses import AllowedHosts
+from shared.security.crypto import KeyRing, TenantCipher
+from shared.security.signatures import new_standard_secret
+
+TABLE: Final = "webhook_endpoints"
+SECRET: Final = "secret_ciphertext"  # noqa: S105 - a column's name
+PREVIOUS: Final = "previous_secret_ciphertext"
+_MOST: Final = 20
+"""Endpoints of a shop."""
+_MOST_AT_ONCE: Final = 500
+"""Events that are read in one transaction."""
+_MOST_REPLAYED: Final = 1000
+_LONGEST_URL: Final = 2000
+_SHOWN = [webhook_endpoints.c[each.name] for each in fields(EndpointRow)]
+_DELIVERY = [webhook_deliveries.c[each.name] for each in fields(DeliveryRow)]
+
+# Nothing can appear any more below the oldest transaction that still runs: up to there it is read.
+_HORIZON = "pg_snapshot_xmin(pg_current_snapshot())"
+_CREATE = text(
+    f"""
+    INSERT INTO webhook_endpoints (tenant_id, id, url, description, events, secret_ciphertext,
+                                   seen_tx, seen_id, asked_tx, asked_id)
+    SELECT :tenant, :id, :url, :description, :events, :secret, {_HORIZON}, :nothing,
+           {_HORIZON}, :nothing
+    """
+).bindparams(bindparam("id", type_=PG_UUID), bindparam("nothing", type_=PG_UUID))
+_FROM_NOW_ON = text(
+    f"""
+    UPDATE webhook_endpoints
+    SET seen_tx = {_HORIZON}, seen_id = :nothing, failures = 0, failing_since = NULL,
+        rests_until = NULL, stopped_because = NULL
+    WHERE tenant_id = :tenant AND id = :id
+    """  # noqa: S608 - only our own expression is put in
+).bindparams(bindparam("id", type_=PG_UUID), bindparam("nothing", type_=PG_UUID))
+_NEWS = text(
+    f"""
+    SELECT e.id, CAST(e.tx AS text) AS tx, e.name,
+           ARRAY['*', e.name, split_part(e.name, '.', 1) || '.*'] && p.events AS wanted
+    FROM webhook_endpoints p JOIN domain_events e
+        ON e.tenant_id = p.tenant_id AND (e.tx, e.id) > (p.seen_tx, p.seen_id)
+    WHERE p.tenant_id = :tenant AND p.id = :id AND e.tx < {_HORIZON}
+    ORDER BY e.tx, e.id LIMIT :most
+    """  # noqa: S608 - only our own expression is put in
+).bindparams(bindparam("id", type_=PG_UUID))
+_MISSED = text(
+    """
+    SELECT e.id, e.name FROM webhook_endpoints p JOIN domain_events e
+        ON e.tenant_id = p.tenant_id AND (e.tx, e.id) <= (p.seen_tx, p.seen_id)
+    WHERE p.tenant_id = :tenant AND p.id = :id AND e.id >= :first
+      AND ARRAY['*', e.name, split_part(e.name, '.', 1) || '.*'] && p.events
+      AND NOT EXISTS (SELECT FROM webhook_deliveries d WHERE d.tenant_id = p.tenant_id
+                      AND d.endpoint_id = p.id AND d.event_id = e.id)
+    ORDER BY e.tx, e.id LIMIT :most
+    """
+).bindparams(bindparam("id", type_=PG_UUID), bindparam("first", type_=PG_UUID))
+_SEEN = text(
+    """
+    UPDATE webhook_endpoints SET seen_tx = CAST(CAST(:tx AS text) AS xid8), seen_id = :event
+    WHERE tenant_id = :tenant AND id = :id
+    """
+).bindparams(bindparam("id", type_=PG_UUID), bindparam("event", type_=PG_UUID))
+
+
+@dataclass(frozen=True, slots=True)
+class SqlWebhookEndpoints:
+    """Keeps the promises of `WebhookEndpoints`."""
+
+    database: Database
+    keys: KeyRing
+    hosts: AllowedHosts | None = None
+    """With it, a URL that can never be called is refused at once."""
+
+    async def list(self, tenant_id: TenantId) -> Sequence[EndpointRow]:
+        query = (
+            select(*_SHOWN)
+            .where(webhook_endpoints.c.tenant_id == tenant_id)
+            .order_by(webhook_endpoints.c.id)
+        )
+        async with Transaction(self.database, tenant_id) as tx:
+            return [_endpoint(row) for row in await tx.connection.execute(query)]
+
+    async def get(self, tenant_id: TenantId, endpoint_id: UUID) -> EndpointRow:
+        async with Transaction(self.database, tenant_id) as tx:
+            return await _read(tx, endpoint_id)
+
+    async def create(
+        self, tenant_id: TenantId, *, url: str, events: Sequence[str], description: str = ""
+    ) -> tuple[str, EndpointRow]:
+        endpoint_id, secret = new_id(), new_standard_secret()
+        values = {
+            "tenant": tenant_id,
+            "id": endpoint_id,
+            "url": _https(url, self.hosts),
+            "description": description,
+            "events": wanted_events([*events]),
+            "nothing": UUID(int=0),
+        }
+        async with Transaction(self.database, tenant_id) as tx:
+            cipher = await cipher_of(tx.connection, tenant_id, self.keys)
+            others = select(webhook_endpoints.c.id).filter_by(tenant_id=tenant_id)
+            if len((await tx.connection.execute(others)).all()) >= _MOST:
+                raise TooManyEndpoints
+            sealed = cipher.seal(secret, table=TABLE, column=SECRET, row=endpoint_id)
+            await tx.connection.execute(_CREATE, values | {"secret": sealed})
+            endpoint = await _read(tx, endpoint_id)
+            await tx.commit()
+        return secret, endpoint
+
+    async def change(
+        self,
+        tenant_id: TenantId,
+        endpoint_id: UUID,
+        changes: EndpointChanges,
+        *,
+        expected_version: int | None = None,
+    ) -> EndpointRow:
+        wanted = {
+            "url": None if changes.url is None else _https(changes.url, self.hosts),
+            "description": changes.description,
+            "events": None if changes.events is None else wanted_events([*changes.events]),
+            "active": changes.active,
+        }
+        async with Transaction(self.database, tenant_id) as tx:
+            before = await _read(tx, endpoint_id, lock=True)
+            expect_version(before.version, expected_version)
+            if changes.active and not before.active:
+                about = {"tenant": tenant_id, "id": endpoint_id, "nothing": UUID(int=0)}
+                await tx.connection.execute(_FROM_NOW_ON, about)
+            given: dict[str, Any] = {n: value for n, value in wanted.items() if value is not None}
+            if given.keys() & {"events", "active"}:
+                given["asked_tx"] = webhook_endpoints.c.seen_tx
+                given["asked_id"] = webhook_endpoints.c.seen_id
+            await tx.connection.execute(
+                _one(tx, endpoint_id).values(**given, version=webhook_endpoints.c.version + 1)
+            )
+            endpoint = await _read(tx, endpoint_id)
+            await tx.commit()
+        return endpoint
+
+    async def remove(self, tenant_id: TenantId, endpoint_id: UUID) -> None:
+        async with Transaction(self.database, tenant_id) as tx:
+            await _read(tx, endpoint_id, lock=True)
+            await tx.connection.execute(
+                delete(webhook_endpoints).filter_by(tenant_id=tenant_id, id=endpoint_id)
+            )
+            await tx.commit()
+
+    async def rotate_secret(
+        self, tenant_id: TenantId, endpoint_id: UUID
+    ) -> tuple[str, EndpointRow]:
+        secret = new_standard_secret()
+        async with Transaction(self.database, tenant_id) as tx:
+            await _read(tx, endpoint_id, lock=True)
+            cipher = await cipher_of(tx.connection, tenant_id, self.keys)
+            known = select(webhook_endpoints.c.secret_ciphertext).filter_by(
+                tenant_id=tenant_id, id=endpoint_id
+            )
+            sealed = (await tx.connection.execute(known)).scalar_one()
+            present = cipher.open(sealed, table=TABLE, column=SECRET, row=endpoint_id)
+            await tx.connection.execute(
+                _one(tx, endpoint_id).values(
+                    secret_ciphertext=cipher.seal(
+                        secret, table=TABLE, column=SECRET, row=endpoint_id
+                    ),
+                    previous_secret_ciphertext=cipher.seal(
+                        present, table=TABLE, column=PREVIOUS, row=endpoint_id
+                    ),
+                    previous_valid_until=func.platform_now() + OVERLAP,
+                )
+            )
+            endpoint = await _read(tx, endpoint_id)
+            await tx.commit()
+        return secret, endpoint
+
+    async def ping(self, tenant_id: TenantId, endpoint_id: UUID) -> DeliveryRow:
+        async with Transaction(self.database, tenant_id) as tx:
+            endpoint = await _read(tx, endpoint_id)
+            made = await tx.connection.execute(
+                insert(webhook_deliveries)
+                .values(
+                    tenant_id=tenant_id,
+                    id=new_id(),
+                    endpoint_id=endpoint_id,
+                    type="webhook.ping",
+                    url=endpoint.url,
+                )
+                .returning(*_DELIVERY)
+            )
+            delivery = DeliveryRow(**made.one()._mapping)
+            await tx.enqueue(delivery_task(delivery.id))
+            await tx.commit()
+        return delivery
+
+    async def replay_failed(
+        self, tenant_id: TenantId, endpoint_id: UUID, *, since: datetime
+    ) -> int:
+        failed = (
+            select(webhook_deliveries.c.id)
+            .filter_by(tenant_id=tenant_id, endpoint_id=endpoint_id, state="failed")
+            .where(webhook_deliveries.c.id >= _first_id(since))
+            .order_by(webhook_deliveries.c.id)
+            .limit(_MOST_REPLAYED)
+        )
+        again = (
+            update(webhook_deliveries)
+            .where(webhook_deliveries.c.tenant_id == tenant_id, webhook_deliveries.c.id.in_(failed))
+            .values(
+                state="pending",
+                round=webhook_deliveries.c.round + 1,
+                failures=0,
+                next_at=NOW,
+                finished_at=None,
+            )
+            .returning(webhook_deliveries.c.id)
+        )
+        async with Transaction(self.database, tenant_id) as tx:
+            endpoint = await _read(tx, endpoint_id, lock=True)
+            due = (await tx.connection.execute(again)).scalars().all()
+            for delivery_id in sorted(due):
+                await tx.enqueue(delivery_task(delivery_id))
+            about = {"tenant": tenant_id, "id": endpoint_id, "most": _MOST_REPLAYED}
+            missed = await tx.connection.execute(_MISSED, about | {"first": _first_id(since)})
+            untold = missed.all()
+            await _tell(tx, endpoint_id, endpoint.url, untold)
+            await tx.commit()
+        return len(due) + len(untold)
+
+
+@dataclass(frozen=True, slots=True)
+class SqlEventNews:
+    """Work of the kind ``webhook.news``: the deliveries are made in the transaction that notes how
+    far the events were read."""
+
+    database: Database
+
+    async def handle(self, claim: Claim) -> None:
+        endpoint_id = UUID(claim.key)
+        about = {"tenant": claim.tenant_id, "id": endpoint_id}
+        async with Transaction(self.database, claim.tenant_id) as tx:
+            endpoint = (
+                await tx.connection.execute(
+                    select(webhook_endpoints.c.url)
+                    .filter_by(tenant_id=claim.tenant_id, id=endpoint_id, active=True)
+                    .with_for_update()
+                )
+            ).one_or_none()
+            if endpoint is not None:
+                news = (await tx.connection.execute(_NEWS, about | {"most": _MOST_AT_ONCE})).all()
+                await _tell(tx, endpoint_id, endpoint.url, [e for e in news if e.wanted])
+                if news:
+                    place = {"tx": news[-1].tx, "event": news[-1].id}
+                    await tx.connection.execute(_SEEN, about | place)
+                if len(news) == _MOST_AT_ONCE:
+                    await tx.enqueue(news_task(endpoint_id))
+            tx.finish_with_commit(claim)
+            await tx.commit()
+
+
+async def _tell(tx: Transaction, endpoint_id: UUID, url: str, events: Sequence[Row[Any]]) -> None:
+    """Make a delivery of each event, with its work."""
+    if not events:
+        return
+    deliveries = [
+        {
+            "tenant_id": tx.tenant_id,
+            "id": delivery_id,
+            "endpoint_id": endpoint_id,
+            "event_id": event.id,
+            "type": event.name,
+            "url": url,
+        }
+        for delivery_id, event in zip(new_ids(len(events)), events, strict=True)
+    ]
+    await tx.connection.execute(insert(webhook_deliveries), deliveries)
+    for delivery in deliveries:
+        await tx.enqueue(delivery_task(delivery["id"]))
+
+
+def _first_id(at: datetime) -> UUID:
+    """What was made since then has a greater id: ids begin with their milliseconds."""
+    return UUID(int=max(0, int(at.timestamp() * 1000)) << 80)
+
+
+def endpoint_secrets(cipher: TenantCipher, row: Row[Any]) -> list[str]:
+    """What its deliveries are signed with now, the present secret first."""
+    found = [cipher.open(row.secret_ciphertext, table=TABLE, column=SECRET, row=row.id)]
+    if row.overlaps:
+        sealed = row.previous_secret_ciphertext
+        found.append(cipher.open(sealed, table=TABLE, column=PREVIOUS, row=row.id))
+    return found
+
+
+async def _read(tx: Transaction, endpoint_id: UUID, *, lock: bool = False) -> EndpointRow:
+    query = select(*_SHOWN).filter_by(tenant_id=tx.tenant_id, id=endpoint_id)
+    row = (await tx.connection.execute(query.with_for_update() if lock else query)).one_or_none()
+    if row is None:
+        raise WebhookEndpointNotFound
+    return _endpoint(row)
+
+
+def _one(tx: Transaction, endpoint_id: UUID) -> Any:
+    return update(webhook_endpoints).filter_by(tenant_id=tx.tenant_id, id=endpoint_id)
+
+
+def _endpoint(row: Row[Any]) -> EndpointRow:
+    return EndpointRow(**row._mapping)
+
+
+def _https(url: str, hosts: AllowedHosts | None) -> str:
+    """Whether it is public is judged when it is called: names change where they lead."""
+    if len(url) > _LONGEST_URL or not url.isascii() or not url.isprintable() or " " in url:
+        raise BadWebhookUrl
+    try:
+        parts = urlsplit(url)
+        host, _ = parts.hostname, parts.port
+    except ValueError as error:
+        raise BadWebhookUrl from error
+    if parts.scheme not in ("http", "https") or not host or parts.username is not None:
+        raise BadWebhookUrl
+    if hosts and (reason := hosts.refusal(url)):
+        raise BadWebhookUrl(reason)
+    return url

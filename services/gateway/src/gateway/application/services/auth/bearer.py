@@ -1,0 +1,100 @@
+"""From a bearer token to the caller it stands for."""
+
+import hmac
+from collections.abc import Callable
+from datetime import timedelta
+from functools import lru_cache
+from time import monotonic
+
+from pydantic import SecretStr
+
+from gateway.application.ports.api_keys import ApiKeyStore, StoredKey
+from gateway.application.services.auth.api_keys import ApiKeyService
+from gateway.application.services.auth.login import StaffLogin, caller_of
+from gateway.application.ttl_cache import Recent
+from gateway.domain.entities.api_key import Caller, Scope
+from shared.kernel.errors import Forbidden, Unauthorized
+from shared.security import api_keys
+
+KEYS_STAY = timedelta(seconds=10)
+"""How long a key that was revoked elsewhere may still work here."""
+
+
+class TenantSuspended(Forbidden):
+    """This tenant is suspended."""
+
+    code = "tenant_suspended"
+
+
+class Authentication:
+    """Knows keys by their HMAC; asks the database about each at most every ten seconds. With
+    ``staff`` the token of a member's session is as good as a key."""
+
+    def __init__(
+        self,
+        store: ApiKeyStore,
+        pepper: SecretStr,
+        *,
+        staff: StaffLogin | None = None,
+        now: Callable[[], float] = monotonic,
+    ) -> None:
+        self.api_keys = ApiKeyService(store, pepper)
+        self._pepper = pepper
+        self._staff = staff
+        self._keys: Recent[str, StoredKey | None] = Recent(store.find, ttl=KEYS_STAY, now=now)
+
+    async def caller(self, authorization: str | None, max_age: timedelta = KEYS_STAY) -> Caller:
+        """Identify the sender of an ``Authorization`` header, from data at most ``max_age`` old.
+
+        Raises:
+            Unauthorized: no key, or none that is in force; which of the two is not said.
+            TenantSuspended: the key is fine, its tenant is not.
+        """
+        plaintext = bearer(authorization)
+        prefix = api_keys.split(plaintext) if plaintext else None
+        if prefix is None and self._staff is not None:
+            session = await self._staff.session(plaintext, max_age)
+            if session is not None:
+                return caller_of(session)
+        if plaintext is None or prefix is None:
+            raise Unauthorized("send an API key as 'Authorization: Bearer aip_…'")
+        return self._holder(await self._keys.get_newer(prefix, max_age), plaintext)
+
+    def recognise(self, authorization: str) -> Caller | None:
+        """The same for an API key that is in memory and in force; else ``None``."""
+        plaintext = bearer(authorization) or ""
+        key = self._keys.peek(api_keys.split(plaintext) or "")
+        try:
+            return None if key is None else self._holder(key, plaintext)
+        except (Unauthorized, TenantSuspended):
+            return None
+
+    def clear_cache(self) -> None:
+        """Make a revocation take effect in this process at once."""
+        self._keys.clear()
+
+    def _holder(self, key: StoredKey | None, plaintext: str) -> Caller:
+        given = api_keys.digest(plaintext, self._pepper)
+        if key is None or not hmac.compare_digest(key.digest, given) or not key.usable:
+            raise Unauthorized("this API key is not in force")
+        if not key.tenant_active:
+            raise TenantSuspended
+        return Caller(
+            key_id=key.id,
+            name=key.name,
+            tenant_id=key.tenant_id,
+            tenant_slug=key.tenant_slug,
+            scopes=_scopes(key.scopes),
+        )
+
+
+@lru_cache(maxsize=1000)  # every request asks, and most keys have the same
+def _scopes(names: tuple[str, ...]) -> frozenset[Scope]:
+    """Those that this release knows."""
+    return frozenset(scope for scope in Scope if scope in names)
+
+
+def bearer(authorization: str | None) -> str | None:
+    """The token of an ``Authorization`` header."""
+    scheme, _, token = (authorization or "").partition(" ")
+    return token.strip() if scheme.lower() == "bearer" else None

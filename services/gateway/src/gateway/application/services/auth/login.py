@@ -1,0 +1,211 @@
+"""Signing in to the console: from a password to a session, and from its cookie to a caller."""
+
+import asyncio
+import hashlib
+import hmac
+import secrets
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from datetime import timedelta
+from time import monotonic
+
+import structlog
+from pydantic import SecretStr
+
+from commerce_agent.domain.entities.member import BadEmail, normal_email
+from commerce_agent.domain.value_objects.role import Role, Sight, Viewer
+from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session, Sessions
+from gateway.application.services.auth.passwords import Passwords
+from gateway.application.ttl_cache import Recent
+from gateway.domain.entities.api_key import Caller
+from gateway.domain.entities.staff import (
+    SCOPES_OF,
+    NoShop,
+    PasswordNotSet,
+    TooManyLogins,
+    WrongLogin,
+    WrongPassword,
+    check_password,
+)
+from shared.security.crypto import read_secret_key
+
+log = structlog.get_logger()
+
+_MAX_PARALLEL_CHECKS = 2
+"""Further sign-ins wait here, so that a flood of them cannot take all database connections."""
+SESSIONS_STAY = timedelta(seconds=10)
+"""How long a session that was ended elsewhere may still work here."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SignedIn:
+    """A session with the secret that the browser keeps."""
+
+    session: Session
+    token: str = field(repr=False)
+
+
+class StaffLogin:
+    """Keeps HMACs of tokens only; asks the database about each at most every ten seconds."""
+
+    def __init__(
+        self,
+        store: Sessions,
+        passwords: Passwords,
+        pepper: SecretStr,
+        *,
+        now: Callable[[], float] = monotonic,
+    ) -> None:
+        self._store = store
+        self._passwords = passwords
+        self._checks = asyncio.Semaphore(_MAX_PARALLEL_CHECKS)
+        self._key = read_secret_key(pepper, "API_KEY_PEPPER")
+        self._sessions: Recent[bytes, Session | None] = Recent(
+            store.find, ttl=SESSIONS_STAY, now=now
+        )
+
+    async def sign_in(
+        self, email: str, password: str, *, tenant: str | None = None, client: str | None = None
+    ) -> SignedIn:
+        """Open a session in ``tenant`` (a slug), or in the first shop that the password opens.
+
+        Args:
+            client: the IP address or network whose failed attempts are limited together.
+
+        Raises:
+            WrongLogin: address, password or shop is wrong; which one is not revealed.
+            TooManyLogins: the address or the client is locked for a while.
+            PasswordNotSet: the password was set by another shop, and this one has set none.
+            NoShop: the password is right, but the member or the shop is inactive.
+        """
+        membership = await self._verify(email, password, tenant, client)
+        if membership.password_hash is None:
+            raise PasswordNotSet
+        token = secrets.token_urlsafe(32)
+        session = await self._store.begin(
+            membership.user_id,
+            self._digest(token),
+            tenant=membership.tenant_slug,
+            password_hash=membership.password_hash,
+        )
+        if session is None:
+            raise NoShop
+        return SignedIn(session=session, token=token)
+
+    async def change_password(
+        self, session: Session, current: str, new: str, *, client: str | None = None
+    ) -> None:
+        """Change the member's password for the session's shop, and end all their sessions there.
+
+        Raises:
+            BadPassword: the new password is not acceptable.
+            WrongPassword, TooManyLogins: the current one is checked and limited as a sign-in is.
+        """
+        check_password(new)
+        try:
+            membership = await self._verify(session.email, current, session.tenant_slug, client)
+        except WrongLogin:
+            raise WrongPassword from None
+        if not await self._store.replace_password(membership, await self._passwords.hash(new)):
+            raise WrongPassword
+        self.clear_cache()
+
+    async def session(
+        self, token: str | None, max_age: timedelta = SESSIONS_STAY
+    ) -> Session | None:
+        """Return the token's session, if it was valid at most ``max_age`` ago."""
+        return await self._sessions.get_newer(self._digest(token), max_age) if token else None
+
+    def clear_cache(self) -> None:
+        """Make changes to members take effect in this process at once."""
+        self._sessions.clear()
+
+    async def sign_out(self, token: str) -> None:
+        """End the session, here at once and elsewhere within ten seconds."""
+        digest = self._digest(token)
+        await self._store.end(digest)
+        await self._sessions.get_newer(digest, timedelta(0))
+
+    def form_token(self, token: str) -> str:
+        """What the session's own pages send with everything that changes something: another site
+        can make a browser send the cookie, but cannot know this."""
+        return hmac.new(self._key, f"form {token}".encode(), hashlib.sha256).hexdigest()
+
+    def is_own_form(self, token: str, given: str | None) -> bool:
+        return hmac.compare_digest(self.form_token(token).encode(), (given or "").encode())
+
+    async def _verify(
+        self, email: str, password: str, tenant: str | None, client: str | None
+    ) -> Membership:
+        async with self._checks:
+            try:
+                account = await self._store.find_account(normal_email(email))
+            except BadEmail:
+                account = None
+            attempt = LoginAttempt(
+                address=self._hmac("address", email.strip().lower()),
+                user_id=account.id if account else None,
+                client=self._hmac("client", client) if client else None,
+            )
+            try:
+                await self._store.throttle.charge(attempt)
+                membership = await self._match(account, password, tenant)
+            except (TooManyLogins, WrongLogin) as error:
+                _log_failure(attempt, error.code)
+                raise
+            # Knowing the password of one shop must not reset the count that protects another's.
+            hashes = {each.password_hash for each in account.memberships} if account else set()
+            reset = hashes <= {membership.password_hash, None}
+            await self._store.throttle.refund(attempt, reset=reset)
+            return membership
+
+    async def _match(
+        self, account: Account | None, password: str, tenant: str | None
+    ) -> Membership:
+        candidates: dict[str, Membership] = {}
+        if account is not None and account.active:
+            for each in account.memberships:
+                if tenant in (None, each.tenant_slug):
+                    candidates.setdefault(each.password_hash or account.password_hash, each)
+        if not candidates:
+            await self._passwords.fits(password, None)  # takes as long as a wrong password
+        for password_hash, membership in candidates.items():
+            if await self._passwords.fits(password, password_hash):
+                return membership
+        raise WrongLogin
+
+    def _digest(self, token: str) -> bytes:
+        return self._hmac("session", token)
+
+    def _hmac(self, purpose: str, value: str) -> bytes:
+        message = f"{purpose} {value}".encode(errors="replace")
+        return hmac.new(self._key, message, hashlib.sha256).digest()
+
+
+def _log_failure(attempt: LoginAttempt, code: str) -> None:
+    """Log pseudonyms, which show repeated attempts without naming a person or an IP address."""
+    log.warning(
+        "sign_in_failed",
+        code=code,
+        user_id=attempt.user_id,
+        account_id=f"a_{attempt.address.hex()[:12]}",
+        client_id=f"c_{attempt.client.hex()[:12]}" if attempt.client else None,
+    )
+
+
+def caller_of(session: Session) -> Caller:
+    """Staff act like the holder of a key with their role's scopes; agents see the conversations
+    that they are to see."""
+    sees_all = session.role is not Role.AGENT or session.sees is Sight.ALL
+    me = Viewer(
+        tenant_id=session.tenant_id, id=session.user_id, team=session.team, sees=session.sees
+    )
+    return Caller(
+        key_id=session.user_id,
+        name=session.name,
+        tenant_id=session.tenant_id,
+        tenant_slug=session.tenant_slug,
+        scopes=SCOPES_OF[session.role],
+        member_id=session.user_id,
+        viewer=None if sees_all else me,
+    )

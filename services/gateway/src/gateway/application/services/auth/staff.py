@@ -1,0 +1,141 @@
+"""Who works in a shop, and how they get in."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.member import LastOwner, Member, normal_email
+from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.role import Role, Sight
+from gateway.application.ports.staff import Accounts
+from gateway.application.services.auth.passwords import Passwords
+from gateway.domain.entities.api_key import Caller, Scope
+from gateway.domain.entities.staff import CurrentPasswordRequired, OwnersOnly, check_password
+from shared.kernel.ids import TenantId
+
+
+@dataclass(frozen=True, slots=True)
+class StaffService:
+    """``by`` is whoever asks; ``None`` the operator at the machine, who may do all of it."""
+
+    uow: UnitOfWorkFactory
+    accounts: Accounts
+    passwords: Passwords
+    on_change: Callable[[], None] = lambda: None
+    """Called after a member has changed, to drop cached sessions."""
+
+    async def list(self, tenant_id: TenantId) -> Sequence[Member]:
+        """Everybody who works or worked there, by name."""
+        async with self.uow(tenant_id) as uow:
+            return sorted(await uow.members.all(), key=lambda member: member.name.lower())
+
+    async def add(
+        self,
+        tenant_id: TenantId,
+        *,
+        email: str,
+        name: str,
+        password: str,
+        role: Role,
+        team: str = "",
+        sees: Sight = Sight.ALL,
+        by: Caller | None = None,
+    ) -> Member:
+        """Add a member. The password opens this shop only.
+
+        Raises:
+            BadEmail, BadPassword, BadText: nobody could sign in with these.
+            OwnersOnly: only an owner adds an owner.
+            TenantNotFound, AlreadyMember: there is no such shop, or they are in it.
+        """
+        _only_owners(by, role)
+        hashed = await self.passwords.hash(check_password(password))
+        user_id = await self.accounts.ensure(normal_email(email), hashed)
+        async with self.uow(tenant_id) as uow:
+            await uow.tenants.get(tenant_id)
+            at = await uow.now()
+            member = Member.add(
+                user_id,
+                tenant_id=tenant_id,
+                name=name,
+                email=email,
+                role=role,
+                team=team,
+                sees=sees,
+                password_hash=hashed,
+                at=at,
+            )
+            uow.members.add(member)
+            await uow.commit()
+        return member
+
+    async def change(
+        self,
+        tenant_id: TenantId,
+        user_id: UserId,
+        *,
+        name: str | None = None,
+        role: Role | None = None,
+        team: str | None = None,
+        sees: Sight | None = None,
+        available: bool | None = None,
+        active: bool | None = None,
+        password: str | None = None,
+        by: Caller | None = None,
+    ) -> Member:
+        """Change what is given. ``active=False`` or a new password ends the member's sessions.
+
+        Raises:
+            MemberNotFound, LastOwner, OwnersOnly, BadText: nothing has changed then.
+            BadPassword, CurrentPasswordRequired: the same.
+        """
+        hashed = None
+        if password is not None:
+            _check_may_reset_password(by, user_id)
+            hashed = await self.passwords.hash(check_password(password))
+        async with self.uow(tenant_id) as uow:
+            owners = await uow.members.owners()
+            member = await uow.members.get(user_id)
+            _only_owners(by, member.role, role)
+            was_owner = member.is_owner
+            member.change(
+                at=await uow.now(),
+                name=name,
+                role=role,
+                team=team,
+                sees=sees,
+                available=available,
+                active=active,
+            )
+            if was_owner and not member.is_owner and owners <= 1:
+                raise LastOwner
+            if hashed is not None:
+                member.set_password(hashed, at=await uow.now())
+            await uow.commit()
+        self.on_change()
+        if hashed is not None:
+            await self.accounts.unlock(user_id)
+        return member
+
+    async def set_password(
+        self, email: str, password: str, tenant_id: TenantId | None = None
+    ) -> int:
+        """Set a password as the operator, in one shop or in all; return how many shops.
+
+        Raises:
+            BadPassword, MemberNotFound: nothing has changed.
+        """
+        hashed = await self.passwords.hash(check_password(password))
+        return await self.accounts.set_password(normal_email(email), hashed, tenant_id)
+
+
+def _check_may_reset_password(by: Caller | None, user_id: UserId) -> None:
+    if by is not None and by.member_id == user_id:
+        raise CurrentPasswordRequired  # a stolen session must not be enough to take the account
+    if by is not None and Scope.ALL not in by.scopes:
+        raise OwnersOnly("Only an owner sets another member's password.")
+
+
+def _only_owners(by: Caller | None, *roles: Role | None) -> None:
+    if by is not None and Role.OWNER in roles and Scope.ALL not in by.scopes:
+        raise OwnersOnly

@@ -1,0 +1,42 @@
+"""Looking at jobs, for many who ask at once: they share a transaction."""
+
+from collections.abc import Callable, Sequence
+
+from gateway.application.dto.job_dto import JobStatusDTO
+from gateway.application.ports.cache_client import CacheClient
+from gateway.application.services.job_service import OpenJobWork
+from gateway.domain.entities.job import JobNotFound
+from gateway.domain.value_objects.job_id import JobId
+from shared.kernel.batcher import LARGE, Gathered
+from shared.kernel.ids import TenantId
+
+
+class JobLooks:
+    """One for the process. The cache is asked before, never while a connection is held."""
+
+    def __init__(self, open_work: OpenJobWork, cache_of: Callable[[TenantId], CacheClient]) -> None:
+        self._open_work = open_work
+        self._cache_of = cache_of
+        # reading a hundred jobs costs little more than reading one
+        self._gathered: Gathered[TenantId, JobId, JobStatusDTO] = Gathered(self._look, small=LARGE)
+
+    async def get(self, tenant_id: TenantId, job_id: JobId) -> JobStatusDTO:
+        """How it stands. Raises `JobNotFound`."""
+        finished = self._cache_of(tenant_id)
+        job = await finished.get(job_id)
+        if job is None:
+            job = await self.get_going(tenant_id, job_id)
+            if job.status.is_final:
+                await finished.set(job)
+        return job
+
+    async def get_going(self, tenant_id: TenantId, job_id: JobId) -> JobStatusDTO:
+        """The same for one that went on a moment ago: the cache cannot know it yet."""
+        return await self._gathered.one(tenant_id, job_id)
+
+    async def _look(
+        self, tenant_id: TenantId, job_ids: Sequence[JobId]
+    ) -> Sequence[JobStatusDTO | Exception]:
+        async with self._open_work(tenant_id) as work:
+            found = await work.jobs.find_jobs(job_ids)
+        return [found.get(job_id) or JobNotFound() for job_id in job_ids]

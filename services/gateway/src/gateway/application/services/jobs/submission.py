@@ -1,0 +1,108 @@
+"""Accepting jobs for many who submit at once: they share a transaction."""
+
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from typing import Any, TypeAlias
+
+from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
+from gateway.application.services.job_service import InvalidBatch, OpenJobWork
+from gateway.application.services.jobs.name_check import JobNames
+from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, InvalidJob, Job
+from shared.kernel.batcher import Gathered
+from shared.kernel.clock import Clock, utc_now
+from shared.kernel.errors import DomainError, Invalid
+from shared.kernel.ids import TenantId
+from shared.security.addresses import AllowedHosts
+
+AcceptFreely: TypeAlias = Callable[[TenantId, Sequence[Job]], Awaitable[bool]]
+"""Commits new jobs with their events and their work, without a unit of work's round trips. False:
+their tenant's budget has a say, and nothing is written."""
+
+
+class JobSubmissions:
+    """One for the process. Each job is accepted or refused for itself, whoever it came with."""
+
+    def __init__(
+        self,
+        open_work: OpenJobWork,
+        names: JobNames,
+        accept_freely: AcceptFreely,
+        *,
+        default_max_retries: int = DEFAULT_MAX_RETRIES,
+        now: Clock = utc_now,
+        callback_hosts: AllowedHosts | None = None,
+    ) -> None:
+        self._callback_hosts = callback_hosts
+        self._accept_freely = accept_freely
+        self._default_max_retries = default_max_retries
+        self._now = now
+        self._open_work = open_work
+        self._names = names
+        self._gathered: Gathered[TenantId, JobDTO, JobStatusDTO] = Gathered(self._submit)
+
+    async def submit(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO:
+        """Accept a job and give it to the workers; committed when this returns.
+
+        Raises: as `JobNames.check` and `JobService.submit_job`.
+        """
+        await self._check(tenant_id, dto)
+        return await self._gathered.one(tenant_id, dto)
+
+    async def submit_batch(
+        self, tenant_id: TenantId, dtos: Sequence[JobDTO], metadata: Mapping[str, Any]
+    ) -> BatchDTO:
+        """Accept all or none; committed when this returns.
+
+        Raises: as `JobService.submit_batch`, to which a name that nobody has is one more reason.
+        """
+        for index, dto in enumerate(dtos):
+            try:
+                await self._check(tenant_id, dto)
+            except Invalid as error:
+                raise InvalidBatch.by(error, index) from error
+        async with self._open_work(tenant_id) as work:
+            batch = await work.jobs.submit_batch(dtos, metadata)
+            await work.commit()
+        return batch
+
+    async def _check(self, tenant_id: TenantId, dto: JobDTO) -> None:
+        hosts = self._callback_hosts
+        if dto.callback_url and hosts and (reason := hosts.refusal(dto.callback_url)):
+            raise InvalidJob(reason, field="callback_url")
+        await self._names.check(tenant_id, dto)
+
+    async def _submit(
+        self, tenant_id: TenantId, dtos: Sequence[JobDTO]
+    ) -> Sequence[JobStatusDTO | Exception]:
+        try:
+            return await self._freely(tenant_id, dtos) or await self._together(tenant_id, dtos)
+        except DomainError:  # the tenant's budget, or the database: nobody's own
+            raise
+        except Exception:
+            if len(dtos) == 1:
+                raise
+        return [await self._alone(tenant_id, dto) for dto in dtos]  # one of them is at fault
+
+    async def _freely(self, tenant_id: TenantId, dtos: Sequence[JobDTO]) -> Sequence[JobStatusDTO]:
+        """The common case: all are in order, and no budget is in the way. Else none."""
+        at, retries = self._now(), self._default_max_retries
+        try:
+            jobs = [dto.job(tenant_id, at=at, default_max_retries=retries) for dto in dtos]
+        except Invalid:
+            return ()
+        accepted = await self._accept_freely(tenant_id, jobs)
+        return [JobStatusDTO.of(job) for job in jobs] if accepted else ()
+
+    async def _together(
+        self, tenant_id: TenantId, dtos: Sequence[JobDTO]
+    ) -> Sequence[JobStatusDTO | Exception]:
+        async with self._open_work(tenant_id) as work:
+            answers = await work.jobs.submit_jobs(dtos)
+            await work.commit()
+        return answers
+
+    async def _alone(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO | Exception:
+        try:
+            [answer] = await self._together(tenant_id, [dto])
+        except Exception as error:  # noqa: BLE001 - whoever submitted it is told
+            return error
+        return answer

@@ -1,0 +1,202 @@
+"""The sessions behind a shop's numbers: how they are, and pairing them with a phone."""
+
+from collections.abc import AsyncIterator, Callable, Mapping
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from dataclasses import dataclass, field
+from typing import Any, Final
+
+from pydantic import SecretStr
+
+from commerce_agent.application.services.channels.secrets import ChannelSecrets
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.channel import Channel, ChannelKind
+from commerce_agent.domain.value_objects.phone import parse_phone
+from gateway.application.public_urls import PublicAddresses
+from shared.kernel.errors import Conflict
+from shared.kernel.ids import ChannelId, TenantId
+from shared.security.crypto import KeyRing
+from shared.waha.client import SessionState, WahaClient
+from shared.waha.errors import WahaRefused, WahaUnavailable
+from shared.waha.session_config import WebhookTarget, completed, new_config
+
+OpenWaha = Callable[[Channel, str | None], AbstractAsyncContextManager[WahaClient]]
+"""A client for a channel's server, given the channel and its key."""
+
+_NEXT_STEPS: Final = {
+    "missing": "Start the session: POST …/start.",
+    "stopped": "Start the session: POST …/start.",
+    "starting": "Wait a few seconds. If it stays like this, WhatsApp may have locked out this"
+    " version of WAHA: update its image.",
+    "scan_qr_code": "Link the phone: scan GET …/qr, or type in the code of POST …/pairing-code.",
+    "passkey_required": "Sign the challenge of GET …/passkey/challenge in a browser on"
+    " https://web.whatsapp.com, and send the result to POST …/passkey.",
+    "passkey_confirmation_required": "Compare GET …/passkey/confirmation with the code on the"
+    " phone, then POST …/passkey/confirm.",
+    "failed": "Try POST …/restart. If it fails again, POST …/logout and link the phone again.",
+}
+_ALREADY_LINKED: Final = "A phone is linked already. To link another one, POST …/logout first."
+
+
+def next_step(status: str) -> str | None:
+    """Say how to get a session in this status working. ``None`` if it works."""
+    if status == "working":
+        return None
+    return _NEXT_STEPS.get(status, "Ask WAHA for the current status: GET the session by its id.")
+
+
+class NothingToPair(Conflict):
+    """A simulated number has no session."""
+
+    code = "nothing_to_pair"
+
+
+@dataclass(frozen=True, slots=True)
+class _Number:
+    channel: Channel
+    api_key: str | None = field(repr=False)
+    target: WebhookTarget
+
+
+@dataclass(frozen=True, slots=True)
+class WhatsAppSessions:
+    """Asks WAHA itself. No transaction is open while it is asked.
+
+    Every method raises ChannelNotFound, NothingToPair, and what `WahaClient` raises.
+    """
+
+    uow: UnitOfWorkFactory
+    keys: KeyRing
+    open_waha: OpenWaha
+    addresses: PublicAddresses
+
+    async def status(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
+        """How the session is at this moment."""
+        number = await self._number(tenant_id, channel_id)
+        async with self._waha(number) as waha:
+            return await waha.status()
+
+    async def qr(self, tenant_id: TenantId, channel_id: ChannelId) -> bytes:
+        """The code to scan with the phone, as PNG; it lives for about twenty seconds."""
+        async with self._pairing(tenant_id, channel_id, "scan_qr_code") as waha:
+            return await waha.qr()
+
+    async def pairing_code(self, tenant_id: TenantId, channel_id: ChannelId, phone: str) -> str:
+        """Request the code that links this phone number without a QR scan. Raises `BadPhone`."""
+        # WhatsApp writes international numbers without their plus.
+        number = parse_phone(phone if phone.strip().startswith(("+", "0")) else f"+{phone}")
+        async with self._pairing(tenant_id, channel_id, "scan_qr_code") as waha:
+            return await waha.pairing_code(str(number))
+
+    async def passkey_challenge(self, tenant_id: TenantId, channel_id: ChannelId) -> dict[str, Any]:
+        """Get the WebAuthn request options that the account's passkey must sign."""
+        async with self._pairing(tenant_id, channel_id, "passkey_required") as waha:
+            return await waha.passkey_challenge()
+
+    async def submit_passkey(
+        self, tenant_id: TenantId, channel_id: ChannelId, assertion: Mapping[str, Any]
+    ) -> SessionState:
+        """Send the signed challenge and return the session's new state."""
+        async with self._pairing(tenant_id, channel_id, "passkey_required") as waha:
+            await waha.submit_passkey(assertion)
+        return await self.status(tenant_id, channel_id)
+
+    async def passkey_code(self, tenant_id: TenantId, channel_id: ChannelId) -> str:
+        """Get the code that the user compares with the one on the phone."""
+        async with self._pairing(tenant_id, channel_id, "passkey_confirmation_required") as waha:
+            return await waha.passkey_code()
+
+    async def confirm_passkey(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
+        """Confirm that both codes match and return the session's new state."""
+        async with self._pairing(tenant_id, channel_id, "passkey_confirmation_required") as waha:
+            await waha.confirm_passkey()
+        return await self.status(tenant_id, channel_id)
+
+    async def start(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
+        """Make the session send its events to the channel, start it, and say how it is.
+
+        What WAHA does not know is made. One that runs with our webhook stays as it is; one whose
+        webhook is missing or signs with another secret is configured anew, which restarts it.
+        """
+        number = await self._number(tenant_id, channel_id)
+        async with self._waha(number) as waha:
+            await _configure(waha, number.target)
+            await waha.start()
+            return await waha.status()
+
+    async def restart(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
+        """Stop and start it; it keeps its login."""
+        number = await self._number(tenant_id, channel_id)
+        async with self._waha(number) as waha:
+            await waha.restart()
+            return await waha.status()
+
+    async def logout(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
+        """Unlink the phone. Conversations and the session's configuration stay."""
+        number = await self._number(tenant_id, channel_id)
+        async with self._waha(number) as waha:
+            try:
+                await waha.logout()
+            except WahaRefused as refusal:
+                if refusal.data.get("status") != 404:  # a missing session has no phone to unlink
+                    raise
+            return await waha.status()
+
+    @asynccontextmanager
+    async def _pairing(
+        self, tenant_id: TenantId, channel_id: ChannelId, expected: str
+    ) -> AsyncIterator[WahaClient]:
+        """Open a client for a pairing step. If the step fails, the error says what to do next."""
+        number = await self._number(tenant_id, channel_id)
+        async with self._waha(number) as waha:
+            try:
+                yield waha
+            except (WahaRefused, WahaUnavailable) as error:
+                if "status" not in error.data:  # no answer at all
+                    raise
+                status = (await waha.status()).status
+                if status == expected:
+                    advice = "Check the input and try again, or POST …/restart and scan GET …/qr."
+                    kind = WahaRefused if isinstance(error, WahaRefused) else WahaUnavailable
+                    raise kind(f"{error.detail}. {advice}", **error.data) from error
+                raise WahaRefused(
+                    f"This step needs the status {expected}, but the session is {status}."
+                    f" {next_step(status) or _ALREADY_LINKED}",
+                    **error.data,
+                    session_status=status,
+                ) from error
+
+    async def _number(self, tenant_id: TenantId, channel_id: ChannelId) -> _Number:
+        async with self.uow(tenant_id) as uow:
+            channel = await uow.channels.get(channel_id)
+            tenant = await uow.tenants.get(tenant_id)
+        if channel.kind is not ChannelKind.WAHA:
+            raise NothingToPair
+        secrets = ChannelSecrets.of(tenant, self.keys)
+        target = WebhookTarget(
+            self.addresses.webhook(tenant_id, channel_id),
+            SecretStr(secrets.webhook_secret(channel)),
+        )
+        return _Number(channel, secrets.api_key(channel), target)
+
+    def _waha(self, number: _Number) -> AbstractAsyncContextManager[WahaClient]:
+        return self.open_waha(number.channel, number.api_key)
+
+
+async def _configure(waha: WahaClient, target: WebhookTarget) -> None:
+    present = await waha.config()
+    wanted = completed(await _create(waha, target) if present is None else present, target)
+    if wanted is not None:
+        await waha.replace_config(wanted)
+
+
+async def _create(waha: WahaClient, target: WebhookTarget) -> Mapping[str, Any]:
+    """The session's configuration afterwards: somebody else may make it at the same moment."""
+    config = new_config(target)
+    try:
+        await waha.create(config)
+    except WahaRefused:
+        made = await waha.config()
+        if made is None:
+            raise
+        return made
+    return config

@@ -1,0 +1,208 @@
+"""From what was typed to words that can be looked up."""
+
+import re
+import unicodedata
+from dataclasses import dataclass
+from difflib import get_close_matches
+
+from offline_model.parsing.quantities import join_measures
+from offline_model.parsing.words import (
+    COUNTERS,
+    EMOJI,
+    ENGLISH,
+    ENGLISH_FOOD,
+    FILLER,
+    INDONESIAN,
+    INDONESIAN_FOOD,
+    INDONESIAN_TALK,
+    SLANG,
+    TYPO_TARGETS,
+)
+
+_TOKEN = re.compile(
+    r"\d+(?:[.,]\d+)?(?:x\d+(?:[.,]\d+)?)+|\d+(?:[.,]\d+)+|[^\W_]+(?:['’-][^\W_]+)*|[,&+]"
+)
+_THREE_OR_MORE = re.compile(r"(.)\1{2,}")
+_TOGETHER = re.compile(
+    r"\b(di|ke)(toko|tempat|sana|sini|situ|rumah|kantor|kos|kost|kosan|outlet|gerai|lokasi"
+    r"|alamat|jalan"
+    r"|jl|dalam|depan|proyek|gudang|ruko|warung|kedai|cafe|kafe)(?=nya\b|ku\b|\b)"
+)
+"""What belongs apart and is typed together: "ditempat"."""
+_NEIGHBOURS = (
+    (re.compile(r"\bku(?=(?:ambil|jemput|pes[ae]n|beli|bayar|tunggu|transfer)\b)"), "saya "),
+    (re.compile(r"(?<!\S)\+ ?(?=\d{1,2}\b(?! ?\d))"), "tambah "),
+    (re.compile(r"\btanggal merah\b"), "hari libur"),
+    (re.compile(r"\btanah liat\b"), "tanah-liat"),
+    (re.compile(r"\bwith (?=(?:an?|one|two|three|some|\d+) )"), "and "),
+    (re.compile(r"(?<=[a-z]{3}) nya\b"), "nya"),
+    (re.compile(r"(\d+) ?(?:rb|ribu|k) ?(?=mah\b)"), r"\g<1>000 "),
+    (re.compile(r"\bkrim (?=ke\b)"), "kirim "),
+    (
+        re.compile(
+            r"\bgas(?= \d| (?:elpiji|lpg|melon|ijo|hijau|ada|habis|kosong|ready|isi|tabung)\b)"
+            r"|(?<=\btabung )gas\b|(?<=\d )gas\b"
+        ),
+        "elpiji",
+    ),
+    (re.compile(r"\btahu isi\b"), "tahu-isi"),
+    (re.compile(r"\btahu(?= \d)|(?<=\d )tahu\b|\btahu(?= (?:tempe|goreng|bulat|putih)\b)"), "tofu"),
+    (
+        re.compile(r"\bkok(?= \d+(?: (?:slop|pcs|buah|biji|lusin|set|dan|sama)\b|\W*$|[,\n]))"),
+        "shuttlecock",
+    ),
+    (re.compile(r"\btak? (?=ambil|jupuk|pesen|beli|bayar|tunggu|transfer|tf\b)"), "saya "),
+    (re.compile(r"\bka (?=toko|proyek|bumi|imah|rumah|kantor|jalan|jl|dieu|ditu)"), "ke "),
+    (
+        re.compile(r"\b(?:paling|ter) ?(?:banyak|besar|gede|panjang|tinggi)\b(?: isinya)?"),
+        "terbesar",
+    ),
+    (re.compile(r"\b(?:paling|ter) ?(?:sedikit|dikit|kecil|pendek)\b(?: isinya)?"), "terkecil"),
+    (re.compile(r"\bdua ?dua ?nya\b"), "keduanya"),
+    (
+        re.compile(r"\b(?:usb[ -]?|type[ -]?)?c (?:to|ke|2) (?:usb[ -]?|type[ -]?)?c\b"),
+        "type-c type-c",
+    ),
+    (re.compile(r"\busb[ -]?c\b"), "type-c"),
+    (re.compile(r"\b(?:yang|yg) ada (?=\w{3,}nya\b)"), "yang "),
+    (re.compile(r"^\W*(?:yg |yang )?item\W*$"), "yang hitam"),
+    (re.compile(r"\bitem(?= (?:aja|saja|deh|dong|ada|satu|dua|\d))|(?<=warna )item\b"), "hitam"),
+    (
+        re.compile(
+            r"^(\W*(?:\w+ )?)teh(?= (?:mau|pes[ae]n(?:an)?|order(?:an)?|kalau|kalo|klo|ini|itu"
+            r"|yang|yg|tolong|minta|bisa|boleh|jadi|kirim|alamat|ongkir|udah|udh|sudah|ada|beli"
+            r"|saya|aku|bener|punten)\b)"
+        ),
+        r"\1",
+    ),
+    (
+        re.compile(
+            r"\b(dong|deh|ya|yah|nih|atuh|euy|lagi|lama|hari|kan|ga|gak|brp|berapa|apa|mana|aja|saja)"
+            r" teh\b(?! ?\w)"
+        ),
+        r"\1",
+    ),
+    (re.compile(r"\bberdua\b"), "2 orang"),
+    (re.compile(r"\bbertiga\b"), "3 orang"),
+    (re.compile(r"\b(?:apa (?:itu )?nama(?:nya)?|itu l[ou]h)\b"), " "),
+)
+"""Words that mean something else beside others: "tak ambil" is Javanese for "I'll fetch it"."""
+_SUNDANESE = re.compile(
+    r"\b(?:punten|hoyong|hayang|aya|nuhun|muhun|abdi|teu|sabaraha|dicandak|meser|leres|mah|atuh"
+    r"|hiji|dinya)\b"
+)
+_ITS = re.compile(r"\b(\w{4,})na\b")
+"""Sundanese for "-nya"."""
+_SISTER = re.compile(r"(?<!\d )\bteh\b(?! tarik| manis| melati| hijau| botol)")
+"""In Sundanese "teh" speaks to a woman, or means nothing; elsewhere it is tea."""
+_MAKASSARESE = re.compile(r"\b(?:sa|tabe|kodong|tokota|adaji|adami)\b")
+_PARTICLE = re.compile(
+    r"\b(?:mi|ji|pi|ki|nah)\b(?! (?:goreng|ayam|kuah|rebus|telur|instan|kering))"
+)
+"""In Makassar "ambil mi dua" takes two; elsewhere "mi" is noodles."""
+_GLUED = re.compile(r"(?<![\w.,/-])(\d{1,4})([a-z]{2,})\b")
+_DOUBLED = re.compile(r"^([^\W\d_]{3,})2(nya)?$")
+_KNOWN = INDONESIAN | INDONESIAN_FOOD | ENGLISH | ENGLISH_FOOD | FILLER | frozenset(SLANG)
+_VOWELS = re.compile("[aeiou]")
+_SHORTENED = {
+    short: word
+    for word in sorted(INDONESIAN_TALK, key=len, reverse=True)
+    for short in (_VOWELS.sub("", word), _VOWELS.sub("", word).replace("ng", "g"))
+    if len(short) > 2
+}
+"""Common words by their consonants: "nnti", "jgn" and "smpe" are typed for "nanti" and others."""
+LONGEST = 1000
+"""Characters of a message that are read; nobody asks for a product in more."""
+
+
+@dataclass(frozen=True, slots=True)
+class Utterance:
+    """One message: as typed, and as words without slang, typing errors and signs."""
+
+    original: str
+    words: tuple[str, ...]
+
+    @property
+    def text(self) -> str:
+        return " ".join(self.words)
+
+
+def read(message: str) -> Utterance:
+    """Bring a message into the words that `understanding` knows."""
+    # cut twice: one ligature may become eighteen characters
+    plain = unicodedata.normalize("NFKC", message[:LONGEST])[:LONGEST].lower().replace("’", "'")
+    if _SUNDANESE.search(plain):
+        plain = _ITS.sub(r"\1nya", _SISTER.sub(" ", plain))
+    if _MAKASSARESE.search(plain):
+        plain = _PARTICLE.sub(" ", plain)
+    plain = _TOGETHER.sub(r"\1 \2", EMOJI.sub(" ", plain))
+    for written, meant in _NEIGHBOURS:
+        plain = written.sub(meant, plain)
+    plain = _GLUED.sub(_apart, join_measures(plain))
+    words: list[str] = []
+    for token in _TOKEN.findall(plain):
+        words.extend(_mend(token).split())
+    return Utterance(original=message, words=tuple(words))
+
+
+def _apart(match: re.Match[str]) -> str:
+    """ "5pcs" and "2aja" are two words, and "70gsm" is one."""
+    word = SLANG.get(match[2], match[2])
+    return f"{match[1]} {match[2]}" if word in COUNTERS or word in FILLER else match[0]
+
+
+def language_of(utterance: Utterance) -> str | None:
+    """``id`` or ``en``; ``None`` when the words do not tell."""
+    return _leaning(utterance, INDONESIAN, ENGLISH)
+
+
+def food_language_of(utterance: Utterance) -> str | None:
+    """A guess by the food that is named, for want of anything better."""
+    return _leaning(utterance, INDONESIAN_FOOD, ENGLISH_FOOD)
+
+
+def _leaning(
+    utterance: Utterance, indonesian: frozenset[str], english: frozenset[str]
+) -> str | None:
+    lead = sum((word in indonesian) - (word in english) for word in utterance.words)
+    if lead == 0:
+        return None
+    return "id" if lead > 0 else "en"
+
+
+def _mend(token: str) -> str:
+    if not token[0].isalpha():
+        return token
+    word = _unstretch(token)
+    if word not in SLANG and (doubled := _DOUBLED.match(word)):
+        word = doubled[1]  # "roti2" is how "roti-roti" is typed
+    if word in SLANG:
+        return SLANG[word]
+    if (stem := word.removesuffix("nya")) != word and stem in SLANG:
+        return f"{SLANG[stem]}nya"  # "telornya"
+    if word in _KNOWN:
+        return word
+    if (whole := _SHORTENED.get(_VOWELS.sub("", word))) and _is_shortened(word, whole):
+        return whole
+    if len(word) < 5:
+        return word
+    close = get_close_matches(word, TYPO_TARGETS, n=1, cutoff=0.86)
+    return close[0] if close else word
+
+
+def _is_shortened(word: str, whole: str) -> bool:
+    """Whether only vowels are missing, and "n" before "g"."""
+    letters = iter(whole)
+    is_within = len(word) < len(whole) and all(letter in letters for letter in word)
+    return is_within and (word[0], word[-1]) == (whole[0], whole[-1])
+
+
+def _unstretch(token: str) -> str:
+    """ "haloooo" and "kakkk": the first known spelling with fewer repeats, else one of each."""
+    if token in _KNOWN:
+        return token
+    twice, once = _THREE_OR_MORE.sub(r"\1\1", token), _THREE_OR_MORE.sub(r"\1", token)
+    for candidate in (twice, once, re.sub(r"(.)\1+$", r"\1", once)):
+        if candidate in _KNOWN:
+            return candidate
+    return once

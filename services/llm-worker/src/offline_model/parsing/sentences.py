@@ -1,0 +1,107 @@
+"""A message cut into its sentences, as people who type without full stops mean them."""
+
+import re
+from collections.abc import Iterator
+from typing import Final
+
+from offline_model.parsing.normalise import read
+from offline_model.parsing.words import VOCATIVES
+
+_MONEY: Final = re.compile(
+    r"(?:\b[a-z0-9]{1,8}-\d{4}-\d{4,6}\b|rp\.?\s*\d[\d.,]*"
+    r"|\b\d[\d.,]*\s*(?:rb|ribu|k|jt|juta|rupiah|perak)(?:an)?\b(?! ?mah)"
+    r"|\d+\s*(?:%|persen|percent)"
+    r"|\b(?:jam|pukul|jm)\s+(?:\d{1,2}(?:[.:]\d\d)?|[a-z]+(?:an)?)(?:\s+(?:pagi|siang|sore|malam"
+    r"|an))?"
+    r"|\b(?:(?:ten|five|fifteen|twenty|thirty|half an?|an|few|sepuluh|lima|lima belas|setengah)\s+"
+    r"(?:menit|jam|minutes?|hours?)|se(?:jam|menit))\b(?: lagi)?"
+    r"|\b\d+\s*(?:menit|jam(?! tangan| dinding)|hari|minggu|bulan|minutes?|mins?|hours?|days?"
+    r"|weeks?)\b"
+    r"(?: lagi)?|\b\d{1,2}(?::\d\d)?\s*(?:am|pm|o'?clock)\b|\btanggal\s+\d{1,2}\b"
+    r"|\b(?:lt|tower|gang|gg|rt|rw|km|floor|room)\.? ?\d+[a-z]?\b"
+    r"|\b(?:di|ke) (?:lantai|kamar|meja|pintu) ?\d+[a-z]?\b"  # else "sapu lantai 1" is a broom
+    r"|\+?\d[\d -]{8,}\d)",
+    re.IGNORECASE,
+)
+"""Numbers of orders, amounts, shares, times, floors and telephones: none says how many."""
+_WHO: Final = re.compile(
+    r"\b(?:[Ii]ni|[Ss]aya|[Aa]ku|[Dd]engan|[Aa]tas nama|a\.?n\.?) (?:(?:[Bb]u|[Pp]ak|[Mm]as"
+    r"|[Mm]bak?|[Kk]ak"
+    r"|[Mm]ama|[Pp]apa|[Bb]unda) [A-Za-z]+|[A-Z][a-z]+(?= dari| mau|,|$))"
+    r"|\b(?:[Bb]u|[Pp]ak|[Bb]ang|[Mm]as|[Mm]bak?|[Kk]ang|[Tt]eh|[Oo]m|[Tt]ante|[Mm]r"
+    r"|[Mm]rs) [A-Z][a-z]+"
+    r"|\b(?:atas nama|a/n)\b(?: \w+){1,3}"
+)
+"""Whom it speaks to, and who is speaking: "Pak Haji, ini Bu Yuni"."""
+_SENTENCE: Final = re.compile(
+    r"(?:[\n;!?]+|:(?=\s)|(?<!\d)[.,]|[.,](?!\d)"
+    r"|\b(?:terus|trus|trs|habis itu|abis itu|and then|btw|by the way"
+    r"|(?<!bulan )(?<!minggu )(?<!tahun )(?<!hari )(?<!yang )(?<!yg )lalu)\b)"
+)
+
+
+_SUPPOSES: Final = re.compile(
+    r"(?<!\S)(?:kalau|jika|misal(?:nya|kan)?|seandainya|if|in case|(?:aturan|syarat|ketentuan"
+    r"|kebijakan|garansi|cara)(?:nya)?|rules?|policy|warranty)(?!\S)"
+)
+_OWN_ORDER: Final = re.compile(
+    r"(?<!\S)(?:(?:pesanan|order|orderan|paket|barang)(?:nya)? (?:saya|kami|ini)|my \S+)(?!\S)"
+)
+"""What has gone wrong with it is no supposition."""
+_TELLS: Final = re.compile(
+    r"(?<!\S)(?:(?:anak|istri|suami|ibu|bapak|mama|papa|adik|kakak|teman|ponakan|bos|orang|rumah)"
+    r"(?:nya|ku|mu)?|saya|kami|soalnya|karena|biar|supaya|lagi|keburu|ternyata"
+    r"|my|i|we|because)(?= \S)"
+)
+_SEEKS: Final = re.compile(
+    r"(?<!\S)(?:mau|cari|butuh|perlu|minta|pesan|beli|ambil|tambah|want|need|looking)(?!\S)"
+)
+_ASKS: Final = re.compile(
+    r"(?<!\S)(?:berapa|kapan|bagaimana|kenapa|siapa|apa saja|(?:pakai|lewat|via) apa|di mana"
+    r"|yang mana"
+    r"|how|what|when|where|why|\S+ kan$|(?:\S+ ){2,}tidak(?: ya)?$|^\S+(?: \S+)? apa \S+$"
+    r"|(?:bisa|boleh|ada|masih)(?: \S+){0,6}? (?:tidak|kah)|can you|do you|is it|is there)(?!\S)"
+)
+
+
+def asks(text: str, mark: str) -> bool:
+    """Whether a sentence, in the words of `plain`, is a question, with or without its sign."""
+    return "?" in mark or _ASKS.search(text) is not None
+
+
+def is_question(message: str) -> bool:
+    """Whether any sentence of a message asks something."""
+    return any(asks(plain(each), mark) for each, mark in sentences(message))
+
+
+def is_told(message: str) -> bool:
+    """Whether it only tells something: "anak saya demam soalnya" looks for nothing."""
+    text = read(message).text
+    return not is_question(message) and _TELLS.search(text) is not None and not _SEEKS.search(text)
+
+
+def supposes(text: str, mark: str) -> bool:
+    """ "Kalau rusak gimana?" asks for a rule: nothing is broken, and nobody comes."""
+    return asks(text, mark) and bool(_SUPPOSES.search(text)) and not _OWN_ORDER.search(text)
+
+
+def sentences(message: str) -> Iterator[tuple[str, str]]:
+    """Each sentence with the sign that ends it."""
+    at = 0
+    for end in _SENTENCE.finditer(message):
+        if message[at : end.start()].strip():
+            yield message[at : end.start()], end[0]
+        at = end.end()
+    if message[at:].strip():
+        yield message[at:], ""
+
+
+def plain(sentence: str) -> str:
+    """A sentence in the words of `normalise`, without money, times and whom it speaks to."""
+    words = read(_MONEY.sub(" ", _WHO.sub(" ", sentence))).words
+    kept = (
+        word
+        for before, word in zip(("", *words), words, strict=False)
+        if word not in VOCATIVES or before in ("untuk", "for")  # "yang buat adek"
+    )
+    return " ".join(kept).strip(" ,")

@@ -1,0 +1,184 @@
+"""Phrases by which customers speak of the shop, its people and an order that there is.
+
+They are matched against the words that `normalise` made: lower case, without slang and signs.
+"""
+
+from typing import Final
+
+from offline_model.parsing.intents import Intent
+from offline_model.parsing.whole_words import Phrases, phrases
+
+_PEOPLE = (
+    r"(?:manusia|orang|admin|cs|staf|staff|customer service|human|person|agent|agen|someone"
+    r"|owner|bagian \S+|manajer|manager|atasan|supervisor|pemilik|penjual|kasir|operator|people"
+    r"|representative|pegawai|karyawan)"
+)
+_SHOP = (
+    r"(?:toko|kedai|bengkel|warung|salon|butik|apotek|ruko|kios|lapak|resto|gerai|outlet|lokasi"
+    r"|alamat|tempat|posisi)"
+)
+_SPOILED = (
+    r"(?:layu|mati|salah (?:warna|ukuran|kirim)|putus|retak|pecah"
+    r"|sobek|robek|bolong|penyok|bocor|luntur|lecet|cacat|hancur|busuk|bau"
+    r"|berjamur|jamuran|basi|rusak|tumpah|copot|patah|kesetrum|error|tidak (?:nyala|menyala|hidup"
+    r"|bisa (?:(?:di)?pakai|nyala)|berfungsi|jalan|sesuai)|beda (?:warna|(?:sama|dari|dengan) foto)"
+    r"|dead|cracked|torn|leaking|wilted|rotten|defective|does not work|not working)"
+)
+"""What things are like that somebody complains of when they have come."""
+
+SHOP_PHRASES: Final[Phrases] = (
+    (
+        Intent.WHO,
+        phrases(
+            rf"(?:ini|kamu|anda) (?:siapa|bot|robot|ai|{_PEOPLE} atau bot)(?: ya)?",
+            r"(?:siapa|who) (?:ini|kamu|anda|are you|is this)",
+            r"are you (?:a |an )?(?:bot|robot|ai|human|real(?: person)?|person)",
+            rf"ini (?:dengan )?(?:{_PEOPLE}|bot)(?: asli)? (?:atau|apa|ya|kah)(?: bot| robot)?",
+            r"bot (?:ya|kah|bukan)|ini (?:benar|beneran) \S+(?: (?:apa|atau) \S+)?",
+        ),
+    ),
+    (
+        Intent.PERSON,
+        phrases(
+            r"(?:bicara|ngobrol|ngomong|chat|hubungi|hubungkan|sambungkan|kontak|panggilkan"
+            rf"|connect|talk|speak|transfer|contact|reach)(?: \S+){{0,4}}? {_PEOPLE}(?:nya)?",
+            r"(?:minta|mau|butuh|need|want|get)"
+            rf"(?: (?:ke|sama|dengan|a|an|to|me|langsung|real))* {_PEOPLE}(?:nya)?(?! mode)",
+            r"(?:bisa |minta |tolong |boleh )*(?:di)?(?:telpon|telepon|telp)(?: \S+)?|call me"
+            r"|phone call",
+            r"customer service|real person|human(?: please)?|live agent",
+            r"^(?:admin|cs|operator)(?:nya)?(?: (?:dong|please|mana|ada))*$",
+            r"jangan bot|bukan bot|(?:tidak|no|not) (?:mau )?(?:a )?bot",
+        ),
+    ),
+    (
+        Intent.COMPLAINT,
+        phrases(
+            r"komplain(?:nya)?|complain|complaint|lapor|laporkan|kecewa|mengecewakan|disappointed",
+            r"refund|uang(?:nya)? kembali|kembalikan uang|balikin uang|money back",
+            r"basi|sakit perut|kadaluarsa|kedaluwarsa|expired|penipu(?:an)?|scam|sudah basi"
+            r"|keracunan|barang(?:nya)? rusak",
+            r"(?:pesanan|orderan|order|kue|roti|kopi|paket)(?: ?nya)?(?: saya)? (?:salah|kurang"
+            r"|rusak|basi|tumpah|bocor|hancur|penyok|tidak (?:sesuai|lengkap)"
+            r"|belum (?:sampai|datang))",
+            r"(?:datang|sampai|terima|diterima|beli|pesan|dibuka|dipakai|kemarin|barusan)"
+            rf"(?: \S+){{0,6}} {_SPOILED}",
+            rf"(?:arrived|received|came|bought)(?: \S+){{0,5}} {_SPOILED}",
+            r"(?:pesanan|orderan|order|paket|barang)(?:nya)?(?: \S+){0,3}"
+            r" belum (?:sampai|datang|tiba)",
+            r"salah (?:kirim|pesanan|order|barang)|pelayanan buruk|lama banget|jelek banget",
+            r"wrong (?:order|item)|(?:never|not|hasn't|did not) arrived?|stale|spoiled|broken"
+            r"|damaged|terrible|awful|horrible",
+        ),
+    ),
+    (
+        Intent.ORDER_STATUS,
+        phrases(
+            r"(?:status|cek|check|lacak|track)(?: \S+)? (?:pesanan|orderan|order|paket)(?: saya)?",
+            r"(?:pesanan|orderan|paket)(?:nya)?(?: saya)?"
+            r" (?:sudah|sampai|di mana|mana|kapan|bagaimana)(?: \S+)?",
+            r"(?:pesanan|orderan) saya|where is my (?:order|package)|my order",
+            r"batal(?:kan)? (?:pesanan|order(?:an)?)|cancel(?: my)? order",
+        ),
+    ),
+    (
+        Intent.RESTOCK,
+        phrases(
+            r"kapan(?: \S+)? (?:ada|ready|tersedia|masuk|datang|restok|stok)"
+            r"(?: stok)?(?: lagi| baru)",
+            r"(?:kabari|kabarin|infokan|infoin|info|hubungi|let me know)(?: \S+){0,3}"
+            r" (?:kalau|when|if) (?:\S+ ){0,2}(?:ada|ready|tersedia|masuk|restok|available|back)",
+            r"(?:kapan |bakal |akan )?(?:re-?stok|restock)(?: (?:lagi|kapan))*",
+            r"when (?:will|do) (?:it|they|you)(?: be| get| have)?(?: \S+){0,2} (?:again|back|more)"
+            r"(?: in stok)?|back in stok",
+        ),
+    ),
+    (
+        Intent.PROFILE_QUESTION,
+        phrases(
+            r"nama saya (?:siapa|apa)|siapa nama saya|what is my name",
+            r"(?:apa )?(?:alamat|data|profil) saya"
+            r" (?:apa|di mana|yang (?:terdaftar|tersimpan)(?: apa)?)",
+            r"(?:cek|lihat) (?:alamat|data|profil) saya|what is my address|my (?:profile|details)",
+            r"(?:do you )?(?:know|remember) (?:me|my name|my address)",
+            r"(?:masih )?(?:ingat|kenal) saya",
+        ),
+    ),
+    (
+        Intent.HOURS,
+        phrases(
+            r"jam (?:buka|tutup|operasional|kerja|berapa(?: sampai jam berapa)?)(?: berapa)?"
+            r"(?: \S+)?",
+            r"(?:masih |sudah |apa )?(?:buka|tutup) (?:jam|sampai|hari|dari|kapan|tidak|sekarang"
+            r"|besok|minggu|sabtu|terus|nya)(?: \S+){0,3}",
+            r"(?:masih |sudah )(?:buka|tutup)",
+            r"^(?:(?:kalau|hari|ya|and) )*(?:senin|selasa|rabu|kamis|jumat|sabtu|minggu|(?:mon|tues"
+            r"|wednes|thurs|fri|satur|sun)day)s?(?: (?:kak|ya|bagaimana))*$",
+            r"(?:hari ini|besok|sekarang)(?: masih)? (?:buka|tutup)(?: tidak)?",
+            r"(?:toko|kedai)(?:nya)? (?:buka|tutup)(?: tidak)?|buka",
+            r"(?:opening|business|store|shop|operating|your) hours|closing time",
+            r"what time (?:do|are|is|does)(?: \S+){0,3}",
+            r"(?:are|is|when are|when do)(?: \S+){1,2} (?:open|close|closed)(?: \S+){0,2}",
+            r"open (?:today|now|until|till|on|tomorrow)(?: \S+)?",
+        ),
+    ),
+    (
+        Intent.ADDRESS,
+        phrases(
+            r"(?<!ubah )(?<!ganti )(?<!salah )(?:alamat|lokasi|location|address)"
+            r"(?: (?:toko|kedai|lengkap|kamu|kalian|of your shop))?(?: (?:di mana|mana|apa))?",
+            r"(?:toko|kedai|posisi|tempat|kalian|cabang)(?:nya)?(?: \S+)? di mana|cabang(?:nya)?",
+            rf"di mana(?: {_SHOP}(?:nya)?)?|google maps?|gmaps|maps",
+            rf"{_SHOP}(?:nya)? (?:sebelah|daerah|arah) mana|patokan(?:nya)?(?: apa)?",
+            r"share ?loc(?:k|ation)?|located|how (?:do i|can i|to) (?:get|go) there",
+            r"(?:so )?where (?:exactly|abouts?|is it|is that)(?: exactly)?",
+            r"where (?:are you|is (?:the|your) (?:shop|store|place|cafe))(?: located)?",
+        ),
+    ),
+    (
+        Intent.DELIVERY,
+        phrases(
+            r"(?:berapa )?(?:ongkir|ongkos kirim|biaya kirim)(?:nya)?(?: ke(?: \S+){1,2}?)?"
+            r"(?: berapa)?",
+            r"(?:bisa |boleh )?(?:di)?(?:antar|anter)(?:kan|in)?(?: ke(?: \S+){1,2})?",
+            r"(?:bisa )?kirim(?: ke(?: \S+){1,2})?|pengiriman|kurir|courier",
+            r"(?:shipping|postage|delivery)(?: (?:costs?|fees?|charges?))?(?: to(?: \S+){1,2})?",
+            r"kapan(?: \S+)? (?:kirim|antar|sampai|tiba)(?:nya)?(?: rumah)?|when will it \S+",
+            r"(?:sampai|tiba|datang)(?: \S+){0,2} (?:hari ini|besok|kapan|jam berapa)"
+            r"|(?<!garansi )(?<!garansinya )(?<!tahan )(?<!awet )berapa (?:lama|hari)"
+            r"(?: sampai| kirim)?"
+            r"|how long (?:does|will) (?:it|delivery) take",
+            r"same ?day|instant|next ?day|express",
+            r"(?:can you )?(?:deliver|bring|send)(?:y)?(?: (?:it|them"
+            r"|this))?(?: to(?: \S+){1,3})?|gofood|go-food|grabfood|shopeefood|gosend",
+        ),
+    ),
+    (
+        Intent.PAYMENT,
+        phrases(
+            r"(?:cara )?(?:bayar|pembayaran)(?:nya)?(?: (?:pakai|lewat|via|dengan|bagaimana))*"
+            r"(?: \S+)?",
+            r"(?:pakai |lewat |via |bisa )?(?:qris|transfer|gopay|ovo|dana|shopeepay|cash|tunai"
+            r"|debit|cod|kartu kredit|credit card|rekening)",
+            r"pay(?: (?:by|with|using|via))?(?: \S+)?|payment(?: methods?| options?)?",
+            r"how (?:do|can) i pay",
+        ),
+    ),
+    (
+        Intent.PROMO,
+        phrases(
+            r"(?:kurangi|turunkan|turunin|murahin|murahkan)(?: \S+)? ?harga(?:nya)?|murahin"
+            r"|murahkan|kurangi(?: (?:dong|lah|ya|deh|dikit|sedikit))+"
+            r"|harga(?:nya)? (?:bisa |boleh )?(?:kurang|turun|nego)|gratis(?: \S+)?|free|bonus"
+            r"|korting|promo(?:nya|si)?|diskon(?:nya)?|discounts?|potongan harga|voucher"
+            r"|kupon|coupon",
+            r"(?:ke)?mahal(?: amat| banget| ya)?(?: \S+)*"
+            r"|(?:di )?(?:toko )?sebelah (?:cuma|lebih|hanya)(?: \S+)*"
+            r"|too expensive|kalau (?:ambil|beli|borong) \S+"
+            r"(?: bisa| boleh)?(?: kurang| murah)?(?: tidak)?",
+            r"harga(?:nya)? (?:kasih |jadi )?\d+(?: saja| ya| dong| boleh)+|langganan(?:nya)?"
+            r"|grosir(?:an)?|reseller|dropship(?:per)?|cashback|on sale"
+            r"|special offers?|any deals?|boleh kurang|bisa kurang|nego",
+        ),
+    ),
+)

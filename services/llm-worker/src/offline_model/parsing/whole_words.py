@@ -1,0 +1,13 @@
+"""Patterns that match whole words only."""
+
+import re
+from typing import TypeAlias
+
+from offline_model.parsing.intents import Intent
+
+Phrases: TypeAlias = tuple[tuple[Intent, re.Pattern[str]], ...]
+
+
+def phrases(*alternatives: str) -> re.Pattern[str]:
+    """Whole words only."""
+    return re.compile("|".join(rf"(?<!\S)(?:{each})(?!\S)" for each in alternatives))

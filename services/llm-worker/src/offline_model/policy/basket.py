@@ -1,0 +1,83 @@
+"""The basket as the tools of this turn show it, before and after what they changed."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Final
+
+from offline_model.dialogue import Result
+from offline_model.parsing.items import Item
+from offline_model.policy.names import is_called
+
+ADD: Final = "add_to_order"
+UPDATE: Final = "update_order_item"
+REMOVE: Final = "remove_from_order"
+CHANGES: Final = frozenset({ADD, UPDATE, REMOVE})
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    code: str
+    name: str
+    quantity: int
+
+
+@dataclass(frozen=True, slots=True)
+class Basket:
+    lines: tuple[Line, ...] = ()
+    delivery: Mapping[str, Any] | None = None
+    until_free_shipping: str | int | None = None
+    """The amount as the tool wrote it, 0 when nothing is lacking, ``None`` where it never is."""
+
+    def quantity(self, code: str) -> int:
+        return sum(line.quantity for line in self.lines if line.code == code)
+
+    def named(self, item: Item) -> list[Line]:
+        """The lines that an item may mean; without a name it is the last one."""
+        if item.ordinal is not None:
+            at = item.ordinal if item.ordinal < 0 else item.ordinal - 1
+            return list(self.lines[at:][:1]) if at < len(self.lines) else []
+        if not (item.words or item.sizes):
+            return list(self.lines[-1:])
+        return [line for line in self.lines if is_called(line.name, item)]
+
+
+def basket_of(result: Result) -> Basket | None:
+    """The open basket that a result shows; a placed order is none."""
+    order = result.data.get("order")
+    if result.failed or not isinstance(order, Mapping) or order.get("number"):
+        return None
+    lines = order.get("lines")
+    return Basket(
+        lines=tuple(
+            Line(str(each["product"]), str(each["name"]), int(each["quantity"]))
+            for each in (lines if isinstance(lines, list) else [])
+        ),
+        delivery=order.get("delivery"),
+        until_free_shipping=order.get("until_free_shipping"),
+    )
+
+
+def now(results: Sequence[Result]) -> Basket:
+    """As the newest result shows it."""
+    for result in reversed(results):
+        if (basket := basket_of(result)) is not None:
+            return basket
+        if result.data.get("confirmed") or result.data.get("cancelled"):
+            return Basket()
+    return Basket()
+
+
+def quantity_before(results: Sequence[Result], code: str) -> int:
+    """How many there were when the turn began: what the first result shows, less what it added."""
+    for result in results:
+        if (basket := basket_of(result)) is not None:
+            is_added = result.name == ADD and result.args.get("product") == code
+            return basket.quantity(code) - (int(result.args["quantity"]) if is_added else 0)
+    return 0
+
+
+def last_change(results: Sequence[Result]) -> int:
+    """The place behind the newest change of the basket."""
+    made = (each.name in CHANGES and not each.failed for each in results)
+    places = (at for at, is_made in enumerate(made, start=1) if is_made)
+    return max(places, default=0)

@@ -1,0 +1,271 @@
+"""What a customer's words mean in this shop and at this point of the conversation.
+
+Words are not sorted into names, colours and sizes by lists: what they mean is tried out, on the
+question that is open, on what was spoken of, and on the catalogue. "Rendang" is a kind of the boxed
+lunch that was shown a moment ago, and a dish of its own elsewhere.
+"""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from functools import cached_property
+from typing import Final
+
+from offline_model.dialogue import Dialogue, Exchange
+from offline_model.parsing.changes import Kind
+from offline_model.parsing.items import Item, tells_kind
+from offline_model.parsing.words import CHEAP
+from offline_model.policy.catalogue import Catalogue, finding
+from offline_model.policy.hints import hinted
+from offline_model.policy.kinds import kinds_of, weighed
+from offline_model.policy.lookups import nth
+from offline_model.policy.names import (
+    holds,
+    is_called,
+    item_named,
+    told_apart,
+    words_of,
+)
+from offline_model.policy.products import (
+    Product,
+    is_available,
+    lowest_price,
+    name_of,
+    variants_of,
+)
+from offline_model.policy.shelf import (
+    Chosen,
+    Meant,
+    WhichProduct,
+    WhichVariant,
+    covers,
+    one_of_kinds,
+    says_name,
+    variant_of,
+)
+from offline_model.policy.topic import Topic, joined, topics
+
+_FEW: Final = 4
+_DEAR: Final = frozenset(("bagus", "mahal", "premium", "expensive", "better", "nicer"))
+
+
+class Meaning:
+    """Finds what is meant. Whatever is missing for it raises `Missing`."""
+
+    def __init__(self, dialogue: Dialogue, catalogue: Catalogue) -> None:
+        self._dialogue = dialogue
+        self.catalogue = catalogue
+
+    @cached_property
+    def topics(self) -> tuple[Topic, ...]:
+        return tuple(topics(self._dialogue))
+
+    @property
+    def last_answer(self) -> Exchange | None:
+        return self._dialogue.past[-1] if self._dialogue.past else None
+
+    @property
+    def was_shown(self) -> bool:
+        """Whether the last answer showed one product: then "2" means that."""
+        past = self._dialogue.past
+        return bool(past) and len(past[-1].names) == 1 and not self._dialogue.asked.which
+
+    @property
+    def shown(self) -> Product | None:
+        """The one product that the last answer showed."""
+        return self.catalogue.product(self._dialogue.past[-1].names[0]) if self.was_shown else None
+
+    @property
+    def has_just_refused(self) -> bool:
+        """Whether they took something out before: "ganti bola" puts another thing in its place."""
+        past = self._dialogue.past[-1:]
+        changes = [
+            change for one in past for heard in one.heard for change in heard.purchase.changes
+        ]
+        return bool(changes) and changes[-1].kind is Kind.REMOVE
+
+    def look_up(self, items: Iterable[Item], *, has_basket: bool) -> None:
+        """Ask the catalogue for all of these at once, and for the basket."""
+        named = list(items)
+        queries = [finding(item) for item in named if item.words]
+        if self.topics and any(item.words and all(map(tells_kind, item.words)) for item in named):
+            queries.append(item_named(self.topics[0].name).query)
+        self.catalogue.look_up(queries, has_basket=has_basket)
+
+    def of(self, item: Item, about: Product | None = None) -> Meant:
+        """`_of`, where an amount or an age that was said may choose between kinds."""
+        meant = self._of(item, about)
+        if isinstance(meant, WhichVariant):
+            texts = (*self._dialogue.earlier_texts[-2:], *self._dialogue.texts)
+            if (one := hinted(meant.variants, texts)) is not None:
+                return Chosen(meant.product, one)
+            names = [str(each.get("name") or "") for each in meant.variants]
+            told = None if item.words else told_apart(names, " ".join(self._dialogue.texts))
+            if told is not None:  # "buat avanza pak, 2"
+                return Chosen(meant.product, meant.variants[names.index(told)])
+            return self._for_the_same(meant)
+        return meant
+
+    def _for_the_same(self, meant: WhichVariant) -> Meant:
+        """The kind for what another thing was asked for before: a case for this phone, and then its
+        screen glass. Sizes and colours are not carried over."""
+        for topic in self.topics[:_FEW]:
+            own = words_of(topic.name)
+            words = tuple(
+                word for word in topic.kinds.words if not (tells_kind(word) or holds(own, word))
+            )
+            for said in (Item(words=(word,)) for word in words):
+                if not kinds_of(meant.product, said, meant.variants):
+                    continue
+                whole = replace(topic.kinds, words=words)
+                kinds = kinds_of(meant.product, whole, meant.variants, loosely=True)
+                return Chosen(meant.product, kinds[0]) if len(kinds) == 1 else meant
+        return meant
+
+    def _of(self, item: Item, about: Product | None) -> Meant:
+        """What it is, or between what the customer has to choose; ``None``: nothing like it.
+
+        ``about`` is the product that was spoken of just before in the same breath.
+        """
+        if item.ordinal is not None and item.words:  # "lip tint no 3"
+            item = replace(item, ordinal=None, sizes=(*item.sizes, str(item.ordinal)))
+        if item.ordinal is not None and about is not None:  # "hooks no 5 three, no 8 two"
+            numbered = replace(item, ordinal=None, sizes=(*item.sizes, str(item.ordinal)))
+            if kinds := kinds_of(about, numbered):
+                return one_of_kinds(about, kinds, numbered)
+        if item.ordinal is not None:
+            name = nth(self._dialogue, item.ordinal)
+            if name is None:
+                return None
+            item = joined(item_named(name), item)
+        if (one := self._extreme(item)) is not None:
+            return variant_of(one, item)
+        if not (item.words or item.sizes):
+            return self._it(item)
+        if (listed := self._listed(item)) is not None:
+            item = joined(item_named(listed), item)
+        if self.was_shown and not item.ordinal and (kind := self._kind_of_topic(item)) is not None:
+            return kind
+        found = self._as_asked(self.catalogue.search(item), item)
+        if isinstance(found, Chosen | WhichVariant) and says_name(found.product, item):
+            return found
+        if about is not None and (kinds := kinds_of(about, item)):
+            return one_of_kinds(about, kinds, item)
+        return self._kind_of_topic(item) or found
+
+    def several(self, item: Item) -> Iterator[Meant]:
+        """So many things that were spoken of: the kinds of one thing if it has as many."""
+        number, named = item.several, self.catalogue.search(item) if item.words else None
+        if named is None and len(self._dialogue.listed) == number:
+            yield from (self.of(item_named(name)) for name in self._dialogue.listed)
+            return
+        product = self.catalogue.product(self.topics[0].name) if self.topics else None
+        if isinstance(named, Chosen | WhichVariant):
+            product = named.product
+        if product is not None and len(variants_of(product)) == number:
+            yield from (Chosen(product, variant) for variant in variants_of(product))
+            return
+        past = self._dialogue.past[-1:]
+        spoken = [each for one in past for heard in one.heard for each in heard.purchase.spoken]
+        if len(spoken) == number:  # "biru M sama L ada?"
+            yield from (self.of(replace(each, quantity=item.quantity)) for each in spoken)
+            return
+        for topic in reversed(self.topics[:number]):
+            yield self.of(topic.item)
+
+    def said_of(self, name: str) -> Item | None:
+        """In which words the customer asked for what the shop calls so."""
+        named = (topic.kinds for topic in self.topics if is_called(name, item_named(topic.name)))
+        return next(named, None)
+
+    def count_of(self, name: str) -> int | None:
+        """How many the customer said last of what the shop calls so."""
+        spoken = (item for heard in self._dialogue.earlier for item in heard.purchase.spoken)
+        counts = [item.quantity for item in spoken if item.words and is_called(name, item)]
+        return next(filter(None, reversed(counts)), None)
+
+    def _extreme(self, item: Item) -> Product | None:
+        """ "Yang murah aja" and "yang bagus 1" of several things that were shown."""
+        names = self._dialogue.past[-1].names if self._dialogue.past else ()
+        is_cheap = bool(item.words) and set(item.words) <= CHEAP
+        is_dear = not (item.words or item.sizes) and not _DEAR.isdisjoint(item.beside)
+        if not ((is_cheap or is_dear) and 1 < len(names) <= _FEW):
+            return None
+        shown = [each for name in names if (each := self.catalogue.product(name)) is not None]
+        return (max if is_dear else min)(shown, key=lowest_price, default=None)
+
+    def _as_asked(self, meant: Meant, item: Item) -> Meant:
+        """In the kind that was asked about before: "yang isi 20 berapa?" and then "dimsumnya 2"."""
+        if isinstance(meant, WhichProduct) and not meant.is_near:
+            spoken = [topic.name for topic in self.topics]
+            known = [
+                p
+                for p in meant.products
+                if any(is_called(t, item_named(name_of(p))) for t in spoken)
+            ]
+            meant = variant_of(known[0], item) if len(known) == 1 else meant
+        if not isinstance(meant, WhichVariant):
+            return meant
+        for topic in self.topics:
+            if is_called(topic.name, item_named(name_of(meant.product))):
+                kinds = kinds_of(meant.product, topic.kinds, meant.variants, loosely=True)
+                return one_of_kinds(meant.product, kinds, Item()) if kinds else meant
+        return meant
+
+    def is_sold(self, item: Item) -> bool:
+        """Whether all that was said names one thing or kind: "croissant" does where they are sold,
+        and "Cibaduyut" nowhere."""
+        meant = self.of(item)
+        if isinstance(meant, WhichProduct):
+            return not meant.is_near and any(covers(each, item) for each in meant.products)
+        return meant is not None
+
+    def _spoken_of(self, topic: Topic) -> Product | None:
+        """The product of a topic; of "spreinya luntur ga?" the first word names it."""
+        if (product := self.catalogue.product(topic.name)) is not None or not topic.kinds.words:
+            return product
+        meant = self.catalogue.search(Item(words=topic.kinds.words[:1]))
+        return meant.product if isinstance(meant, Chosen | WhichVariant) else None
+
+    def _listed(self, item: Item) -> str | None:
+        """The one product of the last list that these words fit."""
+        fitting = [name for name in self._dialogue.listed if is_called(name, item)]
+        return fitting[0] if len(fitting) == 1 else None
+
+    def _it(self, item: Item) -> Meant:
+        """What was spoken of last, in the kind that was asked about."""
+        for topic in self.topics[:1]:
+            if (product := self._spoken_of(topic)) is not None:
+                if not is_available(product) and (other := self._listed_instead()) is not None:
+                    return variant_of(other, item)
+                fitting = kinds_of(product, topic.item, loosely=True)
+                fitting = fitting or kinds_of(product, Item(topic.kinds.beside), loosely=True)
+                return one_of_kinds(product, fitting or tuple(variants_of(product)), item)
+        if "itu" in item.beside and self._dialogue.listed:  # the first that was recommended
+            return self.of(replace(item_named(self._dialogue.listed[0]), quantity=item.quantity))
+        only = None if self.topics else self.catalogue.only_product()
+        return None if only is None else variant_of(only, item)
+
+    def _listed_instead(self) -> Product | None:
+        """What was shown beside a thing that is sold out: "that one, then" means no empty shelf."""
+        shown = (self.catalogue.product(name) for name in self._dialogue.listed)
+        return next((each for each in shown if each is not None and is_available(each)), None)
+
+    def _kind_of_topic(self, item: Item) -> Meant:
+        """A kind of what was spoken of, if all that was said names one. What that leaves open is as
+        it was: after "yang hitam" an "L" is a black L."""
+        tells_only_kind = all(map(tells_kind, item.words))  # of shoes and socks "43" is the shoes
+        for topic in self.topics[: _FEW if tells_only_kind else 1]:
+            product = self._spoken_of(topic)
+            if product is not None and not item.words and weighed(product, item) != item:
+                return variant_of(product, item)  # "sekilo deh" of eggs
+            if product is None or not (fitting := kinds_of(product, item)):
+                continue
+            narrower = kinds_of(product, topic.kinds, fitting, loosely=True)
+            return one_of_kinds(product, narrower or fitting, item)
+        for name in self._dialogue.past[-1].names[1:_FEW] if self._dialogue.past else ():
+            product = self.catalogue.product(
+                name
+            )  # "yang sudah digiling" of several that were shown
+            if product is not None and (fitting := kinds_of(product, item)):
+                return one_of_kinds(product, fitting, item)
+        return None

@@ -1,0 +1,91 @@
+"""Questions that the shop has asked, and what customers choose by their words."""
+
+from dataclasses import replace
+
+from offline_model.asked import Asked, Which
+from offline_model.parsing.items import Item
+from offline_model.policy.catalogue import Catalogue
+from offline_model.policy.hints import hinted
+from offline_model.policy.kinds import kinds_of
+from offline_model.policy.names import (
+    has_size,
+    is_called,
+    item_named,
+    told_apart,
+    words_of,
+)
+from offline_model.policy.products import variants_of
+from offline_model.policy.shelf import Meant, one_of_kinds, says_name
+
+
+class OpenQuestions:
+    """Those that the last answer ended with."""
+
+    def __init__(self, asked: Asked, catalogue: Catalogue) -> None:
+        self.asked = asked
+        self._catalogue = catalogue
+        self.answered: set[Which] = set()
+        """Those that the customer has now spoken to."""
+
+    def about(self, item: Item) -> Which | None:
+        """The question about a thing that is not in the basket yet."""
+        if not item.words:
+            return None
+        return next((which for which in self.asked.which if is_called(which.subject, item)), None)
+
+    def option(self, item: Item) -> Item | None:
+        """The option of an open question that the customer has named, as many as were asked for."""
+        for which in self.asked.which:
+            item = _sized(which, item)
+            chosen = chosen_option(which, item)
+            if chosen is None:
+                continue
+            self.answered.add(which)
+            named = item_named(chosen if which.are_products else f"{which.subject} {chosen}")
+            return replace(named, quantity=item.quantity or which.quantity)
+        return None
+
+    def narrowed(self, item: Item) -> tuple[Which, Meant] | None:
+        """What is left of an open question: "yang bubuk" of powder in two sizes and beans."""
+        for which in self.asked.which:
+            product = None if which.are_products else self._catalogue.product(which.subject)
+            if product is None or says_name(product, item):
+                continue
+            open_ones = [each for each in variants_of(product) if each.get("name") in which.options]
+            kinds = kinds_of(product, item, open_ones)
+            if 0 < len(kinds) < len(open_ones):
+                self.answered.add(which)
+                return which, one_of_kinds(product, kinds, item)
+        return None
+
+    def option_in(self, text: str) -> Item | None:
+        """The same by any word that stands in one option alone: "buat vario bang"."""
+        for which in self.asked.which:
+            one = hinted([{"name": option} for option in which.options], [text])
+            if one is not None:
+                return self.option(item_named(str(one["name"])))
+        for which in self.asked.which:
+            if (named := told_apart(which.options, text)) is not None:
+                return self.option(item_named(named))
+        return None
+
+
+def chosen_option(which: Which, item: Item) -> str | None:
+    """The one option that everything said of the item fits."""
+    if item.ordinal is not None:
+        at = item.ordinal if item.ordinal < 0 else item.ordinal - 1
+        return which.options[at] if -1 <= at < len(which.options) else None
+    if not (item.words or item.sizes):
+        return None
+    besides = "" if which.are_products else which.subject
+    fitting = [option for option in which.options if is_called(option, item, besides)]
+    return fitting[0] if len(fitting) == 1 else None
+
+
+def _sized(which: Which, item: Item) -> Item:
+    """ "42" is no number of shoes where one of the options is a 42."""
+    number = item.quantity if item.is_bare_number and not item.counter else 0
+    is_size = any(has_size(words_of(option), str(number)) for option in which.options)
+    if not number or number <= len(which.options) or not is_size:
+        return item
+    return replace(item, quantity=None, sizes=(str(number),))

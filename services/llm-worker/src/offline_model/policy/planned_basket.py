@@ -1,0 +1,208 @@
+"""The basket as a turn would have it: what there was, with everything that was said so far."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Final
+
+from offline_model.parsing.changes import Change, Kind
+from offline_model.parsing.items import Item, tells_kind
+from offline_model.policy.basket import Basket, Line
+from offline_model.policy.kinds import by_number, kinds_of
+from offline_model.policy.meaning import Meaning
+from offline_model.policy.names import holds, words_of
+from offline_model.policy.planned import Plan
+from offline_model.policy.products import (
+    Product,
+    name_of,
+    variants_of,
+)
+from offline_model.policy.shelf import (
+    Chosen,
+    Meant,
+    WhichVariant,
+    covers,
+    says_name,
+)
+from offline_model.policy.topic import joined
+
+_MOST_BOUGHT: Final = 20
+"""From here on a number may be a size: 34 of trousers, 42 of shoes."""
+
+
+def _begins(line: Line, item: Item) -> bool:
+    """Whether the line's name begins with what was said."""
+    return holds(words_of(line.name)[:1], next(iter(item.words), ""))
+
+
+class PlannedBasket:
+    """Finds lines by what customers call them, and takes down how many there should be."""
+
+    def __init__(self, plan: Plan, meaning: Meaning, before: Basket) -> None:
+        self._plan = plan
+        self._meaning = meaning
+        self._catalogue = meaning.catalogue
+        self.before = before
+        self.last = ""
+        """The code that was touched last: what "jadi 3" speaks of."""
+        self.refused = 0
+        """How many of something were just taken out: "jangan latte, cappuccino aja"."""
+        self.products: dict[str, Product] = {}
+        """Those that were chosen in this turn, by the codes of their variants."""
+
+    def line(self, item: Item) -> Line | None:
+        """The line of the basket, or of what was planned in this turn, that an item means."""
+        standing = {line.code: line for line in self.before.lines}
+        for code, quantity in self._plan.targets.items():
+            standing[code] = Line(code, self._plan.names[code], quantity)
+        if not (item.words or item.sizes or item.ordinal) and self.last in standing:
+            return standing[self.last]
+        found = Basket(tuple(each for each in standing.values() if each.quantity)).named(item)
+        itself = [
+            line for line in found if _begins(line, item)
+        ]  # "cat" is paint, and no paint roll
+        if item.is_known and item.words and not found:
+            found = self._of_that_kind(item)
+        return next(reversed(itself or found), None)
+
+    def _of_that_kind(self, item: Item) -> list[Line]:
+        """ "Kopinya" of a basket with one sort of coffee, whatever that is called."""
+        names = [name_of(product) for product in self._catalogue.found(item)]
+        lines = [line for line in self.before.lines if line.name.startswith(tuple(names))]
+        return lines if len(lines) == 1 else []
+
+    def kind_line(self, item: Item) -> Line | None:
+        """The line of the basket whose kind an item tells beside others: "yang gede ga jadi"."""
+        for line in self.before.lines if item.words else ():
+            product = self._catalogue.product(line.name)
+            kinds = kinds_of(product, item) if product is not None else ()
+            if len(kinds) == 1 and kinds[0].get("code") == line.code:
+                return line
+        return None
+
+    def keep_kind(self, item: Item) -> bool:
+        """ "Yang besar aja" of a big and a small one takes out the small one."""
+        kept = self.kind_line(item) if item.quantity is None else None
+        product = self._catalogue.product(kept.name) if kept is not None else None
+        if kept is None or product is None:
+            return False
+        codes = {each.get("code") for each in variants_of(product)} - {kept.code}
+        others = [line for line in self.before.lines if line.code in codes]
+        for line in others:
+            self.put(line, 0)
+        return bool(others)
+
+    @property
+    def targets(self) -> Mapping[str, int]:
+        """What this turn has touched, and how many there should be."""
+        return self._plan.targets
+
+    def standing(self, code: str) -> int:
+        return self._plan.targets.get(code, self.before.quantity(code))
+
+    def aim(self, code: str, name: str, quantity: int) -> None:
+        self._plan.targets[code] = quantity
+        self._plan.names[code] = name
+        self.last = code
+
+    def put(self, line: Line, quantity: int) -> None:
+        """So many of a line that there is."""
+        self.aim(line.code, line.name, quantity)
+
+    def keep(self, code: str, name: str) -> None:
+        """As many of it as there are."""
+        self.aim(code, name, self.standing(code))
+
+    def clear_others(self) -> None:
+        """Take out every line that this turn has not touched."""
+        for line in self.before.lines:
+            if line.code not in self._plan.targets:
+                self.put(line, 0)
+
+    def last_product(self) -> Product | None:
+        line = self.line(Item())
+        if line is None:
+            return None
+        return self.products.get(line.code) or self._catalogue.product(line.name)
+
+    def ordered(self, item: Item) -> Line | None:
+        """The line that was in the basket before this turn and is spoken of once more."""
+        line = self.line(item) if item.words else None
+        return line if line is not None and self.before.quantity(line.code) else None
+
+    def such(self, item: Item) -> Line | None:
+        """The line that begins with the same word: a double switch takes a single one's place."""
+        return self.line(Item(words=item.words[:1])) if item.words else None
+
+    def other_kind_of(self, meant: Meant) -> Line | None:
+        """The only line of the basket that is another kind of the same product."""
+        if not isinstance(meant, Chosen):
+            return None
+        name = name_of(meant.product)
+        same = [line for line in self.before.lines if line.name.startswith(name)]
+        return same[0] if len(same) == 1 and same[0].code != meant.code else None
+
+    def other_such(self, item: Item) -> Item | None:
+        """ "Yang kering" after "whiskas tuna" is dry Whiskas with tuna, and not what was taken."""
+        line = self.line(Item())
+        said = self._meaning.said_of(line.name) if line is not None else None
+        if line is None or said is None:
+            return None
+        other = joined(replace(said, sizes=() if item.sizes else said.sizes), item)
+        meant = self._catalogue.search(other)
+        if not isinstance(meant, Chosen) or meant.code == line.code:
+            return None
+        return other if covers(meant.product, other) else None
+
+    def is_other_kind(self, item: Item) -> bool:
+        """Whether no number and nothing but a kind of what is in the basket is named: "yang
+        dingin"."""
+        product = self.last_product() if item.quantity is None else None
+        return (
+            product is not None and bool(kinds_of(product, item)) and not says_name(product, item)
+        )
+
+    def named_by_number(self, change: Change) -> Change:
+        """ "34 aja" of trousers that come in 32 and 34 is no number of trousers."""
+        item = change.item
+        if not (item.quantity or item.ordinal) and all(map(tells_kind, item.words)):
+            self._comes_in(item)  # "ukuran 43 aja" speaks of what has that size
+            return change
+        product = self.last_product() or self._meaning.shown
+        if item.words and item.quantity and product is not None:
+            numbered = by_number(product, item)
+            if numbered != item and kinds_of(product, numbered):
+                return replace(change, item=numbered)
+        number = item.ordinal or (0 if item.sizes else item.quantity) or 0
+        if number < _MOST_BOUGHT or (item.words and self._meaning.is_sold(item)):
+            return change  # else "kakiku 42" is about shoes
+        if not self._comes_in(Item(sizes=(str(number),))):
+            return change
+        quantity = item.quantity if item.ordinal else None
+        kind = Item(sizes=(str(number),), quantity=quantity)
+        return Change(Kind.ADD, kind, is_which=quantity is None, is_more=change.is_more)
+
+    def named_by_counter(self, change: Change) -> Change:
+        """ "3 tabung gas sama 2 galon" wants two of water: what is counted may be a name itself."""
+        item, product = change.item, self.last_product()
+        is_next = change.is_more or bool(self._plan.targets)
+        if not (item.is_bare_number and item.counter and is_next and product is not None):
+            return change
+        if covers(product, Item(words=(item.counter,))):
+            return change
+        named = Item(words=(item.counter,), quantity=item.quantity)
+        meant = self._catalogue.search(named)
+        is_name = isinstance(meant, Chosen | WhichVariant) and covers(meant.product, named)
+        return replace(change, item=named) if is_name else change
+
+    def _comes_in(self, item: Item) -> bool:
+        """Whether what was spoken of last comes in this size, or else something of the basket,
+        which is spoken of now: of shoes and socks "43 aja" means the shoes."""
+        product = self.last_product() or self._meaning.shown
+        if product is not None and kinds_of(product, item):
+            return True
+        for line in reversed(self.before.lines):
+            product = self._catalogue.product(line.name)
+            if product is not None and kinds_of(product, item):
+                self.last = line.code
+                return True
+        return False

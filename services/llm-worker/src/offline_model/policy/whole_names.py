@@ -1,0 +1,120 @@
+"""Names that hold an "and" or a number, which else divide and count things."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import pairwise
+
+from offline_model.parsing.changes import Change, Kind
+from offline_model.parsing.items import Item
+from offline_model.policy.catalogue import Catalogue
+from offline_model.policy.kinds import counts
+from offline_model.policy.names import holds, is_called, words_of
+from offline_model.policy.products import Product, name_of, variants_of
+from offline_model.policy.shelf import Meant, WhichProduct
+from offline_model.policy.topic import joined
+
+
+def whole_names(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Change]:
+    """Put together again what "and" belongs to: "Croissant Keju & Daging Asap" is one thing."""
+    waiting: Change | None = None
+    for change in _numbered(_kinds_behind(changes, catalogue), catalogue):
+        if waiting is not None:
+            if (kind := _kind_by_number(waiting, change, catalogue)) is not None:
+                waiting = kind
+                continue
+            whole = _whole(waiting, change)
+            if whole is not None and _is_name(catalogue.search(waiting.item), whole.item):
+                waiting = whole
+                continue
+            yield waiting
+        waiting = change
+    if waiting is not None:
+        yield waiting
+
+
+def _kinds_behind(changes: Sequence[Change], catalogue: Catalogue) -> Sequence[Change]:
+    """ "Nasi kotak 5 ayam bakar 5 rendang": of a list without commas the numbers belong to what
+    stands behind them, where that leaves nothing uncounted and all of it is kinds of the first."""
+    items = [change.item for change in changes]
+    is_list = len(items) > 1 and all(
+        change.kind is Kind.ADD and change.item.words and not change.by for change in changes
+    )
+    has_number = bool(items) and (items[-1].quantity is not None or items[-1].is_rest)
+    if not is_list or has_number or not all(item.quantity for item in items[:-1]):
+        return changes
+    found = _products(catalogue.search(items[0]))
+    whole = [
+        joined(items[0], replace(item, quantity=before.quantity))
+        for item, before in zip(items[1:], items, strict=False)
+    ]
+    kinds = [f"{name_of(each)} {kind.get('name')}" for each in found for kind in variants_of(each)]
+    if not all(any(is_called(kind, item) for kind in kinds) for item in whole):
+        return changes
+    return [replace(change, item=item) for change, item in zip(changes[1:], whole, strict=True)]
+
+
+def _numbered(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Change]:
+    """ "Mau yang SPF 50" wants no fifty, where a name says "SPF 50", and "jilid 1 sama 2" is one of
+    each volume."""
+    before: Item | None = None
+    for change in changes:
+        item, number = change.item, str(change.item.quantity)
+        named = before if item.is_bare_number and before is not None else item
+        if change.kind is not Kind.ADD or not (named.words and item.quantity) or item.counter:
+            before = None
+        elif _is_in_name(number, named, catalogue):
+            before = replace(named, sizes=(*item.sizes, number), quantity=None)
+            change = replace(change, item=before)
+        yield change
+
+
+def _is_in_name(number: str, item: Item, catalogue: Catalogue) -> bool:
+    """Whether a name holds a number right behind a word that was said."""
+    found = _products(catalogue.search(item))
+    kinds = (str(kind.get("name") or "") for product in found for kind in variants_of(product))
+    return any(
+        each == number and holds(item.words, word)
+        for name in (*map(name_of, found), *kinds)
+        for word, each in pairwise(words_of(name))
+    )
+
+
+def _products(meant: Meant) -> Sequence[Product]:
+    if isinstance(meant, WhichProduct):
+        return meant.products
+    return [] if meant is None else [meant.product]
+
+
+def _kind_by_number(first: Change, second: Change, catalogue: Catalogue) -> Change | None:
+    """ "Meja makan 6 kursi 1" is one table of the kind "6 kursi"."""
+    one, other = first.item, second.item
+    if not (first.kind is second.kind is Kind.ADD and one.words and one.quantity and other.words):
+        return None
+    product = getattr(catalogue.search(one), "product", None)
+    kind = Item(other.words, (str(one.quantity),))
+    names = [str(variant.get("name") or "") for variant in variants_of(product or {})]
+    if not any(
+        is_called(name, kind) and counts(name, replace(other, quantity=one.quantity))
+        for name in names
+    ):
+        return None
+    sizes = (*one.sizes, *kind.sizes)
+    item = Item((*one.words, *other.words), sizes, other.quantity, other.counter)
+    return replace(first, item=item)
+
+
+def _whole(first: Change, second: Change) -> Change | None:
+    """Two things as one, if only one of them was counted."""
+    one, other = first.item, second.item
+    if not (first.kind is second.kind is Kind.ADD and one.words and other.words):
+        return None
+    if one.quantity is not None and other.quantity is not None:
+        return None
+    words, sizes = (*one.words, *other.words), (*one.sizes, *other.sizes)
+    return replace(first, item=Item(words, sizes, one.quantity or other.quantity))
+
+
+def _is_name(meant: Meant, item: Item) -> bool:
+    if isinstance(meant, WhichProduct):
+        return any(is_called(name_of(product), item) for product in meant.products)
+    return meant is not None and is_called(name_of(meant.product), item)

@@ -1,0 +1,378 @@
+"""The offline model's answer: one part for each thing the customer wanted, then one question."""
+
+import re
+from collections.abc import Collection
+
+from offline_model.dialogue import Dialogue
+from offline_model.parsing.intents import Intent
+from offline_model.parsing.items import may_name
+from offline_model.parsing.messages import Understood, Wish
+from offline_model.parsing.normalise import read
+from offline_model.parsing.sentences import (
+    asks,
+    is_question,
+    is_told,
+    plain,
+    sentences,
+)
+from offline_model.parsing.steps import Step
+from offline_model.parsing.words import AGREES
+from offline_model.policy.lookups import (
+    CHANGE_PROFILE,
+    HAND_OVER,
+    PROFILE,
+    search_result,
+    wants_person,
+)
+from offline_model.policy.names import words_of
+from offline_model.policy.products import name_of, products_of
+from offline_model.replies.bill import Bill
+from offline_model.replies.phrases import phrases
+from offline_model.replies.policies import (
+    SURE,
+    notice_needed,
+    policy_on,
+    told_by,
+)
+from offline_model.replies.products import ProductAnswers
+from offline_model.replies.reply import Reply
+
+_POLICY_WORDS = {
+    Intent.DELIVERY: re.compile(
+        r"antar|kirim|pengirim|ongkir|deliver|shipping|kurir|courier", re.IGNORECASE
+    ),
+    Intent.PAYMENT: re.compile(
+        r"bayar|pay|qris|transfer|tunai|cash|\bcod\b|rekening|kartu (?:kredit|debit)|\bcards?\b",
+        re.IGNORECASE,
+    ),
+    Intent.PROMO: re.compile(r"promo|diskon|discount|voucher", re.IGNORECASE),
+}
+_HOW_LONG = re.compile(
+    r"\b(?:(?<!garansi )(?<!garansinya )(?<!tahan )berapa (?:hari|lama|jam)"
+    r"|kapan (?:sampai|tiba|datang|kirim|antar)|(?:sampai|tiba|datang)(?:nya)? (?:kapan|jam berapa)"
+    r"|how long|when (?:will|does) it)\b"
+)
+_MADE = re.compile(
+    r"\b(?:selesai|jadi|pengerjaan|dikerjakan|proses|siap|ready|done|made)\b", re.IGNORECASE
+)
+""""Berapa hari jadi?" of what is made to order."""
+_HOW_MUCH = re.compile(r"\b(?:berapa(?! (?:lama|hari|jam))|how much)\b")
+_AMOUNT = re.compile(r"(?:rp|\$) ?\d", re.IGNORECASE)
+_TAKES_TIME = re.compile(
+    r"\b(?:hari|jam (?!buka)|menit|besok|days?|hours?|minutes?|same day|tomorrow)\b", re.IGNORECASE
+)
+_HEARD = re.compile(r"\W*(?:o+w?h+|owalah|oalah)\b", re.IGNORECASE)
+""""Oh harus pakai resep ya": they have understood."""
+_OF_PRODUCTS = frozenset({Intent.PRICE, Intent.STOCK, Intent.RECOMMEND})
+_MAY = re.compile(r"\b(?:bisa|boleh|can|may|how long|berapa (?:lama|hari|jam))\b")
+""""Sepeda ini bisa dicicil?" asks for a rule, though a thing is named."""
+_NO_POLICY = {
+    Intent.DELIVERY: "no_delivery",
+    Intent.PAYMENT: "no_payment",
+    Intent.PROMO: "no_promo",
+}
+_HELLO = re.compile(
+    r"assalam|(?:\A|selamat |good )(pagi|siang|sore|malam|morning|afternoon|evening)\b"
+)
+_PART_OF_DAY = {
+    "pagi": "morning",
+    "siang": "noon",
+    "sore": "afternoon",
+    "malam": "evening",
+    "morning": "morning",
+    "afternoon": "afternoon",
+    "evening": "evening",
+}
+
+
+def _means_order(understood: Understood, wish: Wish) -> bool:
+    """Whether a wish is what the order has taken up: a thing that was named, or nothing else."""
+    return understood.product is wish or wish.intent in (Intent.UNKNOWN, Intent.LOCATION)
+
+
+def _is_of_order(understood: Understood) -> bool:
+    """Whether it tells where the order goes, or asks when it comes."""
+    place = understood.purchase.destination
+    has_address = place is not None and bool(place.address)
+    return has_address or Step.ARRIVAL in understood.purchase.steps
+
+
+def _is_agreeable(text: str) -> bool:
+    """Whether it begins with a yes, or an "oh", and asks nothing."""
+    words = read(text).words
+    agrees = bool(words) and words[0] in AGREES
+    return "?" not in text and (agrees or _HEARD.match(text) is not None)
+
+
+def write_answer(dialogue: Dialogue, bill: Bill, taken: Collection[int]) -> str:
+    """Say what was found, from the results of this turn alone. Never empty.
+
+    ``bill`` holds what there is to say of an order; ``taken`` are messages that it answers.
+    """
+    return _Answer(dialogue, taken).text(bill)
+
+
+def write_hand_over(dialogue: Dialogue) -> str:
+    """What is said when a person was asked for and cannot be had by a tool."""
+    reply = Reply(phrases(dialogue.language))
+    if wants_person(dialogue) == "complaint":
+        reply.say("complaint")
+    handed_over = any(each.name == HAND_OVER and not each.failed for each in dialogue.results)
+    reply.say("handed_over" if handed_over else "cannot_hand_over")
+    return reply.text("")
+
+
+class _Answer:
+    def __init__(self, dialogue: Dialogue, taken: Collection[int]) -> None:
+        self._dialogue = dialogue
+        self._taken = taken
+        self._reply = Reply(phrases(dialogue.language))
+        self._words = self._reply.words
+        self._shop = dialogue.shop.name or self._words["shop"]
+        self._products = ProductAnswers(dialogue, self._reply)
+        self._rules: set[str] = set()
+        """Those of the shop that have been told."""
+        self._has_total = False
+        """The reply ends with a bill, which tells what delivery costs."""
+
+    def text(self, bill: Bill) -> str:
+        self._has_total = bill.closes
+        for position, understood in enumerate(self._dialogue.heard):
+            for wish in understood.wishes:
+                if not (position in self._taken and _means_order(understood, wish)):
+                    self._wish(understood, wish, position, has_bill=not bill.reply.is_empty)
+            self._say_notice(position)
+            self._say_rules(position)
+        greeting = self._greeting()
+        self._close(bill)
+        if self._reply.is_empty:
+            self._ask_back(greeting, bill)
+        return self._reply.text(greeting)
+
+    def _ask_back(self, greeting: str, bill: Bill) -> None:
+        """Nothing was understood, or it is a question that only people can answer."""
+        if greeting:
+            self._reply.ask("how_can_i_help")
+        elif any(map(is_question, self._dialogue.texts)):
+            self._reply.say("not_known")
+            self._reply.ask("offer_person")
+        elif all(map(_HEARD.match, self._dialogue.texts)):
+            self._reply.say("yes")
+        elif self._dialogue.shop.state in ("ordering", "checkout") and self._is_talk():
+            self._reply.say("noted")
+            self._remind(bill)
+            self._reply.question = bill.reply.question
+        else:
+            self._reply.ask("unknown")
+
+    def _is_talk(self) -> bool:
+        """Whether nothing is named: "tolong cepet ya"."""
+        words = (word for text in self._dialogue.texts for word in read(text).words)
+        return not any(map(may_name, words))
+
+    def _say_notice(self, position: int) -> None:
+        """Who wants something sooner than it can be made should know."""
+        spoken = self._dialogue.heard[position].purchase.spoken
+        named = [word for item in spoken for word in item.words]
+        if not named and self._dialogue.past:  # "bisa buat besok?"
+            named = [word for name in self._dialogue.past[-1].names for word in words_of(name)]
+        rule = notice_needed(self._dialogue.shop, self._dialogue.texts[position], named)
+        if rule:
+            self._say_rule(rule)
+
+    def _say_rules(self, position: int) -> None:
+        """Of several questions in one message, each may ask for a rule of its own, and so may one
+        beside an order that asks for nothing else: "ban 1, pasang di situ bisa?"."""
+        heard, text = self._dialogue.heard[position], self._dialogue.texts[position]
+        questions = [each for each, mark in sentences(text) if asks(plain(each), mark)]
+        spoken = [word for item in heard.purchase.spoken for word in item.words]
+        place = heard.purchase.destination
+        spoken += words_of(place.address) if place is not None else ()
+        is_beside = bool(heard.purchase.changes) and not heard.wishes
+        for question in questions if len(questions) > 1 or is_beside else ():
+            rule, _ = policy_on(self._dialogue.shop, f"{question}?", spoken)
+            if rule:
+                self._say_rule(rule)
+
+    def _say_rule(self, rule: str) -> None:
+        """Each rule once, and the words around it before the first alone."""
+        if not self._rules:
+            self._reply.say("policy", policy=rule)
+        elif rule not in self._rules:
+            self._reply.parts.append(rule)
+        self._rules.add(rule)
+
+    def _close(self, bill: Bill) -> None:
+        """The order's part comes last, with the one question that the reply ends with."""
+        if bill.reply.is_empty and self._reply.parts:
+            self._remind(bill)
+        self._reply.parts += bill.reply.parts
+        if bill.closes or bill.reply.question is not None:
+            self._reply.question = bill.reply.question
+
+    def _remind(self, bill: Bill) -> None:
+        """Who asked something in the middle of an order is led back to it."""
+        asked, state = self._dialogue.asked, self._dialogue.shop.state
+        if asked.which:
+            bill.again(asked.which)
+        elif state == "checkout":
+            bill.ask("agree", code=self._dialogue.recap_code or self._words["sale_yes"])
+        elif state == "ordering":
+            bill.ask("more_or_delivery")
+
+    def _greeting(self) -> str:
+        for text, understood in zip(self._dialogue.texts, self._dialogue.heard, strict=True):
+            if not understood.has(Intent.GREETING):
+                continue
+            match = _HELLO.search(text.strip().lower())
+            key = "hello" if match is None else _PART_OF_DAY.get(match[1] or "", "salam")
+            customer = self._dialogue.shop.customer
+            hello = self._words[key].format(name=f" {customer}" if customer else "")
+            if self._dialogue.earlier or not self._dialogue.shop.name:
+                return hello
+            return f"{hello} {self._words['welcome'].format(shop=self._shop)}"
+        return ""
+
+    def _wish(self, understood: Understood, wish: Wish, position: int, *, has_bill: bool) -> None:
+        if understood.product is wish:
+            self._product_or_rule(wish, position)
+            return
+        match wish.intent:
+            case Intent.THANKS if has_bill:
+                pass  # a courtesy beside an order
+            case Intent.THANKS | Intent.GOODBYE | Intent.NO:
+                self._reply.say(wish.intent.value)
+            case Intent.YES if not (has_bill or understood.has(Intent.THANKS)):
+                self._reply.say("yes")
+            case Intent.HOURS | Intent.ADDRESS:
+                self._shop_fact(wish.intent.value)
+            case Intent.DELIVERY if self._has_total and _is_of_order(understood):
+                pass
+            case Intent.RESTOCK:
+                self._reply.say("restock")
+                self._reply.ask("offer_person")
+            case Intent.DELIVERY | Intent.PAYMENT | Intent.PROMO:
+                self._policy(wish.intent, position)
+            case Intent.PROFILE_CHANGE:
+                self._profile_change(wish)
+            case Intent.PROFILE_QUESTION:
+                self._profile()
+            case Intent.WHO | Intent.OFF_TOPIC:
+                self._reply.say(wish.intent.value, shop=self._shop)
+            case Intent.MEDIA | Intent.STICKER if not has_bill:
+                self._reply.say(wish.intent.value)
+            case Intent.LOCATION if not has_bill:
+                self._reply.say("location")
+                self._reply.ask("offer_person")
+            case Intent.UNKNOWN if not has_bill:
+                rule, _ = policy_on(self._dialogue.shop, self._dialogue.texts[position])
+                if rule:
+                    self._say_rule(rule)
+            case _:
+                pass  # a greeting stands first, and "unknown" is said when nothing else is
+
+    def _product_or_rule(self, wish: Wish, position: int) -> None:
+        """What is asked of a product; what the shop sells no such thing for may be one of its
+        rules."""
+        results = {query: search_result(self._dialogue, query) for query in wish.queries}
+        found = [
+            query
+            for query, each in results.items()
+            if each is not None and not each.is_near and products_of(each)
+        ]
+        sold = [name_of(each) for result in results.values() for each in products_of(result)]
+        rule, fits = policy_on(self._dialogue.shop, self._dialogue.texts[position], sold)
+        near = [each for result in results.values() for each in products_of(result)]
+        told = max((told_by(each, self._dialogue.texts[position]) for each in near), default=0)
+        if fits and told >= fits:
+            self._products.answer(wish, position)
+            return
+        if (
+            not found
+            and wish.intent is Intent.SEARCH
+            and _is_agreeable(self._dialogue.texts[position])
+        ):
+            self._reply.say("yes")  # "siap pak Rudi, ditunggu" looks for nothing
+            return
+        in_order = self._dialogue.shop.state in ("ordering", "checkout")
+        if not found and in_order and is_told(self._dialogue.texts[position]):
+            self._reply.say("noted")
+            return
+        asks_of_one = bool(sold) and wish.intent in _OF_PRODUCTS
+        may = wish.intent is Intent.SEARCH and _MAY.search(
+            read(self._dialogue.texts[position]).text
+        )
+        is_rule = fits >= SURE or (fits and (may or len(found) < max(1, len(results))))
+        if asks_of_one or not is_rule:
+            self._products.answer(wish, position)
+            return
+        self._say_rule(rule)
+
+    def _shop_fact(self, name: str) -> None:
+        value = self._dialogue.shop.hours if name == "hours" else self._dialogue.shop.address
+        if value:
+            self._reply.say(name, **{name: value.rstrip(".")})
+        else:
+            self._reply.say(f"no_{name}")
+            self._reply.ask("offer_person")
+
+    def _policy(self, intent: Intent, position: int) -> None:
+        if intent is Intent.PROMO and self._dialogue.heard[position].has(Intent.DELIVERY):
+            return  # "free ongkir" has been answered by what delivery costs
+        if intent is Intent.PROMO and self._dialogue.shop.state in ("ordering", "checkout"):
+            self._reply.say("sale_no_bargain")
+            return
+        pattern = _POLICY_WORDS[intent]
+        shop = self._dialogue.shop
+        if intent is Intent.DELIVERY and _HOW_LONG.search(
+            read(self._dialogue.texts[position]).text
+        ):
+            self._how_long(self._dialogue.texts[position])
+            return
+        told = [each for each in shop.policies if pattern.search(each)]
+        if _HOW_MUCH.search(read(self._dialogue.texts[position]).text):
+            told = [each for each in told if _AMOUNT.search(each)] or told
+        policy = next(iter(told), None)
+        closest, fits = policy_on(shop, self._dialogue.texts[position])
+        is_other = policy is None and fits >= SURE and intent is not Intent.PROMO
+        if closest in told or is_other:
+            policy = closest
+        if policy is not None:
+            self._say_rule(policy)
+        else:
+            self._reply.say(_NO_POLICY[intent])
+            if intent is Intent.PAYMENT:
+                self._reply.ask("offer_person")
+
+    def _how_long(self, text: str) -> None:
+        """When an order arrives or is ready, if the shop has a rule for that."""
+        about = _MADE if _MADE.search(read(text).text) else _POLICY_WORDS[Intent.DELIVERY]
+        rules = filter(about.search, self._dialogue.shop.policies)
+        timed = next(filter(_TAKES_TIME.search, rules), None)
+        if timed is not None:
+            self._say_rule(timed)
+        else:
+            self._reply.say("not_known")
+            self._reply.ask("offer_person")
+
+    def _profile_change(self, wish: Wish) -> None:
+        result = self._dialogue.result(CHANGE_PROFILE, wish.profile)
+        updated = result.data.get("updated") if result and not result.failed else None
+        if not isinstance(updated, list):
+            self._reply.say("not_saved")
+            return
+        if "name" in wish.profile and "name" in updated:
+            self._reply.say("name_saved", name=wish.profile["name"])
+        if "address" in wish.profile and "address" in updated:
+            self._reply.say("address_saved")
+        if "language" in wish.profile and "language" in updated:
+            self._reply.say("language_saved")
+
+    def _profile(self) -> None:
+        result = self._dialogue.result(PROFILE, {})
+        if result is None or result.failed:
+            self._reply.say("tool_failed")
+            return
+        name, address = result.data.get("name"), result.data.get("address")
+        self._reply.say("profile_name" if name else "profile_no_name", name=name)
+        self._reply.say("profile_address" if address else "profile_no_address")

@@ -1,0 +1,39 @@
+"""One step of a turn: the tools that are still missing, or the reply."""
+
+from collections.abc import Collection, Sequence
+
+from offline_model.dialogue import Dialogue
+from offline_model.policy.lookups import (
+    HAND_OVER,
+    hand_over,
+    missing_lookups,
+    wants_person,
+)
+from offline_model.policy.sale import Sale
+from offline_model.policy.tools import Call, Missing, Tools
+from offline_model.replies.answer import write_answer, write_hand_over
+from offline_model.replies.bill import Bill
+from offline_model.replies.phrases import phrases
+from offline_model.replies.reply import Reply
+
+
+def next_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Call], str]:
+    """Calls of tools that are ``offered``, or, when there are none, what to say. Never neither."""
+    if reason := wants_person(dialogue):
+        is_done = any(result.name == HAND_OVER for result in dialogue.results)
+        if is_done or HAND_OVER not in offered:
+            return [], write_hand_over(dialogue)
+        return [hand_over(dialogue, reason)], ""
+    bill = Bill(Reply(phrases(dialogue.language)))
+    sale = Sale(dialogue, Tools(dialogue.results, offered), bill)
+    missing: list[Call] = []
+    try:
+        sale.go_on()
+    except Missing as error:
+        missing += error.calls
+    missing += [
+        call
+        for call in missing_lookups(dialogue, sale.taken)
+        if call.name in offered and call not in missing
+    ]
+    return (missing, "") if missing else ([], write_answer(dialogue, bill, sale.taken))

@@ -1,0 +1,86 @@
+"""Keep the module paths and names of earlier releases working, with a `DeprecationWarning`.
+
+`aliases.py` is the table. The import hook here serves it, so no stub file stays in the folders and
+type checkers see only the current names. Each top-level package imports this one.
+"""
+
+import importlib
+import sys
+import warnings
+from collections.abc import Mapping, Sequence
+from importlib.abc import Loader, MetaPathFinder
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
+from types import ModuleType
+from typing import Any
+
+from shared.compat.aliases import MOVED_MODULES, RENAMED
+
+
+class _AliasFinder(MetaPathFinder):
+    def find_spec(
+        self, name: str, path: Sequence[str] | None, target: ModuleType | None = None
+    ) -> ModuleSpec | None:
+        if name in MOVED_MODULES:
+            return ModuleSpec(name, _MovedModuleLoader())
+        spec = PathFinder.find_spec(name, path) if name in RENAMED else None
+        if spec is not None and spec.origin is not None:
+            spec.loader = _OldNamesLoader(name, spec.origin)
+        return spec
+
+
+class _MovedModuleLoader(Loader):
+    """Gives the old path the same module object as the new one."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        old = module.__name__
+        _warn(old, MOVED_MODULES[old])
+        # the import system returns what is in sys.modules after this call
+        sys.modules[old] = importlib.import_module(MOVED_MODULES[old])
+
+
+class _OldNamesLoader(SourceFileLoader):
+    """Loads a module as usual, then adds its old names."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        super().exec_module(module)
+        _add_old_names(module, RENAMED[module.__name__])
+
+
+def _add_old_names(module: ModuleType, names: Mapping[str, str]) -> None:
+    own_getattr = vars(module).get("__getattr__")
+
+    def getattr_with_old_names(name: str) -> Any:
+        if name in names:
+            other_module, _, new = names[name].rpartition(":")
+            _warn(f"{module.__name__}.{name}", f"{other_module or module.__name__}.{new}")
+            return getattr(importlib.import_module(other_module) if other_module else module, new)
+        if own_getattr is not None:
+            return own_getattr(name)
+        raise AttributeError(f"module {module.__name__!r} has no attribute {name!r}")
+
+    vars(module)["__getattr__"] = getattr_with_old_names
+    for old, new in names.items():
+        owner, _, member = old.partition(".")
+        if member:
+            setattr(getattr(module, owner), member, RenamedMember(old, new))
+
+
+class RenamedMember:
+    """The old name of a method or property."""
+
+    def __init__(self, old_name: str, new_name: str) -> None:
+        self.old_name = old_name
+        self.new_name = new_name
+
+    def __get__(self, instance: object, owner: type) -> Any:
+        if instance is not None:  # tools that list a class's members are not its callers
+            _warn(self.old_name, self.new_name)
+        return getattr(owner if instance is None else instance, self.new_name)
+
+
+def _warn(old: str, new: str) -> None:
+    # `warnings` skips the import system's own frames, so this points at the caller
+    warnings.warn(f"{old} is deprecated; use {new}", DeprecationWarning, stacklevel=3)
+
+
+sys.meta_path.insert(0, _AliasFinder())

@@ -1,0 +1,126 @@
+"""The webhook's promises for a request that comes over a socket in one piece."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+
+import httpx2
+import orjson
+import pytest
+import pytest_asyncio
+
+from gateway.interface.controllers.crm.webhook_controller import WhatsAppShortcut
+from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT
+from shared.kernel.ids import new_id
+from shared.security.outbound import safe_transport
+from tests.integration.gateway.conftest import Shop, a_shop, is_problem, settings_for
+from tests.integration.gateway.test_serve import serving
+from tests.integration.gateway.webhooks.test_webhook import FORGED, stored, work
+from tests.support.locks import until_blocked
+from tests.support.ports import free_port
+from tests.support.postgres import TestDatabase
+
+
+@dataclass(frozen=True)
+class Sender:
+    """Of a shop whose secret is in memory; ``taken`` is what the shortcut said to each offer."""
+
+    http: httpx2.AsyncClient
+    shop: Shop
+    taken: list[bool]
+
+    async def post(self, body: bytes, **headers: str) -> httpx2.Response:
+        signed = self.shop.signed(body) | headers
+        return await self.http.post(self.shop.webhook, content=body, headers=signed)
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def served(gateway_db: TestDatabase) -> AsyncIterator[httpx2.AsyncClient]:
+    """Unlike httpx2's own transport this one writes headers and body together."""
+    transport = safe_transport(["127.0.0.1"], max_connections=None)
+    async with (
+        serving(settings_for(gateway_db, http_port=free_port())) as (plain, _),
+        httpx2.AsyncClient(base_url=plain.base_url, transport=transport, timeout=30) as http,
+    ):
+        yield http
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def sender(served: httpx2.AsyncClient, shop: Shop, monkeypatch: pytest.MonkeyPatch) -> Sender:
+    is_problem(await served.post(f"{shop.webhook}?by=asgi"), 401, "bad_signature")
+    made, take = Sender(served, shop, []), WhatsAppShortcut.take
+
+    def watched(*offer: object) -> bool:
+        made.taken.append(take(*offer))  # type: ignore[arg-type]
+        return made.taken[-1]
+
+    monkeypatch.setattr(WhatsAppShortcut, "take", watched)
+    return made
+
+
+async def test_rows_and_answer_are_those_of_the_route(
+    sender: Sender, shop: Shop, gateway_db: TestDatabase
+) -> None:
+    told = {"User-Agent": "WAHA/1", "Cookie": "a=b"}
+    short = await sender.post(b"\xff1", **told)
+    long = await sender.http.post(
+        f"{shop.webhook}?by=asgi", content=b"\xff2", headers=shop.signed(b"\xff2") | told
+    )
+
+    assert sender.taken == [True, False]
+    assert (short.status_code, short.content) == (200, long.content)
+    assert {**short.headers, "date": ""} == {**long.headers, "date": ""}
+    assert [
+        (row["body"], row["source"], row["endpoint_id"], orjson.loads(row["headers"]))
+        for row in sorted(await stored(gateway_db, shop), key=lambda row: row["sequence"])
+    ] == [
+        (body, "waha", shop.channel_id, {"user-agent": "WAHA/1"}) for body in (b"\xff1", b"\xff2")
+    ]
+    assert len(await work(gateway_db, shop)) == 2
+
+
+async def test_a_forged_event_changes_nothing(
+    sender: Sender, shop: Shop, gateway_db: TestDatabase
+) -> None:
+    for forgery in sorted(FORGED.keys() - {"too long", "other characters"}):
+        headers = FORGED[forgery](shop, b"{}")
+        forged = await sender.http.post(shop.webhook, content=b"{}", headers=headers)
+        assert forged.status_code == 401
+    other = await a_shop(gateway_db, secret="lain")
+    for url, status in 2 * [(other.webhook, 401), (f"{shop.webhook}/{new_id()}", 404)]:
+        answer = await sender.http.post(url, content=b"{}", headers=shop.signed(b"{}"))
+        assert answer.status_code == status
+
+    assert set(sender.taken) == {False}
+    assert await stored(gateway_db, shop) == await stored(gateway_db, other) == []
+
+
+async def test_what_is_not_stored_is_refused(sender: Sender, gateway_db: TestDatabase) -> None:
+    async with gateway_db.admin() as other, other.transaction():
+        await other.execute("LOCK inbox_events")
+        posting = asyncio.create_task(sender.post(b"{}"))
+        await until_blocked(gateway_db, posting)
+        await other.execute(
+            "SELECT pg_cancel_backend(pid) FROM pg_stat_activity"
+            " WHERE datname = current_database() AND application_name = 'inbox'"
+        )
+        answer = await posting
+
+    assert answer.status_code == 503
+    assert (answer.json()["code"], answer.headers["retry-after"]) == ("inbox_unavailable", "1")
+    assert (sender.taken, await stored(gateway_db, sender.shop)) == ([True], [])
+
+
+async def test_a_flood_has_its_share_of_the_places_and_gives_them_back(
+    sender: Sender, gateway_db: TestDatabase
+) -> None:
+    share = MAX_IN_FLIGHT * 3 // 4
+    async with gateway_db.admin() as other, other.transaction():
+        await other.execute("LOCK inbox_events")
+        flood = [asyncio.create_task(sender.post(b"%d" % n)) for n in range(share + 1)]
+        (refused,), waiting = await asyncio.wait(flood, return_when=asyncio.FIRST_COMPLETED)
+
+    is_problem(refused.result(), 503, "too_busy")
+    assert {answer.status_code for answer in await asyncio.gather(*waiting)} == {200}
+    assert sender.taken.count(True) == share
+    assert (await sender.post(b"later")).status_code == 200

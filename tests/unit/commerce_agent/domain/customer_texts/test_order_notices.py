@@ -1,0 +1,93 @@
+"""What customers are told, and when they are left alone."""
+
+from datetime import datetime, time
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from commerce_agent.domain.services.customer_texts.order_notifications import (
+    PLACES,
+    USUAL,
+    Occasion,
+    UnknownPlace,
+    checked,
+    filled,
+)
+from commerce_agent.domain.services.intents.opt_out import wants_messages
+from commerce_agent.domain.value_objects.contact import BadVipRule, QuietHours, VipRule
+from commerce_agent.domain.value_objects.text import BadText
+from llm_worker.domain.services.template_renderer import InvalidTemplate
+
+JAKARTA = ZoneInfo("Asia/Jakarta")
+
+
+def at(hour: int, minute: int = 0, day: int = 10) -> datetime:
+    return datetime(2026, 11, day, hour, minute, tzinfo=JAKARTA)
+
+
+@pytest.mark.parametrize("occasion", Occasion)
+def test_the_usual_words_read_well_in_both_languages(occasion: Occasion) -> None:
+    for language, template in USUAL[occasion].items():
+        text = filled(checked(template), PLACES, language)
+        assert "KB-2611-0042" in text
+        assert "{" not in text
+
+
+def test_a_line_that_has_nothing_to_say_is_left_out() -> None:
+    shipped = USUAL[Occasion.SHIPPED]["id"]
+    assert filled(shipped, {"number": "KB-1", "tracking": ""}, "id") == (
+        "📦 Pesanan *KB-1* sudah dikirim."
+    )
+    assert filled("Halo {{ name }}!", {}, "id") == "Halo Kak!"
+
+
+def test_values_are_never_read_as_templates() -> None:
+    assert filled("Hi {{ name }}", {"name": "{{ total }}"}, "en") == "Hi {{ total }}"
+
+
+@pytest.mark.parametrize(
+    ("template", "refused"),
+    [
+        ("{{ password }}", UnknownPlace),
+        ("{{ order.total }}", UnknownPlace),
+        ("{% if vip %}", None),
+        ("{{ 1 + 1 }}", InvalidTemplate),
+        ("x" * 2001, BadText),
+    ],
+)
+def test_templates_are_checked_when_they_are_written(
+    template: str, refused: type[Exception] | None
+) -> None:
+    if refused is None:
+        assert filled(checked(template), {}, "id") == template  # text like any other
+    else:
+        with pytest.raises(refused):
+            checked(template)
+
+
+def test_quiet_hours_go_over_midnight() -> None:
+    quiet = QuietHours(time(21), time(8))
+    assert quiet.over_at(at(20, 59)) is None
+    assert quiet.over_at(at(21)) == at(8, day=11)
+    assert quiet.over_at(at(3)) == at(8)
+    assert quiet.over_at(at(8)) is None
+    assert QuietHours(time(12), time(13)).over_at(at(12, 30)) == at(13)
+    assert QuietHours(time(8), time(8)).over_at(at(8)) is None
+
+
+def test_who_is_a_vip() -> None:
+    assert not VipRule().includes(orders=99, spent=10**9)
+    assert VipRule(orders=3).includes(orders=3, spent=0)
+    assert VipRule(orders=3, spent=500).includes(orders=1, spent=500)
+    with pytest.raises(BadVipRule):
+        VipRule(orders=0)
+
+
+def test_words_that_refuse_and_allow() -> None:
+    assert [wants_messages(text, opted_out=False) for text in ("STOP", " Berhenti! ", "stop.")] == [
+        False
+    ] * 3
+    assert wants_messages("stop kirim kopi ke sini", opted_out=False) is None
+    assert wants_messages("mulai", opted_out=False) is None
+    assert wants_messages("Mulai", opted_out=True) is True
+    assert wants_messages(None, opted_out=True) is None
