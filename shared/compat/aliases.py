@@ -230,7 +230,30 @@ MOVED_MODULES: dict[str, str] = {
 }
 """Old module path → current module path."""
 
-RENAMED: dict[str, dict[str, str]] = {}
+RENAMED: dict[str, dict[str, str]] = {
+    "gateway.bootstrap": {
+        "ServiceDesk": "gateway.container:HelpdeskServices",
+    },
+    "gateway.interface.controllers.crm.webhook_controller": {
+        "WhatsAppShortcut": "gateway.interface.fast_path.whatsapp_webhook:WhatsAppFastPath",
+    },
+    "gateway.interface.schemas.orders": {
+        "DeliveryAnswer": "OrderDeliveryAnswer",
+    },
+    "gateway.interface.schemas.sessions": {
+        "SessionAnswer": "StaffSessionAnswer",
+    },
+    "gateway.interface.schemas.simulator": {
+        "CustomerAnswer": "SimulatorCustomerAnswer",
+        "FileBody": "SimulatorFileBody",
+        "LocationBody": "SimulatorLocationBody",
+        "MessageAnswer": "SimulatorMessageAnswer",
+        "SentAnswer": "SimulatorSentAnswer",
+    },
+    "gateway.interface.schemas.tickets": {
+        "AppliedAnswer": "AppliedTemplateAnswer",
+    },
+}
 """Current module path → old name → current name.
 
 A name that now lives in another module is written ``module:name``. A renamed method is written

@@ -191,6 +191,8 @@ class SecuritySettings(Group):
 class HttpSettings(Group):
     http_host: str = "127.0.0.1"
     http_port: int = Field(default=8000, ge=0, le=65535)
+    http_fast_path: bool = True
+    """Answer valid WhatsApp webhooks and job submissions without ASGI. Responses are the same."""
     public_base_url: Text = None
     """How the outside reaches the gateway; webhook addresses are made from it."""
     trusted_proxies: Annotated[

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from shared.compat import RenamedMember
 from tests.compat import surface
 
 RELEASES = sorted((Path(__file__).parent / "releases").iterdir())
@@ -36,7 +37,9 @@ def _check_name(module, name, old):
     try:
         value = getattr(importlib.import_module(module), owner)
         if member and not _is_field(value, member):
-            value = inspect.getattr_static(value, member)
+            found = inspect.getattr_static(value, member)
+            current = found.new_name if isinstance(found, RenamedMember) else member
+            value = inspect.getattr_static(value, current)
     except (ImportError, AttributeError):
         return "is gone"
     if old is None:

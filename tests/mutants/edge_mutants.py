@@ -9,7 +9,7 @@ UNIQUE = "tests/integration/shared/persistence/test_unique_walls.py"
 FILTERS = "tests/integration/commerce_agent/test_tenant_filters.py"
 RACES = "tests/integration/shared/test_inbox_races.py"
 SHORTCUT = "tests/integration/gateway/webhooks/test_webhook_fast_path.py"
-WEBHOOK = "services/gateway/src/gateway/interface/controllers/crm/webhook_controller.py"
+WEBHOOK = "services/gateway/src/gateway/interface/fast_path/whatsapp_webhook.py"
 UNIQUE_VIOLATION = "DID NOT RAISE UniqueViolationError"
 
 TENANCY = (

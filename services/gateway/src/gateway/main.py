@@ -9,12 +9,14 @@ import uvicorn
 from fastapi import FastAPI
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from gateway.bootstrap import Container, build
+from gateway.bootstrap import build
+from gateway.container import Container
 from gateway.interface import errors, openapi
 from gateway.interface.console.access import SignedOut, send_to_login
 from gateway.interface.controllers.crm import payment_webhook_controller, webhook_controller
 from gateway.interface.fast_path.protocol import ShortcutHttp
 from gateway.interface.fast_path.submit_job import JobShortcut
+from gateway.interface.fast_path.whatsapp_webhook import WhatsAppShortcut
 from gateway.interface.http.context import RequestContext
 from gateway.interface.http.limits import RequestLimits
 from gateway.interface.http.protocol import BoundedHttp, most_connections
@@ -49,7 +51,7 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
             "webhook": webhook,
             "payment_webhook": payment_webhook,
             "shortcuts": (
-                webhook_controller.WhatsAppShortcut(webhook, container),
+                WhatsAppShortcut(webhook, container),
                 JobShortcut(container),
             ),
         }
@@ -133,7 +135,7 @@ async def serve(settings: PlatformSettings, stop: asyncio.Event) -> None:
                 access_log=False,
                 server_header=False,
                 proxy_headers=False,
-                http=ShortcutHttp,
+                http=ShortcutHttp if settings.http.http_fast_path else BoundedHttp,
                 ws="none",
                 timeout_graceful_shutdown=_GRACE_SECONDS,
             )

@@ -24,7 +24,8 @@ from gateway.application.services.jobs.watcher import (
     TextReset,
     stamp_of,
 )
-from gateway.bootstrap import Container, build
+from gateway.bootstrap import build
+from gateway.container import Container
 from gateway.domain.value_objects.job_id import JobId
 from gateway.infrastructure.cache.job_cache import JobCache
 from shared.cache.memory import MemoryCache

@@ -1,5 +1,7 @@
 """Nobody can tell whether the shortcut or the route has answered."""
 
+# ruff: noqa: F811 - fixtures are imported
+
 import asyncio
 from dataclasses import dataclass
 from typing import Any
@@ -11,7 +13,7 @@ from prometheus_client import REGISTRY
 
 from gateway.interface.fast_path.submit_job import JobShortcut
 from tests.integration.gateway.conftest import Shop, a_key
-from tests.integration.gateway.webhooks.test_webhook_fast_path import served  # noqa: F401 - a fixture
+from tests.integration.gateway.webhooks.test_webhook_fast_path import fast_path, served  # noqa: F401 - a fixture
 from tests.support.postgres import TestDatabase
 from tests.support.stack import until
 
@@ -59,7 +61,7 @@ class Client:
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def client(
-    served: httpx2.AsyncClient,  # noqa: F811 - the fixture
+    served: httpx2.AsyncClient,
     shop: Shop,
     gateway_db: TestDatabase,
     monkeypatch: pytest.MonkeyPatch,
@@ -77,7 +79,7 @@ async def client(
 
 
 @pytest.mark.parametrize("name", BODIES)
-async def test_a_body_is_answered_alike(client: Client, name: str) -> None:
+async def test_a_body_is_answered_alike(fast_path, client: Client, name: str) -> None:
     body, status, is_taken = BODIES[name]
     counted = _counted(status)
 
@@ -85,7 +87,7 @@ async def test_a_body_is_answered_alike(client: Client, name: str) -> None:
 
     assert first == await client.answered(body, client.key | OTHERWISE)
     assert first[0] in ({status} if status else {400, 422})
-    assert any(client.taken) is is_taken
+    assert any(client.taken) is (is_taken and fast_path)
     assert await client.jobs() == (2 if status == 202 else 0)
     assert status is None or _counted(status) == counted + 2
 
@@ -101,14 +103,18 @@ async def test_who_may_not_submit_is_left_to_the_route(client: Client) -> None:
     assert (any(client.taken), await client.jobs()) == (False, 0)
 
 
-async def test_a_request_that_may_be_repeated_is_left_to_the_route(client: Client) -> None:
+async def test_a_request_that_may_be_repeated_is_left_to_the_route(
+    fast_path, client: Client
+) -> None:
     for _ in range(2):
         status, *_ = await client.answered(JOB, client.key | PLAIN | {"Idempotency-Key": "k"})
         assert status == 202
-    assert (client.taken, await client.jobs()) == ([False, False], 1)
+    assert (client.taken, await client.jobs()) == ([False, False] if fast_path else [], 1)
 
 
-async def test_nobody_waits_for_one_who_has_hung_up_and_the_job_stays(client: Client) -> None:
+async def test_nobody_waits_for_one_who_has_hung_up_and_the_job_stays(
+    fast_path, client: Client
+) -> None:
     unanswered = _counted(0)
     waiting = asyncio.create_task(
         client.http.post("/v1/jobs?wait=60", content=JOB, headers=client.key | PLAIN)
@@ -118,7 +124,7 @@ async def test_nobody_waits_for_one_who_has_hung_up_and_the_job_stays(client: Cl
     waiting.cancel()
 
     await until(lambda: _counted(0) == unanswered + 1, seconds=20)
-    assert (client.taken, await client.jobs()) == ([True], 1)
+    assert (client.taken, await client.jobs()) == ([True] if fast_path else [], 1)
 
 
 def _counted(status: int | None) -> float:

@@ -9,7 +9,7 @@ import orjson
 import pytest
 import pytest_asyncio
 
-from gateway.interface.controllers.crm.webhook_controller import WhatsAppShortcut
+from gateway.interface.fast_path.whatsapp_webhook import WhatsAppShortcut
 from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT
 from shared.kernel.ids import new_id
 from shared.security.outbound import safe_transport
@@ -34,12 +34,21 @@ class Sender:
         return await self.http.post(self.shop.webhook, content=body, headers=signed)
 
 
+@pytest.fixture(scope="module", params=[True, False], ids=["fast-path", "asgi-only"])
+def fast_path(request):
+    """The value of HTTP_FAST_PATH. Every test runs with both."""
+    return request.param
+
+
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def served(gateway_db: TestDatabase) -> AsyncIterator[httpx2.AsyncClient]:
+async def served(gateway_db: TestDatabase, fast_path) -> AsyncIterator[httpx2.AsyncClient]:
     """Unlike httpx2's own transport this one writes headers and body together."""
     transport = safe_transport(["127.0.0.1"], max_connections=None)
     async with (
-        serving(settings_for(gateway_db, http_port=free_port())) as (plain, _),
+        serving(settings_for(gateway_db, http_port=free_port(), http_fast_path=fast_path)) as (
+            plain,
+            _,
+        ),
         httpx2.AsyncClient(base_url=plain.base_url, transport=transport, timeout=30) as http,
     ):
         yield http
@@ -59,7 +68,7 @@ async def sender(served: httpx2.AsyncClient, shop: Shop, monkeypatch: pytest.Mon
 
 
 async def test_rows_and_answer_are_those_of_the_route(
-    sender: Sender, shop: Shop, gateway_db: TestDatabase
+    fast_path, sender: Sender, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     told = {"User-Agent": "WAHA/1", "Cookie": "a=b"}
     short = await sender.post(b"\xff1", **told)
@@ -67,7 +76,7 @@ async def test_rows_and_answer_are_those_of_the_route(
         f"{shop.webhook}?by=asgi", content=b"\xff2", headers=shop.signed(b"\xff2") | told
     )
 
-    assert sender.taken == [True, False]
+    assert sender.taken == ([True, False] if fast_path else [])
     assert (short.status_code, short.content) == (200, long.content)
     assert {**short.headers, "date": ""} == {**long.headers, "date": ""}
     assert [
@@ -80,7 +89,7 @@ async def test_rows_and_answer_are_those_of_the_route(
 
 
 async def test_a_forged_event_changes_nothing(
-    sender: Sender, shop: Shop, gateway_db: TestDatabase
+    fast_path, sender: Sender, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     for forgery in sorted(FORGED.keys() - {"too long", "other characters"}):
         headers = FORGED[forgery](shop, b"{}")
@@ -91,11 +100,13 @@ async def test_a_forged_event_changes_nothing(
         answer = await sender.http.post(url, content=b"{}", headers=shop.signed(b"{}"))
         assert answer.status_code == status
 
-    assert set(sender.taken) == {False}
+    assert set(sender.taken) == ({False} if fast_path else set())
     assert await stored(gateway_db, shop) == await stored(gateway_db, other) == []
 
 
-async def test_what_is_not_stored_is_refused(sender: Sender, gateway_db: TestDatabase) -> None:
+async def test_what_is_not_stored_is_refused(
+    fast_path, sender: Sender, gateway_db: TestDatabase
+) -> None:
     async with gateway_db.admin() as other, other.transaction():
         await other.execute("LOCK inbox_events")
         posting = asyncio.create_task(sender.post(b"{}"))
@@ -108,11 +119,14 @@ async def test_what_is_not_stored_is_refused(sender: Sender, gateway_db: TestDat
 
     assert answer.status_code == 503
     assert (answer.json()["code"], answer.headers["retry-after"]) == ("inbox_unavailable", "1")
-    assert (sender.taken, await stored(gateway_db, sender.shop)) == ([True], [])
+    assert (sender.taken, await stored(gateway_db, sender.shop)) == (
+        [True] if fast_path else [],
+        [],
+    )
 
 
 async def test_a_flood_has_its_share_of_the_places_and_gives_them_back(
-    sender: Sender, gateway_db: TestDatabase
+    fast_path, sender: Sender, gateway_db: TestDatabase
 ) -> None:
     share = MAX_IN_FLIGHT * 3 // 4
     async with gateway_db.admin() as other, other.transaction():
@@ -122,5 +136,5 @@ async def test_a_flood_has_its_share_of_the_places_and_gives_them_back(
 
     is_problem(refused.result(), 503, "too_busy")
     assert {answer.status_code for answer in await asyncio.gather(*waiting)} == {200}
-    assert sender.taken.count(True) == share
+    assert sender.taken.count(True) == (share if fast_path else 0)
     assert (await sender.post(b"later")).status_code == 200

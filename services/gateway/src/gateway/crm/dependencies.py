@@ -67,7 +67,7 @@ from gateway.application.services.product_images import ProductPictures
 from gateway.application.services.readiness import ReadinessService
 from gateway.application.services.whatsapp.sending import WhatsAppSending
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
-from gateway.bootstrap import Container, ServiceDesk
+from gateway.container import Container, ServiceDesk
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.domain.entities.staff import MembersOnly
 from shared.kernel.errors import NotFound, Unauthorized

@@ -6,7 +6,7 @@ from typing import cast
 
 from starlette.requests import HTTPConnection
 
-from gateway.bootstrap import Container
+from gateway.container import Container
 from shared.inbox import InboxEvent, InboxWriter
 
 

@@ -1,6 +1,7 @@
 """API keys: who may ask, and for what."""
 
 from collections.abc import Collection, Iterable
+from dataclasses import dataclass
 from enum import StrEnum
 from uuid import UUID
 
@@ -8,7 +9,6 @@ from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Viewer
 from shared.kernel.errors import Forbidden, Invalid
 from shared.kernel.ids import TenantId
-from shared.kernel.record import record
 
 
 class Scope(StrEnum):
@@ -62,7 +62,7 @@ class ScopeMissing(Forbidden):
     code = "scope_missing"
 
 
-@record
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Caller:
     """Who a key stands for. ``tenant_id`` is ``None`` for an operator."""
 

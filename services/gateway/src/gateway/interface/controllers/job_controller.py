@@ -19,7 +19,7 @@ from gateway.application.services.jobs.watcher import (
     StatusNews,
     TextReset,
 )
-from gateway.bootstrap import Container
+from gateway.container import Container
 from gateway.crm.dependencies import (
     KeyFor,
     Looks,

@@ -12,7 +12,7 @@ from time import perf_counter
 from pydantic import TypeAdapter
 from structlog.contextvars import bind_contextvars
 
-from gateway.bootstrap import Container
+from gateway.container import Container
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.controllers.job_controller import LONGEST_WAIT, location, submitted
 from gateway.interface.fast_path.protocol import Reply

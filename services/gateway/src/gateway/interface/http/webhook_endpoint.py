@@ -14,7 +14,7 @@ import orjson
 from starlette.exceptions import HTTPException
 from starlette.types import Message, Receive, Scope, Send
 
-from gateway.bootstrap import Container
+from gateway.container import Container
 from gateway.crm.publishers import CRMTaskPublisher
 from gateway.interface import errors
 from gateway.interface.http.context import REQUESTS, SECONDS, RequestContext

@@ -286,7 +286,3 @@ class ShownAnswer(Answer):
                 for change in shown.repriced
             ],
         )
-
-
-# Earlier names. OpenAPI needs each schema name to be unique.
-DeliveryAnswer = OrderDeliveryAnswer

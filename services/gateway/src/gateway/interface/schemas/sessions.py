@@ -45,7 +45,3 @@ class NewSessionAnswer(StaffSessionAnswer):
     @classmethod
     def of(cls, session: Session, token: str) -> "NewSessionAnswer":
         return cls(**StaffSessionAnswer.model_validate(session).model_dump(), token=token)
-
-
-# Earlier names. OpenAPI needs each schema name to be unique.
-SessionAnswer = StaffSessionAnswer

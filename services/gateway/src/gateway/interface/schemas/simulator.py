@@ -163,11 +163,3 @@ class ReplyAnswer(Answer):
 
 class SeenAnswer(Answer):
     seen: int
-
-
-# Earlier names. OpenAPI needs each schema name to be unique.
-CustomerAnswer = SimulatorCustomerAnswer
-FileBody = SimulatorFileBody
-LocationBody = SimulatorLocationBody
-MessageAnswer = SimulatorMessageAnswer
-SentAnswer = SimulatorSentAnswer

@@ -279,7 +279,3 @@ class TemplateAnswer(Answer):
 class AppliedTemplateAnswer(Answer):
     ticket: TicketAnswer
     missing: list[str] = Field(description="Variables that were empty and left a gap.")
-
-
-# Earlier names. OpenAPI needs each schema name to be unique.
-AppliedAnswer = AppliedTemplateAnswer

@@ -13,7 +13,7 @@ from fastapi import APIRouter, Request
 from fastapi.sse import EventSourceResponse, ServerSentEvent
 
 from gateway.application.ports.simulated_phone import SimulatedPhones, SimulatedShop
-from gateway.bootstrap import Container
+from gateway.container import Container
 from gateway.crm.dependencies import container_of
 from gateway.interface.errors import errors
 from gateway.interface.simulator.access import Shop

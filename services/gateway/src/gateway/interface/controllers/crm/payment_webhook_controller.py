@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Mapping, Sequence
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
-from gateway.bootstrap import Container
+from gateway.container import Container
 from gateway.interface.http.webhook_endpoint import (
     HEADER_LENGTH,
     UUID_PATTERN,

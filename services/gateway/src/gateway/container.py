@@ -1,0 +1,182 @@
+"""The services of one gateway process, by area. Types only: `bootstrap.build` creates them."""
+
+import asyncio
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from commerce_agent.application.ports.catalogue_search import CatalogueSearch
+from commerce_agent.application.ports.webhook_endpoints import WebhookEndpoints
+from commerce_agent.application.ports.webhook_secrets import WebhookSecrets
+from commerce_agent.application.queries.channel_queries import ChannelQueries
+from commerce_agent.application.queries.conversation_queries import ConversationQueries
+from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.queries.helpdesk_queries import DeskQueries
+from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.queries.payment_queries import PaymentQueries
+from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.tenant_queries import TenantQueries
+from commerce_agent.application.queries.ticket_queries import TicketQueries
+from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveries
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.conversations.inbox_service import InboxService
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+from commerce_agent.application.services.imports.customer_service import CustomerSheets
+from commerce_agent.application.services.label_service import LabelService
+from commerce_agent.application.services.notifications.templates import NoticeTemplateService
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
+)
+from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.payments.sandbox_page import SandboxPage
+from commerce_agent.application.services.quick_reply_service import QuickReplyService
+from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tickets.boards import (
+    TicketBoardService,
+    TicketTemplateService,
+)
+from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.domain.value_objects.role import Viewer
+from gateway.application.ports.idempotency import IdempotencyStore
+from gateway.application.ports.llm_work import OpenLLMWork
+from gateway.application.public_urls import PublicAddresses
+from gateway.application.services.auth.bearer import Authentication
+from gateway.application.services.auth.login import StaffLogin
+from gateway.application.services.auth.staff import StaffService
+from gateway.application.services.conversations.attachments import FilesOfMessages
+from gateway.application.services.conversations.live_stream import LiveStream
+from gateway.application.services.conversations.presence import Presence
+from gateway.application.services.conversations.reply_trace import Explanations
+from gateway.application.services.dead_letter_service import DeadLetterService
+from gateway.application.services.job_service import OpenJobWork
+from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.jobs.submission import JobSubmissions
+from gateway.application.services.jobs.watcher import JobWatch
+from gateway.application.services.llm.agents import AgentConfigs
+from gateway.application.services.llm.configs import LLMConfigs
+from gateway.application.services.llm.templates import PromptTemplates
+from gateway.application.services.product_images import ProductPictures
+from gateway.application.services.readiness import ReadinessService
+from gateway.application.services.webhooks.payment_signature import PaymentWebhookAccess
+from gateway.application.services.webhooks.whatsapp_signature import WebhookAccess
+from gateway.application.services.whatsapp.sending import WhatsAppSending
+from gateway.application.services.whatsapp.sessions import WhatsAppSessions
+from gateway.application.services.whatsapp.simulator import SimulatorService
+from shared.cache.port import Cache
+from shared.config.settings import (
+    PlatformSettings,
+)
+from shared.inbox import InboxWriter
+from shared.media.folder import MediaStore
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ServiceDesk:
+    """The services that reach conversations, limited to those that one caller may see."""
+
+    conversations: ConversationService
+    conversation_queries: ConversationQueries
+    explanations: Explanations
+    inbox: InboxService
+    labels: LabelService
+    quick_replies: QuickReplyService
+    desk_queries: DeskQueries
+    tickets: TicketService
+    ticket_templates: TicketTemplateService
+    ticket_queries: TicketQueries
+    customers: CustomerService
+    sending: WhatsAppSending
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuthServices:
+    """API keys, sign-in and staff accounts."""
+
+    authentication: Authentication
+    login: StaffLogin
+    staff: StaffService
+
+
+@dataclass(frozen=True, kw_only=True)
+class WebhookServices:
+    """Incoming webhooks from WhatsApp and payment providers, and outgoing ones to integrators."""
+
+    inbox: InboxWriter
+    webhook_access: WebhookAccess
+    payment_webhook_access: PaymentWebhookAccess
+    webhook_deliveries: WebhookDeliveries
+    webhook_endpoints: WebhookEndpoints
+    webhook_secrets: WebhookSecrets
+
+
+@dataclass(frozen=True, kw_only=True)
+class JobServices:
+    """LLM jobs, and the models, templates and agents that they use."""
+
+    open_jobs: OpenJobWork
+    job_submissions: JobSubmissions
+    job_looks: JobLooks
+    job_watch: JobWatch
+    open_models: OpenLLMWork
+    llm_configs: LLMConfigs
+    prompt_templates: PromptTemplates
+    agent_configs: AgentConfigs
+    dead_letters: DeadLetterService
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConversationServices:
+    """WhatsApp numbers, the simulator and the helpdesk."""
+
+    channels: ChannelService
+    channel_queries: ChannelQueries
+    sessions: WhatsAppSessions
+    simulator: SimulatorService
+    live: LiveStream
+    presence: Presence
+    desk_for: Callable[[Viewer | None], ServiceDesk]
+    message_files: FilesOfMessages
+    ticket_boards: TicketBoardService
+    notices: NoticeTemplateService
+
+
+@dataclass(frozen=True, kw_only=True)
+class CommerceServices:
+    """Shops, their catalogues, customers, orders and payments."""
+
+    tenants: TenantService
+    tenant_queries: TenantQueries
+    products: ProductService
+    product_queries: ProductQueries
+    catalogue_search: CatalogueSearch
+    pictures: ProductPictures
+    catalogue_sheets: CatalogueSheets
+    customer_queries: CustomerQueries
+    customer_sheets: CustomerSheets
+    orders: OrderService
+    order_queries: OrderQueries
+    payments: PaymentService
+    payment_queries: PaymentQueries
+    payment_accounts: PaymentAccountService
+    payment_probe: PaymentAccountProbe
+    sandbox_page: SandboxPage
+
+
+@dataclass(frozen=True, kw_only=True)
+class Container(AuthServices, WebhookServices, JobServices, ConversationServices, CommerceServices):
+    """Every object that lives as long as the process."""
+
+    settings: PlatformSettings
+    stopping: asyncio.Event
+    """Set at shutdown, so that open streams can end."""
+    cache: Cache
+    idempotency: IdempotencyStore
+    readiness: ReadinessService
+    addresses: PublicAddresses
+    media: MediaStore

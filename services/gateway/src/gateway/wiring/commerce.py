@@ -1,0 +1,62 @@
+"""Shops, their catalogues, customers, orders and payments."""
+
+import random
+from functools import partial
+
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+from commerce_agent.application.services.imports.customer_service import CustomerSheets
+from commerce_agent.application.services.imports.runner import SheetImport
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
+from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.payments.sandbox_page import SandboxPage
+from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.infrastructure.payment.sandbox_client import notification
+from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
+from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
+from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
+from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
+from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
+from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
+from gateway.application.services.product_images import ProductPictures
+from gateway.container import (
+    CommerceServices,
+)
+from gateway.wiring.resources import Resources
+from shared.kernel.clock import utc_now
+
+
+def build_commerce(resources: Resources) -> CommerceServices:
+    database = resources.database
+    uow = partial(SqlUnitOfWork, database)
+    customers = SqlCustomerQueries(database)
+    products = SqlProductQueries(database)
+    product_service = ProductService(uow, utc_now)
+    files = SpreadsheetFiles()
+    sheets = SheetImport(uow, SqlUnitOfWork.joining)
+    checks = PaymentChecks(uow, resources.gateways)
+    return CommerceServices(
+        tenants=TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now),
+        tenant_queries=SqlTenantQueries(database),
+        products=product_service,
+        product_queries=products,
+        catalogue_search=SqlCatalogueSearch(database),
+        pictures=ProductPictures(resources.media, product_service),
+        catalogue_sheets=CatalogueSheets(files, sheets, products, utc_now),
+        customer_queries=customers,
+        customer_sheets=CustomerSheets(files, sheets, customers, utc_now),
+        orders=OrderService(uow, checks),
+        order_queries=SqlOrderQueries(database),
+        payments=PaymentService(uow, resources.gateways, checks, random.Random()),
+        payment_queries=SqlPaymentQueries(database),
+        payment_accounts=resources.gateways.accounts,
+        payment_probe=PaymentAccountProbe(resources.gateways),
+        sandbox_page=SandboxPage(
+            resources.gateways.providers.sandbox, resources.gateways.accounts, notification
+        ),
+    )

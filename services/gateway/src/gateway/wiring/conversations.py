@@ -1,0 +1,122 @@
+"""WhatsApp numbers, the simulator and the helpdesk."""
+
+import random
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from functools import lru_cache, partial
+
+from commerce_agent.application.ports.change_notifier import Announcements
+from commerce_agent.application.queries.channel_queries import ChannelQueries
+from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.conversations.inbox_service import InboxService
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.label_service import LabelService
+from commerce_agent.application.services.notifications.templates import NoticeTemplateService
+from commerce_agent.application.services.quick_reply_service import QuickReplyService
+from commerce_agent.application.services.tickets.boards import (
+    TicketBoardService,
+    TicketTemplateService,
+)
+from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
+from commerce_agent.infrastructure.persistence.base.visibility import Seen
+from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
+from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlDeskQueries
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from gateway.application.services.conversations.live_stream import LiveStream
+from gateway.application.services.conversations.presence import Presence
+from gateway.application.services.conversations.reply_trace import Explanations
+from gateway.application.services.whatsapp.sending import WhatsAppSending
+from gateway.application.services.whatsapp.sessions import OpenWaha, WhatsAppSessions
+from gateway.application.services.whatsapp.simulator import SimulatorService
+from gateway.container import (
+    ConversationServices,
+    ServiceDesk,
+)
+from gateway.infrastructure.persistence.event_stream import SqlEventStream
+from gateway.infrastructure.persistence.message_files import SqlMessageFiles
+from gateway.infrastructure.persistence.replies import SqlReplies
+from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
+from gateway.wiring.resources import Resources
+from shared.config.settings import (
+    PlatformSettings,
+)
+from shared.kernel.clock import utc_now
+from shared.persistence.database import Database
+from shared.security.outbound import open_client
+from shared.waha.client import WahaClient
+
+
+def build_conversations(resources: Resources) -> ConversationServices:
+    settings, database, cache = resources.settings, resources.database, resources.cache
+    uow = partial(SqlUnitOfWork, database)
+    channels = SqlChannelQueries(database)
+    announcements = CacheAnnouncements(cache)
+    return ConversationServices(
+        channels=ChannelService(uow, resources.keys, utc_now),
+        channel_queries=channels,
+        sessions=WhatsAppSessions(uow, resources.keys, _open_waha(settings), resources.addresses),
+        simulator=SimulatorService(
+            SqlSimulatedPhones(database),
+            resources.media,
+            resources.addresses.media,
+            utc_now,
+            random.SystemRandom(),
+        ),
+        live=LiveStream(SqlEventStream(database), cache, resources.stopping),
+        presence=Presence(cache, utc_now),
+        desk_for=lru_cache(maxsize=1000)(
+            partial(_build_helpdesk, database, announcements, channels)
+        ),
+        message_files=SqlMessageFiles(database),
+        ticket_boards=TicketBoardService(uow),
+        notices=NoticeTemplateService(uow),
+    )
+
+
+def _build_helpdesk(
+    database: Database,
+    announcements: Announcements,
+    channels: ChannelQueries,
+    viewer: Viewer | None,
+) -> ServiceDesk:
+    """Build the helpdesk services over one visibility filter, so none can bypass it."""
+    visibility = Seen.by(viewer)
+    uow = partial(SqlUnitOfWork, database, seen=visibility)
+    conversations = ConversationService(uow, announcements)
+    threads = SqlConversationQueries(database, visibility)
+    return ServiceDesk(
+        conversations=conversations,
+        conversation_queries=threads,
+        explanations=Explanations(SqlReplies(database), threads),
+        inbox=InboxService(uow, announcements),
+        labels=LabelService(uow),
+        quick_replies=QuickReplyService(uow),
+        desk_queries=SqlDeskQueries(database, visibility),
+        tickets=TicketService(uow),
+        ticket_templates=TicketTemplateService(uow),
+        ticket_queries=SqlTicketQueries(database, visibility),
+        customers=CustomerService(uow, utc_now),
+        sending=WhatsAppSending(conversations, channels),
+    )
+
+
+def _open_waha(settings: PlatformSettings) -> OpenWaha:
+    @asynccontextmanager
+    async def opened(channel: Channel, api_key: str | None) -> AsyncIterator[WahaClient]:
+        async with open_client(
+            settings.outbound_hosts,
+            timeout=settings.waha.waha_timeout_seconds,
+            base_url=channel.base_url or "",
+            headers={"x-api-key": api_key} if api_key else None,
+        ) as client:
+            yield WahaClient(client, channel.session)
+
+    return opened

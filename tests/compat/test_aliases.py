@@ -1,0 +1,40 @@
+"""Old module paths and names give the current objects, and warn at the line that used them."""
+
+import importlib
+import subprocess
+import sys
+
+import pytest
+
+from shared.compat.aliases import MOVED_MODULES
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_an_old_path_is_the_same_module_object():
+    for old, new in MOVED_MODULES.items():
+        module = importlib.import_module(old)
+        assert module is importlib.import_module(new)
+        assert module.__spec__.name == new
+
+
+def test_an_old_program_runs_with_warnings_that_name_the_replacement():
+    program = (
+        "from shared.kernel.gathered import Gathered\n"
+        "from shared.kernel import batcher, gathered\n"
+        "assert gathered is batcher and Gathered is batcher.Batcher\n"
+        "instance = Gathered(None)\n"
+        "assert instance.one == instance.submit\n"
+    )
+    result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
+    assert result.returncode == 0, result.stderr
+    for line, warning in [
+        (1, "shared.kernel.gathered is deprecated; use shared.kernel.batcher"),
+        (1, "shared.kernel.batcher.Gathered is deprecated; use shared.kernel.batcher.Batcher"),
+        (5, "Batcher.one is deprecated; use submit"),
+    ]:
+        assert f"<string>:{line}: DeprecationWarning: {warning}" in result.stderr
+
+
+def test_an_unknown_name_is_still_an_error():
+    with pytest.raises(AttributeError, match="has no attribute 'Missing'"):
+        _ = importlib.import_module("shared.kernel.batcher").Missing
