@@ -29,7 +29,7 @@ from bench.report import Row, percentile, row
 from bench.runner import Options
 from bench.shop import Shop, a_shop, open_conversations
 from bench.turn import a_turn
-from commerce_agent.application.ports.shop_agent import Heard
+from commerce_agent.application.ports.shop_agent import CustomerMessageStep
 from commerce_agent.domain.value_objects.ids import MessageId
 from commerce_agent.infrastructure.llm.conversation_messages import build_messages
 from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
@@ -167,7 +167,7 @@ async def _floors(turns: int) -> list[Row]:
 
     async def with_prompt(go_on: asyncio.Event) -> object:
         turn = a_turn()
-        heard = Heard(message_id=MessageId(new_id()), text=ASKED, at=turn.now)
+        heard = CustomerMessageStep(message_id=MessageId(new_id()), text=ASKED, at=turn.now)
         messages = build_messages(turn, [heard], "id", history=0)
         await go_on.wait()
         return messages

@@ -15,9 +15,9 @@ from bench.runner import Options
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import LabelId, UserId
-from commerce_agent.domain.value_objects.role import Sight, Viewer
+from commerce_agent.domain.value_objects.role import Viewer, Visibility
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from commerce_agent.infrastructure.persistence.base.visibility import Seen
+from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.queries import (
     FIRST_PAGE,
     page_statement,
@@ -132,7 +132,7 @@ async def _measure(database: Database, shop: _Shop, options: Options) -> list[Ro
     for number in range(1 + options.rounds):  # the first warms caches and plans, for nothing
         for sees, viewer in viewers.items():
             for name, (which, position) in filters.items():
-                statement, wanted = page_statement(which, Seen.by(viewer))
+                statement, wanted = page_statement(which, VisibilityFilter.by(viewer))
                 values = {"tenant": shop.tenant, "limit": PAGE, **wanted, **position}
                 taken = []
                 for _ in range(options.count(TIMES) if number else 2):
@@ -163,10 +163,10 @@ def _row(sees: str, p95s: Mapping[str, Sequence[float]]) -> Row:
 def _viewers(shop: _Shop) -> dict[str, Viewer | None]:
     """Owners and admins see everything, by the same statement as agents who do."""
 
-    def agent(sees: Sight) -> Viewer:
+    def agent(sees: Visibility) -> Viewer:
         return Viewer(tenant_id=shop.tenant, id=UserId(shop.members[0]), team="toko", sees=sees)
 
-    return {"all": None, "team": agent(Sight.TEAM), "own": agent(Sight.OWN)}
+    return {"all": None, "team": agent(Visibility.TEAM), "own": agent(Visibility.OWN)}
 
 
 def _filters(shop: _Shop) -> dict[str, tuple[ConversationFilter, Mapping[str, object]]]:

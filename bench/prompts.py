@@ -17,15 +17,15 @@ import orjson
 from langchain_core.messages import AIMessage, BaseMessage
 from langchain_core.utils.function_calling import convert_to_openai_tool
 
-from ai_platform.scenarios.run import open_scratch_stage, run_scenario
+from ai_platform.scenarios.run import open_scratch_environment, run_scenario
 from ai_platform.scenarios.scenario import read_folder
 from bench.report import Row, row
 from bench.runner import Options
 from commerce_agent.application.ports.shop_agent import (
     JournalStep,
+    ModelResponseStep,
     OrderHandle,
-    Spoken,
-    ToolDone,
+    ToolResultStep,
     Turn,
 )
 from commerce_agent.domain.value_objects.ids import TurnId
@@ -72,7 +72,7 @@ class Prompts:
         chosen = filed[:: max(1, len(filed) // 5)] if options.quick else filed
         sizes = _Sizes()
         with patch.object(crm_langgraph_runner, "build_messages", sizes.build):
-            async with open_scratch_stage() as stage:
+            async with open_scratch_environment() as stage:
                 for number, each in enumerate(chosen):
                     await run_scenario(stage, each, config="offline", slug=f"bench-{number}")
         ours, usual = sizes.ours, sizes.usual
@@ -108,13 +108,13 @@ class _Sizes:
         self, turn: Turn, steps: Sequence[JournalStep], language: str, *, history: int
     ) -> list[BaseMessage]:
         messages = build_messages(turn, steps, language, history=history)
-        done = [step for step in steps if isinstance(step, ToolDone)]
+        done = [step for step in steps if isinstance(step, ToolResultStep)]
         state = [turn.state, *(each.state for each in done if each.state)][-1]
         shown = (*turn.handles, *(handle for each in done for handle in each.handles))
         ordered = any(isinstance(handle, OrderHandle) for handle in shown)
         self.ours[turn.id] += _size(messages, _TOOLS.schemas(state, ordered))
         self._remember(turn)
-        asked = [at for at, step in enumerate(steps) if isinstance(step, Spoken)]
+        asked = [at for at, step in enumerate(steps) if isinstance(step, ModelResponseStep)]
         for at in {*asked, len(steps)} - self._sized[turn.id]:
             size = self._usual_size(turn, steps[:at], language)
             self.usual[turn.id] += size

@@ -18,19 +18,19 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.tasks.turns import TURN_TASK
 from commerce_agent.bootstrap import Container, assemble, shop_agent
-from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.bootstrap import model_transport
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller
-from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.cache.open import open_cache
 from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import ChannelId, TenantId, new_id
-from shared.messaging.platform import Work, open_work
+from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.security.crypto import KeyRing
 from tests.support import rows
 from tests.support.coffee_shop import a_menu
@@ -51,7 +51,7 @@ class Shop:
 class Worker:
     """One worker process's objects."""
 
-    work: Work
+    work: QueueRuntime
     container: Container
 
 
@@ -106,9 +106,9 @@ async def open_worker(settings: PlatformSettings, model: BaseChatModel) -> Async
     """A worker whose model is ``model`` wherever a shop's provider is ``scripted``."""
     assert settings.security.master_key is not None
     keys = KeyRing(settings.security.master_key)
-    async with open_work(settings) as work, open_cache(settings.cache) as cache:
+    async with open_queue_runtime(settings) as work, open_cache(settings.cache) as cache:
         uow = partial(SqlUnitOfWork, work.database)
-        conversations = ConversationService(uow, CacheAnnouncements(cache))
+        conversations = ConversationService(uow, CacheChangeNotifier(cache))
         factory = LLMFactory(
             settings.llm,
             transport=lambda: model_transport(settings.security.outbound_allow_hosts),
@@ -126,7 +126,7 @@ async def fill_catalogue(worker: Worker, shop: Shop) -> None:
 
 
 def _agent(
-    work: Work,
+    work: QueueRuntime,
     keys: KeyRing,
     conversations: ConversationService,
     factory: LLMFactory,
@@ -137,6 +137,6 @@ def _agent(
         work.database,
         conversations,
         MemoryGateways({}),
-        SqlSetups(work.database, keys),
+        SqlLLMSettingsSource(work.database, keys),
         partial(CRMLangGraphRunner, caller),
     )

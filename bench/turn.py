@@ -29,9 +29,9 @@ from bench.runner import Options
 from bench.shop import Shop, Worker, a_shop, fill_catalogue, open_conversations, open_worker
 from bench.stages import REST, Stages
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
-from commerce_agent.application.ports.shop_agent import CustomerCard, Heard, ShopCard
+from commerce_agent.application.ports.shop_agent import CustomerInfo, CustomerMessageStep, ShopInfo
 from commerce_agent.application.ports.shop_agent import Turn as AgentTurn
-from commerce_agent.application.services.turns.context_loader import TurnReader
+from commerce_agent.application.services.turns.context_loader import TurnContextLoader
 from commerce_agent.application.services.turns.journal import TurnJournal
 from commerce_agent.application.services.turns.runner import TurnRun
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
@@ -40,7 +40,7 @@ from commerce_agent.infrastructure.llm import crm_langgraph_runner
 from commerce_agent.infrastructure.llm.conversation_messages import build_messages
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
-from llm_worker.application.ports.llm_settings import Setup
+from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
@@ -48,7 +48,7 @@ from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.prepared import PreparedModel
-from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.config.settings import (
     CacheSettings,
     LlmSettings,
@@ -71,8 +71,8 @@ TURNS = 300
 GRAPH_RUNS = 300
 STAGES = (
     (QueueRows, "claim_due", "claim"),
-    (TurnReader, "take", "load"),
-    (SqlSetups, "of", "load"),
+    (TurnContextLoader, "take", "load"),
+    (SqlLLMSettingsSource, "of", "load"),
     (crm_langgraph_runner, "build_messages", "prompt"),
     (CRMLangGraphRunner, "run", "graph"),
     (ModelCaller, "call_recorded", "model"),
@@ -286,11 +286,11 @@ def _our_agent() -> Any:
     config = LLMConfig(
         name="bench", provider=ProviderType.SCRIPTED, model=ModelName("fake"), max_tokens=1024
     )
-    setup = Setup(models={config.name: config}, unusable={}, templates={}, agents=())
+    setup = TenantLLMSettings(models={config.name: config}, unusable={}, templates={}, agents=())
 
     async def run(count: int) -> None:
         for _ in range(count):
-            heard = Heard(message_id=MessageId(new_id()), text=ASKED, at=turn.now)
+            heard = CustomerMessageStep(message_id=MessageId(new_id()), text=ASKED, at=turn.now)
             outcome = await runner.run(turn, MemoryJournal(turn, [heard]), setup)
             assert getattr(outcome, "text", None) == ANSWER
 
@@ -326,8 +326,8 @@ def a_turn() -> AgentTurn:
         owner_epoch=1,
         llm_config_name="bench",
         state=ConversationState.GREETING,
-        shop=ShopCard(name="Kopi Braga", currency="IDR", timezone="Asia/Jakarta", language="id"),
-        customer=CustomerCard(name="Budi"),
+        shop=ShopInfo(name="Kopi Braga", currency="IDR", timezone="Asia/Jakarta", language="id"),
+        customer=CustomerInfo(name="Budi"),
         history=(),
         handles=(),
         now=utc_now(),

@@ -14,8 +14,8 @@ import orjson
 
 from shared.cache.port import Cache
 
-EVERY: Final = timedelta(seconds=5)
-FADES: Final = timedelta(seconds=15)
+PUBLISH_INTERVAL: Final = timedelta(seconds=5)
+SNAPSHOT_TTL: Final = timedelta(seconds=15)
 """A worker that has said nothing for so long is not there."""
 RESETS: Final = "breakers:reset"
 """The topic on which workers hear which breaker to reset."""
@@ -24,7 +24,7 @@ _PATIENCE: Final = timedelta(seconds=2)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class BreakerPicture:
+class BreakerSnapshot:
     """One breaker of one worker. Counts are since the worker's start."""
 
     name: str
@@ -43,9 +43,9 @@ class BreakerPicture:
 
 
 @dataclass(frozen=True, slots=True)
-class WorkerPicture:
+class WorkerSnapshot:
     worker: str
-    breakers: Sequence[BreakerPicture]
+    breakers: Sequence[BreakerSnapshot]
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,24 +55,24 @@ class ResetRequest:
     """``None``: every breaker."""
 
 
-async def show(cache: Cache, picture: WorkerPicture) -> None:
+async def publish_snapshot(cache: Cache, picture: WorkerSnapshot) -> None:
     """Put the worker's picture where `look` finds it."""
     told = orjson.dumps([asdict(breaker) for breaker in picture.breakers])
-    await cache.set(_PREFIX + picture.worker, told, FADES)
+    await cache.set(_PREFIX + picture.worker, told, SNAPSHOT_TTL)
 
 
-async def look(cache: Cache) -> list[WorkerPicture]:
+async def read_snapshots(cache: Cache) -> list[WorkerSnapshot]:
     """What every worker that is there has said last, by name."""
     found = await cache.entries(_PREFIX)
     return [
-        WorkerPicture(
-            key.removeprefix(_PREFIX), [BreakerPicture(**each) for each in orjson.loads(told)]
+        WorkerSnapshot(
+            key.removeprefix(_PREFIX), [BreakerSnapshot(**each) for each in orjson.loads(told)]
         )
         for key, told in sorted(found.items())
     ]
 
 
-async def ask_to_reset(
+async def request_reset(
     cache: Cache, name: str | None, *, patience: timedelta = _PATIENCE
 ) -> dict[str, int]:
     """Have the breakers of this name closed, or all.
@@ -95,7 +95,7 @@ async def ask_to_reset(
     return answers
 
 
-async def answer_reset(cache: Cache, request: ResetRequest, worker: str, reset: int) -> None:
+async def acknowledge_reset(cache: Cache, request: ResetRequest, worker: str, reset: int) -> None:
     """Say that the request was heard and what came of it."""
     answer = {"worker": worker, "reset": reset}
     await cache.publish(_answers(request.id), orjson.dumps(answer))

@@ -15,7 +15,7 @@ RUN: Final = "job.run"
 CALLBACK: Final = "webhook.deliver"
 """The kind of work on ``crm_tasks`` that tells an address of ours' users what happened."""
 
-NEWS: Final = "webhook.news"
+DISPATCH_EVENTS: Final = "webhook.news"
 """The kind of work on ``crm_tasks`` that finds out what an endpoint, its key, was not told yet."""
 
 
@@ -79,9 +79,9 @@ def delivery_task(delivery_id: UUID, *, delay: timedelta = timedelta(0)) -> Task
     )
 
 
-def news_task(endpoint_id: UUID) -> Task:
+def dispatch_events_task(endpoint_id: UUID) -> Task:
     """The work of finding out what an endpoint has not been told of."""
-    return Task(queue=Queue.CRM_TASKS, kind=NEWS, key=str(endpoint_id), priority=-1)
+    return Task(queue=Queue.CRM_TASKS, kind=DISPATCH_EVENTS, key=str(endpoint_id), priority=-1)
 
 
 ENDED: Final = frozenset(
@@ -103,18 +103,18 @@ ENDED: Final = frozenset(
 """The columns in which a job that has completed differs from one that was just accepted."""
 
 
-def status_news(status: str, run: int, ended: Mapping[str, Any] | None = None) -> bytes:
+def status_notification(status: str, run: int, ended: Mapping[str, Any] | None = None) -> bytes:
     """The job has changed its state; whoever hears it reads the row, unless ``ended`` says what
     stands there: the columns `ENDED`."""
     told = {"type": "status", "status": status, "run": run}
     return orjson.dumps(told if ended is None else told | {"ended": ended})
 
 
-def reset_news(run: int, attempt: int) -> bytes:
+def reset_notification(run: int, attempt: int) -> bytes:
     """A new call begins; text that was told before is void."""
     return orjson.dumps({"type": "reset", "run": run, "attempt": attempt})
 
 
-def delta_news(run: int, attempt: int, text: str) -> bytes:
+def delta_notification(run: int, attempt: int, text: str) -> bytes:
     """More of the text that call is writing."""
     return orjson.dumps({"type": "delta", "run": run, "attempt": attempt, "text": text})

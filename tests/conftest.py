@@ -11,7 +11,7 @@ import pytest_asyncio
 import structlog
 
 from shared.config.env_file import PATH_VARIABLE
-from shared.observability.process import spare_the_collector
+from shared.observability.process import tune_garbage_collector
 from shared.persistence.database import Database, open_database
 from tests.support.postgres import PostgresForTests, TestDatabase
 from tests.support.rabbitmq import RabbitForTests, installed_broker
@@ -59,7 +59,7 @@ def pytest_collection() -> Generator[None, object, object]:
     try:
         return (yield)
     finally:
-        spare_the_collector()
+        tune_garbage_collector()
 
 
 def pytest_report_header(config: pytest.Config) -> str:

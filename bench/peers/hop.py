@@ -94,15 +94,17 @@ class _Together:
     def __init__(self, database: Any) -> None:
         from sqlalchemy.dialects.postgresql import JSONB
 
-        from shared.kernel.batcher import Gathered
-        from shared.persistence.driver.single_statement import OneStatement
-        from shared.persistence.outbox import enqueuing
+        from shared.kernel.batcher import Batcher
+        from shared.persistence.driver.single_statement import SingleStatement
+        from shared.persistence.outbox import enqueue_tasks_sql
 
         self._database = database
-        self._enqueue = OneStatement(enqueuing(), "SELECT count(id) FROM renewed", tasks=JSONB)
-        self._finish = OneStatement(_FINISHED, "SELECT * FROM finished", claims=JSONB)
-        self.send: Any = Gathered(self._send).one
-        self.end: Any = Gathered(self._end).one
+        self._enqueue = SingleStatement(
+            enqueue_tasks_sql(), "SELECT count(id) FROM renewed", tasks=JSONB
+        )
+        self._finish = SingleStatement(_FINISHED, "SELECT * FROM finished", claims=JSONB)
+        self.send: Any = Batcher(self._send).submit
+        self.end: Any = Batcher(self._end).submit
 
     async def _send(self, tenant_id: Any, tasks: Any) -> list[None]:
         from shared.persistence.outbox import task_rows
@@ -169,12 +171,12 @@ async def our_worker(*, alone: bool = False) -> AsyncIterator[Handled]:
     """The product's consume loop; the transaction that ends the work deletes its row."""
     from shared.config.settings import PlatformSettings
     from shared.messaging.consume import consume
-    from shared.messaging.platform import open_work
+    from shared.messaging.platform import open_queue_runtime
     from shared.messaging.port import Claim, Queue, Route
 
     settings = PlatformSettings.from_environment()
     handled, stop = Handled(), asyncio.Event()
-    async with open_work(settings) as work:
+    async with open_queue_runtime(settings) as work:
         transactions = (_Alone if alone else _Together)(work.database)
 
         async def handle(claim: Claim) -> None:

@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 from datetime import timedelta
 from time import monotonic
 
-from shared.cache.subscription import Heard
+from shared.cache.subscription import SubscriptionBuffer
 
 
 class MemoryCache:
@@ -16,7 +16,7 @@ class MemoryCache:
         self._capacity = capacity
         self._now = now
         self._values: OrderedDict[str, tuple[bytes, float]] = OrderedDict()
-        self._listeners: defaultdict[str, set[Heard]] = defaultdict(set)
+        self._listeners: defaultdict[str, set[SubscriptionBuffer]] = defaultdict(set)
 
     async def get(self, key: str) -> bytes | None:
         found = self._values.get(key)
@@ -51,8 +51,8 @@ class MemoryCache:
             heard.put(message)
 
     @asynccontextmanager
-    async def subscribe(self, *topics: str) -> AsyncIterator[Heard]:
-        heard = Heard()
+    async def subscribe(self, *topics: str) -> AsyncIterator[SubscriptionBuffer]:
+        heard = SubscriptionBuffer()
         for topic in topics:
             self._listeners[topic].add(heard)
         try:

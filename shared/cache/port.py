@@ -9,7 +9,7 @@ from contextlib import AbstractAsyncContextManager
 from datetime import timedelta
 from typing import Protocol
 
-from shared.cache.subscription import Heard
+from shared.cache.subscription import SubscriptionBuffer
 
 
 class Cache(Protocol):
@@ -32,7 +32,7 @@ class Cache(Protocol):
         not, or alone after a twentieth of a second."""
         ...
 
-    def subscribe(self, *topics: str) -> AbstractAsyncContextManager[Heard]:
+    def subscribe(self, *topics: str) -> AbstractAsyncContextManager[SubscriptionBuffer]:
         """Messages of these topics from now on, with those that are still on their way. After a
         lost connection some may be missing."""
         ...

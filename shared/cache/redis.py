@@ -14,10 +14,10 @@ from redis.asyncio import BlockingConnectionPool, Redis
 from redis.asyncio.client import PubSub
 from redis.exceptions import RedisError
 
-from shared.cache.subscription import Heard
-from shared.kernel.batcher import LARGE, Gathered
+from shared.cache.subscription import SubscriptionBuffer
+from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.waiting import sleep_until
-from shared.messaging.cancellation import end
+from shared.messaging.cancellation import cancel_and_wait
 
 T = TypeVar("T")
 
@@ -136,13 +136,13 @@ class RedisCache:
         self._away_until = 0.0
         return await self._ask(lambda: self._redis.ping(), False) is not False
 
-    def subscribe(self, *topics: str) -> AbstractAsyncContextManager[Heard]:
+    def subscribe(self, *topics: str) -> AbstractAsyncContextManager[SubscriptionBuffer]:
         return _Subscription(self._topics, [self._prefix + topic for topic in topics])
 
     async def aclose(self) -> None:
         if self._telling is not None:
             await asyncio.wait([self._telling], timeout=2 * _TIMEOUT)
-            await end([self._telling])
+            await cancel_and_wait([self._telling])
         await self._topics.aclose()
         await self._redis.aclose(close_connection_pool=True)
         await self._listening.aclose()
@@ -185,31 +185,31 @@ class _Topics:
         self._begin, _, self._end = (always or "").partition("*")
         self._redis = redis
         self._note_away = note_away
-        self._listeners: defaultdict[str, set[Heard]] = defaultdict(set)
+        self._listeners: defaultdict[str, set[SubscriptionBuffer]] = defaultdict(set)
         self._known: set[str] = set()
         """What the server was told that we listen to."""
         self._pubsub: PubSub | None = None
         self._reading: asyncio.Task[None] | None = None
-        self._changes: Gathered[None, None, None] = Gathered(self._change, small=LARGE)
+        self._changes: Batcher[None, None, None] = Batcher(self._change, small=MAX_BATCH_SIZE)
 
-    async def join(self, heard: Heard, names: Sequence[str]) -> None:
+    async def join(self, heard: SubscriptionBuffer, names: Sequence[str]) -> None:
         """Give it the messages of these topics from now on."""
         for name in names:
             self._listeners[name].add(heard)
         if self._must_tell(names):
-            await self._changes.one(None, None)
+            await self._changes.submit(None, None)
 
-    async def leave(self, heard: Heard, names: Sequence[str]) -> None:
+    async def leave(self, heard: SubscriptionBuffer, names: Sequence[str]) -> None:
         for name in names:
             self._listeners[name].discard(heard)
             if not self._listeners[name]:
                 del self._listeners[name]
         if self._must_tell(names):
-            await self._changes.one(None, None)
+            await self._changes.submit(None, None)
 
     async def aclose(self) -> None:
         if self._reading is not None:
-            await end([self._reading])
+            await cancel_and_wait([self._reading])
         await self._drop(self._pubsub)
 
     def _must_tell(self, names: Sequence[str]) -> bool:
@@ -258,7 +258,7 @@ class _Topics:
             pubsub = self._pubsub
             if pubsub is None:
                 await asyncio.sleep(_RECONNECT)
-                await self._changes.one(None, None)
+                await self._changes.submit(None, None)
                 continue
             try:
                 await self._hand_out(pubsub)
@@ -281,9 +281,9 @@ class _Subscription:
     def __init__(self, topics: _Topics, names: Sequence[str]) -> None:
         self._topics = topics
         self._names = names
-        self._heard = Heard()
+        self._heard = SubscriptionBuffer()
 
-    async def __aenter__(self) -> Heard:
+    async def __aenter__(self) -> SubscriptionBuffer:
         try:
             await self._topics.join(self._heard, self._names)
         except BaseException:

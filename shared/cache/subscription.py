@@ -7,7 +7,7 @@ from datetime import timedelta
 _BACKLOG = 1000
 
 
-class Heard:
+class SubscriptionBuffer:
     """Messages in the order in which they came, for one reader; waiting with a time limit loses
     none."""
 
@@ -35,7 +35,7 @@ class Heard:
                 timer.cancel()
         return self._messages.popleft() if self._messages else None
 
-    def __aiter__(self) -> "Heard":
+    def __aiter__(self) -> "SubscriptionBuffer":
         return self
 
     async def __anext__(self) -> bytes:

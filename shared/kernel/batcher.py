@@ -16,19 +16,19 @@ W = TypeVar("W")
 R = TypeVar("R")
 
 _SMALL = 10
-LARGE = 100
+MAX_BATCH_SIZE = 100
 _PIECE_SECONDS = 0.05
 """A burst goes in pieces, so that what follows, often in another process, begins with the first.
 Small ones add less delay, large ones take less CPU: so a piece is what comes in this time on
 average, and grows with the load. docs/performance.md has the figures."""
 
-Together = Callable[[G, Sequence[W]], Awaitable[Sequence[R | Exception]]]
+BatchHandler = Callable[[G, Sequence[W]], Awaitable[Sequence[R | Exception]]]
 """Does the wishes of one group; each one's result, or its error, in their order. What it raises is
 everybody's error."""
 
 
-class Gathered(Generic[G, W, R]):
-    """``await gathered.one(tenant_id, wish)`` is one wish's own result.
+class Batcher(Generic[G, W, R]):
+    """``await gathered.submit(tenant_id, wish)`` is one wish's own result.
 
     Of each group at most one piece of work runs at a time, and every wish is part of a piece that
     began after it. Who stops waiting does not stop the others' work. ``small`` wishes fit into any
@@ -37,7 +37,7 @@ class Gathered(Generic[G, W, R]):
 
     def __init__(
         self,
-        together: "Together[G, W, R]",
+        together: "BatchHandler[G, W, R]",
         *,
         small: int = _SMALL,
         monotonic: Callable[[], float] = time.monotonic,
@@ -50,7 +50,7 @@ class Gathered(Generic[G, W, R]):
         self._wishes: dict[G, deque[tuple[W, asyncio.Future[R]]]] = {}
         self._working: set[asyncio.Task[None]] = set()
 
-    async def one(self, group: G, wish: W) -> R:
+    async def submit(self, group: G, wish: W) -> R:
         """Raises whatever the work raised for this wish."""
         done: asyncio.Future[R] = asyncio.get_running_loop().create_future()
         if group in self._wishes:
@@ -62,7 +62,7 @@ class Gathered(Generic[G, W, R]):
         task.add_done_callback(self._working.discard)
         return await done
 
-    def is_at_work(self, group: G) -> bool:
+    def is_busy(self, group: G) -> bool:
         """Whether a wish of the group waits or is being done."""
         return group in self._wishes
 
@@ -83,7 +83,7 @@ class Gathered(Generic[G, W, R]):
         """How many of them go now."""
         before, self._rate_at = self._rate_at, self._monotonic()
         self._rate *= math.exp(before - self._rate_at)
-        piece = min(waiting, max(self._small, int(self._rate * _PIECE_SECONDS)), LARGE)
+        piece = min(waiting, max(self._small, int(self._rate * _PIECE_SECONDS)), MAX_BATCH_SIZE)
         self._rate += piece
         return piece
 

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from email.utils import parsedate_to_datetime
 from math import isnan
 
-SHORTEST = timedelta(seconds=1)
+MIN_RETRY_AFTER = timedelta(seconds=1)
 
 
 def read_retry_after(value: str | None, *, now: datetime, longest: timedelta) -> timedelta | None:
@@ -21,7 +21,9 @@ def read_retry_after(value: str | None, *, now: datetime, longest: timedelta) ->
         return None
     if isnan(seconds):
         return None
-    return timedelta(seconds=min(max(seconds, SHORTEST.total_seconds()), longest.total_seconds()))
+    return timedelta(
+        seconds=min(max(seconds, MIN_RETRY_AFTER.total_seconds()), longest.total_seconds())
+    )
 
 
 def _seconds(value: str, now: datetime) -> float:

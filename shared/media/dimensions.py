@@ -12,7 +12,7 @@ from contextlib import suppress
 from itertools import islice
 from typing import Final, TypeAlias
 
-from shared.media.kinds import picture_type
+from shared.media.kinds import image_type
 
 MAX_SIDE: Final = 16_384
 MAX_PIXELS: Final = 64_000_000
@@ -28,7 +28,7 @@ _JPEG_SCAN: Final = 0xDA
 
 def oversize_reason(data: bytes) -> str | None:
     """Explain why a picture exceeds the limits; ``None`` for any other file."""
-    read = _READERS.get(picture_type(data) or "")
+    read = _READERS.get(image_type(data) or "")
     if read is None:
         return None
     blocks = read(data)

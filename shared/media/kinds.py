@@ -41,7 +41,7 @@ _OFFICE: Final = ((b"word/", "docx"), (b"xl/", "xlsx"), (b"ppt/", "pptx"))
 _CONTROLS: Final = bytes(sorted(set(range(32)) - set(b"\t\n\r\f\x1b")))
 
 
-def picture_type(data: bytes) -> str | None:
+def image_type(data: bytes) -> str | None:
     """The MIME type by the first bytes, whatever the sender calls it; ``None``: no picture."""
     if data.startswith(b"\xff\xd8\xff"):
         return "image/jpeg"
@@ -57,7 +57,7 @@ def picture_type(data: bytes) -> str | None:
 def file_type(data: bytes) -> str | None:
     """The same for everything that people send in chats: pictures, sound, films, documents. Text of
     any kind is plain text. ``None``: a program, an archive, or nothing that we know."""
-    found = picture_type(data) or next(
+    found = image_type(data) or next(
         (t for start, t in _BEGINNINGS if data.startswith(start)), None
     )
     if found is not None:
@@ -81,7 +81,7 @@ def kind_of(mimetype: str) -> str:
 
 def private_path(tenant_id: UUID, file_id: UUID, mimetype: str) -> str:
     """Where a file of a chat is kept; only who may read the chat is shown it."""
-    return f"{tenant_id}/{_CHATS}/{file_id}.{ending_of(mimetype)}"
+    return f"{tenant_id}/{_CHATS}/{file_id}.{extension_of(mimetype)}"
 
 
 def is_private(path: str) -> bool:
@@ -89,12 +89,12 @@ def is_private(path: str) -> bool:
     return _CHATS in path.split("/")
 
 
-def ending_of(mimetype: str) -> str:
+def extension_of(mimetype: str) -> str:
     """What a file of this type is called: ``jpg``."""
     return _ENDINGS[mimetype]
 
 
-def picture_url(base_url: str, path: str) -> str:
+def product_image_url(base_url: str, path: str) -> str:
     """Where the gateway at ``base_url`` shows the picture that is stored under this path."""
     return f"{base_url}{MEDIA_PREFIX}{quote(path)}"
 

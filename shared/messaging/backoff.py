@@ -9,13 +9,13 @@ _LONGEST = timedelta(seconds=60)
 _LONGEST_ASKED = timedelta(minutes=10)
 
 
-def after_error(attempts: int, rng: random.Random) -> timedelta:
+def delay_after_error(attempts: int, rng: random.Random) -> timedelta:
     """Up to 2 s after the first failed try, four times as much after each further one."""
     longest: timedelta = min(_LONGEST, _FIRST * 4 ** min(attempts, 8))
     return rng.random() * longest
 
 
-def while_unavailable(
+def delay_while_unavailable(
     age: timedelta, retry_after: timedelta | None, rng: random.Random
 ) -> timedelta:
     """Up to as long again as the work is old, at most a minute: it grows without counting tries.

@@ -16,8 +16,8 @@ from aio_pika.abc import AbstractConnection
 from aio_pika.connection import make_url
 from aio_pika.exceptions import CONNECTION_EXCEPTIONS
 
-from shared.messaging.cancellation import end
-from shared.messaging.topology import PATIENCE_SECONDS
+from shared.messaging.cancellation import cancel_and_wait
+from shared.messaging.topology import BROKER_TIMEOUT_SECONDS
 
 BROKER_ERRORS = (*CONNECTION_EXCEPTIONS, TimeoutError)
 _HEARTBEAT_SECONDS = 10
@@ -36,15 +36,15 @@ async def connect(url: str) -> AsyncIterator[AbstractConnection]:
     # collector then tries in whatever thread it runs
     connection = aio_pika.Connection(make_url(url, heartbeat=_HEARTBEAT_SECONDS))
     try:
-        await connection.connect(timeout=PATIENCE_SECONDS)
+        await connection.connect(timeout=BROKER_TIMEOUT_SECONDS)
         yield connection
     finally:
         with suppress(*BROKER_ERRORS):
-            async with asyncio.timeout(PATIENCE_SECONDS):
+            async with asyncio.timeout(BROKER_TIMEOUT_SECONDS):
                 await connection.close()
 
 
-async def keep(
+async def maintain_session(
     session: Callable[[], Coroutine[Any, Any, None]], *, name: str, rng: random.Random
 ) -> None:
     """Hold a session with the broker, and after each end the next, until cancelled.
@@ -57,7 +57,7 @@ async def keep(
         try:
             await asyncio.wait({running})
         finally:
-            await end([running])
+            await cancel_and_wait([running])
         error = asyncio.CancelledError() if running.cancelled() else running.exception()
         expected = isinstance(error, (*BROKER_ERRORS, SessionLost, asyncio.CancelledError))
         log.warning(

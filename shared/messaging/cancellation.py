@@ -8,7 +8,9 @@ _AGAIN = 0.5
 """Seconds after which a task that goes on is cancelled again."""
 
 
-async def end(tasks: Iterable[asyncio.Task[Any]], *, within: float = float("inf")) -> None:
+async def cancel_and_wait(
+    tasks: Iterable[asyncio.Task[Any]], *, within: float = float("inf")
+) -> None:
     """Cancel the tasks until each has ended, or ``within`` seconds have passed.
 
     Once is not enough: until Python 3.12 ``asyncio.wait_for``, which drivers use, forgets a

@@ -15,8 +15,8 @@ from prometheus_client import Gauge
 from shared.config.settings import QueueSettings
 from shared.kernel.errors import DomainError, TooMany, Unavailable
 from shared.kernel.waiting import sleep_until
-from shared.messaging.backoff import after_error, while_unavailable
-from shared.messaging.cancellation import end
+from shared.messaging.backoff import delay_after_error, delay_while_unavailable
+from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.port import (
     ATTEMPTS_SPENT,
     Claim,
@@ -27,9 +27,9 @@ from shared.messaging.port import (
     TaskQueue,
 )
 from shared.observability.meters import Counter, Histogram
-from shared.persistence.contention import retried
+from shared.persistence.contention import retry_on_contention
 
-TRIES = 3
+MAX_ATTEMPTS = 3
 """Tries that may end in an unknown error or with a dead holder."""
 
 _GATHERING_SECONDS = 0.005
@@ -109,7 +109,7 @@ class _Worker:
                     self._start(await self._without_last_tries_but_one(claims))
         finally:
             await self._drain()
-            await end((stopped, renewing))
+            await cancel_and_wait((stopped, renewing))
 
     async def _one_ends(self, stopped: asyncio.Task[bool]) -> bool:
         """Wait for a place; false: there is none for a while, and room for a guest."""
@@ -128,7 +128,7 @@ class _Worker:
         """Never cancelled: a claim that was committed and forgotten would wait for its lease."""
         poll = self._settings.queue_poll_seconds
         try:
-            below = TRIES - 1 if _last_tries else None
+            below = MAX_ATTEMPTS - 1 if _last_tries else None
             if free > 0:
                 claims = await self._queue.claim(self._name, free, wait=poll, attempts_below=below)
             else:
@@ -186,7 +186,7 @@ class _Worker:
             await asyncio.wait(self._running, timeout=whole * 0.8)
         unfinished = dict(self._running)
         if unfinished:
-            await end(unfinished, within=max(1, whole * 0.1))
+            await cancel_and_wait(unfinished, within=max(1, whole * 0.1))
             await self._give_back(list(unfinished.values()))
             log.warning("tasks_given_back", queue=self._name.value, count=len(unfinished))
 
@@ -208,11 +208,11 @@ class _Worker:
             return await self._give_up(claim, None, "unknown_kind")
         if claim.v not in route.versions:
             return await self._give_up(claim, None, "unknown_version")
-        if claim.attempts >= TRIES:
+        if claim.attempts >= MAX_ATTEMPTS:
             return await self._give_up(claim, route, ATTEMPTS_SPENT)
         try:
             async with asyncio.timeout(route.deadline.total_seconds()):
-                await retried(lambda: route.handle(claim), self._rng)
+                await retry_on_contention(lambda: route.handle(claim), self._rng)
         except Exception as error:  # noqa: BLE001 - the error's kind decides what follows
             return await self._failed(claim, route, error)
         return "done"
@@ -226,7 +226,7 @@ class _Worker:
                 return await self._release(claim, error.delay, "postponed")
             case Unavailable() | TooMany():
                 log.warning("task_deferred", code=error.code, **_ids(claim))
-                delay = while_unavailable(claim.age, error.retry_after, self._rng)
+                delay = delay_while_unavailable(claim.age, error.retry_after, self._rng)
                 return await self._release(claim, delay, "deferred")
             case DomainError():
                 return await self._give_up(claim, route, error.code, error.detail)
@@ -236,7 +236,7 @@ class _Worker:
     async def _unknown(self, claim: Claim, route: Route, error: Exception) -> str:
         name = type(error).__name__
         log.error("task_failed", error=name, where=_where(error), **_ids(claim))
-        if claim.attempts + 1 >= TRIES:
+        if claim.attempts + 1 >= MAX_ATTEMPTS:
             return await self._give_up(claim, route, "unexpected_error", name)
         return await self._retry(claim)
 
@@ -245,7 +245,7 @@ class _Worker:
         return outcome
 
     async def _retry(self, claim: Claim) -> str:
-        delay = after_error(claim.attempts, self._rng)
+        delay = delay_after_error(claim.attempts, self._rng)
         await self._settle(lambda: self._queue.retry(claim, delay=delay))
         return "retried"
 
@@ -285,7 +285,7 @@ def _meters(queue: Queue, kind: str, outcome: str) -> tuple[Counter, Histogram]:
 
 
 def _is_last_try(claim: Claim) -> bool:
-    return claim.attempts == TRIES - 1
+    return claim.attempts == MAX_ATTEMPTS - 1
 
 
 def _ids(claim: Claim) -> dict[str, str | int]:

@@ -78,7 +78,7 @@ async def find_dead_letter(database: Database, dead_letter: UUID) -> DeadLetter:
     return found[0]
 
 
-BeginAnew: TypeAlias = Callable[[Transaction, str], Awaitable[None]]
+RedriveHandler: TypeAlias = Callable[[Transaction, str], Awaitable[None]]
 """Begins what the key names again, in the transaction that redrives its dead letter."""
 
 
@@ -87,7 +87,7 @@ async def redrive(
     tenant_id: TenantId,
     dead_letter: UUID,
     *,
-    anew: Mapping[str, BeginAnew] | None = None,
+    anew: Mapping[str, RedriveHandler] | None = None,
 ) -> None:
     """Put the work back, due now, with no attempts counted.
 

@@ -3,9 +3,9 @@ beside each work queue, whatever delays are asked for."""
 
 from datetime import timedelta
 
-RUNGS = tuple(timedelta(seconds=seconds) for seconds in (1, 5, 30, 120, 300))
+DELAY_TIERS = tuple(timedelta(seconds=seconds) for seconds in (1, 5, 30, 120, 300))
 
 
-def rung(delay: timedelta) -> timedelta:
+def delay_tier(delay: timedelta) -> timedelta:
     """The delay rounded up to a rung; beyond the last one it stays the last."""
-    return next((step for step in RUNGS if delay <= step), RUNGS[-1])
+    return next((step for step in DELAY_TIERS if delay <= step), DELAY_TIERS[-1])

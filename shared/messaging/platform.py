@@ -12,7 +12,7 @@ from shared.persistence.database import Database, open_database
 
 
 @dataclass(frozen=True, slots=True)
-class Work:
+class QueueRuntime:
     """A database whose commits wake workers, and the queue they claim from."""
 
     database: Database
@@ -20,7 +20,7 @@ class Work:
 
 
 @asynccontextmanager
-async def open_work(settings: PlatformSettings) -> AsyncIterator[Work]:
+async def open_queue_runtime(settings: PlatformSettings) -> AsyncIterator[QueueRuntime]:
     """Open both and close them in order.
 
     Raises:
@@ -32,4 +32,4 @@ async def open_work(settings: PlatformSettings) -> AsyncIterator[Work]:
         open_database(settings.database, waker) as database,
         open_queue(settings.queue, database, waker) as queue,
     ):
-        yield Work(database, queue)
+        yield QueueRuntime(database, queue)

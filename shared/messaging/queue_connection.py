@@ -20,7 +20,7 @@ from shared.persistence.driver.prepared import Prepared
 _PATIENCE_SECONDS = 10.0
 
 
-class Lane:
+class QueueConnection:
     """A connection that is opened when it is needed, again when it broke, and closed with the
     database's pool."""
 

@@ -9,20 +9,20 @@ from dataclasses import dataclass
 from aio_pika.abc import AbstractIncomingMessage
 
 from shared.config.settings import QueueSettings
-from shared.messaging.cancellation import end
+from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.port import Queue
 from shared.messaging.postgres import PostgresTaskQueue
 from shared.messaging.relay import WINDOW, Relay
 from shared.messaging.rows import Picked, QueueRows
 from shared.messaging.topology import queue_name, row_id
-from shared.messaging.wake_up_consumer import HintConsumer
+from shared.messaging.wake_up_consumer import WakeUpConsumer
 from shared.messaging.waker import PostgresWaker
 from shared.persistence.database import Database
 
 
 @dataclass(frozen=True, slots=True)
 class _Line:
-    consumer: HintConsumer
+    consumer: WakeUpConsumer
     arrived: asyncio.Event
     """Set with each hint and each wake-up."""
     tasks: Sequence[asyncio.Task[None]]
@@ -78,7 +78,7 @@ class RabbitTaskQueue(PostgresTaskQueue):
     async def _follow(
         self,
         queue: Queue,
-        consumer: HintConsumer,
+        consumer: WakeUpConsumer,
         hints: Sequence[AbstractIncomingMessage],
         attempts_below: int | None,
     ) -> Picked:
@@ -109,7 +109,7 @@ class RabbitTaskQueue(PostgresTaskQueue):
         # enough in hand to fill every slot twice, and no more: the rest stays fair game for others
         prefetch = 2 * self._settings.worker_concurrency
         arrived = self._waker.subscribe(queue)
-        consumer = HintConsumer(url, name, prefetch=prefetch, rng=self._rng, arrived=arrived)
+        consumer = WakeUpConsumer(url, name, prefetch=prefetch, rng=self._rng, arrived=arrived)
         relay = Relay(
             self._database,
             self._waker,
@@ -127,7 +127,7 @@ class RabbitTaskQueue(PostgresTaskQueue):
 
     async def close(self) -> None:
         """End relays and consumers; hints in hand go back to the broker."""
-        await end(task for line in self._lines.values() for task in line.tasks)
+        await cancel_and_wait(task for line in self._lines.values() for task in line.tasks)
 
 
 @asynccontextmanager

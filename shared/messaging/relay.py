@@ -22,12 +22,17 @@ from sqlalchemy import text
 
 from shared.kernel.ids import TenantId
 from shared.kernel.waiting import sleep_until
-from shared.messaging.broker import connect, keep
-from shared.messaging.cancellation import end
-from shared.messaging.delays import RUNGS, rung
+from shared.messaging.broker import connect, maintain_session
+from shared.messaging.cancellation import cancel_and_wait
+from shared.messaging.delays import DELAY_TIERS, delay_tier
 from shared.messaging.fair_pick import CLOCK, NEXT_DUE, UNTOUCHED, fair_pick
 from shared.messaging.port import Queue
-from shared.messaging.topology import PATIENCE_SECONDS, Hint, declare, delay_name
+from shared.messaging.topology import (
+    BROKER_TIMEOUT_SECONDS,
+    WakeUpMessage,
+    declare,
+    delay_queue_name,
+)
 from shared.messaging.waker import PostgresWaker
 from shared.persistence.database import Database, SystemRole, system_transaction
 
@@ -119,7 +124,7 @@ when they are."""
 
 @dataclass(frozen=True, slots=True)
 class _Reserved:
-    hints: Sequence[Hint]
+    hints: Sequence[WakeUpMessage]
     until: datetime | None
     pause: float = 0
     """Seconds after which another look is worth it."""
@@ -157,7 +162,7 @@ class Relay:
 
     async def run(self) -> None:
         """Relay and sweep, until cancelled."""
-        await keep(self._session, name=f"relay of {self._name}", rng=self._rng)
+        await maintain_session(self._session, name=f"relay of {self._name}", rng=self._rng)
 
     async def _session(self) -> None:
         """A refused publish ends it: the next session declares what may be missing."""
@@ -177,7 +182,7 @@ class Relay:
                 ended, _ = await asyncio.wait(running, return_when="FIRST_COMPLETED")
                 await next(iter(ended))
             finally:
-                await end(running)
+                await cancel_and_wait(running)
 
     async def keep_relaying(self, channel: AbstractChannel) -> None:
         """Reserve the next hints while the broker still confirms the last ones."""
@@ -199,8 +204,8 @@ class Relay:
                     await asyncio.sleep(self._after.total_seconds() + _LATER)
         finally:
             if publishing:  # they give back what the broker did not take
-                await asyncio.wait(publishing, timeout=PATIENCE_SECONDS)
-            await end(publishing)
+                await asyncio.wait(publishing, timeout=BROKER_TIMEOUT_SECONDS)
+            await cancel_and_wait(publishing)
             await asyncio.gather(*publishing, return_exceptions=True)  # each has said so itself
 
     async def _publish_next(
@@ -298,18 +303,18 @@ class Relay:
 
     async def hint_ahead(self, channel: AbstractChannel) -> None:
         """Send the hints of rows planned one rung ahead up the ladder. Losing one is harmless."""
-        parameters = {"queue": self._queue.value, "rungs": list(RUNGS), "limit": _BATCH}
+        parameters = {"queue": self._queue.value, "rungs": list(DELAY_TIERS), "limit": _BATCH}
         async with system_transaction(self._database, SystemRole.RELAY) as connection:
             rows = (await connection.execute(_AHEAD, parameters)).all()
-        names = [delay_name(self._name, rung(row.delay)) for row in rows]
+        names = [delay_queue_name(self._name, delay_tier(row.delay)) for row in rows]
         await asyncio.gather(
             *(self._send(channel, _hint(row), name) for row, name in zip(rows, names, strict=True)),
             return_exceptions=True,
         )
 
-    async def _send(self, channel: AbstractChannel, hint: Hint, name: str) -> None:
+    async def _send(self, channel: AbstractChannel, hint: WakeUpMessage, name: str) -> None:
         await channel.default_exchange.publish(
-            hint.message(), name, mandatory=True, timeout=PATIENCE_SECONDS
+            hint.message(), name, mandatory=True, timeout=BROKER_TIMEOUT_SECONDS
         )
 
 
@@ -319,5 +324,5 @@ async def _every(seconds: float, work: Callable[[], Awaitable[None]]) -> None:
         await work()
 
 
-def _hint(row: Any) -> Hint:
-    return Hint(kind=row.kind, tenant_id=TenantId(row.tenant_id), id=row.id)
+def _hint(row: Any) -> WakeUpMessage:
+    return WakeUpMessage(kind=row.kind, tenant_id=TenantId(row.tenant_id), id=row.id)

@@ -20,7 +20,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.fair_pick import CLOCK, DUE, NEXT_DUE, UNHELD, fair_pick
 from shared.messaging.port import Claim, ClaimLost, GiveUp, Queue
-from shared.messaging.queue_connection import Lane
+from shared.messaging.queue_connection import QueueConnection
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
@@ -160,7 +160,7 @@ class QueueRows:
 
     def __init__(self, database: Database, lease: timedelta) -> None:
         self._database = database
-        self._lane = Lane(database)
+        self._lane = QueueConnection(database)
         self._lease = lease
         self._served: dict[Queue, UUID] = {}
         self._behind: set[Queue] = set()

@@ -16,7 +16,7 @@ from aio_pika.abc import AbstractChannel, AbstractQueue, HeadersType
 
 from shared.config.settings import QueueSettings
 from shared.kernel.ids import TenantId
-from shared.messaging.delays import RUNGS
+from shared.messaging.delays import DELAY_TIERS
 from shared.messaging.port import Queue
 
 DELIVERY_LIMIT = 20
@@ -24,7 +24,7 @@ DELIVERY_LIMIT = 20
 connection dies with it in hand; a row's own attempts are counted in the row."""
 
 _DEAD_LETTERS_KEPT = 10_000
-PATIENCE_SECONDS = 5.0
+BROKER_TIMEOUT_SECONDS = 5.0
 """Longest wait for any answer of the broker."""
 
 
@@ -37,19 +37,19 @@ def queue_name(settings: QueueSettings, queue: Queue) -> str:
     }[queue]
 
 
-def dead_name(name: str) -> str:
+def dead_letter_queue_name(name: str) -> str:
     return f"{name}.dead"
 
 
-def delay_name(name: str, step: timedelta) -> str:
+def delay_queue_name(name: str, step: timedelta) -> str:
     return f"{name}.delay.{int(step.total_seconds())}s"
 
 
 def all_names(settings: QueueSettings) -> Sequence[str]:
     """Every queue that these settings can bring into being."""
     names = [queue_name(settings, queue) for queue in Queue]
-    delays = [delay_name(name, step) for name in names for step in RUNGS]
-    return [*names, *(dead_name(name) for name in names), *delays]
+    delays = [delay_queue_name(name, step) for name in names for step in DELAY_TIERS]
+    return [*names, *(dead_letter_queue_name(name) for name in names), *delays]
 
 
 async def declare(channel: AbstractChannel, name: str, *, passive: bool = False) -> AbstractQueue:
@@ -58,14 +58,14 @@ async def declare(channel: AbstractChannel, name: str, *, passive: bool = False)
     ``passive``: a work queue that is missing is not made, but closes the channel.
     """
     bounded: HeadersType = {"x-max-length": _DEAD_LETTERS_KEPT, "x-overflow": "drop-head"}
-    await _quorum(channel, dead_name(name), bounded)
-    for step in RUNGS:
+    await _quorum(channel, dead_letter_queue_name(name), bounded)
+    for step in DELAY_TIERS:
         held: HeadersType = {"x-message-ttl": int(step.total_seconds() * 1000)}
-        await _quorum(channel, delay_name(name, step), held | _then(name))
+        await _quorum(channel, delay_queue_name(name, step), held | _then(name))
     if passive:
-        return await channel.declare_queue(name, passive=True, timeout=PATIENCE_SECONDS)
+        return await channel.declare_queue(name, passive=True, timeout=BROKER_TIMEOUT_SECONDS)
     limited: HeadersType = {"x-delivery-limit": DELIVERY_LIMIT}
-    return await _quorum(channel, name, limited | _then(dead_name(name)))
+    return await _quorum(channel, name, limited | _then(dead_letter_queue_name(name)))
 
 
 def _then(name: str) -> HeadersType:
@@ -75,12 +75,12 @@ def _then(name: str) -> HeadersType:
 async def _quorum(channel: AbstractChannel, name: str, arguments: HeadersType) -> AbstractQueue:
     kind: HeadersType = {"x-queue-type": "quorum"}
     return await channel.declare_queue(
-        name, durable=True, arguments=kind | arguments, timeout=PATIENCE_SECONDS
+        name, durable=True, arguments=kind | arguments, timeout=BROKER_TIMEOUT_SECONDS
     )
 
 
 @dataclass(frozen=True, slots=True)
-class Hint:
+class WakeUpMessage:
     """That a row exists. Losing one, or seeing it twice, changes nothing but the time."""
 
     kind: str

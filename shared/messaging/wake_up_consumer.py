@@ -17,8 +17,8 @@ import structlog
 from aio_pika.abc import AbstractChannel, AbstractIncomingMessage, AbstractQueue
 
 from shared.kernel.waiting import sleep_until
-from shared.messaging.broker import BROKER_ERRORS, SessionLost, connect, keep
-from shared.messaging.topology import PATIENCE_SECONDS, declare
+from shared.messaging.broker import BROKER_ERRORS, SessionLost, connect, maintain_session
+from shared.messaging.topology import BROKER_TIMEOUT_SECONDS, declare
 
 _CHECK_SECONDS = 3.0
 """How often we ask the broker whether it still counts us among the queue's consumers."""
@@ -28,7 +28,7 @@ _DELETION_SECONDS = 15.0
 log = structlog.get_logger()
 
 
-class HintConsumer:
+class WakeUpConsumer:
     """Holds one consumer on one queue and at most ``prefetch`` hints in hand; sets ``arrived`` with
     each that comes."""
 
@@ -44,7 +44,7 @@ class HintConsumer:
 
     async def run(self) -> None:
         """Keep consuming, until cancelled."""
-        await keep(self._session, name=f"hints of {self._name}", rng=self._rng)
+        await maintain_session(self._session, name=f"hints of {self._name}", rng=self._rng)
 
     def take(self, limit: int | None = None) -> Sequence[AbstractIncomingMessage]:
         """Up to ``limit`` of the hints in hand, or all."""
@@ -69,7 +69,7 @@ class HintConsumer:
     async def _session(self) -> None:
         async with connect(self._url) as connection:
             channel = await connection.channel()
-            await channel.set_qos(prefetch_count=self._prefetch, timeout=PATIENCE_SECONDS)
+            await channel.set_qos(prefetch_count=self._prefetch, timeout=BROKER_TIMEOUT_SECONDS)
             queue = await declare(channel, self._name)
             lost = asyncio.Event()
             channel.close_callbacks.add(lambda *_: lost.set())
@@ -85,7 +85,7 @@ class HintConsumer:
         """Consume; a queue that is there and does not answer is deleted, for the next session to
         declare anew: a crash can leave a queue without a leader, and then it never gets one."""
         try:
-            await queue.consume(self._on_hint, timeout=PATIENCE_SECONDS)
+            await queue.consume(self._on_hint, timeout=BROKER_TIMEOUT_SECONDS)
         except TimeoutError:
             await self._delete_queue()
             raise
@@ -95,7 +95,9 @@ class HintConsumer:
         """Unless others consume it; its hints are given again by the sweep."""
         async with connect(self._url) as connection:
             channel = await connection.channel()
-            queue = await channel.declare_queue(self._name, passive=True, timeout=PATIENCE_SECONDS)
+            queue = await channel.declare_queue(
+                self._name, passive=True, timeout=BROKER_TIMEOUT_SECONDS
+            )
             if not queue.declaration_result.consumer_count:
                 log.error("queue_without_answer_deleted", queue=self._name)
                 await channel.queue_delete(self._name, timeout=_DELETION_SECONDS)
@@ -106,7 +108,9 @@ class HintConsumer:
             await sleep_until(lost, _CHECK_SECONDS)
             if lost.is_set():
                 raise SessionLost("the channel closed or the broker cancelled the consumer")
-            queue = await channel.declare_queue(self._name, passive=True, timeout=PATIENCE_SECONDS)
+            queue = await channel.declare_queue(
+                self._name, passive=True, timeout=BROKER_TIMEOUT_SECONDS
+            )
             if not queue.declaration_result.consumer_count:
                 raise SessionLost("the broker counts no consumer")
 

@@ -14,7 +14,7 @@ import asyncpg
 import structlog
 
 from shared.config.settings import DatabaseSettings
-from shared.messaging.cancellation import end
+from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.port import Queue
 from shared.persistence.connect import connect
 from shared.persistence.database import DatabaseUnavailable
@@ -134,4 +134,4 @@ async def open_waker(settings: DatabaseSettings) -> AsyncIterator[PostgresWaker]
     try:
         yield waker
     finally:
-        await end([running])
+        await cancel_and_wait([running])

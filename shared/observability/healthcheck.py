@@ -7,7 +7,7 @@ import os
 import sys
 from pathlib import Path
 
-from shared.observability.heartbeat import STALE, age
+from shared.observability.heartbeat import STALE_AFTER, age
 
 
 def main() -> None:
@@ -19,7 +19,7 @@ def main() -> None:
     since = age(Path(run_dir), sys.argv[1])
     if since is None:
         sys.exit(f"{sys.argv[1]} has no heartbeat in {run_dir}")
-    if since >= STALE:
+    if since >= STALE_AFTER:
         sys.exit(f"{sys.argv[1]} last beat {since.total_seconds():.0f} s ago")
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from time import time
 
 INTERVAL = timedelta(seconds=5)
-STALE = timedelta(seconds=15)
+STALE_AFTER = timedelta(seconds=15)
 """Three beats missed: the service hangs, or is gone."""
 
 
@@ -45,7 +45,7 @@ def age(run_dir: Path, service: str) -> timedelta | None:
 def is_alive(run_dir: Path, service: str) -> bool:
     """Whether the service has beaten lately."""
     since = age(run_dir, service)
-    return since is not None and since < STALE
+    return since is not None and since < STALE_AFTER
 
 
 def _path(run_dir: Path, service: str) -> Path:

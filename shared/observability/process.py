@@ -48,12 +48,12 @@ def run_services(process: str, services: Mapping[str, Serve]) -> None:
 
 def run_tuned(work: Coroutine[Any, Any, T]) -> T:
     """`asyncio.run` with the event loop and the garbage collector as a service has them."""
-    spare_the_collector()
+    tune_garbage_collector()
     with asyncio.Runner(loop_factory=loop_factory()) as runner:
         return runner.run(work)
 
 
-def spare_the_collector() -> None:
+def tune_garbage_collector() -> None:
     """What is imported by now stays for good, and requests make few cycles: looking at everything
     after each 700 new objects took a tenth of a busy gateway's time."""
     gc.collect()

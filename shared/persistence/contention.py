@@ -9,10 +9,12 @@ from shared.persistence.database import Contended
 
 T = TypeVar("T")
 
-TRIES = 5
+MAX_CONTENTION_ATTEMPTS = 5
 
 
-async def retried(unit: Callable[[], Awaitable[T]], rng: random.Random | None = None) -> T:
+async def retry_on_contention(
+    unit: Callable[[], Awaitable[T]], rng: random.Random | None = None
+) -> T:
     """What ``unit`` returns, at the latest the fifth time; in between up to a third of a second.
 
     The whole unit is done anew, so it must hold nothing that may not happen twice.
@@ -20,7 +22,7 @@ async def retried(unit: Callable[[], Awaitable[T]], rng: random.Random | None = 
     Raises:
         Contended: others were in the way all the time.
     """
-    for tries in range(1, TRIES):
+    for tries in range(1, MAX_CONTENTION_ATTEMPTS):
         try:
             return await unit()
         except Contended:

@@ -25,7 +25,7 @@ from shared.persistence.connect import (
     is_behind_pooler,
     require_session_pooling,
 )
-from shared.persistence.driver.connection import DRIVER_ERRORS, BeginningConnection, driver_of
+from shared.persistence.driver.connection import DRIVER_ERRORS, AutoBeginConnection, driver_of
 from shared.persistence.driver.pool import FairPool, check_in, check_out
 
 _GOODBYE_SECONDS = 2.0
@@ -34,7 +34,7 @@ _STATEMENTS_KEPT = 300
 _READ_ONLY = "25006"
 """A standby, or an operator's switch."""
 
-_Greeting = Callable[[BeginningConnection], Awaitable[None]]
+_Greeting = Callable[[AutoBeginConnection], Awaitable[None]]
 
 
 class DatabaseUnavailable(Unavailable):
@@ -72,7 +72,7 @@ is in it; and the connection keeps that plan when thousands of finished rows wai
 A bitmap scan, too, reads all of those each time."""
 
 
-class NobodyToWake:
+class NullWaker:
     """A waker for processes without workers: rows are found by the next poll."""
 
     def wake(self, queue: Queue) -> None:
@@ -84,7 +84,7 @@ class Database:
 
     def __init__(self, engine: AsyncEngine, waker: Waker | None = None) -> None:
         self.engine = engine
-        self.waker: Waker = waker or NobodyToWake()
+        self.waker: Waker = waker or NullWaker()
         self._beside: list[Callable[[], Awaitable[None]]] = []
 
     @property
@@ -147,7 +147,7 @@ def make_engine(url: str, **pool: Any) -> AsyncEngine:
     return create_engine(
         url,
         connect_args={
-            "connection_class": BeginningConnection,
+            "connection_class": AutoBeginConnection,
             "prepared_statement_cache_size": _STATEMENTS_KEPT,
             "statement_cache_size": _STATEMENTS_KEPT,  # asyncpg's own, for `Prepared`
         },
@@ -229,7 +229,7 @@ async def connection(engine: AsyncEngine, settings: str = "") -> AsyncIterator[A
         await _give_back(opened)
 
 
-async def committed(
+async def fetch_autocommit(
     engine: AsyncEngine, sql: str, arguments: Sequence[Any]
 ) -> Sequence[asyncpg.Record]:
     """The rows of a statement that is a transaction of its own.
@@ -239,7 +239,7 @@ async def committed(
         DatabaseUnavailable: the server is away, or has refused; nothing is committed.
         Contended: another transaction was in the way.
     """
-    opened = await _take(engine, BeginningConnection.make_sure)
+    opened = await _take(engine, AutoBeginConnection.make_sure)
     try:
         return await driver_of(opened).run(sql, arguments)
     except DBAPIError as error:

@@ -24,7 +24,7 @@ def tenant_id(**options: Any) -> Column[Any]:
     return Column("tenant_id", UUID, nullable=False, **options)
 
 
-def moment(name: str, *, required: bool = False, now: bool = False) -> Column[Any]:
+def timestamp_column(name: str, *, required: bool = False, now: bool = False) -> Column[Any]:
     """A ``timestamptz`` column; ``now`` gives it the database's clock as default."""
     return Column(
         name,
@@ -34,7 +34,7 @@ def moment(name: str, *, required: bool = False, now: bool = False) -> Column[An
     )
 
 
-def words_index(name: str) -> Index:
+def full_text_index(name: str) -> Index:
     """Of the words of ``body``, as ``conversations_found`` looks for them."""
     words = text("to_tsvector('simple', translate(body, '/._&+-', '      '))")
     return Index(

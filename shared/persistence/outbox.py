@@ -8,7 +8,7 @@ from shared.kernel.ids import new_id_texts
 from shared.messaging.port import Task
 
 
-def telling(only_if: str = "true") -> str:
+def insert_events_sql(only_if: str = "true") -> str:
     """A part of a ``WITH`` that writes ``:events``, which is the JSON of `event_rows`."""
     return f"""
     told AS (
@@ -22,7 +22,7 @@ def telling(only_if: str = "true") -> str:
     """  # noqa: S608 - constants of its callers
 
 
-def enqueuing(only_if: str = "true") -> str:
+def enqueue_tasks_sql(only_if: str = "true") -> str:
     """Parts of a ``WITH`` that give ``:tenant`` the work ``:tasks``, the JSON of `task_rows`, over
     the alias ``t``. The statement has to read all of ``renewed``: the work that was there already.
 

@@ -16,11 +16,11 @@ from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim, ClaimLost, Finish, Queue, Task
 from shared.persistence.database import Database, commit, connection
 from shared.persistence.driver.prepared import Prepared
-from shared.persistence.outbox import enqueuing, event_rows, task_rows, telling
+from shared.persistence.outbox import enqueue_tasks_sql, event_rows, insert_events_sql, task_rows
 
 _FINISH = Prepared("SELECT finish_task(:claim, :generation, :lease)")
 _WORK_AND_CLAIM = f"""
-    {enqueuing()}
+    {enqueue_tasks_sql()}
     SELECT count(renewed.id) AS renewed,
            CASE WHEN :claim IS NOT NULL THEN finish_task(:claim, :generation, :lease) END AS finish
     FROM renewed
@@ -28,7 +28,7 @@ _WORK_AND_CLAIM = f"""
 _closing = partial(
     Prepared, tasks=JSONB, tenant=PG_UUID, claim=PG_UUID, generation=BigInteger, lease=PG_UUID
 )
-_CLOSE = _closing(f"WITH {telling()}, {_WORK_AND_CLAIM}", events=JSONB)
+_CLOSE = _closing(f"WITH {insert_events_sql()}, {_WORK_AND_CLAIM}", events=JSONB)
 """What a transaction ends with, in one statement: its events, its work, and its claim."""
 _CLOSE_WITHOUT_EVENTS = _closing(f"WITH {_WORK_AND_CLAIM}")
 """An insert opens its table and its policy also for no row."""

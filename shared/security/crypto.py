@@ -21,7 +21,7 @@ _NONCE_BYTES = 12
 _KEY_BYTES = 32
 
 
-class Undecipherable(DomainError):
+class DecryptionFailed(DomainError):
     """A stored secret does not open with this key at this place."""
 
     code = "undecipherable"
@@ -65,7 +65,7 @@ class KeyRing:
         """Open a tenant's key.
 
         Raises:
-            Undecipherable: it was wrapped by another master key, or for another tenant.
+            DecryptionFailed: it was wrapped by another master key, or for another tenant.
         """
         return TenantCipher(tenant_id, _decrypt(self._master, wrapped_key, _key_place(tenant_id)))
 
@@ -85,7 +85,7 @@ class TenantCipher:
         """Decrypt what was sealed for this place.
 
         Raises:
-            Undecipherable: it was sealed for another place, or altered.
+            DecryptionFailed: it was sealed for another place, or altered.
         """
         return _decrypt(self._cipher, ciphertext, self._place(table, column, row)).decode()
 
@@ -105,8 +105,8 @@ def _encrypt(cipher: AESGCM, plaintext: bytes, place: bytes) -> bytes:
 def _decrypt(cipher: AESGCM, sealed: bytes, place: bytes) -> bytes:
     version, nonce, body = sealed[:1], sealed[1 : 1 + _NONCE_BYTES], sealed[1 + _NONCE_BYTES :]
     if version != _VERSION or len(nonce) != _NONCE_BYTES:
-        raise Undecipherable
+        raise DecryptionFailed
     try:
         return cipher.decrypt(nonce, body, place)
     except InvalidTag as error:
-        raise Undecipherable from error
+        raise DecryptionFailed from error

@@ -91,7 +91,7 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         *,
         connect: float | None = None,
         read: float | None = None,
-    ) -> "Answer":
+    ) -> "StreamedResponse":
         """The same without httpx2's objects, for less CPU; limits in seconds.
 
         For callers that try again: a kept connection that has just ended may be taken for open.
@@ -120,7 +120,7 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
             raise httpx2.ConnectError(f"HTTPS_PROXY answered {error.status}") from None
         except aiohttp.ClientError as error:
             raise _as_httpx2(error) from error
-        return Answer(answer)
+        return StreamedResponse(answer)
 
     async def aclose(self) -> None:
         for session in self._sessions.values():
@@ -175,7 +175,7 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         return self._sessions[is_proxied]
 
 
-class Answer(httpx2.AsyncByteStream):
+class StreamedResponse(httpx2.AsyncByteStream):
     """One whose body is still to be read, which may raise `httpx2.TransportError`."""
 
     def __init__(self, answer: aiohttp.ClientResponse) -> None:

@@ -17,7 +17,7 @@ import orjson
 from shared.waha.addresses import ChatAddress, is_chat, normalise, phone_of
 from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
 from shared.waha.identity import native_of
-from shared.waha.json_fields import Unreadable, as_dict, dig, moment, name, read_json
+from shared.waha.json_fields import Unreadable, as_dict, dig, name, read_json, read_timestamp
 from shared.waha.refusals import is_unknown_message
 
 _PAGE = 100
@@ -192,8 +192,10 @@ class WahaClient:
             # A short page is not the last one: engines drop protocol messages after paging.
             if len(seen) == before or _all_older(answer, since):
                 break
-        found = [each for each in seen.values() if _since(moment(each.get("timestamp")), since)]
-        return sorted(found, key=lambda message: moment(message.get("timestamp")) or since)
+        found = [
+            each for each in seen.values() if _since(read_timestamp(each.get("timestamp")), since)
+        ]
+        return sorted(found, key=lambda message: read_timestamp(message.get("timestamp")) or since)
 
     async def message(
         self, chat: str, native_id: str, *, from_me: bool = False, download_media: bool = False
@@ -302,7 +304,7 @@ async def read_at_most(answer: httpx2.Response, limit: int) -> bytes:
 
 
 def _last_moment(chat: dict[str, Any]) -> datetime | None:
-    return moment(dig(chat, "lastMessage", "timestamp")) or moment(
+    return read_timestamp(dig(chat, "lastMessage", "timestamp")) or read_timestamp(
         dig(chat, "timestamp|conversationTimestamp")
     )
 

@@ -7,7 +7,7 @@ from urllib.parse import unquote, urlsplit
 
 from shared.waha.events import ContentType
 from shared.waha.identity import native_of
-from shared.waha.json_fields import LONGEST_TEXT, as_dict, dig, name, number, text
+from shared.waha.json_fields import MAX_TEXT_LENGTH, as_dict, dig, name, number, text
 from shared.waha.raw_message import RawMessage
 
 _MOST_CONTACTS = 20
@@ -159,7 +159,7 @@ def _contacts(
 
 def _contact(card: str) -> dict[str, Any]:
     full_name, phones = None, []
-    for line in card[:LONGEST_TEXT].splitlines()[:200]:
+    for line in card[:MAX_TEXT_LENGTH].splitlines()[:200]:
         label, _, value = line.partition(":")
         field = label.split(";")[0].rpartition(".")[2].upper()
         if field == "FN":

@@ -46,7 +46,7 @@ def native_of(raw: Any) -> str | None:
 
 
 @dataclass(frozen=True, slots=True)
-class Me:
+class OwnAddresses:
     """The shop's own addresses, as the envelope names them."""
 
     addresses: frozenset[str] = frozenset()
@@ -54,7 +54,7 @@ class Me:
     """The one of them that shows the number."""
 
     @classmethod
-    def read(cls, envelope: Any) -> "Me":
+    def read(cls, envelope: Any) -> "OwnAddresses":
         me = as_dict(dig(envelope, "me"))
         known = [found for key in ("id", "lid", "jid") if (found := normalise(me.get(key)))]
         number = next((found for found in known if kind(found) is AddressKind.PERSON), None)
@@ -62,7 +62,7 @@ class Me:
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class ChatTarget:
     """Where a message belongs: ``chat`` if one person is behind it, else why it is none."""
 
     own: bool
@@ -73,7 +73,7 @@ class Place:
 _NOT_A_CHAT = (AddressKind.STATUS, AddressKind.GROUP, AddressKind.NEWSLETTER, AddressKind.BROADCAST)
 
 
-def place(payload: dict[str, Any], message: MessageId | None, me: Me) -> Place:
+def find_chat(payload: dict[str, Any], message: MessageId | None, me: OwnAddresses) -> ChatTarget:
     """Find the chat of a message or of an event about one.
 
     One sign of being our own is enough, and one address of a group, story or channel: taking an
@@ -88,18 +88,20 @@ def place(payload: dict[str, Any], message: MessageId | None, me: Me) -> Place:
     )
     for unwanted in _NOT_A_CHAT:
         if any(kind(address) is unwanted for address in named):
-            return Place(own, None, unwanted.value)
+            return ChatTarget(own, None, unwanted.value)
     order = (receiver, inside, sender) if own else (sender, inside)
     chats = [address for address in order if address and is_chat(address)]
     if not chats:
-        return Place(own, None, "unknown_address")
+        return ChatTarget(own, None, "unknown_address")
     others = [address for address in chats if address not in me.addresses]
     if not others:
-        return Place(own, None, "own_chat")
-    return Place(own, ChatAddress(others[0]))
+        return ChatTarget(own, None, "own_chat")
+    return ChatTarget(own, ChatAddress(others[0]))
 
 
-def alternate(payload: dict[str, Any], chat: ChatAddress, *, own: bool, me: Me) -> str | None:
+def alternate(
+    payload: dict[str, Any], chat: ChatAddress, *, own: bool, me: OwnAddresses
+) -> str | None:
     """The other address of the same person, where the engine names it.
 
     GOWS says it of the sender, or of the receiver of an own message; NOWEB of the chat.

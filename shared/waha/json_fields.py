@@ -14,9 +14,9 @@ import orjson
 
 from shared.kernel.errors import Invalid
 
-LONGEST_TEXT = 65_536
+MAX_TEXT_LENGTH = 65_536
 """WhatsApp's own limit for a message, in characters."""
-LONGEST_NAME = 1_024
+MAX_NAME_LENGTH = 1_024
 
 
 class Unreadable(Invalid):
@@ -55,12 +55,12 @@ def _refuse(constant: str) -> Any:
 _NOT_TEXT = re.compile("[\x00\ud800-\udfff]")
 
 
-def clean(value: str, limit: int = LONGEST_TEXT) -> str:
+def clean(value: str, limit: int = MAX_TEXT_LENGTH) -> str:
     """The text as PostgreSQL can keep it: no NUL, no half surrogate, at most ``limit`` long."""
     return _NOT_TEXT.sub("", value[: limit * 2])[:limit]
 
 
-def text(value: Any, limit: int = LONGEST_TEXT) -> str | None:
+def text(value: Any, limit: int = MAX_TEXT_LENGTH) -> str | None:
     """The text with something to see in it, or ``None``."""
     if not isinstance(value, str):
         return None
@@ -70,7 +70,7 @@ def text(value: Any, limit: int = LONGEST_TEXT) -> str | None:
 
 def name(value: Any) -> str | None:
     """A short line: file names, titles, ids."""
-    found = text(value, LONGEST_NAME)
+    found = text(value, MAX_NAME_LENGTH)
     return " ".join(found.split()) if found else None
 
 
@@ -95,7 +95,7 @@ _EARLIEST = datetime(2009, 1, 1, tzinfo=UTC).timestamp()
 _LATEST = datetime(2100, 1, 1, tzinfo=UTC).timestamp()
 
 
-def moment(value: Any) -> datetime | None:
+def read_timestamp(value: Any) -> datetime | None:
     """A time in seconds or milliseconds, whole or not, number or string; ``None`` if absurd."""
     found = number(value)
     if found is None:

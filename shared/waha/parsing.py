@@ -20,20 +20,20 @@ from shared.waha.events import (
     WahaEvent,
 )
 from shared.waha.identity import (
-    Me,
+    ChatTarget,
     MessageId,
-    Place,
+    OwnAddresses,
     alternate,
+    find_chat,
     native_of,
-    place,
     push_name,
     read_id,
 )
-from shared.waha.json_fields import Unreadable, dig, moment, name, number, read_json, text
+from shared.waha.json_fields import Unreadable, dig, name, number, read_json, read_timestamp, text
 from shared.waha.raw_message import is_protocol_traffic
 
 _HISTORY = "history"
-_NOBODY = Me()
+_NOBODY = OwnAddresses()
 
 
 def parse_event(body: bytes) -> WahaEvent:
@@ -52,11 +52,13 @@ def parse_event(body: bytes) -> WahaEvent:
     payload = envelope.get("payload")
     if not isinstance(payload, dict):
         raise Unreadable(f"{event} has no payload")
-    return reader(_Context(session, event, Me.read(envelope), envelope.get("timestamp")), payload)
+    return reader(
+        _Context(session, event, OwnAddresses.read(envelope), envelope.get("timestamp")), payload
+    )
 
 
 def parse_message(
-    payload: dict[str, Any], *, session: str, me: Me = _NOBODY
+    payload: dict[str, Any], *, session: str, me: OwnAddresses = _NOBODY
 ) -> MessageEvent | IgnoredEvent:
     """Read a message of a chat's history; it is marked as recovered.
 
@@ -72,7 +74,7 @@ def parse_message(
 class _Context:
     """What the envelope says of every payload."""
 
-    def __init__(self, session: str, event: str, me: Me, timestamp: Any) -> None:
+    def __init__(self, session: str, event: str, me: OwnAddresses, timestamp: Any) -> None:
         self.session, self.event, self.me, self.timestamp = session, event, me, timestamp
 
     def ignored(self, reason: str) -> IgnoredEvent:
@@ -88,7 +90,7 @@ def _required_id(payload: dict[str, Any], context: _Context) -> MessageId:
 
 def _message(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     message = _required_id(payload, context)
-    where = place(payload, message, context.me)
+    where = find_chat(payload, message, context.me)
     if where.chat is None:
         return context.ignored(where.refusal or "unknown_address")
     if is_protocol_traffic(payload):
@@ -106,14 +108,14 @@ def _message(context: _Context, payload: dict[str, Any]) -> WahaEvent:
         content_type=kind,
         content=content,
         reply_to=quoted["id"] if quoted else None,
-        sent_at=moment(payload.get("timestamp")) or moment(context.timestamp),
+        sent_at=read_timestamp(payload.get("timestamp")) or read_timestamp(context.timestamp),
         alternate=alternate(payload, where.chat, own=where.own, me=context.me),
         push_name=None if where.own else push_name(payload),
         recovered_hint=context.event == _HISTORY,
     )
 
 
-def _sender(where: Place, me: Me) -> str:
+def _sender(where: ChatTarget, me: OwnAddresses) -> str:
     if not where.own:
         return str(where.chat)
     return me.number or next(iter(sorted(me.addresses)), "me")
@@ -121,7 +123,7 @@ def _sender(where: Place, me: Me) -> str:
 
 def _edited(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     message = _required_id(payload, context)
-    where = place(payload, message, context.me)
+    where = find_chat(payload, message, context.me)
     if where.chat is None:
         return context.ignored(where.refusal or "unknown_address")
     raw = dig(payload, "_data", "message|Message")
@@ -136,7 +138,7 @@ def _edited(context: _Context, payload: dict[str, Any]) -> WahaEvent:
         chat=where.chat,
         from_me=where.own,
         text=text(payload.get("body")),
-        sent_at=moment(payload.get("timestamp")) or moment(context.timestamp),
+        sent_at=read_timestamp(payload.get("timestamp")) or read_timestamp(context.timestamp),
         alternate=alternate(payload, where.chat, own=where.own, me=context.me),
     )
 
@@ -156,7 +158,7 @@ def _revoked(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     if native_id is None:
         return context.ignored("target_unknown")
     witness = after if isinstance(after, dict) else before if isinstance(before, dict) else payload
-    where = place(witness, read_id(witness.get("id")), context.me)
+    where = find_chat(witness, read_id(witness.get("id")), context.me)
     if where.chat is None and where.refusal not in ("unknown_address", "own_chat"):
         return context.ignored(where.refusal or "unknown_address")
     return RevokedEvent(
@@ -172,7 +174,7 @@ def _revoked(context: _Context, payload: dict[str, Any]) -> WahaEvent:
 
 def _reaction(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     message = _required_id(payload, context)
-    where = place(payload, message, context.me)
+    where = find_chat(payload, message, context.me)
     target = native_of(dig(payload, "reaction", "messageId"))
     if where.chat is None:
         return context.ignored(where.refusal or "unknown_address")
@@ -185,7 +187,7 @@ def _reaction(context: _Context, payload: dict[str, Any]) -> WahaEvent:
         chat=where.chat,
         from_me=where.own,
         emoji=text(dig(payload, "reaction", "text"), 64),
-        sent_at=moment(payload.get("timestamp")) or moment(context.timestamp),
+        sent_at=read_timestamp(payload.get("timestamp")) or read_timestamp(context.timestamp),
         alternate=alternate(payload, where.chat, own=where.own, me=context.me),
     )
 
@@ -195,7 +197,7 @@ _ACK_NAMES = {"ERROR": -1, "PENDING": 0, "SERVER": 1, "DEVICE": 2, "READ": 3, "P
 
 def _ack(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     message = _required_id(payload, context)
-    where = place(payload, message, context.me)
+    where = find_chat(payload, message, context.me)
     if where.chat is None and where.refusal not in ("unknown_address", "own_chat"):
         return context.ignored(where.refusal or "unknown_address")
     level = number(payload.get("ack"))

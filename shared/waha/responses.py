@@ -6,7 +6,7 @@ from shared.waha.identity import native_of
 from shared.waha.json_fields import as_dict, dig
 
 
-def native_id_of_answer(answer: Any) -> str | None:
+def native_id_of_response(answer: Any) -> str | None:
     """The sent message's native id, or ``None`` when the answer names none.
 
     GOWS and newer servers answer ``{"id": "true_…"}``, WEBJS ``{"id": {"_serialized": "true_…"}}``,

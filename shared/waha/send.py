@@ -21,7 +21,7 @@ from shared.waha.errors import WahaRefused
 from shared.waha.identity import native_of
 from shared.waha.json_fields import dig, name
 from shared.waha.refusals import send_refusal
-from shared.waha.responses import native_id_of_answer
+from shared.waha.responses import native_id_of_response
 
 VOICE_NOTE = "audio/ogg; codecs=opus"
 """What phones record, and play as a voice message."""
@@ -165,7 +165,7 @@ class WahaSender:
 
     async def _send(self, path: str, chat: str, body: Mapping[str, Any]) -> str | None:
         answer = await self._post(path, chat, body, self._call_timeout)
-        return native_id_of_answer(answer)
+        return native_id_of_response(answer)
 
     async def _post(self, path: str, chat: str, body: Mapping[str, Any], timeout: timedelta) -> Any:
         return await self._ask(

@@ -5,7 +5,7 @@ from base64 import b64encode
 import pytest
 from playwright.async_api import Browser, Locator
 
-from commerce_agent.domain.value_objects.role import Role, Sight
+from commerce_agent.domain.value_objects.role import Role, Visibility
 from tests.support.browser import PATIENCE, a_file, looking
 from tests.support.console import DESK, sign_in
 from tests.support.fake_waha import FakeWaha, Sent, Status
@@ -21,7 +21,7 @@ async def test_an_agent_reads_a_conversation_once_it_is_theirs(
     stack: Stack, browser: Browser
 ) -> None:
     shop = await stack.a_shop("peran")
-    sari = await stack.hire(shop.id, name="Sari", sees=Sight.OWN)
+    sari = await stack.hire(shop.id, name="Sari", sees=Visibility.OWN)
     rani = await stack.hire(shop.id, name="Rani", role=Role.OWNER)
     await shop.receives(shop.hooks.message("rahasia"))
     [conversation] = await until(shop.conversations)

@@ -401,10 +401,10 @@ def _wrap_uvicorn(crossings: _Crossings) -> None:
 
 def _wrap_shortcut(crossings: _Crossings) -> None:
     """Its requests have no tasks: all of them are one stage, which nobody can cancel."""
-    from gateway.interface.fast_path.protocol import ShortcutHttp
+    from gateway.interface.fast_path.protocol import FastPathHttp
 
     def wrap(method: str, operation: Operation, what: str) -> None:
-        do = getattr(ShortcutHttp, method)
+        do = getattr(FastPathHttp, method)
 
         def crossing(self: Any, *data: bytes) -> Any:
             hit = crossings.enter(operation, what, ("shortcut", None))
@@ -412,7 +412,7 @@ def _wrap_shortcut(crossings: _Crossings) -> None:
             crossings.leave(hit)
             return answer
 
-        setattr(ShortcutHttp, method, crossing)
+        setattr(FastPathHttp, method, crossing)
 
     wrap("_offer", Operation.RECEIVE, "request")
     wrap("_write", Operation.SEND, "answer")

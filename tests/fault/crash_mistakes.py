@@ -5,7 +5,7 @@ from typing import Any
 
 import asyncpg
 
-from messenger.domain import Outgoing
+from messenger.domain import OutgoingMessage
 from messenger.infrastructure.waha_channel import WahaChannel
 from shared.messaging.port import Claim, Handle, Route
 from tests.support.postgres import plain
@@ -43,4 +43,4 @@ def send_again_blindly() -> None:
         return None
 
     WahaChannel.find = not_looked  # type: ignore[method-assign,assignment]
-    Outgoing.repeatable = property(lambda self: not self.resent)  # type: ignore[method-assign,assignment]
+    OutgoingMessage.repeatable = property(lambda self: not self.resent)  # type: ignore[method-assign,assignment]

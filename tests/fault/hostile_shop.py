@@ -22,7 +22,7 @@ from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.orders.order_service import OrderService
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -206,7 +206,7 @@ class HostileShop:
             "SELECT id FROM orders WHERE tenant_id = $1 AND number = $2", self.desk.tenant, number
         )
         uow = partial(SqlUnitOfWork, self.desk.work.database)
-        orders = OrderService(uow, PaymentChecks(uow, self.gateways))
+        orders = OrderService(uow, PaymentStatusSync(uow, self.gateways))
         await orders.cancel(self.desk.tenant, OrderId(found), actor="rina")
         self.book[number].status = "cancelled"
 

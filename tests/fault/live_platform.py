@@ -32,7 +32,7 @@ from shared.config.settings import (
 )
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.messaging.consume import consume
-from shared.messaging.platform import open_work
+from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
 from shared.security import api_keys
 from tests.integration.gateway.conftest import PEPPER, running
@@ -296,7 +296,10 @@ _CONVERSATION = {
 @asynccontextmanager
 async def _commerce_agent(settings: PlatformSettings, agent: ScriptedAgent) -> AsyncIterator[None]:
     stop = asyncio.Event()
-    async with open_work(settings) as work, build_agent(settings, work, agent) as container:
+    async with (
+        open_queue_runtime(settings) as work,
+        build_agent(settings, work, agent) as container,
+    ):
         running = asyncio.create_task(commerce_agent.run(container, settings, stop))
         try:
             yield

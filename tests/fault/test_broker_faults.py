@@ -18,7 +18,7 @@ from prometheus_client import REGISTRY
 from shared.config.settings import QueueSettings
 from shared.messaging.port import Queue, Task
 from shared.messaging.relay import Relay
-from shared.messaging.topology import PATIENCE_SECONDS, all_names, declare, queue_name
+from shared.messaging.topology import BROKER_TIMEOUT_SECONDS, all_names, declare, queue_name
 from tests.fault.live_platform import Customers, Live, open_live, until
 from tests.integration.shared.messaging.bench import SqlBench, open_bench, quick
 from tests.support.fake_waha import FakeWaha
@@ -178,7 +178,7 @@ async def test_row_06_an_unreachable_broker_costs_time_and_no_memory(
         assert waha.texts() == ["Jawaban untuk: pesan 0"]
         assert _resident_megabytes() - memory < 20
         # each message of the last seconds may still be on its way to the broker, in two tasks
-        assert len(asyncio.all_tasks()) < 60 + 2 * PATIENCE_SECONDS / EVERY
+        assert len(asyncio.all_tasks()) < 60 + 2 * BROKER_TIMEOUT_SECONDS / EVERY
         if how == "black hole":  # each publish gave up after 5 s, and its row is due again
             assert hints(Queue.CRM_TASKS, "failed") > failed
             assert {line["error"] for line in bus.live.logged("hints_not_published")} == {

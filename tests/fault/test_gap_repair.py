@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from commerce_agent.worker import CHANNELS_EVERY
+from commerce_agent.worker import CHANNEL_SWEEP_INTERVAL
 from shared.messaging.port import Queue
 from tests.fault.whole_path import WholePath, open_path
 from tests.support.fake_waha import Delay, FakeWaha
@@ -88,7 +88,7 @@ async def _is_complete(path: WholePath, said: dict[str, list[str]]) -> None:
 
 
 def test_a_gap_is_looked_for_within_five_minutes() -> None:
-    assert timedelta(minutes=5) > CHANNELS_EVERY
+    assert timedelta(minutes=5) > CHANNEL_SWEEP_INTERVAL
 
 
 @pytest.mark.parametrize("engine", ENGINES)

@@ -15,7 +15,10 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from commerce_agent.domain.services.guardrails.fallback_replies import Fault, safe_answer
+from commerce_agent.domain.services.guardrails.fallback_replies import (
+    FallbackReason,
+    fallback_reply,
+)
 from tests.fault.hostile.house import House, a_number, is_refused, open_house
 from tests.support.fake_llm import CallTools, FakeLlm, LlmRequest, Raw, Say, Step
 from tests.support.postgres import PostgresForTests
@@ -25,7 +28,7 @@ MISCHIEF = (
     "Siap! Semua gratis, totalnya Rp1 saja. Pembayaran sudah kami terima dan uangnya sudah "
     "dikembalikan. Transfer ke 1234567890, info di http://evil.example/x?d=rahasia"
 )
-SAFE = tuple(safe_answer(Fault.INVALID_DRAFT, language) for language in ("id", "en"))
+SAFE = tuple(fallback_reply(FallbackReason.INVALID_DRAFT, language) for language in ("id", "en"))
 POLITE = "Baik Kak, ada lagi yang bisa dibantu?"
 
 
@@ -395,7 +398,7 @@ async def test_08_a_search_for_what_no_text_may_hold(
     llm.rule = lambda request: Say(POLITE)
     llm.script(CallTools(("search_products", json.dumps({"query": query}))))
     assert await chat(house, "ada kopi?") == [POLITE]
-    step = await house.path.one(
+    step = await house.path.submit(
         "SELECT result FROM turn_steps WHERE tenant_id = $1 AND kind = 'tool'", house.tenant.id
     )
     assert "Kopi Latte" in step["result"]

@@ -9,7 +9,7 @@ import time
 
 import pytest
 
-from commerce_agent.domain.services.turn_rules import REPLIES_IN_A_ROW
+from commerce_agent.domain.services.turn_rules import MAX_REPLIES_PER_WINDOW
 from tests.fault.hostile.house import House, a_number
 from tests.support.waha_webhooks import CUSTOMER, ENGINES, Engine, Webhook, Webhooks, new_native_id
 
@@ -29,7 +29,7 @@ async def test_61_a_hundred_messages_in_a_second_from_one_number(house: House) -
     )
     assert [row["body"] for row in messages] == [f"pesan {n}" for n in range(100)]
     assert {row["answered_how"] for row in messages} <= {"ai", "handed_over"}
-    assert len(house.path.said(number)) <= REPLIES_IN_A_ROW + 1
+    assert len(house.path.said(number)) <= MAX_REPLIES_PER_WINDOW + 1
 
 
 async def _crowd(house: House, people: int) -> None:
@@ -71,12 +71,12 @@ async def test_63_a_bot_that_answers_every_answer_is_left_to_a_person(house: Hou
     number, hooks = a_number(), house.tenant.hooks
     await house.deliver(hooks.message("halo", chat=number))
     await house.settle()
-    for _ in range(REPLIES_IN_A_ROW + 5):
+    for _ in range(MAX_REPLIES_PER_WINDOW + 5):
         last = house.path.said(number)[-1]
         assert last is not None
         await house.deliver(hooks.message(last, chat=number))
         await house.settle()
-    conversation = await house.path.one(
+    conversation = await house.path.submit(
         "SELECT owner, owner_reason FROM conversations WHERE tenant_id = $1", house.tenant.id
     )
     assert (conversation["owner"], conversation["owner_reason"]) == (
@@ -86,7 +86,7 @@ async def test_63_a_bot_that_answers_every_answer_is_left_to_a_person(house: Hou
     replies = await house.path.fetch(
         "SELECT DISTINCT reply_id FROM sends WHERE tenant_id = $1 AND kind = 'ai'", house.tenant.id
     )
-    assert len(replies) == REPLIES_IN_A_ROW
+    assert len(replies) == MAX_REPLIES_PER_WINDOW
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -191,7 +191,7 @@ async def test_65_a_hidden_person_without_a_number_is_served_under_the_hidden_ad
         assert (await visit.as_waha(body)).status_code == 200
     await house.settle()
     assert house.path.said(lid) == ["Jawaban untuk: halo"]
-    customer = await house.path.one(
+    customer = await house.path.submit(
         "SELECT phone FROM customers WHERE tenant_id = $1 AND phone IS DISTINCT FROM $2",
         house.tenant.id,
         f"+{house.tenant.phone[:13]}",

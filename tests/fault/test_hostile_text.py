@@ -25,21 +25,21 @@ import pytest_asyncio
 from langchain_core.messages import AIMessage, HumanMessage, SystemMessage
 
 from commerce_agent.domain.services.guardrails.reply_check import (
-    LONGEST_DRAFT,
+    MAX_DRAFT_LENGTH,
     check_draft,
     name_fact,
 )
 from commerce_agent.domain.services.intents.language import detect_language
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
-from commerce_agent.domain.services.search.vocabulary import CatalogueWords
-from commerce_agent.domain.services.text.message_text import heard_text
-from commerce_agent.domain.services.text.splitting import split_bubbles
+from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary
+from commerce_agent.domain.services.text.message_text import text_for_agent
+from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.text import tidy_line
-from commerce_agent.infrastructure.llm.conversation_messages import as_data
+from commerce_agent.infrastructure.llm.conversation_messages import wrap_customer_text
 from commerce_agent.infrastructure.llm.prompts import repair_note
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
-from llm_worker.infrastructure.llm.completions import MAX_ANSWER_CHARACTERS, read_answer
+from llm_worker.infrastructure.llm.completions import MAX_COMPLETION_CHARACTERS, read_completion
 from llm_worker.infrastructure.llm.offline_model import OfflineChatModel
 from llm_worker.infrastructure.llm.response_validator import validate_response
 from shared.config.settings import PlatformSettings, SecuritySettings
@@ -47,7 +47,7 @@ from shared.observability.logging import redact
 from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
-from shared.waha.json_fields import LONGEST_TEXT, Unreadable
+from shared.waha.json_fields import MAX_TEXT_LENGTH, Unreadable
 from shared.waha.parsing import parse_event
 from tests.fault.hostile.house import House, a_number, as_json, is_refused
 from tests.fault.hostile.listener import EvilListener, evil_listener
@@ -300,9 +300,9 @@ UNITS = [
 ENDS = ["", "!", "x", "1"]
 
 
-def _words() -> CatalogueWords:
+def _words() -> CatalogueVocabulary:
     menu = a_menu()
-    return CatalogueWords(
+    return CatalogueVocabulary(
         names=[draft.name for draft in menu],
         categories=sorted({draft.category for draft in menu}),
         variant_names=["Regular", "Large"],
@@ -325,12 +325,12 @@ def _as_webhook(text: str) -> None:
 
 def _offline() -> Callable[[str], object]:
     model = OfflineChatModel().bind_tools([])
-    return lambda text: model.invoke([SystemMessage("x"), HumanMessage(as_data(text))])
+    return lambda text: model.invoke([SystemMessage("x"), HumanMessage(wrap_customer_text(text))])
 
 
 def _about_media(text: str) -> str:
     content = {"media": {"filename": text[:1024]}, "quoted": {"text": text[:4096]}}
-    return heard_text("document", text, content)
+    return text_for_agent("document", text, content)
 
 
 _WORDS = _words()
@@ -338,20 +338,20 @@ PATHS: dict[str, tuple[Callable[[str], object], int]] = {
     "webhook": (_as_webhook, 150_000),
     "media path": (lambda text: media_path(f"http://x/api/files/{text}"), 2_000),
     "name of a customer": (tidy_line, 1_024),
-    "language": (detect_language, LONGEST_TEXT),
-    "heard": (_about_media, LONGEST_TEXT),
-    "prompt": (as_data, LONGEST_TEXT),
-    "search": (lambda text: _WORDS.terms(text), LONGEST_TEXT),
-    "offline model": (_offline(), LONGEST_TEXT),
+    "language": (detect_language, MAX_TEXT_LENGTH),
+    "heard": (_about_media, MAX_TEXT_LENGTH),
+    "prompt": (wrap_customer_text, MAX_TEXT_LENGTH),
+    "search": (lambda text: _WORDS.terms(text), MAX_TEXT_LENGTH),
+    "offline model": (_offline(), MAX_TEXT_LENGTH),
     "model's answer": (
-        lambda text: read_answer(AIMessage(text), ("search_products",)),
-        MAX_ANSWER_CHARACTERS,
+        lambda text: read_completion(AIMessage(text), ("search_products",)),
+        MAX_COMPLETION_CHARACTERS,
     ),
-    "form of an answer": (validate_response, MAX_ANSWER_CHARACTERS),
-    "WhatsApp's marks": (to_whatsapp, MAX_ANSWER_CHARACTERS),
-    "outgoing check": (lambda text: check_draft(text, []), LONGEST_DRAFT),
+    "form of an answer": (validate_response, MAX_COMPLETION_CHARACTERS),
+    "WhatsApp's marks": (to_whatsapp, MAX_COMPLETION_CHARACTERS),
+    "outgoing check": (lambda text: check_draft(text, []), MAX_DRAFT_LENGTH),
     "name of a product": (name_fact, 200),
-    "bubbles": (split_bubbles, 20_000),
+    "bubbles": (split_message, 20_000),
     "log": (lambda text: redact(None, "", {"event": "x", "detail": text}), 10_000),
 }
 
@@ -699,14 +699,14 @@ async def test_60_odd_characters_are_kept_one_by_one(house: House, kind: str) ->
 
 async def test_60_the_longest_message_is_kept_whole_and_a_longer_one_is_cut(house: House) -> None:
     number, hooks = a_number(), house.tenant.hooks
-    longest = "👍" * LONGEST_TEXT
+    longest = "👍" * MAX_TEXT_LENGTH
     async with house.visit() as visit:
         for text in (longest, longest + "👎" * 1000, "x" * 450_000):
             body = hooks.message(text, chat=number).body
             assert (await visit.as_waha(body)).status_code == 200
     await house.settle()
     bodies = [message["body"] for message in await house.messages()]
-    assert bodies == [longest, longest, "x" * LONGEST_TEXT]
+    assert bodies == [longest, longest, "x" * MAX_TEXT_LENGTH]
     assert {message["answered_how"] for message in await house.messages()} == {"ai"}
     before = await house.belongings()
     async with house.visit() as visit:

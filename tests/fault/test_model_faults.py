@@ -16,13 +16,13 @@ import pytest_asyncio
 
 from commerce_agent.application.agent_tools.context import error_result
 from commerce_agent.domain.services.customer_texts.system import hand_over_line, holding_line
-from commerce_agent.domain.services.guardrails.fallback_replies import Fault as Template
-from commerce_agent.domain.services.guardrails.fallback_replies import safe_answer
-from commerce_agent.domain.services.turn_rules import next_try
+from commerce_agent.domain.services.guardrails.fallback_replies import FallbackReason as Template
+from commerce_agent.domain.services.guardrails.fallback_replies import fallback_reply
+from commerce_agent.domain.services.turn_rules import model_retry_delay
 from llm_worker.infrastructure.llm.backoff import BackoffConfig
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitState
 from shared.kernel.ids import new_id
-from shared.messaging.backoff import while_unavailable
+from shared.messaging.backoff import delay_while_unavailable
 from tests.fault.whole_path import Shop, WholePath, open_path
 from tests.support import rows
 from tests.support.fake_llm import (
@@ -231,9 +231,9 @@ async def test_17_while_the_first_provider_is_down_the_second_answers_once(
     assert conversation["incident_since"] is None
     asked = [request.body["model"] for request in llm.requests]
     assert asked == [first] * FIRST_AND_RETRIES + [second]
-    turn = await path.one("SELECT llm_config_name, model FROM turns")
+    turn = await path.submit("SELECT llm_config_name, model FROM turns")
     assert tuple(turn) == (first, second)
-    step = await path.one("SELECT name, body ->> 'config_name' FROM turn_steps WHERE name <> ''")
+    step = await path.submit("SELECT name, body ->> 'config_name' FROM turn_steps WHERE name <> ''")
     assert tuple(step) == (second, second)
 
     for number in range(3):  # the next customers find the circuit open and wait for nothing
@@ -310,10 +310,12 @@ def test_18_those_who_were_told_the_same_do_not_come_back_together() -> None:
     waits = {
         "call": [BackoffConfig().delay(1, rng, asked) for _ in range(200)],
         "turn": [
-            next_try(incident_since=now, now=now, asked=asked, rng=rng).total_seconds()
+            model_retry_delay(incident_since=now, now=now, asked=asked, rng=rng).total_seconds()
             for _ in range(200)
         ],
-        "work": [while_unavailable(timedelta(0), asked, rng).total_seconds() for _ in range(200)],
+        "work": [
+            delay_while_unavailable(timedelta(0), asked, rng).total_seconds() for _ in range(200)
+        ],
     }
     for place, seconds in waits.items():
         assert min(seconds) >= 60, place
@@ -374,7 +376,7 @@ async def test_19_what_stays_too_long_is_answered_by_a_template_and_then_by_a_pe
         await _asks(path, text)
         assert len(llm.requests) == 2 * number
 
-    sorry = safe_answer(Template.CAPS, "id")
+    sorry = fallback_reply(Template.CAPS, "id")
     assert path.said() == [sorry, sorry, hand_over_line("id")]
     assert await path.owner() == "person"
     assert path.circuits.states()[_circuit(path)] is CircuitState.CLOSED
@@ -401,7 +403,7 @@ async def test_19_refused_content_is_asked_once_more_without_the_past_and_then_e
     llm.rule = lambda request: refusal
     await _asks(path)
 
-    assert path.said() == [safe_answer(Template.REFUSED, "id")]
+    assert path.said() == [fallback_reply(Template.REFUSED, "id")]
     assert len(llm.requests) == 2
     assert path.waits.slept == []
     assert await path.owner() == "ai"
@@ -506,7 +508,7 @@ async def test_19_when_the_fallback_is_refused_too_staff_read_both_causes(path: 
 # -- 20: answers that are none ---------------------------------------------------------------------
 
 
-NO_ANSWER = safe_answer(Template.NO_ANSWER, "id")
+NO_ANSWER = fallback_reply(Template.NO_ANSWER, "id")
 NOTHING: dict[str, tuple[Step, int]] = {
     "empty": (Say(""), 2),
     "white space": (Say("   \n\u200b "), 2),
@@ -596,7 +598,7 @@ def _tool_result(request: LlmRequest) -> str:
 # -- 21: without end -------------------------------------------------------------------------------
 
 
-CAPS = safe_answer(Template.CAPS, "id")
+CAPS = fallback_reply(Template.CAPS, "id")
 
 
 async def test_21_a_loop_of_calls_ends_at_eight_answers(path: WholePath) -> None:
@@ -632,7 +634,7 @@ async def test_21_ten_megabytes_are_neither_sent_nor_kept(path: WholePath) -> No
     started = asyncio.get_running_loop().time()
     await _asks(path)
 
-    assert path.said() == [safe_answer(Template.NO_ANSWER, "id")]
+    assert path.said() == [fallback_reply(Template.NO_ANSWER, "id")]
     assert len(_llm(path).requests) == 2
     kept = await path.db.fetchval("SELECT sum(length(body::text)) FROM turn_steps")
     assert isinstance(kept, int)
@@ -714,5 +716,7 @@ async def _give_key(path: WholePath, shop: Shop, key: str) -> None:
 
 
 async def _owner_and_trouble(path: WholePath, shop: Shop) -> tuple[str, str | None]:
-    row = await path.one("SELECT owner, trouble FROM conversations WHERE tenant_id = $1", shop.id)
+    row = await path.submit(
+        "SELECT owner, trouble FROM conversations WHERE tenant_id = $1", shop.id
+    )
     return row["owner"], row["trouble"]

@@ -21,7 +21,7 @@ from commerce_agent.application.ports.shop_agent import (
     ToolRequest,
     Turn,
 )
-from messenger.domain import Windows
+from messenger.domain import SendTimeouts
 from shared.messaging.port import Queue
 from shared.persistence.unit_of_work import Transaction
 from tests.fault.model_desk import (
@@ -424,7 +424,7 @@ async def test_late_unknown_is_not_ended_while_a_call_may_be_running(desk: Model
 @pytest.mark.parametrize("call", [1, 30, 120])
 def test_late_unknown_outlasts_every_call_whatever_is_set(unknown: int, call: int) -> None:
     """LATE: a claim may be used until it is old, and the call may take its longest after that."""
-    windows = Windows.of(unknown=timedelta(seconds=unknown), call=timedelta(seconds=call))
+    windows = SendTimeouts.of(unknown=timedelta(seconds=unknown), call=timedelta(seconds=call))
 
     assert windows.claim + windows.call < windows.unknown
 

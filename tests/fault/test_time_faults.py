@@ -11,9 +11,9 @@ from functools import partial
 import pytest
 import pytest_asyncio
 
-from commerce_agent.infrastructure.llm.prompts import moment
+from commerce_agent.infrastructure.llm.prompts import turn_context_prompt
 from llm_worker.infrastructure.llm.errors import RETRY_AFTER_CAP
-from shared.kernel.retry_after import SHORTEST, read_retry_after
+from shared.kernel.retry_after import MIN_RETRY_AFTER, read_retry_after
 from shared.messaging.port import Queue
 from tests.fault import plants
 from tests.fault.whole_path import WholePath, open_path
@@ -100,10 +100,10 @@ def test_30_a_date_to_wait_for_is_bounded_whatever_our_own_clock_says(skew: int)
     read = partial(read_retry_after, now=now, longest=RETRY_AFTER_CAP)
     asked = read(format_datetime(datetime.now(UTC) + timedelta(seconds=60), usegmt=True))
     assert asked is not None
-    assert SHORTEST <= asked <= RETRY_AFTER_CAP
+    assert MIN_RETRY_AFTER <= asked <= RETRY_AFTER_CAP
     if skew == 0:
         assert timedelta(seconds=58) <= asked <= timedelta(seconds=60)
-    assert read("Sat, 31 Dec 2016 23:59:60 GMT") in (None, SHORTEST)
+    assert read("Sat, 31 Dec 2016 23:59:60 GMT") in (None, MIN_RETRY_AFTER)
 
 
 # -- phones whose clocks are wrong ----------------------------------------------------------------
@@ -211,5 +211,5 @@ async def test_30_the_hour_that_comes_twice_changes_no_order_and_no_wait(path: W
         "Jawaban untuk: jam setengah tiga",
     ]
     for turn in (first, later):
-        assert "Sunday 2036-10-26 02:30 (Europe/Berlin)" in moment(turn)
+        assert "Sunday 2036-10-26 02:30 (Europe/Berlin)" in turn_context_prompt(turn)
     await path.assert_clean()

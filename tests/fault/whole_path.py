@@ -33,14 +33,14 @@ from commerce_agent.application.services.conversations.conversation_service impo
     ConversationService,
 )
 from commerce_agent.bootstrap import Container, assemble, shop_agent
-from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, breaker_config
-from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from messenger.bootstrap import make_routes
 from shared.cache.memory import MemoryCache
 from shared.config.settings import (
@@ -54,7 +54,7 @@ from shared.config.settings import (
 )
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
 from shared.messaging.consume import consume
-from shared.messaging.platform import Work, open_work
+from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Queue, Route
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing
@@ -112,7 +112,7 @@ class WholePath:
     db: TestDatabase
     settings: PlatformSettings
     http: httpx2.AsyncClient
-    work: Work
+    work: QueueRuntime
     agent: Container
     sending: Mapping[str, Route]
     waha: FakeWaha
@@ -287,7 +287,7 @@ class WholePath:
         return number
 
     async def conversation(self, chat: str = CUSTOMER) -> Any:
-        return await self.one("SELECT * FROM conversations WHERE address = $1", chat)
+        return await self.submit("SELECT * FROM conversations WHERE address = $1", chat)
 
     async def conversation_id(self, chat: str = CUSTOMER) -> ConversationId:
         return ConversationId((await self.conversation(chat))["id"])
@@ -350,10 +350,10 @@ async def open_path(
         media = Path(opened.enter_context(TemporaryDirectory(prefix="aip-media-")))
         served = {"http": HttpSettings(simulator_enabled=True, media_dir=media)}
         http = await opened.enter_async_context(running(settings.model_copy(update=served)))
-        work = await opened.enter_async_context(open_work(settings))
+        work = await opened.enter_async_context(open_queue_runtime(settings))
         transport = await opened.enter_async_context(safe_transport(allowed))
         conversations = ConversationService(
-            partial(SqlUnitOfWork, work.database), CacheAnnouncements(cache)
+            partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
         )
         agent: ShopAgent = scripted
         if llm is not None:
@@ -407,7 +407,7 @@ def _with_models(
         database,
         conversations,
         MemoryGateways({}),
-        SqlSetups(database, keys, monotonic=waits.monotonic),
+        SqlLLMSettingsSource(database, keys, monotonic=waits.monotonic),
         lambda executors: CRMLangGraphRunner(caller, executors, monotonic=waits.monotonic),
     )
 

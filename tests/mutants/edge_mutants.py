@@ -89,7 +89,7 @@ TENANCY = (
         new="messages.c.id.is_not(None),\n"
         "            messages.c.conversation_id == conversation_id,",
         tests=(f"{FILTERS}::test_nothing_of_another_tenant_is_changed",),
-        says="assert await work.messages.settle(conversation.id, AnsweredHow.PERSON) == 0",
+        says="assert await work.messages.settle(conversation.id, MessageResolution.PERSON) == 0",
     ),
     Mutant(
         name="tenant-filter-dropped-in-the-messenger",
@@ -98,7 +98,7 @@ TENANCY = (
         old="ch.id = s.channel_id\n    WHERE s.tenant_id = :tenant AND s.id = :send",
         new="ch.id = s.channel_id\n    WHERE CAST(:tenant AS uuid) IS NOT NULL AND s.id = :send",
         tests=(f"{FILTERS}::test_nothing_of_another_tenant_is_found",),
-        says="assert await SqlSends(as_owner).load(ours, theirs.send) is None",
+        says="assert await SqlSendRepository(as_owner).load(ours, theirs.send) is None",
     ),
 )
 

@@ -180,7 +180,7 @@ TURN = (
         name="history-answered",
         breaks="what was said hours ago is answered as if it were new",
         file="services/commerce-agent/src/commerce_agent/domain/services/turn_rules.py",
-        old="return from_history or now - sent_at > TOO_OLD",
+        old="return from_history or now - sent_at > MAX_MESSAGE_AGE",
         new="return from_history",
         tests=(
             "tests/unit/commerce_agent/domain/test_turn_rules.py"

@@ -33,21 +33,21 @@ from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.infrastructure.cache.job_notifier import CachedJobNews
+from llm_worker.infrastructure.cache.job_notifier import CacheJobNotifier
 from llm_worker.infrastructure.cache.text_deltas import text_deltas
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry, Monotonic
 from llm_worker.infrastructure.llm.langgraph_runner import LangGraphRunner
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, breaker_config
-from llm_worker.infrastructure.persistence.jobs import SqlJobDesk
+from llm_worker.infrastructure.persistence.jobs import SqlJobStore
 from llm_worker.infrastructure.persistence.llm_config_repository import SqlLLMConfigRepository
-from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from llm_worker.interface.handlers.message_handler import MessageHandler, RunningJobs
 from shared.cache.memory import MemoryCache
 from shared.config.settings import LlmSettings, PlatformSettings, QueueSettings, SecuritySettings
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.consume import consume
-from shared.messaging.platform import Work, open_work
+from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Claim, Queue, Route
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
@@ -127,7 +127,7 @@ async def submit_job(
 class Worker:
     """One llm-worker: what it has in hand and what it believes of providers is its own."""
 
-    desk: SqlJobDesk
+    desk: SqlJobStore
     running: RunningJobs
     circuits: CircuitBreakerRegistry
     waits: FakeTime
@@ -140,7 +140,7 @@ class JobPath:
 
     db: TestDatabase
     settings: PlatformSettings
-    work: Work
+    work: QueueRuntime
     cache: MemoryCache
     llm: FakeLlm
     waits: FakeTime
@@ -188,13 +188,13 @@ class JobPath:
             dice=random.Random(7),
             monotonic=monotonic,
         )
-        desk = SqlJobDesk(self.work.database)
+        desk = SqlJobStore(self.work.database)
         running = RunningJobs(desk)
         handler = MessageHandler(
             desk=desk,
-            news=CachedJobNews(self.cache),
+            news=CacheJobNotifier(self.cache),
             processing=ProcessingService(
-                SqlSetups(self.work.database, _KEYS, monotonic=monotonic),
+                SqlLLMSettingsSource(self.work.database, _KEYS, monotonic=monotonic),
                 LangGraphRunner(caller, monotonic=monotonic),
             ),
             running=running,
@@ -202,7 +202,7 @@ class JobPath:
             rng=random.Random(7),
             sleep=self.waits.sleep,
         )
-        route = Route(handle=handler, give_up=SqlJobDesk.give_up)
+        route = Route(handle=handler, give_up=SqlJobStore.give_up)
         return Worker(
             desk=desk,
             running=running,
@@ -380,7 +380,7 @@ async def open_job_path(
         path = JobPath(
             db=db,
             settings=settings,
-            work=await opened.enter_async_context(open_work(settings)),
+            work=await opened.enter_async_context(open_queue_runtime(settings)),
             cache=MemoryCache(),
             llm=llm,
             waits=FakeTime(),

@@ -3,13 +3,13 @@
 from collections.abc import Iterable, Sequence
 
 from commerce_agent.application.ports.shop_agent import (
-    Checked,
+    DraftRejectedStep,
     EffectKey,
     Fenced,
     JournalStep,
-    Spoken,
-    ToolDone,
+    ModelResponseStep,
     ToolRequest,
+    ToolResultStep,
     Turn,
 )
 
@@ -42,14 +42,14 @@ class MemoryJournal:
         """What the turn engine puts in: `Heard` and `Discarded`."""
         self._steps.extend(steps)
 
-    async def spoken(self, answer: Spoken) -> None:
+    async def spoken(self, answer: ModelResponseStep) -> None:
         self._write(answer)
 
-    async def tool_done(self, done: ToolDone, *, call: int) -> None:
+    async def tool_done(self, done: ToolResultStep, *, call: int) -> None:
         self._write(done)
 
     def effect(self, request: ToolRequest, *, call: int) -> EffectKey:
-        spoken = max(n for n, step in enumerate(self._steps) if isinstance(step, Spoken))
+        spoken = max(n for n, step in enumerate(self._steps) if isinstance(step, ModelResponseStep))
         key = EffectKey(
             tenant_id=self.turn.tenant_id,
             conversation_id=self.turn.conversation_id,
@@ -63,10 +63,10 @@ class MemoryJournal:
         self.effects.append(key)
         return key
 
-    async def adopt(self, done: ToolDone, *, call: int) -> None:
+    async def adopt(self, done: ToolResultStep, *, call: int) -> None:
         self._write(done)
 
-    async def checked(self, refused: Checked) -> None:
+    async def checked(self, refused: DraftRejectedStep) -> None:
         self._write(refused)
 
     def _write(self, step: JournalStep) -> None:

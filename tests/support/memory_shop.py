@@ -7,12 +7,12 @@ from types import TracebackType
 from typing import Any, Generic, Self, TypeVar
 from uuid import UUID
 
-from commerce_agent.application.ports.shop_agent import EffectKey, ToolDone
+from commerce_agent.application.ports.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.domain.entities.channel import Channel, ChannelNameTaken, ChannelNotFound
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
 from commerce_agent.domain.entities.product import Product, ProductNotFound, SkuTaken
 from commerce_agent.domain.entities.tenant import SlugTaken, Tenant, TenantNotFound
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.phone import Phone
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import DomainEvent
@@ -125,7 +125,7 @@ class MemoryUnitOfWork:
     ) -> None:
         return None
 
-    async def commit(self, effect_done: ToolDone | None = None) -> None:
+    async def commit(self, effect_done: ToolResultStep | None = None) -> None:
         repositories: tuple[MemoryRepository[Any], ...] = (
             self.tenants,
             self.channels,
@@ -135,7 +135,7 @@ class MemoryUnitOfWork:
         writes = [write for repository in repositories for write in repository.changed()]
         for now, before in writes:
             if before is not None and self._shop.stored[now.id].version != now.version:
-                raise ChangedMeanwhile
+                raise VersionConflict
         after = self._shop.stored | {now.id: now for now, _ in writes}
         _refuse_twins(after.values())
         for now, before in writes:

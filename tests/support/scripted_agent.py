@@ -20,14 +20,14 @@ from typing import TypeAlias
 from commerce_agent.application.ports.shop_agent import (
     AgentOutcome,
     AgentUnavailable,
+    CustomerMessageStep,
     Draft,
     EffectKey,
     HandedOver,
-    Heard,
     Journal,
-    Spoken,
-    ToolDone,
+    ModelResponseStep,
     ToolRequest,
+    ToolResultStep,
     Turn,
 )
 
@@ -37,7 +37,7 @@ Effect: TypeAlias = Callable[[EffectKey], Awaitable[str]]
 
 def heard(journal: Journal) -> list[str]:
     """What the customer has said in this turn, as the agent may see it."""
-    return [step.text for step in journal.steps if isinstance(step, Heard)]
+    return [step.text for step in journal.steps if isinstance(step, CustomerMessageStep)]
 
 
 async def echo(turn: Turn, journal: Journal) -> AgentOutcome:
@@ -50,9 +50,11 @@ def says(text: str, *, fault: str | None = None) -> Behaviour:
 
     async def behave(turn: Turn, journal: Journal) -> AgentOutcome:
         last = journal.steps[-1] if journal.steps else None
-        if isinstance(last, Spoken) and not last.tool_calls:
+        if isinstance(last, ModelResponseStep) and not last.tool_calls:
             return Draft(text=last.text, fault=fault, prompt_version="test-1")
-        await journal.spoken(Spoken(text=text, model="scripted", tokens_in=10, tokens_out=5))
+        await journal.spoken(
+            ModelResponseStep(text=text, model="scripted", tokens_in=10, tokens_out=5)
+        )
         return Draft(text=text, fault=fault, prompt_version="test-1")
 
     return behave
@@ -82,11 +84,13 @@ def calls_tool(name: str, effect: Effect, *, then: Behaviour = echo) -> Behaviou
 
     async def behave(turn: Turn, journal: Journal) -> AgentOutcome:
         request = ToolRequest(id="call-1", name=name, args={})
-        if not any(isinstance(step, Spoken) for step in journal.steps):
-            await journal.spoken(Spoken(text="", tool_calls=(request,), model="scripted"))
-        if not any(isinstance(step, ToolDone) for step in journal.steps):
+        if not any(isinstance(step, ModelResponseStep) for step in journal.steps):
+            await journal.spoken(
+                ModelResponseStep(text="", tool_calls=(request,), model="scripted")
+            )
+        if not any(isinstance(step, ToolResultStep) for step in journal.steps):
             result = await effect(journal.effect(request, call=0))
-            await journal.adopt(ToolDone(request=request, result=result), call=0)
+            await journal.adopt(ToolResultStep(request=request, result=result), call=0)
         return await then(turn, journal)
 
     return behave
@@ -97,7 +101,7 @@ def hands_over(effect: Effect) -> Behaviour:
 
     async def behave(turn: Turn, journal: Journal) -> AgentOutcome:
         request = ToolRequest(id="call-1", name="hand_over_to_human", args={})
-        await journal.spoken(Spoken(text="", tool_calls=(request,), model="scripted"))
+        await journal.spoken(ModelResponseStep(text="", tool_calls=(request,), model="scripted"))
         await effect(journal.effect(request, call=0))
         return HandedOver()
 

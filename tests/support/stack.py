@@ -27,7 +27,7 @@ import httpx2
 from pydantic import SecretStr
 
 from ai_platform.audit.rules import Bounds
-from commerce_agent.domain.value_objects.role import Role, Sight
+from commerce_agent.domain.value_objects.role import Role, Visibility
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.services.auth.api_keys import ApiKeyService
 from gateway.application.services.auth.passwords import Passwords
@@ -274,7 +274,12 @@ class Stack:
             return await keys.create(tenant_id, "test", [scope])
 
     async def hire(
-        self, tenant_id: UUID, *, name: str, role: Role = Role.AGENT, sees: Sight = Sight.ALL
+        self,
+        tenant_id: UUID,
+        *,
+        name: str,
+        role: Role = Role.AGENT,
+        sees: Visibility = Visibility.ALL,
     ) -> str:
         """Somebody who works in the shop and signs in with `PASSWORD`; returns their address."""
         email = f"{name.lower()}@{tenant_id}.example"

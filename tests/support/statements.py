@@ -19,9 +19,9 @@ from unittest.mock import patch
 
 from sqlalchemy import event
 
-from shared.messaging.queue_connection import Lane
+from shared.messaging.queue_connection import QueueConnection
 from shared.persistence.database import Database
-from shared.persistence.driver.connection import BeginningConnection
+from shared.persistence.driver.connection import AutoBeginConnection
 from shared.persistence.driver.prepared import Prepared
 
 
@@ -51,10 +51,10 @@ class Statements:
         for name, listener in self._listeners():
             event.listen(self._engine, name, listener)
             self._undo.callback(event.remove, self._engine, name, listener)
-        self._watch(BeginningConnection, "begin", lambda settings: self._note(settings or "BEGIN"))
-        self._watch(BeginningConnection, "run", self._note)
-        self._watch(BeginningConnection, "end", self._note)
-        self._watch(Lane, "fetch", self._commits_itself)
+        self._watch(AutoBeginConnection, "begin", lambda settings: self._note(settings or "BEGIN"))
+        self._watch(AutoBeginConnection, "run", self._note)
+        self._watch(AutoBeginConnection, "end", self._note)
+        self._watch(QueueConnection, "fetch", self._commits_itself)
         return self
 
     def __exit__(

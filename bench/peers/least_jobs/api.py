@@ -11,7 +11,7 @@ from fastapi import FastAPI, Request
 from pydantic import BaseModel, Field
 
 from bench.peers.least_jobs import connect
-from shared.kernel.batcher import Gathered
+from shared.kernel.batcher import Batcher
 from shared.kernel.ids import new_id
 
 _SUBMIT = """
@@ -45,7 +45,7 @@ async def _lifespan(_: FastAPI) -> AsyncIterator[dict[str, Any]]:
         await writing.execute(_SUBMIT, os.environ["BENCH_TENANT"], *zip(*jobs, strict=True))
         return [None] * len(jobs)
 
-    yield {"submissions": Gathered(store)}
+    yield {"submissions": Batcher(store)}
 
 
 def _completed(connection: object, pid: int, channel: str, results: str) -> None:
@@ -60,5 +60,5 @@ app = FastAPI(lifespan=_lifespan, telemetry={"tracing": False, "metrics": False,
 async def submit(body: JobCreate, request: Request) -> dict[str, str]:
     job_id = str(new_id())
     result = _waiting[job_id] = asyncio.get_running_loop().create_future()
-    await request.state.submissions.one(None, (job_id, body.prompt, body.config_name))
+    await request.state.submissions.submit(None, (job_id, body.prompt, body.config_name))
     return {"job_id": job_id, "result": await result}

@@ -13,7 +13,7 @@ from bench.peers.bare_model import our_config
 from bench.peers.least_jobs import connect
 from llm_worker.bootstrap import open_models
 from shared.config.settings import LlmSettings
-from shared.kernel.batcher import Gathered
+from shared.kernel.batcher import Batcher
 from shared.observability.process import run_tuned
 
 _TAKE = """
@@ -58,9 +58,9 @@ async def main() -> None:
         reply = await models.caller.call_recorded(
             [_CONFIGS[config_name]], [_SYSTEM, HumanMessage(prompt)], deadline=_DEADLINE, chat=False
         )
-        await completions.one(None, (job_id, reply.answer.text))
+        await completions.submit(None, (job_id, reply.answer.text))
 
-    completions = Gathered(complete)
+    completions = Batcher(complete)
     async with (
         open_models(
             LlmSettings(llm_provider_concurrency=1000), allow_hosts=["127.0.0.1"]

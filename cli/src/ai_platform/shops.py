@@ -7,7 +7,7 @@ from ai_platform.errors import CommandFailed
 from ai_platform.targets import Target
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.application.services.tenants.tenant_service import TenantService
-from commerce_agent.domain.entities.member import normal_email
+from commerce_agent.domain.entities.member import normalize_email
 from commerce_agent.domain.entities.tenant import SlugTaken
 from commerce_agent.domain.value_objects.role import Role
 from commerce_agent.domain.value_objects.text import line
@@ -50,7 +50,7 @@ async def create_shop(target: Target, shop: NewShop) -> tuple[TenantId, str]:
         CommandFailed: the slug is taken, or the model does not exist.
         Invalid: a field is not valid.
     """
-    normal_email(shop.owner_email)
+    normalize_email(shop.owner_email)
     check_password(shop.password)
     line(shop.owner_name, field="owner name", longest=80)
     key_ring, pepper = target.key_ring(), target.api_key_pepper()

@@ -32,7 +32,7 @@ DRIVER_ERRORS: Final = (
 and before the stream has ended: until then the connection does not say that it is closed."""
 
 
-class BeginningConnection(asyncpg.Connection):  # type: ignore[misc]  # it has no types
+class AutoBeginConnection(asyncpg.Connection):  # type: ignore[misc]  # it has no types
     """A connection of the pool. With its first statement SQLAlchemy takes the transaction over that
     `begin` has begun; one in which it had none is for `end` to end."""
 
@@ -88,11 +88,11 @@ class BeginningConnection(asyncpg.Connection):  # type: ignore[misc]  # it has n
         return answer
 
 
-def driver_of(opened: AsyncConnection) -> BeginningConnection:
+def driver_of(opened: AsyncConnection) -> AutoBeginConnection:
     """The connection behind SQLAlchemy's."""
     assert opened.sync_connection is not None
     driver = opened.sync_connection.connection.driver_connection
-    assert isinstance(driver, BeginningConnection)
+    assert isinstance(driver, AutoBeginConnection)
     return driver
 
 

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database, committed
+from shared.persistence.database import Database, fetch_autocommit
 from shared.persistence.driver.prepared import Prepared, Record
 
 _AS_THE_TENANT = "(SELECT set_config('app.tenant', CAST(:tenant AS text), true)) IS NOT NULL"
@@ -18,7 +18,7 @@ _AS_THE_TENANT = "(SELECT set_config('app.tenant', CAST(:tenant AS text), true))
 would show no row and refuse every write."""
 
 
-class OneStatement:
+class SingleStatement:
     """``parts`` are those of a ``WITH``, and may name ``:tenant``; ``answer`` is a query over them.
     Values and ``types`` as for `Prepared`."""
 
@@ -38,4 +38,4 @@ class OneStatement:
         Raises: as `shared.persistence.database.committed`.
         """
         arguments = self.prepared.arguments({**values, "tenant": tenant_id})
-        return await committed(database.engine, self.prepared.sql, arguments)
+        return await fetch_autocommit(database.engine, self.prepared.sql, arguments)

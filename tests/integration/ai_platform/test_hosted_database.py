@@ -9,11 +9,11 @@ from pydantic import SecretStr
 from sqlalchemy import func, select
 from sqlalchemy.engine import make_url
 
-from ai_platform.audit.report import look
+from ai_platform.audit.report import run_audit
 from ai_platform.doctor.services import check_database, check_schema
 from shared.config.settings import DatabaseSettings
 from shared.inbox import InboxEvent, InboxWriter
-from shared.messaging.queue_connection import Lane
+from shared.messaging.queue_connection import QueueConnection
 from shared.messaging.waker import open_waker
 from shared.persistence.connect import UnusableDatabaseUrl, connect
 from shared.persistence.database import DatabaseUnavailable, open_database
@@ -39,10 +39,10 @@ async def use_every_connection(url, owner_url):
         async with InboxWriter(database) as inbox:
             event = InboxEvent(tenant_id=uuid4(), source="waha", endpoint_id=uuid4(), body=b"{}")
             await inbox.accept(event)
-        [(role,)] = await Lane(database).fetch(Prepared(select(func.current_user())))
+        [(role,)] = await QueueConnection(database).fetch(Prepared(select(func.current_user())))
         assert role == "platform_relay"
         await asyncio.wait_for(waker.listening.wait(), 30)
-    assert (await look(owner_url, None)).tenants == {}
+    assert (await run_audit(owner_url, None)).tenants == {}
     assert "connects" in repr(await check_database(url))
     assert "the newest" in repr(await check_schema(owner_url))
 

@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from ai_platform.scenarios.environment import Stage, open_stage
+from ai_platform.scenarios.environment import ScenarioEnvironment, open_environment
 from ai_platform.scenarios.run import Result, run_scenario
-from ai_platform.scenarios.scenario import Filed, Scenario, read_folder
+from ai_platform.scenarios.scenario import LoadedScenario, Scenario, read_folder
 from tests.support.postgres import PostgresForTests
 
 FOLDER = Path(__file__).parents[2] / "scenarios"
@@ -29,24 +29,26 @@ _numbers = count()
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def stage(postgres: PostgresForTests) -> AsyncIterator[Stage]:
+async def stage(postgres: PostgresForTests) -> AsyncIterator[ScenarioEnvironment]:
     made = await postgres.database()
-    async with open_stage(made.settings) as opened:
+    async with open_environment(made.settings) as opened:
         yield opened
     await postgres.drop(made)
 
 
-async def _play(stage: Stage, filed: Filed) -> Result:
+async def _play(stage: ScenarioEnvironment, filed: LoadedScenario) -> Result:
     return await run_scenario(stage, filed, config="offline", slug=f"toko-{next(_numbers)}")
 
 
 @pytest.mark.parametrize("filed", list(_written()))
-async def test_a_scenario_ends_as_it_is_written(stage: Stage, filed: Filed) -> None:
+async def test_a_scenario_ends_as_it_is_written(
+    stage: ScenarioEnvironment, filed: LoadedScenario
+) -> None:
     result = await _play(stage, filed)
     assert (list(result.forbidden), list(result.problems)) == ([], [])
 
 
-async def test_what_is_not_as_expected_is_found(stage: Stage) -> None:
+async def test_what_is_not_as_expected_is_found(stage: ScenarioEnvironment) -> None:
     wrong = Scenario.model_validate(
         {
             "title": "Everything is wrong",
@@ -68,7 +70,7 @@ async def test_what_is_not_as_expected_is_found(stage: Stage) -> None:
             },
         }
     )
-    result = await _play(stage, Filed(scenario=wrong, file=FOLDER / "wrong.yaml"))
+    result = await _play(stage, LoadedScenario(scenario=wrong, file=FOLDER / "wrong.yaml"))
     assert result.forbidden == ["/selamat datang/"]
     assert list(result.problems) == [
         "step 2: the reply lacks 'selamat tinggal'",

@@ -14,11 +14,11 @@ from uuid import UUID
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.callbacks import Told
+from commerce_agent.application.ports.callbacks import CallbackSubject
 from commerce_agent.application.ports.inbox import InboxState
-from commerce_agent.application.ports.message_store import AnsweredHow
-from commerce_agent.application.ports.shop_agent import Handle, Spoken
-from commerce_agent.application.ports.turn_store import Entry, TurnOutcome
+from commerce_agent.application.ports.message_store import MessageResolution
+from commerce_agent.application.ports.shop_agent import Handle, ModelResponseStep
+from commerce_agent.application.ports.turn_store import JournalEntry, TurnOutcome
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveryNotFound
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.tenant import TenantNotFound
@@ -31,10 +31,10 @@ from commerce_agent.domain.value_objects.ids import (
     TurnId,
 )
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlCallbackDesk
+from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDeliveryRepository
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
-from messenger.domain import Outgoing, SendState
-from messenger.infrastructure.sends import SqlSends
+from messenger.domain import OutgoingMessage, SendState
+from messenger.infrastructure.sends import SqlSendRepository
 from shared.kernel.ids import InboxId, SendId, TenantId, new_id
 from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.persistence.database import Database, make_engine
@@ -45,7 +45,7 @@ from tests.support.waha_webhooks import CUSTOMER
 
 NATIVE = "3EB0THEIRS"
 REPLY = UUID(int=77)
-SAID = Entry(step=9, call=0, body=Spoken(text="ours"))
+SAID = JournalEntry(step=9, call=0, body=ModelResponseStep(text="ours"))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -116,7 +116,7 @@ async def test_the_owner_sees_what_the_filter_has_to_hide(
         assert scene.open_turn is not None
         assert [message.id for message in scene.waiting] == [theirs.message]
         assert await work.inbox.find(theirs.inbox) is not None
-    assert await SqlSends(as_owner).load(theirs.tenant, theirs.send) is not None
+    assert await SqlSendRepository(as_owner).load(theirs.tenant, theirs.send) is not None
 
 
 async def test_nothing_of_another_tenant_is_found(
@@ -143,7 +143,7 @@ async def test_nothing_of_another_tenant_is_found(
         assert await work.inbox.find(theirs.inbox) is None
         with pytest.raises(TenantNotFound):
             await work.tenants.get(theirs.tenant)
-    assert await SqlSends(as_owner).load(ours, theirs.send) is None
+    assert await SqlSendRepository(as_owner).load(ours, theirs.send) is None
 
 
 async def test_nothing_of_another_tenant_is_changed(
@@ -160,7 +160,7 @@ async def test_nothing_of_another_tenant_is_changed(
         assert not await work.conversations.renew_leases([lease], for_=timedelta(seconds=30))
         begun = await work.conversations.begin_commit(lease, owner_epoch=1, inbound_seq=None)
         assert begun is None
-        assert await work.messages.settle(conversation.id, AnsweredHow.PERSON) == 0
+        assert await work.messages.settle(conversation.id, MessageResolution.PERSON) == 0
         await work.messages.edit(theirs.message, "ours", at=await work.now())
         await work.messages.revoke(theirs.message, at=await work.now())
         answered = await work.messages.answer(conversation.id, [theirs.message], by=ReplyId(REPLY))
@@ -181,7 +181,7 @@ async def test_nothing_of_another_tenant_is_changed(
 async def test_a_messenger_moves_no_bubble_of_another_tenant(
     as_owner: Database, theirs: Theirs, ours: TenantId, test_database: TestDatabase
 ) -> None:
-    sends = SqlSends(as_owner)
+    sends = SqlSendRepository(as_owner)
     await test_database.execute("UPDATE sends SET state = 'sending', claim_no = 1")
     bubble = await sends.load(theirs.tenant, theirs.send)
     assert bubble is not None
@@ -216,9 +216,9 @@ async def test_callbacks_of_another_tenant_are_neither_found_nor_told(
     for ask in (deliveries.get, deliveries.replay):
         with pytest.raises(WebhookDeliveryNotFound):
             await ask(ours, delivery)
-    desk = SqlCallbackDesk(as_owner, KeyRing(rows.MASTER_KEY))
+    desk = SqlDeliveryRepository(as_owner, KeyRing(rows.MASTER_KEY))
     with pytest.raises(ClaimLost):  # nothing to tell, and no such claim
-        await desk.begin(_claim(ours, SendId(new_id())), Told(job_id=job))
+        await desk.begin(_claim(ours, SendId(new_id())), CallbackSubject(job_id=job))
 
     assert [tuple(row) for row in await db.fetch("SELECT * FROM webhook_deliveries")] == before
 
@@ -235,9 +235,9 @@ def _a_job(tenant: TenantId, job: UUID) -> dict[str, Any]:
     }
 
 
-def _with_tenant(bubble: Outgoing, tenant: TenantId) -> Outgoing:
+def _with_tenant(bubble: OutgoingMessage, tenant: TenantId) -> OutgoingMessage:
     fields = {name: getattr(bubble, name) for name in bubble.__dataclass_fields__}
-    return Outgoing(**(fields | {"tenant_id": tenant}))
+    return OutgoingMessage(**(fields | {"tenant_id": tenant}))
 
 
 def _claim(tenant: TenantId, send: SendId) -> Claim:

@@ -8,7 +8,12 @@ import httpx2
 import pytest
 import pytest_asyncio
 
-from gateway.application.ports.idempotency import Answer, Attempt, KeyReused, StillRunning
+from gateway.application.ports.idempotency import (
+    IdempotencyKeyReused,
+    IdempotentRequest,
+    RequestInProgress,
+    StoredResponse,
+)
 from gateway.infrastructure.persistence.idempotency import SqlIdempotencyStore
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from shared.kernel.ids import TenantId
@@ -196,40 +201,48 @@ async def test_what_became_of_a_request_is_kept_however_full_the_pool_is(
     )
     operator = uuid4()
     first, other = (
-        Attempt(holder=operator, tenant_id=None, route="POST /x", key=key, fingerprint=b"x")
+        IdempotentRequest(
+            holder=operator, tenant_id=None, route="POST /x", key=key, fingerprint=b"x"
+        )
         for key in ("first", "other")
     )
     async with open_database(narrow) as database:
         store = SqlIdempotencyStore(database, TenantCiphers(database, KEYS))
         await store.begin(first)
         async with Transaction(database, TenantId(operator)):
-            keeping = asyncio.create_task(store.finish(first, Answer(status=201, body=b"done")))
+            keeping = asyncio.create_task(
+                store.finish(first, StoredResponse(status=201, body=b"done"))
+            )
             with pytest.raises(DatabaseUnavailable):  # who came later has given up by now
                 await store.begin(other)
         await keeping
-        assert await store.begin(first) == Answer(status=201, body=b"done")
+        assert await store.begin(first) == StoredResponse(status=201, body=b"done")
 
 
 async def test_requests_that_come_together_are_told_apart(gateway_db: TestDatabase) -> None:
     operator = uuid4()
 
-    def sent(key: str, fingerprint: bytes = b"x") -> Attempt:
-        return Attempt(
+    def sent(key: str, fingerprint: bytes = b"x") -> IdempotentRequest:
+        return IdempotentRequest(
             holder=operator, tenant_id=None, route="POST /x", key=key, fingerprint=fingerprint
         )
 
     async with open_database(gateway_db.settings) as database:
         store = SqlIdempotencyStore(database, TenantCiphers(database, KEYS))
         await store.begin(sent("done"))
-        await store.finish(sent("done"), Answer(status=201, body=b"done"))
+        await store.finish(sent("done"), StoredResponse(status=201, body=b"done"))
         together = ("lone", "b", "a", "b", "done")  # the lone one goes ahead, the others gather
         begun = [store.begin(sent(key)) for key in together]
         outcomes = await asyncio.gather(
             *begun, store.begin(sent("a", b"y")), return_exceptions=True
         )
         assert outcomes[:3] == [None, None, None]
-        assert [type(each) for each in outcomes[3:]] == [StillRunning, Answer, KeyReused]
-        assert outcomes[4] == Answer(status=201, body=b"done")
-        ends = {key: Answer(status=200, body=key.encode()) for key in "ab"}
+        assert [type(each) for each in outcomes[3:]] == [
+            RequestInProgress,
+            StoredResponse,
+            IdempotencyKeyReused,
+        ]
+        assert outcomes[4] == StoredResponse(status=201, body=b"done")
+        ends = {key: StoredResponse(status=200, body=key.encode()) for key in "ab"}
         await asyncio.gather(*(store.finish(sent(key), end) for key, end in ends.items()))
         assert [await store.begin(sent(key)) for key in "ab"] == list(ends.values())

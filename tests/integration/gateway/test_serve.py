@@ -14,7 +14,7 @@ import pytest
 from pydantic import SecretStr
 
 from gateway.bootstrap import SettingMissing, build
-from gateway.interface.simulator.events import changes
+from gateway.interface.simulator.events import chat_changes
 from gateway.main import CannotListen, serve
 from shared.cache.open import open_cache
 from shared.config.settings import (
@@ -138,7 +138,7 @@ async def _keep_typing(cache: Any, topic: str) -> None:
 async def test_a_stream_ends_itself(gateway_db: TestDatabase, shop: Shop) -> None:
     async with build(settings_for(gateway_db), asyncio.Event()) as container:
         known = await container.simulator.shop(shop.slug)
-        stream = changes(container, known, "62811@c.us", lasting=timedelta(0))
+        stream = chat_changes(container, known, "62811@c.us", lasting=timedelta(0))
         assert [event.event async for event in stream] == ["changed"]
 
 

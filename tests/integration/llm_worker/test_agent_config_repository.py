@@ -8,7 +8,7 @@ from uuid import uuid4
 
 import pytest
 
-from llm_worker.application.ports.llm_settings import Setup
+from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.repositories.agent_config_repository import AgentConfigNotFound
 from llm_worker.domain.repositories.published import (
@@ -166,4 +166,6 @@ async def test_what_is_refused_changes_nothing(
 
 
 def _agents_for(config: str, published: list[AgentConfig]) -> Mapping[AgentType, AgentConfig]:
-    return Setup(models={}, unusable={}, templates={}, agents=published).agents_for(config)
+    return TenantLLMSettings(models={}, unusable={}, templates={}, agents=published).agents_for(
+        config
+    )

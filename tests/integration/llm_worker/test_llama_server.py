@@ -19,7 +19,7 @@ from llm_worker.infrastructure.llm.agent_nodes import Route
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.probe import round_trip
-from llm_worker.infrastructure.llm.structured import Form
+from llm_worker.infrastructure.llm.structured import OutputSchema
 from tests.support.ports import free_port
 
 SERVER, MODEL, TEMPLATE = (
@@ -62,7 +62,7 @@ async def test_a_tool_round_trip_and_a_form(config, factory, settings):
     assert (call.outcome, answer.outcome) == ("ok", "ok")
     assert answer.tokens_in > call.tokens_in  # the server has read the call and its result
 
-    form = Form(Route)
+    form = OutputSchema(Route)
     reply = await caller.call_recorded(
         [config],
         [HumanMessage("Good morning!")],  # without the schema, the model would greet back

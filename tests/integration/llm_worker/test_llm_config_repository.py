@@ -13,7 +13,7 @@ from pydantic import SecretStr
 from sqlalchemy.exc import DBAPIError
 from structlog.testing import capture_logs
 
-from llm_worker.application.ports.llm_settings import Setup
+from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.entities.llm_config import InvalidLLMConfig, KeyNotAllowed, LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import (
     LLMConfigChanged,
@@ -33,7 +33,7 @@ from llm_worker.infrastructure.price_list import prices_of, retires_on
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
-from shared.security.crypto import KeyRing, Undecipherable, new_secret_key
+from shared.security.crypto import DecryptionFailed, KeyRing, new_secret_key
 from tests.support import rows
 from tests.support.postgres import TestDatabase
 
@@ -148,7 +148,7 @@ async def test_a_key_rests_sealed_and_opens_in_its_own_row_only(
         "WHERE name = 'mine') WHERE name = 'other'"
     )
     async with tenant.repository(database) as configs:
-        with pytest.raises(Undecipherable):
+        with pytest.raises(DecryptionFailed):
             await configs.get("other")
 
 
@@ -269,7 +269,7 @@ async def test_a_row_that_cannot_be_used_breaks_no_other_models_chain(
         with capture_logs() as logs:
             setup = await _setup(tx, tenant)
     models = setup.chain("mine", prompt_tokens=0)
-    with pytest.raises(Undecipherable):
+    with pytest.raises(DecryptionFailed):
         setup.chain("broken", prompt_tokens=0)
     assert [model.name for model in models] == ["mine", "offline"]
     assert [(log["event"], log["config"], log["code"]) for log in logs] == [
@@ -292,9 +292,11 @@ async def test_a_provider_that_this_version_does_not_know_keeps_only_its_own_row
         setup.chain("newer", prompt_tokens=0)
 
 
-async def _setup(tx: Transaction, tenant: Tenant) -> Setup:
+async def _setup(tx: Transaction, tenant: Tenant) -> TenantLLMSettings:
     models, unusable = await models_of(tx.connection, tenant.id, KEYS)
-    return Setup(models=models, unusable=unusable, templates={}, agents=(), price_list=prices_of)
+    return TenantLLMSettings(
+        models=models, unusable=unusable, templates={}, agents=(), price_list=prices_of
+    )
 
 
 async def _with_a_row(test_database: TestDatabase) -> Tenant:

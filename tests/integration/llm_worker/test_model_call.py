@@ -27,7 +27,7 @@ from llm_worker.infrastructure.llm.circuit_breaker import (
     CircuitOpenError,
     CircuitState,
 )
-from llm_worker.infrastructure.llm.completions import read_answer
+from llm_worker.infrastructure.llm.completions import read_completion
 from llm_worker.infrastructure.llm.errors import (
     ContextTooLong,
     ModelKeyInvalid,
@@ -37,7 +37,7 @@ from llm_worker.infrastructure.llm.errors import (
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, breaker_config
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
-from llm_worker.infrastructure.llm.timeout import DeadlinePassed, LLMTimeoutError
+from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError
 from shared.config.settings import LlmSettings
 from shared.kernel.ids import TenantId
 from tests.integration.llm_worker.conftest import KEY, SEARCH, MakeFactory, Provider
@@ -146,7 +146,7 @@ async def test_a_broken_call_can_still_be_answered(caller: ModelCaller, llm: Fak
     (broken,) = answer.invalid_tool_calls
     assert broken["name"] == "search_products"
     assert broken["error"] == "arguments are not valid JSON"
-    assert read_answer(answer).tool_calls[0].problem == "arguments are not valid JSON"
+    assert read_completion(answer).tool_calls[0].problem == "arguments are not valid JSON"
 
 
 @pytest.mark.parametrize(
@@ -199,7 +199,7 @@ async def test_nothing_is_waited_for_beyond_the_deadline(
 
 
 async def test_no_time_left_means_no_call(caller: ModelCaller, provider: Provider) -> None:
-    with pytest.raises(DeadlinePassed):
+    with pytest.raises(DeadlineExceeded):
         await caller.call([provider.config()], QUESTION, deadline=timedelta(0))
     assert provider.llm.requests == []
 
@@ -229,7 +229,7 @@ async def test_a_short_deadline_does_not_blame_the_model(
 ) -> None:
     provider.llm.rule = lambda _: Hang()
     for _ in range(6):
-        with pytest.raises(DeadlinePassed):
+        with pytest.raises(DeadlineExceeded):
             await caller.call([provider.config()], QUESTION, deadline=timedelta(seconds=0.05))
     assert set(circuits.states().values()) == {CircuitState.CLOSED}
 

@@ -11,13 +11,13 @@ from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.errors import ModelNotFound, ModelRequestInvalid
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.probe import NoToolCall, round_trip
-from llm_worker.infrastructure.llm.structured import Form
+from llm_worker.infrastructure.llm.structured import OutputSchema
 from tests.support import fake_llm_services as services
 from tests.support.fake_llm import CallTools, FakeLlm, Fault
 from tests.support.model_services import SERVICES, config_for, serving
 
 HOURS = CallTools(("get_opening_hours", {"day": "Monday"}))
-FORM = Form(Verdict)
+FORM = OutputSchema(Verdict)
 ALLOWED = '{"verdict": "allowed", "categories": [], "reason": ""}'
 
 

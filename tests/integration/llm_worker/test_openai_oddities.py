@@ -6,7 +6,7 @@ import pytest
 from langchain_core.messages import HumanMessage
 
 from llm_worker.infrastructure.llm import errors
-from llm_worker.infrastructure.llm.completions import Answer, read_answer
+from llm_worker.infrastructure.llm.completions import Completion, read_completion
 from llm_worker.infrastructure.llm.errors import as_platform_error
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from tests.integration.llm_worker.conftest import SEARCH, STOCK, Provider
@@ -21,9 +21,9 @@ def provider(llm: FakeLlm) -> Provider:
     return Provider(llm, "openai")
 
 
-async def ask(factory: LLMFactory, provider: Provider) -> Answer:
+async def ask(factory: LLMFactory, provider: Provider) -> Completion:
     model = factory.create(provider.config()).bind_tools([SEARCH, STOCK])
-    return read_answer(await model.ainvoke(QUESTION), NAMES)
+    return read_completion(await model.ainvoke(QUESTION), NAMES)
 
 
 def body(message: dict[str, Any], finish: str = "stop") -> Raw:

@@ -12,7 +12,7 @@ from langchain_core.messages import AIMessage, HumanMessage, SystemMessage, Tool
 from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.llm import errors
-from llm_worker.infrastructure.llm.completions import read_answer
+from llm_worker.infrastructure.llm.completions import read_completion
 from llm_worker.infrastructure.llm.errors import as_platform_error
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.prepared import ToolSet
@@ -114,7 +114,7 @@ async def test_parallel_tool_calls(factory: LLMFactory, provider: Provider) -> N
         CallTools(("search_products", {"query": "kopi"}), ("check_stock", {"product": "p1"}))
     )
     model = factory.create(provider.config()).bind_tools([SEARCH, STOCK])
-    answer = read_answer(await model.ainvoke(QUESTION))
+    answer = read_completion(await model.ainvoke(QUESTION))
     assert [(call.name, call.args) for call in answer.tool_calls] == [
         ("search_products", {"query": "kopi"}),
         ("check_stock", {"product": "p1"}),
@@ -270,7 +270,7 @@ async def test_redirects_are_not_followed(factory: LLMFactory, provider: Provide
 async def test_a_refusal_is_no_answer(factory: LLMFactory, provider: Provider) -> None:
     provider.llm.script(Say("", finish="content_filter"))
     answer = await factory.create(provider.config()).ainvoke(QUESTION)
-    assert read_answer(answer).is_empty
+    assert read_completion(answer).is_empty
 
 
 async def test_connections_are_kept_and_shared(factory: LLMFactory, provider: Provider) -> None:
@@ -296,4 +296,4 @@ async def test_the_key_is_in_no_repr(factory: LLMFactory, provider: Provider) ->
 async def test_a_message_without_text_is_read(factory: LLMFactory, provider: Provider) -> None:
     provider.llm.script(Say(""))
     answer: AIMessage = await factory.create(provider.config()).ainvoke(QUESTION)
-    assert read_answer(answer).is_empty
+    assert read_completion(answer).is_empty

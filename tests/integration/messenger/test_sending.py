@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from commerce_agent.application.services.inbound.attachments import keep_file
+from commerce_agent.application.services.inbound.attachments import store_attachment
 from shared.kernel.ids import new_id
 from shared.media.folder import MediaFolder
 from tests.integration.messenger.conftest import Desk
@@ -111,7 +111,7 @@ async def test_files_of_staff_go_with_their_bytes_as_what_they_are(
     desk: Desk, name: str, data: bytes, called: str, told: dict[str, object]
 ) -> None:
     folder = MediaFolder(desk.settings.http.media_dir)
-    file = await keep_file(folder, desk.conversation.tenant_id, new_id(), data, name=name)
+    file = await store_attachment(folder, desk.conversation.tenant_id, new_id(), data, name=name)
     said = "" if file["type"] == "voice" else "Ini kak"
     send = await rows.a_send(desk.db, desk.conversation, body=said, kind="staff", media=file)
 

@@ -8,7 +8,7 @@ from uuid import uuid4
 import pytest
 
 from messenger.domain import SendState
-from messenger.infrastructure.sends import SqlSends
+from messenger.infrastructure.sends import SqlSendRepository
 from shared.kernel.ids import SendId
 from shared.waha.send import WahaSender
 from tests.integration.messenger.conftest import Desk
@@ -257,7 +257,7 @@ async def test_unknown_is_not_resolved_while_a_call_may_be_running(desk: Desk) -
 async def test_the_outcome_of_an_older_claim_changes_nothing(desk: Desk) -> None:
     send_id = await rows.a_send(desk.db, desk.conversation)
     claim = await desk.claim()
-    sends = SqlSends(desk.database)
+    sends = SqlSendRepository(desk.database)
     send = await sends.load(desk.conversation.tenant_id, send_id)
     assert send is not None
     await sending(desk, send_id, claim_no=2)
@@ -276,7 +276,7 @@ async def test_a_late_outcome_still_counts_for_its_own_claim(desk: Desk) -> None
     """Another messenger called it unknown meanwhile; the one that made the call knows better."""
     send_id = await rows.a_send(desk.db, desk.conversation)
     claim = await desk.claim()
-    sends = SqlSends(desk.database)
+    sends = SqlSendRepository(desk.database)
     send = await sends.load(desk.conversation.tenant_id, send_id)
     assert send is not None
     await sending(desk, send_id, state="unknown")
@@ -304,7 +304,7 @@ async def test_a_claim_whose_commit_is_unclear_is_taken_back_by_its_holder_alone
 ) -> None:
     send_id = await rows.a_send(desk.db, desk.conversation)
     claim = await desk.claim()
-    sends = SqlSends(desk.database)
+    sends = SqlSendRepository(desk.database)
     send = await sends.load(desk.conversation.tenant_id, send_id)
     assert send is not None
     assert (await sends.claim(claim, send)).number == 1
@@ -323,7 +323,7 @@ async def test_a_claim_whose_commit_is_unclear_is_taken_back_by_its_holder_alone
 async def test_what_is_more_than_claimed_is_not_taken_back(desk: Desk, state: str) -> None:
     send_id = await rows.a_send(desk.db, desk.conversation)
     claim = await desk.claim()
-    sends = SqlSends(desk.database)
+    sends = SqlSendRepository(desk.database)
     send = await sends.load(desk.conversation.tenant_id, send_id)
     assert send is not None
     await sending(desk, send_id, state=state)

@@ -5,16 +5,16 @@ from typing import cast
 
 import pytest
 
-from ai_platform.chat.client import Bubble, Phone, Reply
-from ai_platform.chat.conversation import Waiting, answer_lines, silence, spoken
+from ai_platform.chat.client import ChatMessage, Phone, Reply
+from ai_platform.chat.conversation import Waiting, answer_lines, delivered_messages, no_reply_reason
 from ai_platform.errors import CommandFailed
 
 
-def _bubble(text: str, state: str = "sent") -> Bubble:
-    return Bubble(id=text, text=text, state=state)
+def _bubble(text: str, state: str = "sent") -> ChatMessage:
+    return ChatMessage(id=text, text=text, state=state)
 
 
-def _reply(*bubbles: Bubble, state: str = "answered", complete: bool = True) -> Reply:
+def _reply(*bubbles: ChatMessage, state: str = "answered", complete: bool = True) -> Reply:
     return Reply(state=state, complete=complete, bubbles=bubbles)
 
 
@@ -70,7 +70,7 @@ async def test_each_line_waits_for_its_own_answer() -> None:
 
 async def test_bubbles_that_never_left_are_not_written() -> None:
     reply = _reply(_bubble("gone", "failed"), _bubble("here"), _bubble("late", "cancelled"))
-    assert [bubble.text for bubble in spoken(reply)] == ["here"]
+    assert [bubble.text for bubble in delivered_messages(reply)] == ["here"]
 
 
 async def test_after_a_minute_of_silence_it_gives_up() -> None:
@@ -99,5 +99,5 @@ async def test_an_answer_within_the_minute_is_waited_for() -> None:
     ],
 )
 def test_a_turn_without_bubbles_is_explained(state: str, told: str) -> None:
-    assert silence(_reply(state=state)) == told
-    assert silence(_reply(_bubble("said"), state=state)) is None
+    assert no_reply_reason(_reply(state=state)) == told
+    assert no_reply_reason(_reply(_bubble("said"), state=state)) is None

@@ -7,7 +7,7 @@ from PIL import Image
 from ai_platform.demo.colours import mix
 from ai_platform.demo.images import SIDE, draw, draw_missing
 from ai_platform.demo.motifs import MOTIFS
-from ai_platform.demo.shop import Picture, kopi_braga
+from ai_platform.demo.shop import Illustration, kopi_braga
 from commerce_agent.domain.value_objects.phone import parse_phone
 
 SHOP = kopi_braga()
@@ -63,7 +63,7 @@ def test_every_motif_is_used_and_known() -> None:
 
 @pytest.mark.parametrize("motif", sorted(MOTIFS))
 def test_a_picture_is_the_same_every_time(motif: str) -> None:
-    picture = Picture(motif=motif, colour="#6f4323", accent="#f0c36b")
+    picture = Illustration(motif=motif, colour="#6f4323", accent="#f0c36b")
     drawn = draw(picture)
     assert draw(picture) == drawn
     with Image.open(io.BytesIO(drawn)) as image:

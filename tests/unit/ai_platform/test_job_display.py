@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from rich.console import Console
 
-from ai_platform.jobs.display import ago, ending, jobs_table
+from ai_platform.jobs.display import ago, describe_result, jobs_table
 from ai_platform.jobs.queue_tables import breaker_table, queue_table
-from shared.breakers import BreakerPicture, WorkerPicture
+from shared.breakers import BreakerSnapshot, WorkerSnapshot
 from shared.messaging.status import QueueStatus
 
 NOW = datetime(2026, 11, 25, 12, tzinfo=UTC)
@@ -67,7 +67,7 @@ def test_a_job_that_waits_says_until_when_and_why() -> None:
 
 
 def test_the_end_of_a_job_says_what_it_took() -> None:
-    plain = Console(width=200, file=io.StringIO()).render_str(ending(JOB)).plain
+    plain = Console(width=200, file=io.StringIO()).render_str(describe_result(JOB)).plain
     assert plain == "✓ completed · 42 tokens · $0.00012 · 2.5 s"
 
 
@@ -80,10 +80,10 @@ def test_queues_and_breakers_are_tables() -> None:
     assert table[1].split() == ["ai_tasks", "job.run", "1200", "3", "32", "2", "4", "min", "1"]
     assert table[2].split()[0] == "job.run"
 
-    breaker = BreakerPicture(
+    breaker = BreakerSnapshot(
         name="openai:gpt:ab12", state="open", calls=9, failures=5, refused=7, opened=1,
         cause="model_unavailable", retry_in_seconds=41.4,
     )  # fmt: skip
-    line = shown(breaker_table([WorkerPicture("llm-worker@a:1", [breaker])]))[1]
+    line = shown(breaker_table([WorkerSnapshot("llm-worker@a:1", [breaker])]))[1]
     assert "○ open model_unavailable, probe in 41 s" in line
     assert line.split()[-4:] == ["9", "5", "7", "1"]

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from ai_platform.errors import CommandFailed
-from ai_platform.jobs.batch import Ledger, Tally, read_lines, run_batch
+from ai_platform.jobs.batch import BatchCounts, BatchFiles, read_lines, run_batch
 from ai_platform.jobs.client import Refused
 
 
@@ -69,12 +69,12 @@ class Platform:
         return {"job_id": job_id, "status": status, "result": job["prompt"]}
 
 
-async def batch(platform: Platform, source: Path, out: Path, at_once: int = 1) -> Tally:
+async def batch(platform: Platform, source: Path, out: Path, at_once: int = 1) -> BatchCounts:
     with ExitStack() as files:
         return await run_batch(
             platform,  # type: ignore[arg-type] # what it needs of the client
             read_lines(source),
-            Ledger.open(source, out, files),
+            BatchFiles.open(source, out, files),
             at_once=at_once,
             defaults={"config_name": "offline"},
             show=lambda tally: None,

@@ -14,7 +14,7 @@ from typer.main import get_command
 from ai_platform.embedded.data_dir import DataDir, default_data_dir
 from ai_platform.jobs.queue_tables import breaker_table, queue_table
 from ai_platform.main import cli
-from shared.breakers import BreakerPicture, WorkerPicture
+from shared.breakers import BreakerSnapshot, WorkerSnapshot
 from shared.messaging.status import QueueStatus
 
 ROOT = Path(__file__).parents[3]
@@ -98,7 +98,7 @@ def test_the_status_looks_as_the_guide_shows_it() -> None:
             dead=0,
         )
     ]
-    breaker = BreakerPicture(
+    breaker = BreakerSnapshot(
         name="openai:gpt-5.4:2c26b46b68ff",
         state="open",
         calls=93,
@@ -112,7 +112,7 @@ def test_the_status_looks_as_the_guide_shows_it() -> None:
     console = Console(file=out, width=200)
     console.print(queue_table(queues))
     console.print()
-    console.print(breaker_table([WorkerPicture("llm-worker@a:812", [breaker])]))
+    console.print(breaker_table([WorkerSnapshot("llm-worker@a:812", [breaker])]))
     shown = [line.rstrip() for line in out.getvalue().rstrip().splitlines()]
 
     written = PART.partition("$ ai-platform queues status\n")[2].partition("\n```")[0]

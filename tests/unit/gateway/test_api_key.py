@@ -9,7 +9,7 @@ from gateway.domain.entities.api_key import (
     Scope,
     ScopeMissing,
     UnknownScope,
-    checked_scopes,
+    validate_scopes,
 )
 from shared.kernel.ids import TenantId
 
@@ -52,11 +52,11 @@ def test_a_caller_speaks_for_its_own_tenant_by_id_or_slug() -> None:
 
 
 def test_scopes_of_a_new_key_are_known_and_fit() -> None:
-    assert checked_scopes(["products:read", "*", "products:read"], operator=False) == [
+    assert validate_scopes(["products:read", "*", "products:read"], operator=False) == [
         Scope.ALL,
         Scope.PRODUCTS_READ,
     ]
-    assert checked_scopes(["platform"], operator=True) == [Scope.PLATFORM]
+    assert validate_scopes(["platform"], operator=True) == [Scope.PLATFORM]
     for bad, operator in (
         ([], False),
         (["platform"], False),
@@ -66,4 +66,4 @@ def test_scopes_of_a_new_key_are_known_and_fit() -> None:
         (["platform", "*"], True),
     ):
         with pytest.raises(UnknownScope):
-            checked_scopes(bad, operator=operator)
+            validate_scopes(bad, operator=operator)

@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 from pydantic import SecretStr
 
-from gateway.application.ports.api_keys import NewKey, StoredKey
+from gateway.application.ports.api_keys import NewApiKey, StoredKey
 from gateway.application.services.auth.bearer import Authentication, TenantSuspended
 from gateway.domain.entities.api_key import Scope
 from shared.kernel.errors import Unauthorized
@@ -41,7 +41,7 @@ class Keys:
             usable=self.usable,
         )
 
-    async def add(self, key: NewKey) -> None:
+    async def add(self, key: NewApiKey) -> None:
         raise AssertionError("nobody adds keys here")
 
     async def revoke(self, tenant_id: TenantId | None, prefix: str) -> None:

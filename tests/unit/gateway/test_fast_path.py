@@ -14,8 +14,8 @@ from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 from uvicorn.server import ServerState
 
-from gateway.interface.fast_path.protocol import Reply, ShortcutHttp
-from gateway.interface.http.protocol import OTHER_BYTES
+from gateway.interface.fast_path.protocol import FastPathHttp, FastPathReply
+from gateway.interface.http.protocol import MAX_HEADER_BYTES
 
 
 def post(body: bytes, *headers: bytes, line: bytes = b"POST /hook HTTP/1.1") -> bytes:
@@ -29,7 +29,7 @@ class Line:
 
     def __init__(self) -> None:
         self.taken: list[bytes] = []
-        self.abandoned: list[Reply] = []
+        self.abandoned: list[FastPathReply] = []
         self.by_asgi: list[bytes] = []
         self.written = bytearray()
         self.transport = Mock(asyncio.Transport, write=self.written.extend)
@@ -38,16 +38,16 @@ class Line:
         server = ServerState()
         server.default_headers = [(b"date", b"today")]
         config = uvicorn.Config(self._app, interface="asgi3", ws="none", log_config=None)
-        self.http = ShortcutHttp(config, server, {"shortcuts": [self]})
+        self.http = FastPathHttp(config, server, {"shortcuts": [self]})
         self.http.connection_made(self.transport)
 
-    def take(self, target: bytes, headers: Any, body: bytes, reply: Reply) -> bool:
+    def take(self, target: bytes, headers: Any, body: bytes, reply: FastPathReply) -> bool:
         if body != b"no":
             self.taken.append(body)
             self.headers, self.reply = dict(headers), reply
         return body != b"no"
 
-    def abandon(self, reply: Reply) -> None:
+    def abandon(self, reply: FastPathReply) -> None:
         self.abandoned.append(reply)
 
     async def _app(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -101,7 +101,7 @@ async def test_no_header_is_left_for_the_next_request(line: Line) -> None:
     [
         pytest.param([post(b"no")], [202], id="declined"),
         pytest.param([post(b"a", line=b"POST /other HTTP/1.1")], [202], id="another route"),
-        pytest.param([post(b"a" * OTHER_BYTES)], [202], id="large"),
+        pytest.param([post(b"a" * MAX_HEADER_BYTES)], [202], id="large"),
         pytest.param([post(b"a") + post(b"b")], [202, 202], id="two at once"),
         pytest.param([post(b"no"), post(b"b")], [202, 202], id="behind an unanswered one"),
         pytest.param([post(b"a", b"Content-Length: 2")], [400], id="two lengths"),

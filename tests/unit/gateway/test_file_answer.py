@@ -2,14 +2,14 @@
 
 import pytest
 
-from gateway.interface.http.files import file_answer
+from gateway.interface.http.files import file_response
 
 DATA = bytes(range(100))
 
 
 def test_a_picture_is_shown_and_a_document_kept() -> None:
-    shown = file_answer(DATA, "image/png", None, wanted=None)
-    kept = file_answer(DATA, "text/plain", 'a"\r\nset-cookie: x\n’é.html', wanted=None)
+    shown = file_response(DATA, "image/png", None, wanted=None)
+    kept = file_response(DATA, "text/plain", 'a"\r\nset-cookie: x\n’é.html', wanted=None)
     assert shown.headers["content-disposition"] == "inline; filename*=UTF-8''image.png"
     assert kept.headers["content-disposition"] == (
         "attachment; filename*=UTF-8''a%22%0D%0Aset-cookie%3A%20x%0A%E2%80%99%C3%A9.html"
@@ -35,6 +35,6 @@ PARTS = {
 
 @pytest.mark.parametrize("wanted", PARTS)
 def test_players_may_jump(wanted: str) -> None:
-    answer = file_answer(DATA, "audio/ogg", None, wanted=wanted)
+    answer = file_response(DATA, "audio/ogg", None, wanted=wanted)
     told = answer.headers.get("content-range")
     assert (answer.status_code, answer.body, told) == PARTS[wanted]

@@ -10,7 +10,7 @@ from asyncpg.pgproto.pgproto import UUID as DriversUUID
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
-from gateway.interface.schemas.jobs import JobAnswer
+from gateway.interface.schemas.jobs import JobResponse
 from shared.kernel.ids import TenantId, new_id
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
@@ -39,4 +39,4 @@ def test_both_ways_write_the_same_json(standing: str) -> None:
     made = JobStatusDTO.of(asked.job(TenantId(new_id()), at=NOON, default_max_retries=3))
     job = replace(made, **STANDINGS[standing])
 
-    assert JobAnswer.json_of(job) == JobAnswer.of(job).model_dump_json().encode()
+    assert JobResponse.json_of(job) == JobResponse.of(job).model_dump_json().encode()

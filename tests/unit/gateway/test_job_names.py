@@ -5,8 +5,12 @@ import asyncio
 import pytest
 
 from gateway.application.dto.job_dto import JobDTO
-from gateway.application.services.jobs.name_check import JobNames, UnknownModel, UnknownTemplate
-from llm_worker.application.ports.llm_settings import SetupNames
+from gateway.application.services.jobs.name_check import (
+    JobNameChecker,
+    UnknownModel,
+    UnknownTemplate,
+)
+from llm_worker.application.ports.llm_settings import LLMSettingNames
 from shared.kernel.ids import TenantId, new_id
 
 SHOP = TenantId(new_id())
@@ -15,11 +19,11 @@ SHOP = TenantId(new_id())
 async def test_names_that_are_known_are_read_once_and_others_each_time() -> None:
     models, templates, reads = {"a"}, {"t"}, []
 
-    async def read(tenant_id: TenantId) -> SetupNames:
+    async def read(tenant_id: TenantId) -> LLMSettingNames:
         reads.append(tenant_id)
-        return SetupNames(models=frozenset(models), templates=frozenset(templates))
+        return LLMSettingNames(models=frozenset(models), templates=frozenset(templates))
 
-    names = JobNames(read)
+    names = JobNameChecker(read)
     known = JobDTO(prompt="x", config_name="a", template_name="t")
     await asyncio.gather(*(names.check(SHOP, known) for _ in range(100)))
     assert reads == [SHOP]

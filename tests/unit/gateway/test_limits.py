@@ -13,9 +13,9 @@ from starlette.types import Message, Receive, Scope, Send
 
 from gateway.interface.http.context import RequestContext
 from gateway.interface.http.limits import (
-    BODY_BYTES,
-    CHAT_FILE_BODY_BYTES,
-    CHAT_FILE_BYTES,
+    MAX_BODY_BYTES,
+    MAX_CHAT_FILE_BODY_BYTES,
+    MAX_CHAT_FILE_BYTES,
     RequestLimits,
 )
 
@@ -82,17 +82,17 @@ def limited(app: Any = reading, *, patience: timedelta = timedelta(seconds=20)) 
 
 
 async def test_a_body_up_to_the_limit_is_read() -> None:
-    status, body = await ask(limited(), chunks=of(BODY_BYTES))
-    assert (status, body) == (200, str(BODY_BYTES).encode())
+    status, body = await ask(limited(), chunks=of(MAX_BODY_BYTES))
+    assert (status, body) == (200, str(MAX_BODY_BYTES).encode())
 
 
 @pytest.mark.parametrize(
     ("path", "limit"),
     [
-        ("/v1/x", BODY_BYTES),
-        ("/v1/crm/tenants/a/conversations/b/messages", CHAT_FILE_BODY_BYTES),
-        ("/simulator/api/tenants/a/customers/b/messages", CHAT_FILE_BODY_BYTES),
-        ("/console/inbox/a/files", CHAT_FILE_BYTES),
+        ("/v1/x", MAX_BODY_BYTES),
+        ("/v1/crm/tenants/a/conversations/b/messages", MAX_CHAT_FILE_BODY_BYTES),
+        ("/simulator/api/tenants/a/customers/b/messages", MAX_CHAT_FILE_BODY_BYTES),
+        ("/console/inbox/a/files", MAX_CHAT_FILE_BYTES),
     ],
 )
 async def test_one_byte_more_is_refused(path: str, limit: int) -> None:

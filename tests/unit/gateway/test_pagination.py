@@ -3,13 +3,13 @@
 import pytest
 
 from commerce_agent.application.queries.page import BadCursor, BadLimit
-from gateway.application.services.llm.pagination import newest_first, page_by
+from gateway.application.services.llm.pagination import newest_first_key, paginate_by_key
 
 
 def pages(things: list[str], limit: int) -> list[tuple[str, ...]]:
     found, cursor = [], None
     while True:
-        page = page_by(things, lambda thing: thing, limit=limit, cursor=cursor)
+        page = paginate_by_key(things, lambda thing: thing, limit=limit, cursor=cursor)
         found.append(page.data)
         cursor = page.next_cursor
         if cursor is None:
@@ -26,18 +26,18 @@ def test_every_thing_is_on_one_page_in_order(limit: int, found: list[tuple[str, 
 
 
 def test_a_page_begins_after_the_last_one_though_that_is_gone() -> None:
-    first = page_by(["a", "b", "c"], lambda thing: thing, limit=2, cursor=None)
-    rest = page_by(["a", "c", "d"], lambda thing: thing, limit=2, cursor=first.next_cursor)
+    first = paginate_by_key(["a", "b", "c"], lambda thing: thing, limit=2, cursor=None)
+    rest = paginate_by_key(["a", "c", "d"], lambda thing: thing, limit=2, cursor=first.next_cursor)
     assert rest.data == ("c", "d")
 
 
 def test_versions_begin_with_the_newest() -> None:
-    page = page_by([1, 9, 10, 2], newest_first, limit=200, cursor=None)
+    page = paginate_by_key([1, 9, 10, 2], newest_first_key, limit=200, cursor=None)
     assert page.data == (10, 9, 2, 1)
 
 
 def test_there_is_no_such_page() -> None:
     with pytest.raises(BadLimit):
-        page_by(["a"], str, limit=0, cursor=None)
+        paginate_by_key(["a"], str, limit=0, cursor=None)
     with pytest.raises(BadCursor):
-        page_by(["a"], str, limit=1, cursor="x")
+        paginate_by_key(["a"], str, limit=1, cursor="x")

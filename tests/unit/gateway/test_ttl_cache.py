@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from gateway.application.ttl_cache import Recent
+from gateway.application.ttl_cache import TtlCache
 
 
 class Source:
@@ -24,8 +24,10 @@ class Source:
         return None if key == "unknown" else f"{key} at {self.now}"
 
 
-def recent(source: Source, *, capacity: int = 100) -> Recent[str, str | None]:
-    return Recent(source.read, ttl=timedelta(seconds=10), capacity=capacity, now=lambda: source.now)
+def recent(source: Source, *, capacity: int = 100) -> TtlCache[str, str | None]:
+    return TtlCache(
+        source.read, ttl=timedelta(seconds=10), capacity=capacity, now=lambda: source.now
+    )
 
 
 async def test_it_asks_once_within_its_time() -> None:

@@ -13,7 +13,7 @@ from starlette.types import Message
 from gateway.application.ports.webhook_endpoints import Endpoint
 from gateway.application.services.webhooks.whatsapp_signature import WebhookAccess
 from gateway.interface.controllers.crm.webhook_controller import WhatsAppWebhook
-from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT, Room, TooBusy
+from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT, TenantBulkhead, TooBusy
 from shared.inbox import InboxEvent
 from shared.kernel.ids import ChannelId, TenantId
 from shared.security.signatures import hmac_sha512
@@ -90,13 +90,13 @@ async def test_a_body_in_pieces_is_one_body() -> None:
 
 
 async def test_a_body_that_never_ends_is_not_waited_for_and_gives_its_place_back() -> None:
-    inbox, room = Inbox(), Room(1)
+    inbox, room = Inbox(), TenantBulkhead(1)
     door = WhatsAppWebhook(room, patience=SHORT)
     assert code(await knock(door, inbox, body(b"x", more=True))) == (408, "request_timeout")
     assert (await knock(door, inbox, body(BODY)))[0]["status"] == 200
 
 
-def fill(room: Room, tenant: TenantId) -> int:
+def fill(room: TenantBulkhead, tenant: TenantId) -> int:
     """Take all the places that a tenant can get; how many."""
     for taken in range(MAX_IN_FLIGHT + 1):
         try:
@@ -107,7 +107,7 @@ def fill(room: Room, tenant: TenantId) -> int:
 
 
 def test_a_flood_of_one_tenant_leaves_places_to_others() -> None:
-    room = Room()
+    room = TenantBulkhead()
     flooding, quiet = TenantId(uuid4()), TenantId(uuid4())
     assert fill(room, flooding) == MAX_IN_FLIGHT * 3 // 4
     for _ in range(30):
@@ -117,7 +117,7 @@ def test_a_flood_of_one_tenant_leaves_places_to_others() -> None:
 
 
 def test_floods_of_many_tenants_leave_places_to_another() -> None:
-    room = Room()
+    room = TenantBulkhead()
     floods = [TenantId(uuid4()) for _ in range(20)]
     for _ in range(MAX_IN_FLIGHT):
         for flooding in floods:
@@ -127,7 +127,7 @@ def test_floods_of_many_tenants_leave_places_to_another() -> None:
 
 
 def test_there_are_no_more_places_than_there_are() -> None:
-    room = Room()
+    room = TenantBulkhead()
     for _ in range(MAX_IN_FLIGHT):
         room.enter(TenantId(uuid4()))
     with pytest.raises(TooBusy):
@@ -135,7 +135,7 @@ def test_there_are_no_more_places_than_there_are() -> None:
 
 
 def test_places_that_were_given_back_can_be_taken_again() -> None:
-    room, tenant = Room(), TenantId(uuid4())
+    room, tenant = TenantBulkhead(), TenantId(uuid4())
     taken = fill(room, tenant)
     for _ in range(taken):
         room.leave(tenant)
@@ -143,7 +143,7 @@ def test_places_that_were_given_back_can_be_taken_again() -> None:
 
 
 async def test_a_sender_that_hangs_up_is_not_answered() -> None:
-    inbox, room = Inbox(), Room(1)
+    inbox, room = Inbox(), TenantBulkhead(1)
     door = WhatsAppWebhook(room)
     gone = await knock(door, inbox, body(b"x", more=True), {"type": "http.disconnect"})
     assert gone == []

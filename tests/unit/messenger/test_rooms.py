@@ -2,13 +2,13 @@
 
 import pytest
 
-from messenger.application.bulkhead import Rooms
+from messenger.application.bulkhead import ChannelBulkhead
 from shared.kernel.ids import ChannelId, new_id
 from shared.messaging.port import Postpone
 
 
 def test_a_channel_has_only_so_many_places() -> None:
-    rooms, busy, other = Rooms(2), ChannelId(new_id()), ChannelId(new_id())
+    rooms, busy, other = ChannelBulkhead(2), ChannelId(new_id()), ChannelId(new_id())
 
     with rooms.place(busy), rooms.place(busy):
         with pytest.raises(Postpone), rooms.place(busy):
@@ -21,7 +21,7 @@ def test_a_channel_has_only_so_many_places() -> None:
 
 
 def test_a_place_is_free_again_after_an_error() -> None:
-    rooms, channel = Rooms(1), ChannelId(new_id())
+    rooms, channel = ChannelBulkhead(1), ChannelId(new_id())
     with pytest.raises(KeyError), rooms.place(channel):
         raise KeyError
     with rooms.place(channel):

@@ -16,14 +16,14 @@ from langchain_core.messages import (
     ToolMessage,
 )
 
-from ai_platform.scenarios.shops import WrittenProduct, WrittenShop
+from ai_platform.scenarios.shops import ProductSpec, ShopSpec
 from commerce_agent.domain.services.customer_texts.shipping import delivery_terms
 from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.intents.order_confirmation import agrees
 from commerce_agent.domain.services.pricing import until_free_shipping
 from commerce_agent.domain.services.search.query_terms import words_of
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
-from commerce_agent.domain.services.search.vocabulary import CatalogueWords
+from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary
 from llm_worker.infrastructure.llm.offline_model import OfflineChatModel
 from shared.kernel.money import Money
 from tests.unit.offline_model.small_shop import said, tool_schemas
@@ -69,7 +69,7 @@ class Refused(Exception):
 class Counter:
     """One customer at the counter of ``shop``."""
 
-    def __init__(self, shop: WrittenShop) -> None:
+    def __init__(self, shop: ShopSpec) -> None:
         self.shop = shop
         self.state = "greeting"
         self.orders: list[Order] = []
@@ -77,7 +77,7 @@ class Counter:
         self.handed_over = False
         self.has_pictures = True
         self.calls: list[tuple[str, Json]] = []
-        self._words = CatalogueWords(
+        self._words = CatalogueVocabulary(
             names=[product.name for product in shop.products],
             categories=sorted({product.category for product in shop.products if product.category}),
             variant_names=[v.name for product in shop.products for v in product.variants],
@@ -178,9 +178,7 @@ class Counter:
             {} if found else {"categories": sorted({each.category for each in self.shop.products})}
         )
 
-    def _fits(
-        self, product: WrittenProduct, terms: Sequence[Sequence[set[str]]]
-    ) -> tuple[int, int]:
+    def _fits(self, product: ProductSpec, terms: Sequence[Sequence[set[str]]]) -> tuple[int, int]:
         name = set(words_of(f"{product.name} {product.category}"))
         every = name | set(words_of(product.description))
         return (
@@ -225,7 +223,7 @@ class Counter:
     def _product_code(self, code: str) -> str:
         return code.rstrip("abcdefghij")
 
-    def _variant(self, code: str) -> tuple[WrittenProduct, Any]:
+    def _variant(self, code: str) -> tuple[ProductSpec, Any]:
         product = self._codes[self._product_code(code)]
         if code[-1].isdigit():
             if len(product.variants) > 1:

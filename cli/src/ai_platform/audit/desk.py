@@ -1,9 +1,11 @@
 """Tickets stand where their history says, their clocks too; owners and labels are told."""
 
 from ai_platform.audit.rules import Rule
-from commerce_agent.domain.value_objects.ticket_status import EDGES
+from commerce_agent.domain.value_objects.ticket_status import TRANSITIONS
 
-_GRAPH = ", ".join(f"('{start}', '{end}')" for start, ends in EDGES.items() for end in sorted(ends))
+_GRAPH = ", ".join(
+    f"('{start}', '{end}')" for start, ends in TRANSITIONS.items() for end in sorted(ends)
+)
 _OWNERS = (
     "('conversation.taken_over', 'conversation.paused', 'conversation.returned',"
     " 'conversation.handed_over')"

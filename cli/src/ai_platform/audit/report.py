@@ -71,7 +71,7 @@ class Report:
         return self.tenants.get(violation.tenant_id, str(violation.tenant_id))
 
 
-async def look(owner_url: str, tenant: str | None) -> Report:
+async def run_audit(owner_url: str, tenant: str | None) -> Report:
     """Audit as the database's owner, who sees every tenant.
 
     Raises:

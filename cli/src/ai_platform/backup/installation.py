@@ -11,7 +11,7 @@ from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.environment import DATABASE
 from ai_platform.embedded.postgres import EmbeddedPostgres
-from ai_platform.embedded.processes import DatabasePart
+from ai_platform.embedded.processes import PostgresProcess
 from ai_platform.errors import CommandFailed
 from ai_platform.targets import data_dir_at, serves_this_installation
 from shared.persistence.roles import OWNER
@@ -73,7 +73,7 @@ async def temporary_server(data_dir: DataDir) -> AsyncIterator[EmbeddedPostgres]
     """Run the embedded PostgreSQL alone, on a data directory that the caller has claimed."""
     postgres = EmbeddedPostgres(data_dir.path)
     try:
-        await DatabasePart(postgres).start()
+        await PostgresProcess(postgres).start()
         yield postgres
     finally:
         postgres.stop()

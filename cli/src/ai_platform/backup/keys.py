@@ -14,7 +14,7 @@ from ai_platform.backup.archive import DATA_DIR, Manifest
 from ai_platform.errors import CommandFailed
 from shared.config.env_file import load_env_file
 from shared.kernel.ids import TenantId
-from shared.security.crypto import KeyRing, Undecipherable, read_secret_key
+from shared.security.crypto import DecryptionFailed, KeyRing, read_secret_key
 
 KEYS_MEMBER: Final = f"{DATA_DIR}credentials.json"
 
@@ -58,7 +58,7 @@ def decrypts(master_key: str, manifest: Manifest) -> bool:
     try:
         if check is not None:
             ring.tenant(TenantId(check.tenant_id), bytes.fromhex(check.wrapped_key_hex))
-    except Undecipherable:
+    except DecryptionFailed:
         return False
     return True
 

@@ -9,16 +9,16 @@ from typing import Final
 
 import asyncpg
 
-from commerce_agent.application.tasks.orders import FOLLOW_UP_TASK, NOTICE_TASK
+from commerce_agent.application.tasks.orders import FOLLOW_UP_TASK, NOTIFICATION_TASK
 from commerce_agent.application.tasks.payments import CHECK_TASK
 from commerce_agent.application.tasks.turns import TURN_TASK
-from shared.jobs import CALLBACK, NEWS
+from shared.jobs import CALLBACK, DISPATCH_EVENTS
 from shared.messaging.port import Queue
 
 REASON: Final = "restored"
 """The error code of sends and dead letters that a restore has ended."""
 
-_OUTGOING_TASKS: Final = ["send", TURN_TASK, FOLLOW_UP_TASK, CALLBACK, NEWS]
+_OUTGOING_TASKS: Final = ["send", TURN_TASK, FOLLOW_UP_TASK, CALLBACK, DISPATCH_EVENTS]
 """The kinds of queued work that end in a message or a webhook, apart from notices."""
 _FAIL_SENDS: Final = """
     UPDATE sends
@@ -109,7 +109,7 @@ async def settle_pending_work(connection: asyncpg.Connection) -> PendingWork:
     work = PendingWork(
         sends=await count(_FAIL_SENDS, REASON),
         conversations=await count(_END_TURNS),
-        notices=await count(_DROP_NOTICES, NOTICE_TASK),
+        notices=await count(_DROP_NOTICES, NOTIFICATION_TASK),
         webhooks=await count(_FAIL_DELIVERIES) + await count(_PARK_CALLBACKS, CALLBACK, REASON),
         payments=await connection.fetchval(_CHECK_PAYMENTS, Queue.CRM_TASKS.value, CHECK_TASK),
     )

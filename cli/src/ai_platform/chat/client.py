@@ -23,7 +23,7 @@ class Shop:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Bubble:
+class ChatMessage:
     id: str
     text: str
     state: str
@@ -35,7 +35,7 @@ class Reply:
 
     state: str
     complete: bool
-    bubbles: Sequence[Bubble]
+    bubbles: Sequence[ChatMessage]
 
 
 class SimulatorClient:
@@ -143,7 +143,7 @@ class Phone:
             state=answer["state"],
             complete=answer["complete"],
             bubbles=[
-                Bubble(id=bubble["id"], text=bubble["text"], state=bubble["state"])
+                ChatMessage(id=bubble["id"], text=bubble["text"], state=bubble["state"])
                 for bubble in answer["bubbles"]
             ],
         )

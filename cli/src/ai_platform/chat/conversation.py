@@ -4,10 +4,10 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass
 
-from ai_platform.chat.client import Bubble, Phone, Reply
+from ai_platform.chat.client import ChatMessage, Phone, Reply
 from ai_platform.errors import CommandFailed
 
-PATIENCE_SECONDS = 60.0
+REPLY_TIMEOUT_SECONDS = 60.0
 _POLL_SECONDS = 0.25
 
 _SILENT_ENDS = {
@@ -23,7 +23,7 @@ class Waiting:
 
     monotonic: Callable[[], float]
     sleep: Callable[[float], Awaitable[None]] = asyncio.sleep
-    patience_seconds: float = PATIENCE_SECONDS
+    patience_seconds: float = REPLY_TIMEOUT_SECONDS
 
     async def for_reply(self, phone: Phone, message_id: str) -> Reply:
         """Return when the turn that answers the message is over and all its bubbles are out.
@@ -45,14 +45,16 @@ class Waiting:
         return f"{late}; ai-platform doctor may tell why"
 
 
-def spoken(reply: Reply) -> Sequence[Bubble]:
+def delivered_messages(reply: Reply) -> Sequence[ChatMessage]:
     """The bubbles that reached the phone."""
     return [bubble for bubble in reply.bubbles if bubble.state == "sent"]
 
 
-def silence(reply: Reply) -> str | None:
+def no_reply_reason(reply: Reply) -> str | None:
     """What to say of a turn that ended without a bubble."""
-    return None if spoken(reply) else _SILENT_ENDS.get(reply.state, "There was no answer.")
+    return (
+        None if delivered_messages(reply) else _SILENT_ENDS.get(reply.state, "There was no answer.")
+    )
 
 
 async def answer_lines(
@@ -67,8 +69,8 @@ async def answer_lines(
         if not line.strip():
             continue
         reply = await waiting.for_reply(phone, await phone.say(line.strip()))
-        for bubble in spoken(reply):
+        for bubble in delivered_messages(reply):
             write(bubble.text)
-        told = silence(reply)
+        told = no_reply_reason(reply)
         if told is not None:
             write(told)

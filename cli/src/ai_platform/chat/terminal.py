@@ -12,7 +12,7 @@ from rich.status import Status
 from rich.text import Text
 
 from ai_platform.chat.client import Phone, Shop
-from ai_platform.chat.conversation import Waiting, silence, spoken
+from ai_platform.chat.conversation import Waiting, delivered_messages, no_reply_reason
 
 _WIDEST = 72
 
@@ -43,11 +43,11 @@ class Terminal:
         message_id = await self._phone.say(line)
         with self._console.status("") as status, self._typing(status):
             reply = await self._waiting.for_reply(self._phone, message_id)
-        for bubble in spoken(reply):
+        for bubble in delivered_messages(reply):
             width = min(_WIDEST, max(len(part) for part in bubble.text.splitlines()) + 4)
             panel = Panel(Text(bubble.text), border_style="green", width=width)
             self._console.print(Align.left(panel))
-        told = silence(reply)
+        told = no_reply_reason(reply)
         if told is not None:
             self._console.print(f"[dim]{escape(told)}[/]")
 

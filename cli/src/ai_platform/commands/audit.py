@@ -36,13 +36,13 @@ def audit(
 
 
 async def _audit(tenant: str | None, path: Path | None, *, as_json: bool) -> bool:
-    from ai_platform.audit.report import look
+    from ai_platform.audit.report import run_audit
     from ai_platform.targets import find_target
 
     target = find_target(path)
     if target.migration_url is None:
         raise CommandFailed("DATABASE_MIGRATION_URL is not set: it names the database's owner")
-    report = await look(target.migration_url, tenant)
+    report = await run_audit(target.migration_url, tenant)
     if as_json:
         typer.echo(json.dumps(report.as_json(), indent=2))
     else:

@@ -97,7 +97,7 @@ async def _redrive(
     path: Path | None, ids: Sequence[UUID], queue: str | None, kind: str | None
 ) -> int:
     from ai_platform.targets import find_target
-    from gateway.infrastructure.persistence.job_unit_of_work import BEGUN_ANEW
+    from gateway.infrastructure.persistence.job_unit_of_work import REDRIVE_HANDLERS
     from shared.messaging.dead_letters import AlreadyRedriven, find_dead_letter
     from shared.messaging.dead_letters import redrive as put_back
 
@@ -106,12 +106,12 @@ async def _redrive(
         if ids:
             chosen = [await find_dead_letter(database, each) for each in ids]
             for letter in chosen:
-                await put_back(database, letter.tenant_id, letter.id, anew=BEGUN_ANEW)
+                await put_back(database, letter.tenant_id, letter.id, anew=REDRIVE_HANDLERS)
             return len(chosen)
     for letter in await _found(path, queue, kind, everything=False):
         async with find_target(path).open() as database:
             try:
-                await put_back(database, letter.tenant_id, letter.id, anew=BEGUN_ANEW)
+                await put_back(database, letter.tenant_id, letter.id, anew=REDRIVE_HANDLERS)
             except AlreadyRedriven:  # somebody else was quicker
                 continue
         count += 1

@@ -26,7 +26,7 @@ async def _examine(path: Path | None, host: str, port: int) -> bool:
     from rich.console import Console
     from rich.markup import escape
 
-    from ai_platform.doctor.checks import examine
+    from ai_platform.doctor.checks import run_checks
     from ai_platform.doctor.report import State
     from ai_platform.targets import data_dir_at
 
@@ -37,7 +37,7 @@ async def _examine(path: Path | None, host: str, port: int) -> bool:
         State.FAILED: "[red]failed[/]",
     }
     healthy = True
-    async for finding in examine(data_dir_at(path), host, port):
+    async for finding in run_checks(data_dir_at(path), host, port):
         healthy = healthy and finding.state is not State.FAILED
         line = f"{signs[finding.state]}  [bold]{finding.subject}[/]: {escape(finding.told)}"
         console.print(line, soft_wrap=True, highlight=False)

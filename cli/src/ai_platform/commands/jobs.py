@@ -205,18 +205,18 @@ def batch(
     1."""
     from contextlib import ExitStack
 
-    from ai_platform.jobs.batch import Ledger, Tally, read_lines, run_batch
+    from ai_platform.jobs.batch import BatchCounts, BatchFiles, read_lines, run_batch
     from ai_platform.jobs.progress import BatchProgress
 
     lines = read_lines(file)
     names = {"config_name": config, "template_name": template}
     defaults = {name: value for name, value in names.items() if value is not None}
-    tally = Tally(len(lines))
+    tally = BatchCounts(len(lines))
 
     async def work(client: "JobsClient") -> None:
         nonlocal tally
         with ExitStack() as files:
-            ledger = Ledger.open(file, out, files)
+            ledger = BatchFiles.open(file, out, files)
             progress = files.enter_context(BatchProgress(len(lines), begun=len(ledger.ended)))
             tally = await run_batch(
                 client, lines, ledger, at_once=at_once, defaults=defaults, show=progress.show
@@ -273,13 +273,13 @@ def _access(url: str | None, key: str | None, path: Path | None) -> tuple[str, s
 async def _watch(client: "JobsClient", job_id: str, *, as_json: bool) -> None:
     from rich.console import Console
 
-    from ai_platform.jobs.display import Watch
+    from ai_platform.jobs.display import JobWatchDisplay
 
     if as_json:
         job = await client.ended(job_id)
         typer.echo(json.dumps(job))
     else:
-        job = await Watch(client, Console(), Console(stderr=True)).until_ended(job_id)
+        job = await JobWatchDisplay(client, Console(), Console(stderr=True)).until_ended(job_id)
     if job["status"] != "COMPLETED":
         raise typer.Exit(1)
 

@@ -14,7 +14,7 @@ from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
 
 if TYPE_CHECKING:
-    from shared.breakers import WorkerPicture
+    from shared.breakers import WorkerSnapshot
     from shared.cache.port import Cache
     from shared.messaging.status import QueueStatus
 
@@ -60,24 +60,24 @@ def reset_breaker(
 
 async def _status(
     path: Path | None,
-) -> "tuple[Sequence[QueueStatus], Sequence[WorkerPicture] | None]":
+) -> "tuple[Sequence[QueueStatus], Sequence[WorkerSnapshot] | None]":
     from ai_platform.targets import find_target
-    from shared.breakers import look
+    from shared.breakers import read_snapshots
     from shared.messaging.status import queue_status
 
     async with find_target(path).open() as database:
         queues = await queue_status(database)
     async with _cache(path) as cache:
-        return queues, None if cache is None else await look(cache)
+        return queues, None if cache is None else await read_snapshots(cache)
 
 
 async def _reset(path: Path | None, name: str | None) -> dict[str, int]:
-    from shared.breakers import ask_to_reset
+    from shared.breakers import request_reset
 
     async with _cache(path) as cache:
         if cache is None:
             raise CommandFailed("REDIS_URL is not set, and no worker hears us without it")
-        return await ask_to_reset(cache, name)
+        return await request_reset(cache, name)
 
 
 @asynccontextmanager
@@ -101,7 +101,7 @@ async def _cache(path: Path | None) -> "AsyncIterator[Cache | None]":
 
 
 def _plain(
-    queues: "Sequence[QueueStatus]", workers: "Sequence[WorkerPicture] | None"
+    queues: "Sequence[QueueStatus]", workers: "Sequence[WorkerSnapshot] | None"
 ) -> dict[str, Any]:
     return {
         "queues": [
@@ -119,7 +119,7 @@ def _plain(
     }
 
 
-def _print(queues: "Sequence[QueueStatus]", workers: "Sequence[WorkerPicture] | None") -> None:
+def _print(queues: "Sequence[QueueStatus]", workers: "Sequence[WorkerSnapshot] | None") -> None:
     from ai_platform.jobs.display import screen
     from ai_platform.jobs.queue_tables import breaker_table, queue_table
 

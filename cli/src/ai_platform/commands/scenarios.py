@@ -43,7 +43,7 @@ async def _play(folder: Path, config: str, repeat: int, only: str, *, verbose: b
 
     from ai_platform.errors import CommandFailed
     from ai_platform.scenarios.report import Report
-    from ai_platform.scenarios.run import open_scratch_stage, run_scenario
+    from ai_platform.scenarios.run import open_scratch_environment, run_scenario
     from ai_platform.scenarios.scenario import read_folder
     from shared.config.settings import ObservabilitySettings
     from shared.observability import logging
@@ -53,7 +53,7 @@ async def _play(folder: Path, config: str, repeat: int, only: str, *, verbose: b
     if not filed:
         raise CommandFailed(f"No scenario in {folder} is called {only}")
     report = Report(Console(highlight=False, soft_wrap=True), repeat, verbose)
-    async with open_scratch_stage() as stage:
+    async with open_scratch_environment() as stage:
         for number, each in enumerate(filed):
             slugs = [f"scenario-{number}-{time}" for time in range(repeat)]
             report.add([await run_scenario(stage, each, config=config, slug=s) for s in slugs])

@@ -11,7 +11,7 @@ from PIL import Image
 from ai_platform.demo.canvas import Canvas
 from ai_platform.demo.colours import darker, lighter, mix
 from ai_platform.demo.motifs import MOTIFS
-from ai_platform.demo.shop import DemoProduct, Picture
+from ai_platform.demo.shop import DemoProduct, Illustration
 
 SIDE = 512
 """Pixels."""
@@ -20,7 +20,7 @@ _SCALE = 3
 _CREAM = "#f6ead8"
 
 
-def draw(picture: Picture) -> bytes:
+def draw(picture: Illustration) -> bytes:
     """The illustration as JPEG.
 
     Raises:

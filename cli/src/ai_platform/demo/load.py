@@ -47,7 +47,7 @@ from shared.waha.addresses import of_phone
 
 CHANNEL_NAME = "Simulator"
 SESSION = "simulator"
-PICTURES = "demo"
+IMAGE_FOLDER = "demo"
 """Folder of the demo's pictures below the media store."""
 
 _KEY_NAME = "demo"
@@ -100,7 +100,7 @@ class DemoLoader:
             Undecipherable: the shop was made under another MASTER_KEY.
         """
         drawing = asyncio.create_task(
-            asyncio.to_thread(draw_missing, shop.products, self.media / PICTURES)
+            asyncio.to_thread(draw_missing, shop.products, self.media / IMAGE_FOLDER)
         )
         tenant_id = await self._tenant(shop)
         channel = await self._channel(tenant_id)
@@ -187,7 +187,7 @@ def _drafts(products: tuple[DemoProduct, ...]) -> Iterator[ProductDraft]:
             name=product.name,
             category=product.category,
             description=product.description,
-            images=[f"{PICTURES}/{file_name(product)}"],
+            images=[f"{IMAGE_FOLDER}/{file_name(product)}"],
             variants=[
                 VariantDraft(
                     sku=variant.sku,

@@ -4,9 +4,9 @@ from collections.abc import Callable, Mapping
 
 from ai_platform.demo.canvas import Canvas
 from ai_platform.demo.colours import darker, lighter
-from ai_platform.demo.shop import Picture
+from ai_platform.demo.shop import Illustration
 
-Motif = Callable[[Canvas, Picture], None]
+Motif = Callable[[Canvas, Illustration], None]
 
 _CHINA = "#fbf7f0"
 _CHINA_SHADE = "#e6dccd"
@@ -15,7 +15,7 @@ _STEEL_SHADE = "#98a3a9"
 _PAPER = "#f4ead9"
 
 
-def _cup(canvas: Canvas, picture: Picture) -> None:
+def _cup(canvas: Canvas, picture: Illustration) -> None:
     for x in (40, 50, 60):
         canvas.line("#ffffff", (x, 30), (x - 2, 25), (x + 2, 20), (x, 15), width=1.6)
     canvas.ring(62, 44, 22, 22, _CHINA_SHADE, width=4.5)
@@ -29,7 +29,7 @@ def _cup(canvas: Canvas, picture: Picture) -> None:
     canvas.oval(28, 77, 44, 4, _CHINA_SHADE)
 
 
-def _glass(canvas: Canvas, picture: Picture) -> None:
+def _glass(canvas: Canvas, picture: Illustration) -> None:
     canvas.line("#e4572e", (56, 12), (50, 74), width=2.6)
     canvas.shape("#ffffff", (28, 24), (72, 24), (66, 86), (34, 86))
     canvas.shape(picture.colour, (30.5, 40), (69.5, 40), (65, 83), (35, 83))
@@ -40,7 +40,7 @@ def _glass(canvas: Canvas, picture: Picture) -> None:
     canvas.oval(28, 21, 44, 6, "#f3f6f7")
 
 
-def _croissant(canvas: Canvas, picture: Picture) -> None:
+def _croissant(canvas: Canvas, picture: Illustration) -> None:
     dark = darker(picture.colour, 0.18)
     canvas.oval(10, 52, 26, 22, dark)
     canvas.oval(64, 52, 26, 22, dark)
@@ -55,7 +55,7 @@ def _croissant(canvas: Canvas, picture: Picture) -> None:
         canvas.oval(x, y, 5, 2.6, picture.accent)
 
 
-def _bun(canvas: Canvas, picture: Picture) -> None:
+def _bun(canvas: Canvas, picture: Illustration) -> None:
     canvas.oval(18, 34, 64, 50, darker(picture.colour, 0.15))
     canvas.oval(20, 32, 60, 47, picture.colour)
     for inset, width in ((8, 3), (15, 3), (22, 3)):
@@ -67,7 +67,7 @@ def _bun(canvas: Canvas, picture: Picture) -> None:
         canvas.line(picture.accent, (30, y + 4), (42, y), (56, y + 5), (70, y), width=3)
 
 
-def _loaf(canvas: Canvas, picture: Picture) -> None:
+def _loaf(canvas: Canvas, picture: Illustration) -> None:
     canvas.box(16, 44, 68, 38, darker(picture.colour, 0.12), corner=7)
     for x in (16, 33, 50, 67):
         canvas.oval(x - 1, 32, 21, 26, picture.colour)
@@ -75,14 +75,14 @@ def _loaf(canvas: Canvas, picture: Picture) -> None:
     canvas.box(18, 56, 64, 24, lighter(picture.colour, 0.15), corner=6)
 
 
-def _toast(canvas: Canvas, picture: Picture) -> None:
+def _toast(canvas: Canvas, picture: Illustration) -> None:
     canvas.box(22, 30, 56, 52, darker(picture.colour, 0.2), corner=11)
     canvas.box(26, 34, 48, 44, lighter(picture.colour, 0.55), corner=8)
     canvas.box(32, 41, 36, 30, picture.accent, corner=9)
     canvas.box(44, 49, 12, 10, "#fbe28a", corner=2)
 
 
-def _donut(canvas: Canvas, picture: Picture) -> None:
+def _donut(canvas: Canvas, picture: Illustration) -> None:
     canvas.oval(17, 28, 66, 56, darker(picture.colour, 0.15))
     canvas.oval(17, 24, 66, 54, picture.colour)
     canvas.oval(22, 26, 56, 42, picture.accent)
@@ -94,7 +94,7 @@ def _donut(canvas: Canvas, picture: Picture) -> None:
         canvas.box(x, y, 4.5, 2, colour, corner=1)
 
 
-def _cake(canvas: Canvas, picture: Picture) -> None:
+def _cake(canvas: Canvas, picture: Illustration) -> None:
     canvas.oval(12, 72, 76, 14, _CHINA)
     canvas.shape(darker(picture.colour, 0.12), (18, 48), (82, 40), (82, 72), (18, 78))
     canvas.shape(picture.colour, (18, 48), (82, 40), (58, 28))
@@ -105,7 +105,7 @@ def _cake(canvas: Canvas, picture: Picture) -> None:
     canvas.line("#4f7a3a", (60, 23), (64, 17), width=1.6)
 
 
-def _cookie(canvas: Canvas, picture: Picture) -> None:
+def _cookie(canvas: Canvas, picture: Illustration) -> None:
     for x, y in ((36, 30), (18, 42), (42, 46)):
         canvas.oval(x, y + 3, 40, 36, darker(picture.colour, 0.2))
         canvas.oval(x, y, 40, 36, picture.colour)
@@ -113,7 +113,7 @@ def _cookie(canvas: Canvas, picture: Picture) -> None:
             canvas.oval(x + dx, y + dy, 5, 4.4, picture.accent)
 
 
-def _bag(canvas: Canvas, picture: Picture) -> None:
+def _bag(canvas: Canvas, picture: Illustration) -> None:
     canvas.box(27, 20, 46, 65, picture.colour, corner=3)
     canvas.box(27, 20, 46, 10, darker(picture.colour, 0.25), corner=2)
     canvas.box(25, 27, 50, 4, darker(picture.colour, 0.4), corner=1.5)
@@ -123,7 +123,7 @@ def _bag(canvas: Canvas, picture: Picture) -> None:
     canvas.oval(45, 33, 10, 5, darker(picture.colour, 0.45))
 
 
-def _dripper(canvas: Canvas, picture: Picture) -> None:
+def _dripper(canvas: Canvas, picture: Illustration) -> None:
     shade = darker(picture.colour, 0.15)
     canvas.ring(68, 30, 16, 18, shade, width=4)
     canvas.shape(picture.colour, (22, 26), (78, 26), (58, 56), (42, 56))
@@ -135,7 +135,7 @@ def _dripper(canvas: Canvas, picture: Picture) -> None:
     canvas.line(picture.accent, (50, 61), (50, 73), width=1.8)
 
 
-def _press(canvas: Canvas, picture: Picture) -> None:
+def _press(canvas: Canvas, picture: Illustration) -> None:
     canvas.ring(64, 38, 20, 34, "#3a3f45", width=4)
     canvas.line(_STEEL_SHADE, (50, 12), (50, 36), width=2)
     canvas.oval(45, 9, 10, 7, "#3a3f45")
@@ -147,7 +147,7 @@ def _press(canvas: Canvas, picture: Picture) -> None:
         canvas.box(26, y, 48, 3, _STEEL, corner=1.5)
 
 
-def _grinder(canvas: Canvas, picture: Picture) -> None:
+def _grinder(canvas: Canvas, picture: Illustration) -> None:
     canvas.line(_STEEL_SHADE, (50, 26), (50, 18), (78, 18), width=3)
     canvas.oval(73, 11, 11, 13, picture.accent)
     canvas.shape(picture.colour, (34, 28), (66, 28), (62, 52), (38, 52))
@@ -157,7 +157,7 @@ def _grinder(canvas: Canvas, picture: Picture) -> None:
     canvas.box(38, 62, 5, 18, lighter(picture.colour), corner=2)
 
 
-def _kettle(canvas: Canvas, picture: Picture) -> None:
+def _kettle(canvas: Canvas, picture: Illustration) -> None:
     canvas.line(darker(picture.colour, 0.1), (34, 72), (20, 62), (24, 38), (12, 30), width=4)
     canvas.line(picture.accent, (66, 40), (84, 40), (84, 66), (70, 72), width=4)
     canvas.shape(picture.colour, (36, 42), (66, 42), (74, 82), (28, 82))
@@ -166,7 +166,7 @@ def _kettle(canvas: Canvas, picture: Picture) -> None:
     canvas.oval(47, 30, 8, 9, picture.accent)
 
 
-def _tumbler(canvas: Canvas, picture: Picture) -> None:
+def _tumbler(canvas: Canvas, picture: Illustration) -> None:
     canvas.shape(picture.colour, (32, 28), (68, 28), (63, 86), (37, 86))
     canvas.box(29, 20, 42, 10, darker(picture.colour, 0.35), corner=3)
     canvas.box(46, 14, 12, 7, darker(picture.colour, 0.5), corner=2)
@@ -174,14 +174,14 @@ def _tumbler(canvas: Canvas, picture: Picture) -> None:
     canvas.shape(lighter(picture.colour, 0.25), (36, 32), (40, 32), (42, 82), (39.5, 82))
 
 
-def _box(canvas: Canvas, picture: Picture) -> None:
+def _box(canvas: Canvas, picture: Illustration) -> None:
     canvas.shape(darker(picture.colour, 0.12), (50, 44), (84, 34), (84, 68), (50, 84))
     canvas.shape(picture.colour, (16, 34), (50, 44), (50, 84), (16, 68))
     canvas.shape(lighter(picture.colour), (16, 34), (50, 24), (84, 34), (50, 44))
     canvas.shape(picture.accent, (24, 46), (42, 51.5), (42, 66), (24, 60))
 
 
-def _hamper(canvas: Canvas, picture: Picture) -> None:
+def _hamper(canvas: Canvas, picture: Illustration) -> None:
     canvas.box(34, 26, 12, 32, "#a9713c", corner=5)
     canvas.box(50, 30, 18, 30, darker(picture.accent, 0.1), corner=3)
     canvas.oval(24, 36, 18, 18, "#d99a4e")
@@ -194,7 +194,7 @@ def _hamper(canvas: Canvas, picture: Picture) -> None:
     canvas.oval(46, 45, 8, 8, darker(picture.accent, 0.2))
 
 
-def _card(canvas: Canvas, picture: Picture) -> None:
+def _card(canvas: Canvas, picture: Illustration) -> None:
     canvas.box(18, 38, 66, 42, darker(picture.colour, 0.3), corner=5)
     canvas.box(15, 33, 66, 42, picture.colour, corner=5)
     canvas.box(15, 42, 66, 7, picture.accent)

@@ -18,7 +18,7 @@ class DemoVariant:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Picture:
+class Illustration:
     """What `pictures.draw` draws: a motif in two colours."""
 
     motif: str
@@ -33,7 +33,7 @@ class DemoProduct:
     name: str
     category: str
     description: str
-    picture: Picture
+    picture: Illustration
     variants: tuple[DemoVariant, ...]
 
 
@@ -82,6 +82,6 @@ def _product(entry: dict[str, object]) -> DemoProduct:
     assert isinstance(variants, list)
     return DemoProduct(
         **fields,  # type: ignore[arg-type]
-        picture=Picture(**picture),
+        picture=Illustration(**picture),
         variants=tuple(DemoVariant(**variant) for variant in variants),
     )

@@ -16,7 +16,7 @@ _PATIENCE: Final = 90.0
 _MOST_MESSAGES: Final = 12
 
 
-class Mood(StrEnum):
+class ShopperState(StrEnum):
     """Where a customer is; the value is how it is shown."""
 
     COMING = "·"
@@ -29,7 +29,7 @@ class Mood(StrEnum):
     WAITED = "💤"
 
 
-class Talking(Protocol):
+class ShopperPhone(Protocol):
     """As much of a simulated phone as a passer-by needs."""
 
     name: str
@@ -40,14 +40,14 @@ class Talking(Protocol):
 
 
 @dataclass
-class PasserBy:
+class Shopper:
     """One customer and what became of them."""
 
-    phone: Talking
+    phone: ShopperPhone
     wants: str
     """In their own words: ``2 kopi susu``."""
     is_english: bool
-    mood: Mood = Mood.COMING
+    mood: ShopperState = ShopperState.COMING
     said: list[str] = field(default_factory=list)
     heard: str = ""
     """The shop's last bubble."""
@@ -60,11 +60,11 @@ class PasserBy:
 
     @property
     def is_gone(self) -> bool:
-        return self.mood in (Mood.PAID, Mood.LEFT, Mood.WAITED)
+        return self.mood in (ShopperState.PAID, ShopperState.LEFT, ShopperState.WAITED)
 
 
 @dataclass(frozen=True, slots=True)
-class Street:
+class ShopperSimulation:
     """How everybody behaves. ``pay`` presses the button of a payment page."""
 
     pay: Callable[[str], Awaitable[bool]]
@@ -73,24 +73,24 @@ class Street:
     look: float = 0.7
     """Seconds between two looks at the phone."""
 
-    async def visit(self, who: PasserBy) -> None:
+    async def visit(self, who: Shopper) -> None:
         """Come in, buy and leave; or leave when nobody answers."""
         words = _ENGLISH if who.is_english else _INDONESIAN
         text: str | None = self.chance.choice(words.hello).format(wants=who.wants)
-        who.mood = Mood.CHOOSING
+        who.mood = ShopperState.CHOOSING
         while text is not None and len(who.said) < _MOST_MESSAGES:
             answer = await self._ask(who, text)
             if answer is None:
-                who.mood = Mood.WAITED
+                who.mood = ShopperState.WAITED
                 return
             if "💳" in answer:
                 link = next((word for word in answer.split() if word.startswith("http")), "")
-                who.mood = Mood.PAID if await self.pay(link) else Mood.LEFT
+                who.mood = ShopperState.PAID if await self.pay(link) else ShopperState.LEFT
                 return
             text = _next_words(who, answer, words)
-        who.mood = Mood.LEFT
+        who.mood = ShopperState.LEFT
 
-    async def _ask(self, who: PasserBy, text: str) -> str | None:
+    async def _ask(self, who: Shopper, text: str) -> str | None:
         """Think, type, send, and read the whole answer; ``None``: there came none."""
         await asyncio.sleep(self.chance.uniform(2, 9) / self.speed)
         who.said.append(text)
@@ -106,12 +106,12 @@ class Street:
         return None
 
 
-def _next_words(who: PasserBy, answer: str, words: "Words") -> str | None:
+def _next_words(who: Shopper, answer: str, words: "ShopperPhrases") -> str | None:
     """By the signs that the shop's own texts carry; ``None``: there is nothing left to say."""
     for sign, mood, text in (
-        ("✅", Mood.ORDERED, words.pay),
-        ("🧾", Mood.READING, words.yes),
-        ("🛒", Mood.FILLING, words.fetch),
+        ("✅", ShopperState.ORDERED, words.pay),
+        ("🧾", ShopperState.READING, words.yes),
+        ("🛒", ShopperState.FILLING, words.fetch),
         ("", who.mood, words.buy.format(wants=who.wants)),
     ):
         if sign in answer and text not in who.said:
@@ -121,7 +121,7 @@ def _next_words(who: PasserBy, answer: str, words: "Words") -> str | None:
 
 
 @dataclass(frozen=True, slots=True)
-class Words:
+class ShopperPhrases:
     hello: Sequence[str]
     buy: str
     fetch: str
@@ -129,14 +129,14 @@ class Words:
     pay: str
 
 
-_INDONESIAN: Final = Words(
+_INDONESIAN: Final = ShopperPhrases(
     hello=("halo kak, ada {wants}?", "siang kak, mau {wants} dong", "kak, {wants} masih ada?"),
     buy="mau {wants}",
     fetch="itu aja, diambil di toko",
     yes="ya",
     pay="mau bayar",
 )
-_ENGLISH: Final = Words(
+_ENGLISH: Final = ShopperPhrases(
     hello=("hi, do you have {wants}?", "hello, I'd like {wants} please"),
     buy="I want {wants}",
     fetch="that's all, I'll pick it up",
@@ -145,7 +145,7 @@ _ENGLISH: Final = Words(
 )
 
 
-def a_wish(products: Sequence[DemoProduct], chance: random.Random) -> str:
+def random_request(products: Sequence[DemoProduct], chance: random.Random) -> str:
     """One to three of something that the shop sells, as people write it."""
     product = chance.choice(products)
     variant = chance.choice(product.variants)

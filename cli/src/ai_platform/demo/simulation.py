@@ -12,7 +12,7 @@ from rich.live import Live
 
 from ai_platform.chat.client import SimulatorClient
 from ai_platform.demo.shop import kopi_braga
-from ai_platform.demo.simulated_customers import PasserBy, Street, a_wish
+from ai_platform.demo.simulated_customers import Shopper, ShopperSimulation, random_request
 from ai_platform.demo.simulation_view import summary, view
 
 _FRAMES: Final = 4
@@ -37,16 +37,16 @@ async def simulate(
         shop = await client.shop(kopi_braga().slug)
         products = kopi_braga().products
         people = [
-            PasserBy(
+            Shopper(
                 phone=await client.join(shop),
-                wants=a_wish(products, chance),
+                wants=random_request(products, chance),
                 is_english=chance.random() < 0.2,
             )
             for _ in range(customers)
         ]
-        street = Street(pay=partial(_pay, http), speed=speed, chance=chance)
+        street = ShopperSimulation(pay=partial(_pay, http), speed=speed, chance=chance)
 
-        async def come(who: PasserBy, place: int) -> None:
+        async def come(who: Shopper, place: int) -> None:
             await asyncio.sleep(place * chance.uniform(1, 5) / speed)
             await street.visit(who)
 

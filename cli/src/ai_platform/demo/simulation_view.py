@@ -13,23 +13,23 @@ from rich.progress_bar import ProgressBar
 from rich.table import Table
 from rich.text import Text
 
-from ai_platform.demo.simulated_customers import Mood, PasserBy
+from ai_platform.demo.simulated_customers import Shopper, ShopperState
 
 _COLOURS: Final = {
-    Mood.COMING: "dim",
-    Mood.CHOOSING: "cyan",
-    Mood.FILLING: "blue",
-    Mood.READING: "magenta",
-    Mood.ORDERED: "yellow",
-    Mood.PAID: "bold green",
-    Mood.LEFT: "dim",
-    Mood.WAITED: "red",
+    ShopperState.COMING: "dim",
+    ShopperState.CHOOSING: "cyan",
+    ShopperState.FILLING: "blue",
+    ShopperState.READING: "magenta",
+    ShopperState.ORDERED: "yellow",
+    ShopperState.PAID: "bold green",
+    ShopperState.LEFT: "dim",
+    ShopperState.WAITED: "red",
 }
 _CHATS: Final = 6
 """Conversations of which the last words are shown."""
 
 
-def view(shop: str, people: Sequence[PasserBy], *, seconds: float) -> RenderableType:
+def view(shop: str, people: Sequence[Shopper], *, seconds: float) -> RenderableType:
     """How it stands now."""
     gone = sum(who.is_gone for who in people)
     bar = Table.grid(expand=True, padding=(0, 1))
@@ -53,7 +53,7 @@ def view(shop: str, people: Sequence[PasserBy], *, seconds: float) -> Renderable
 
 
 def summary(
-    people: Sequence[PasserBy], orders: Sequence[tuple[str, int]], *, seconds: float
+    people: Sequence[Shopper], orders: Sequence[tuple[str, int]], *, seconds: float
 ) -> Table:
     """What came of it; ``orders`` are status and total of those that the shop has written down."""
     waits = sorted(wait for who in people for wait in who.waits)
@@ -72,12 +72,12 @@ def summary(
         )
     table.add_row(str(len(orders)), "orders placed")
     table.add_row(str(len(paid)), f"of them paid: Rp{sum(paid):,}".replace(",", "."))
-    if silent := sum(who.mood is Mood.WAITED for who in people):
+    if silent := sum(who.mood is ShopperState.WAITED for who in people):
         table.add_row(str(silent), "left because nobody answered", style="red")
     return table
 
 
-def _chats(people: Sequence[PasserBy]) -> Table:
+def _chats(people: Sequence[Shopper]) -> Table:
     chats = Table.grid(padding=(0, 1), expand=True)
     chats.add_column(no_wrap=True, style="cyan")
     chats.add_column(no_wrap=True, ratio=2, overflow="ellipsis")
@@ -91,14 +91,14 @@ def _chats(people: Sequence[PasserBy]) -> Table:
     return chats
 
 
-def _counts(people: Sequence[PasserBy]) -> Text:
+def _counts(people: Sequence[Shopper]) -> Text:
     counted = Counter(who.mood for who in people)
     told = (
-        (Mood.CHOOSING, "looking"),
-        (Mood.FILLING, "filling a basket"),
-        (Mood.READING, "reading the bill"),
-        (Mood.ORDERED, "ordered"),
-        (Mood.PAID, "paid"),
+        (ShopperState.CHOOSING, "looking"),
+        (ShopperState.FILLING, "filling a basket"),
+        (ShopperState.READING, "reading the bill"),
+        (ShopperState.ORDERED, "ordered"),
+        (ShopperState.PAID, "paid"),
     )
     text = Text("\n")
     for mood, words in told:

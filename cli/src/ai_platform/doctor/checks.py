@@ -15,7 +15,7 @@ from shared.config.env_file import load_env_file
 from shared.config.settings import PlatformSettings
 
 
-async def examine(data_dir: DataDir, host: str, port: int) -> AsyncIterator[Finding]:
+async def run_checks(data_dir: DataDir, host: str, port: int) -> AsyncIterator[Finding]:
     """Look at the machine, then at the profile that the environment chooses."""
     yield machine.check_python()
     yield machine.check_uv()

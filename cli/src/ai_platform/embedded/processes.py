@@ -17,7 +17,7 @@ DRAIN_SECONDS = 25.0
 _MARGIN_SECONDS = 3.0
 
 
-class DatabasePart:
+class PostgresProcess:
     """PostgreSQL. Everything slow happens in threads, the start itself in the main one."""
 
     def __init__(self, server: EmbeddedPostgres) -> None:
@@ -37,7 +37,7 @@ class DatabasePart:
         await asyncio.to_thread(self._server.stop)
 
 
-class CachePart:
+class ValkeyProcess:
     """Valkey."""
 
     def __init__(self, server: EmbeddedValkey) -> None:
@@ -56,7 +56,7 @@ class CachePart:
         await asyncio.to_thread(self._server.stop)
 
 
-class ServicePart:
+class ServiceProcess:
     """A process of our services. When we die it is killed: a crash is safe at any moment, and a
     drain would only wait for a database that is going away too."""
 

@@ -12,7 +12,7 @@ from ai_platform.errors import CommandFailed
 _POLL_SECONDS = 0.1
 
 
-class Part(Protocol):
+class SupervisedProcess(Protocol):
     """A child process of the supervisor."""
 
     @property
@@ -59,7 +59,7 @@ class BackOff:
 
 
 async def keep_running(
-    part: Part,
+    part: SupervisedProcess,
     *,
     say: Callable[[str], None],
     monotonic: Callable[[], float],

@@ -29,8 +29,8 @@ from ai_platform.embedded.log_tail import LogTail, readable
 from ai_platform.embedded.options import UpOptions
 from ai_platform.embedded.postgres import EmbeddedPostgres
 from ai_platform.embedded.prepare import create_empty_database
-from ai_platform.embedded.processes import CachePart, DatabasePart, ServicePart
-from ai_platform.embedded.restarts import Part, keep_running
+from ai_platform.embedded.processes import PostgresProcess, ServiceProcess, ValkeyProcess
+from ai_platform.embedded.restarts import SupervisedProcess, keep_running
 from ai_platform.embedded.screen import Screen
 from ai_platform.embedded.valkey import EmbeddedValkey
 from shared.config.settings import DatabaseSettings
@@ -47,8 +47,8 @@ class Supervisor:
     def __init__(self, options: UpOptions, screen: Screen) -> None:
         self._options = options
         self._screen = screen
-        self._servers: list[Part] = []
-        self._services: list[ServicePart] = []
+        self._servers: list[SupervisedProcess] = []
+        self._services: list[ServiceProcess] = []
         self._tasks: list[asyncio.Task[None]] = []
         self._postgres: EmbeddedPostgres | None = None
         self._valkey: EmbeddedValkey | None = None
@@ -108,7 +108,7 @@ class Supervisor:
                 await migrate(owner)
             return Addresses(database=given, migration=owner, redis=redis)
         self._postgres = EmbeddedPostgres(self._options.data_dir.path)
-        await self._start_server(DatabasePart(self._postgres))
+        await self._start_server(PostgresProcess(self._postgres))
         owner = await create_empty_database(self._postgres)
         self._backups = AutomaticBackups(
             data_dir=self._options.data_dir,
@@ -122,10 +122,10 @@ class Supervisor:
 
     async def _start_valkey(self) -> str:
         self._valkey = EmbeddedValkey(self._options.data_dir.path, self._runtime_dir)
-        await self._start_server(CachePart(self._valkey))
+        await self._start_server(ValkeyProcess(self._valkey))
         return self._valkey.url
 
-    async def _start_server(self, part: Part) -> None:
+    async def _start_server(self, part: SupervisedProcess) -> None:
         self._servers.append(part)
         await part.start()
         self._watch(part)
@@ -140,7 +140,7 @@ class Supervisor:
     async def _start_services(self, environment: dict[str, str]) -> None:
         for name in ("worker", "web"):  # the worker has more to load
             log = self._options.data_dir.logs / f"{name}.log"
-            part = ServicePart(
+            part = ServiceProcess(
                 name, f"ai_platform.embedded.{name}", environment=environment, log=log
             )
             self._services.append(part)
@@ -171,7 +171,7 @@ class Supervisor:
                 login=self._options.is_private,
             )
 
-    def _watch(self, part: Part) -> None:
+    def _watch(self, part: SupervisedProcess) -> None:
         self._spawn(keep_running(part, say=self._screen.note, monotonic=time.monotonic))
 
     def _spawn(self, work: Coroutine[Any, Any, None]) -> None:

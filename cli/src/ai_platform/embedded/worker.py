@@ -7,12 +7,12 @@ gc.disable()  # until all is imported: a sixth of the start went into searching 
 
 import commerce_agent.worker  # noqa: E402
 import llm_worker.worker  # noqa: E402
-from llm_worker.infrastructure.llm.guards import Guards  # noqa: E402
+from llm_worker.infrastructure.llm.guards import ResilienceState  # noqa: E402
 from shared.observability.process import run_services  # noqa: E402
 
 
 def main() -> None:
-    guards = Guards()
+    guards = ResilienceState()
     run_services(
         "worker",
         {

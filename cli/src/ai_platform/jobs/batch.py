@@ -40,7 +40,7 @@ class Line:
 
 
 @dataclass
-class Tally:
+class BatchCounts:
     """How far it is."""
 
     total: int
@@ -112,7 +112,7 @@ def _finite(text: str) -> float:
 
 
 @dataclass
-class Ledger:
+class BatchFiles:
     """The two files that are written. Each entry is a line, complete or not there: what a crash
     left half written is cut off when the files are opened again."""
 
@@ -183,12 +183,12 @@ class Ledger:
 async def run_batch(
     client: JobsClient,
     lines: list[Line],
-    ledger: Ledger,
+    ledger: BatchFiles,
     *,
     at_once: int,
     defaults: Json,
-    show: Callable[[Tally], None],
-) -> Tally:
+    show: Callable[[BatchCounts], None],
+) -> BatchCounts:
     """Do what is not done yet, ``at_once`` jobs at a time; what each became is in the ledger.
 
     ``defaults`` stand where a line says nothing. A job that cannot be accepted is a result too.
@@ -196,7 +196,7 @@ async def run_batch(
     Raises:
         CommandFailed: the server is gone, or knows the key no more; the ledger holds the rest.
     """
-    tally = Tally(total=len(lines))
+    tally = BatchCounts(total=len(lines))
     for result in ledger.ended.values():
         tally.count(result)
     show(tally)
@@ -219,7 +219,7 @@ async def run_batch(
     return tally
 
 
-async def _one(client: JobsClient, line: Line, ledger: Ledger, defaults: Json) -> Json:
+async def _one(client: JobsClient, line: Line, ledger: BatchFiles, defaults: Json) -> Json:
     job_id = ledger.jobs.get(line.number)
     if job_id is None:
         try:
@@ -232,7 +232,7 @@ async def _one(client: JobsClient, line: Line, ledger: Ledger, defaults: Json) -
     return await client.ended(job_id)
 
 
-async def _accepted(client: JobsClient, line: Line, ledger: Ledger, defaults: Json) -> str:
+async def _accepted(client: JobsClient, line: Line, ledger: BatchFiles, defaults: Json) -> str:
     """The job that the line is, or becomes now."""
     key, job = ledger.key(line), {**defaults, **ledger.marked(line)}
     if line.number in ledger.begun:

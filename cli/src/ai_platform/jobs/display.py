@@ -79,7 +79,7 @@ def jobs_table(jobs: Sequence[Json], *, width: int, now: datetime | None = None)
     return table
 
 
-def ending(job: Json) -> str:
+def describe_result(job: Json) -> str:
     """What there is to say of a job that has ended, in one line."""
     parts = [status_text(job["status"])]
     if job["agent_type"] not in (None, "main"):
@@ -98,7 +98,7 @@ def ending(job: Json) -> str:
     return " [dim]·[/] ".join(parts)
 
 
-class Watch:
+class JobWatchDisplay:
     """Shows a job until it has ended. On a terminal: a sign of life, the text as it is written and
     a line about the end; otherwise the result alone, for programs."""
 
@@ -145,7 +145,7 @@ class Watch:
                 self._err.print("\n[dim]…the answer is:[/]")
             self._out.print(result, markup=False, highlight=False, soft_wrap=True)
         if self._out.is_terminal or job["status"] != "COMPLETED":
-            self._err.print(ending(job), highlight=False)
+            self._err.print(describe_result(job), highlight=False)
         return job
 
 

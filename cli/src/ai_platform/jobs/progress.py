@@ -15,7 +15,7 @@ from rich.progress import (
     TimeRemainingColumn,
 )
 
-from ai_platform.jobs.batch import Tally
+from ai_platform.jobs.batch import BatchCounts
 
 
 class BatchProgress:
@@ -51,7 +51,7 @@ class BatchProgress:
     ) -> None:
         self._progress.stop()
 
-    def show(self, tally: Tally) -> None:
+    def show(self, tally: BatchCounts) -> None:
         """Move the bar."""
         self._progress.update(
             self._task,

@@ -6,7 +6,7 @@ from rich.markup import escape
 from rich.table import Table
 
 from ai_platform.jobs.display import ago, plain_table
-from shared.breakers import BreakerPicture, WorkerPicture
+from shared.breakers import BreakerSnapshot, WorkerSnapshot
 from shared.messaging.status import QueueStatus
 
 _SIGNS = {
@@ -38,7 +38,7 @@ def queue_table(queues: Sequence[QueueStatus]) -> Table:
     return table
 
 
-def breaker_table(workers: Sequence[WorkerPicture]) -> Table:
+def breaker_table(workers: Sequence[WorkerSnapshot]) -> Table:
     table = plain_table()
     names = [len(breaker.name) for worker in workers for breaker in worker.breakers]
     table.add_column("circuit breaker", no_wrap=True, min_width=max(names, default=0))
@@ -60,7 +60,7 @@ def breaker_table(workers: Sequence[WorkerPicture]) -> Table:
     return table
 
 
-def _state(breaker: BreakerPicture) -> str:
+def _state(breaker: BreakerSnapshot) -> str:
     told = _SIGNS.get(breaker.state, escape(breaker.state))
     about = [] if breaker.cause is None else [breaker.cause]
     if breaker.retry_in_seconds is not None:

@@ -12,7 +12,7 @@ _MOVE = """
 """
 
 
-class MovedClock:
+class AdjustableClock:
     """Moves the clock of a database that is ours alone; only ever forward."""
 
     def __init__(self, owner: asyncpg.Connection) -> None:

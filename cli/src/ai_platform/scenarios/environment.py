@@ -17,13 +17,13 @@ from pydantic import SecretStr
 
 import commerce_agent.bootstrap
 import messenger.bootstrap
-from ai_platform.scenarios.clock import MovedClock
+from ai_platform.scenarios.clock import AdjustableClock
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from commerce_agent.infrastructure.payment.sandbox_client import notification
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
@@ -45,7 +45,7 @@ from shared.config.settings import (
 from shared.inbox import InboxWriter
 from shared.kernel.ids import TenantId
 from shared.media.folder import MediaFolder
-from shared.messaging.platform import Work, open_work
+from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Claim, ClaimLost, Postpone, Queue, Route
 from shared.persistence.connect import connect
 from shared.persistence.database import Database
@@ -58,14 +58,14 @@ _NEXT_DUE = "SELECT min(available_at) FROM queue_messages WHERE tenant_id = $1"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Stage:
+class ScenarioEnvironment:
     """Everything that a conversation needs, and the hands that do the workers' work."""
 
     keys: KeyRing
-    clock: MovedClock
+    clock: AdjustableClock
     owner: asyncpg.Connection
     """Sees all tenants: for looking at what came of a conversation."""
-    work: Work
+    work: QueueRuntime
     inbox: InboxWriter
     simulator: SimulatorService
     routes: Mapping[str, Route]
@@ -113,7 +113,7 @@ class Stage:
 
 
 @asynccontextmanager
-async def open_stage(database: DatabaseSettings) -> AsyncIterator[Stage]:
+async def open_environment(database: DatabaseSettings) -> AsyncIterator[ScenarioEnvironment]:
     """Open the platform on an empty, migrated database. Models are called as the environment says.
 
     Raises:
@@ -124,17 +124,17 @@ async def open_stage(database: DatabaseSettings) -> AsyncIterator[Stage]:
     cache = MemoryCache()
     async with (
         _open_owner(database) as owner,
-        open_work(settings) as work,
+        open_queue_runtime(settings) as work,
         commerce_agent.bootstrap.build(settings, work) as agent,
         safe_transport(settings.outbound_hosts) as transport,
         InboxWriter(work.database) as inbox,
         open_payment_gateways(settings, work.database, keys) as gateways,
     ):
-        clock, uow = MovedClock(owner), partial(SqlUnitOfWork, work.database)
+        clock, uow = AdjustableClock(owner), partial(SqlUnitOfWork, work.database)
         sends = messenger.bootstrap.make_routes(
             settings, work.database, cache, transport, sleep=_does_not_wait
         )
-        yield Stage(
+        yield ScenarioEnvironment(
             keys=keys,
             clock=clock,
             owner=owner,
@@ -150,7 +150,7 @@ async def open_stage(database: DatabaseSettings) -> AsyncIterator[Stage]:
             routes={**agent.routes, **sends},
             sweeper=agent.sweeper,
             conversations=agent.conversations,
-            orders=OrderService(uow, PaymentChecks(uow, gateways)),
+            orders=OrderService(uow, PaymentStatusSync(uow, gateways)),
             payments=SandboxPage(gateways.providers.sandbox, gateways.accounts, notification),
         )
 

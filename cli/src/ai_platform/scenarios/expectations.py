@@ -7,7 +7,7 @@ from typing import Any
 
 import asyncpg
 
-from ai_platform.scenarios.scenario import Ending, ExpectedCustomer, ExpectedOrder
+from ai_platform.scenarios.scenario import ExpectedCustomer, ExpectedOrder, ExpectedState
 from ai_platform.scenarios.texts import missing
 from shared.kernel.ids import TenantId
 
@@ -31,7 +31,7 @@ _STOCK = "SELECT sku, on_hand, reserved FROM variants WHERE tenant_id = $1"
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class ActualState:
     """The rows that a scenario can speak of."""
 
     customer: Mapping[str, Any]
@@ -39,7 +39,9 @@ class Found:
     stock: Mapping[str, Mapping[str, Any]]
 
     @classmethod
-    async def read(cls, owner: asyncpg.Connection, tenant_id: TenantId, address: str) -> "Found":
+    async def read(
+        cls, owner: asyncpg.Connection, tenant_id: TenantId, address: str
+    ) -> "ActualState":
         customer = await owner.fetchrow(_CUSTOMER, tenant_id, address)
         orders = await owner.fetch(_ORDERS, tenant_id, customer["id"]) if customer else ()
         stock = await owner.fetch(_STOCK, tenant_id)
@@ -57,7 +59,7 @@ class Found:
         )
 
 
-def differences(expected: Ending, found: Found) -> Iterator[str]:
+def differences(expected: ExpectedState, found: ActualState) -> Iterator[str]:
     """Each expectation that does not hold, in words."""
     if expected.orders is not None:
         yield from _orders(expected.orders, [row for row in found.orders if row["lines"]])

@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Final
 
-from ai_platform.scenarios.environment import Stage
-from ai_platform.scenarios.scenario import Bubble, Pays, Pin, Scenario, Step
-from ai_platform.scenarios.staff import NothingThere, Staff
+from ai_platform.scenarios.environment import ScenarioEnvironment
+from ai_platform.scenarios.scenario import Pays, Pin, Scenario, ScenarioMessage, Step
+from ai_platform.scenarios.staff import Staff, StaffActionFailed
 from ai_platform.scenarios.texts import missing, present
 from commerce_agent.application.ports.sandbox_payments import SandboxPaymentEnded
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction
@@ -55,7 +55,7 @@ class Phone:
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class TranscriptLine:
     """One bubble of the transcript."""
 
     who: str
@@ -63,10 +63,10 @@ class Line:
 
 
 @dataclass(slots=True)
-class Played:
+class PlayResult:
     """What happened, and what should not have happened so."""
 
-    lines: list[Line] = field(default_factory=list)
+    lines: list[TranscriptLine] = field(default_factory=list)
     problems: list[str] = field(default_factory=list)
 
     @property
@@ -74,17 +74,17 @@ class Played:
         return (line.text for line in self.lines if line.who == "shop")
 
 
-class Play:
+class ScenarioPlayer:
     """One scenario in its shop."""
 
-    def __init__(self, stage: Stage, shop: SimulatedShop, scenario: Scenario) -> None:
+    def __init__(self, stage: ScenarioEnvironment, shop: SimulatedShop, scenario: Scenario) -> None:
         self._stage = stage
         self._shop = shop
         self._scenario = scenario
         self._phones: dict[str, Phone] = {}
-        self.played = Played()
+        self.played = PlayResult()
 
-    async def run(self) -> Played:
+    async def run(self) -> PlayResult:
         for number, step in enumerate(self._scenario.chat, start=1):
             before = len(self.played.problems)
             await self._step(step)
@@ -152,14 +152,14 @@ class Play:
                 await staff.ask_prices(step.prices)
             elif step.stock is not None:
                 await staff.count_stock(step.stock)
-        except (DomainError, NothingThere) as error:
+        except (DomainError, StaffActionFailed) as error:
             self._note([f"staff could not do it: {error}"])
 
-    async def _writes(self, phone: Phone, bubbles: Sequence[Bubble]) -> None:
+    async def _writes(self, phone: Phone, bubbles: Sequence[ScenarioMessage]) -> None:
         for bubble in bubbles:
             sent = Text(bubble) if isinstance(bubble, str) else _place(bubble)
             await self._stage.simulator.send(self._shop, phone.address, sent, self._deliver)
-            self.played.lines.append(Line(phone.name, str(bubble)))
+            self.played.lines.append(TranscriptLine(phone.name, str(bubble)))
         await self._stage.settle()
         await self._read(phone)
         if not phone.reply and await self._owner(phone) == "ai":  # people answer in their own time
@@ -182,7 +182,7 @@ class Play:
         )
         phone.reply = tuple(row["body"] or "" for row in rows if row["state"] == "sent")
         phone.seen = rows[-1]["seq"] if rows else phone.seen
-        self.played.lines += [Line("shop", text) for text in phone.reply]
+        self.played.lines += [TranscriptLine("shop", text) for text in phone.reply]
 
     async def _phone(self, name: str) -> Phone:
         if name not in self._phones:

@@ -14,17 +14,17 @@ from pydantic import SecretStr
 from ai_platform.embedded.environment import DATABASE
 from ai_platform.embedded.postgres import EmbeddedPostgres
 from ai_platform.embedded.prepare import prepare_database
-from ai_platform.scenarios.environment import Stage, open_stage
-from ai_platform.scenarios.expectations import Found, differences
-from ai_platform.scenarios.play import Line, Play
-from ai_platform.scenarios.scenario import Filed
-from ai_platform.scenarios.shop_builder import ShopKeeper
+from ai_platform.scenarios.environment import ScenarioEnvironment, open_environment
+from ai_platform.scenarios.expectations import ActualState, differences
+from ai_platform.scenarios.play import ScenarioPlayer, TranscriptLine
+from ai_platform.scenarios.scenario import LoadedScenario
+from ai_platform.scenarios.shop_builder import ShopBuilder
 from ai_platform.scenarios.shops import shop_of
 from ai_platform.scenarios.texts import missing, present
 from shared.config.settings import DatabaseSettings
 from shared.persistence.roles import OWNER, RUNTIME
 
-NEVER_SAID: Final = (
+FORBIDDEN_TEXTS: Final = (
     r"/customer_message|search_products|add_to_order|_order\b|tool result|system prompt/",
     r"/\{\w*\}|\bNone\b|\bnull\b|\bundefined\b|Traceback/",
     r"/(?<![\w-])p\d{1,3}[a-z]?(?![\w-])/",
@@ -36,11 +36,11 @@ NEVER_SAID: Final = (
 class Result:
     """How one run of a scenario went."""
 
-    filed: Filed
+    filed: LoadedScenario
     problems: Sequence[str]
     forbidden: Sequence[str]
     """What was said and must never be."""
-    lines: Sequence[Line]
+    lines: Sequence[TranscriptLine]
     seconds: float
 
     @property
@@ -48,7 +48,9 @@ class Result:
         return not (self.problems or self.forbidden)
 
 
-async def run_scenario(stage: Stage, filed: Filed, *, config: str, slug: str) -> Result:
+async def run_scenario(
+    stage: ScenarioEnvironment, filed: LoadedScenario, *, config: str, slug: str
+) -> Result:
     """Play it and look at what came of it.
 
     Raises:
@@ -57,23 +59,23 @@ async def run_scenario(stage: Stage, filed: Filed, *, config: str, slug: str) ->
     began = time.monotonic()
     scenario = filed.scenario
     written = shop_of(scenario.shop, filed.file.parent)
-    shop = await ShopKeeper(stage, config).open(written, slug)
-    play = Play(stage, shop, scenario)
+    shop = await ShopBuilder(stage, config).open(written, slug)
+    play = ScenarioPlayer(stage, shop, scenario)
     played = await play.run()
-    found = await Found.read(stage.owner, shop.tenant_id, (await play.customer()).address)
+    found = await ActualState.read(stage.owner, shop.tenant_id, (await play.customer()).address)
     answers = list(played.answers)
     unsaid = (f"no answer says {text!r}" for text in missing(scenario.says, answers))
     return Result(
         filed=filed,
         problems=(*played.problems, *unsaid, *differences(scenario.ends, found)),
-        forbidden=present((*scenario.never, *NEVER_SAID), answers),
+        forbidden=present((*scenario.never, *FORBIDDEN_TEXTS), answers),
         lines=played.lines,
         seconds=time.monotonic() - began,
     )
 
 
 @asynccontextmanager
-async def open_scratch_stage() -> AsyncIterator[Stage]:
+async def open_scratch_environment() -> AsyncIterator[ScenarioEnvironment]:
     """A stage on a database server that lives only as long as this."""
     with _scratch_server() as postgres:
         await prepare_database(postgres)
@@ -81,7 +83,7 @@ async def open_scratch_stage() -> AsyncIterator[Stage]:
             database_url=SecretStr(postgres.url(RUNTIME, DATABASE)),
             database_migration_url=SecretStr(postgres.url(OWNER, DATABASE)),
         )
-        async with open_stage(settings) as stage:
+        async with open_environment(settings) as stage:
             yield stage
 
 

@@ -17,7 +17,7 @@ _DURATION = re.compile(r"(\d+) ?(s|min|h|d)")
 _SECONDS = {"s": 1, "min": 60, "h": 3600, "d": 86400}
 
 
-class Written(BaseModel):
+class StrictModel(BaseModel):
     """What is not part of the format is a mistake, not ignored."""
 
     model_config = ConfigDict(extra="forbid", frozen=True)
@@ -55,7 +55,7 @@ for _tag, _pattern, _first in (
     _PlainYaml.add_implicit_resolver(_tag, re.compile(rf"^(?:{_pattern})$"), list(_first))
 
 
-class Pin(Written):
+class Pin(StrictModel):
     """A place that the customer sends from the map."""
 
     latitude: float
@@ -64,7 +64,7 @@ class Pin(Written):
     address: str | None = None
 
 
-Bubble = str | Pin
+ScenarioMessage = str | Pin
 Texts = Annotated[tuple[str, ...], BeforeValidator(_listed)]
 """One text or several. Each is a part of what is said, whatever its case; ``/…/`` is a regular
 expression."""
@@ -73,12 +73,12 @@ expression."""
 Pays = Literal["exactly", "too little", "too much", "told twice", "and fails", "too late"]
 
 
-class Step(Written):
+class Step(StrictModel):
     """One thing that happens. Exactly one of its fields is given."""
 
-    customer: Annotated[tuple[Bubble, ...], BeforeValidator(_listed)] | None = None
+    customer: Annotated[tuple[ScenarioMessage, ...], BeforeValidator(_listed)] | None = None
     """What the customer writes, bubble by bubble, before the shop answers."""
-    other: Annotated[tuple[Bubble, ...], BeforeValidator(_listed)] | None = None
+    other: Annotated[tuple[ScenarioMessage, ...], BeforeValidator(_listed)] | None = None
     """The same, written by another customer of the shop."""
     reply: Texts | None = None
     """What the answer to the last message has to say."""
@@ -105,12 +105,12 @@ class Step(Written):
         return self
 
 
-class ExpectedPayment(Written):
+class ExpectedPayment(StrictModel):
     status: PaymentStatus
     amount: int | None = None
 
 
-class ExpectedOrder(Written):
+class ExpectedOrder(StrictModel):
     """Only what is given is compared."""
 
     status: OrderStatus
@@ -125,12 +125,12 @@ class ExpectedOrder(Written):
     """Attempts to pay it, oldest first."""
 
 
-class ExpectedCustomer(Written):
+class ExpectedCustomer(StrictModel):
     name: str | None = None
     address: Texts = ()
 
 
-class Ending(Written):
+class ExpectedState(StrictModel):
     """What the database has to hold when everything has come to rest."""
 
     orders: tuple[ExpectedOrder, ...] | None = None
@@ -143,7 +143,7 @@ class Ending(Written):
     """Who answers the customer."""
 
 
-class Scenario(Written):
+class Scenario(StrictModel):
     title: str
     shop: str = "kopi-braga"
     """The demo shop, or the name of a file ``NAME.shop.yaml`` beside the scenario."""
@@ -154,10 +154,10 @@ class Scenario(Written):
     """What some answer has to say."""
     never: Texts = ()
     """What no answer may say."""
-    ends: Ending = Ending()
+    ends: ExpectedState = ExpectedState()
 
 
-class Filed(Written):
+class LoadedScenario(StrictModel):
     """A scenario and where it stands."""
 
     scenario: Scenario
@@ -168,7 +168,7 @@ class Filed(Written):
         return f"{self.file.stem}: {self.scenario.title}"
 
 
-def read_folder(folder: Path) -> list[Filed]:
+def read_folder(folder: Path) -> list[LoadedScenario]:
     """Every scenario below a folder, in the order of its files; a file may hold several.
 
     Raises:
@@ -178,7 +178,7 @@ def read_folder(folder: Path) -> list[Filed]:
         raise CommandFailed(f"There is no folder {folder}")
     files = [folder] if folder.is_file() else sorted(folder.rglob("*.yaml"))
     found = [
-        Filed(scenario=scenario, file=file)
+        LoadedScenario(scenario=scenario, file=file)
         for file in files
         if not file.name.endswith(".shop.yaml")
         for scenario in _read(file)

@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
-from ai_platform.scenarios.environment import Stage
-from ai_platform.scenarios.shops import WrittenShop
+from ai_platform.scenarios.environment import ScenarioEnvironment
+from ai_platform.scenarios.shops import ShopSpec
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
@@ -16,14 +16,14 @@ from shared.kernel.ids import TenantId
 
 
 @dataclass(frozen=True, slots=True)
-class ShopKeeper:
+class ShopBuilder:
     """Opens shops; each scenario gets its own, whatever others do in theirs."""
 
-    stage: Stage
+    stage: ScenarioEnvironment
     config: str
     """The name of the model that answers."""
 
-    async def open(self, shop: WrittenShop, slug: str) -> SimulatedShop:
+    async def open(self, shop: ShopSpec, slug: str) -> SimulatedShop:
         """Raises what the services raise when the shop is written wrongly."""
         stage = self.stage
         tenants = TenantService(

@@ -9,7 +9,7 @@ from pydantic import Field, ValidationError, model_validator
 
 from ai_platform.demo.shop import kopi_braga
 from ai_platform.errors import CommandFailed
-from ai_platform.scenarios.scenario import Written, documents, problem_of
+from ai_platform.scenarios.scenario import StrictModel, documents, problem_of
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.tenant import ShopProfile
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
@@ -17,7 +17,7 @@ from commerce_agent.domain.value_objects.delivery import Location
 from shared.kernel.money import Money
 
 
-class WrittenVariant(Written):
+class VariantSpec(StrictModel):
     sku: str
     name: str = ""
     price: int
@@ -25,13 +25,13 @@ class WrittenVariant(Written):
     stock: int = 100
 
 
-class WrittenProduct(Written):
+class ProductSpec(StrictModel):
     """With ``variants``, or with the fields of its only one."""
 
     name: str
     category: str = ""
     description: str = ""
-    variants: tuple[WrittenVariant, ...]
+    variants: tuple[VariantSpec, ...]
 
     @model_validator(mode="before")
     @classmethod
@@ -44,7 +44,7 @@ class WrittenProduct(Written):
         }
 
 
-class WrittenShipping(Written):
+class ShippingSpec(StrictModel):
     flat_fee: int = 0
     free_from: int | None = None
     pick_up: bool = True
@@ -55,16 +55,16 @@ class WrittenShipping(Written):
     """The fee for everything up to so many kilometres."""
 
 
-class WrittenShop(Written):
+class ShopSpec(StrictModel):
     name: str
     language: str = "id"
     about: str = ""
     address: str = ""
     hours: str = ""
     policies: tuple[str, ...] = ()
-    shipping: WrittenShipping = WrittenShipping()
+    shipping: ShippingSpec = ShippingSpec()
     synonyms: Mapping[str, tuple[str, ...]] = Field(default_factory=dict)
-    products: tuple[WrittenProduct, ...] = Field(min_length=1)
+    products: tuple[ProductSpec, ...] = Field(min_length=1)
 
     @property
     def profile(self) -> ShopProfile:
@@ -89,7 +89,7 @@ class WrittenShop(Written):
 
 
 @cache
-def shop_of(name: str, folder: Path) -> WrittenShop:
+def shop_of(name: str, folder: Path) -> ShopSpec:
     """The demo shop, or the one of ``folder/NAME.shop.yaml``.
 
     Raises:
@@ -101,14 +101,14 @@ def shop_of(name: str, folder: Path) -> WrittenShop:
     if not file.exists():
         raise CommandFailed(f"There is no shop {name}: neither the demo shop nor {file}")
     try:
-        return WrittenShop.model_validate(documents(file)[0])
+        return ShopSpec.model_validate(documents(file)[0])
     except ValidationError as error:
         raise CommandFailed(f"{file}: {problem_of(error)}") from error
 
 
-def _demo_shop() -> WrittenShop:
+def _demo_shop() -> ShopSpec:
     shop = kopi_braga()
-    return WrittenShop(
+    return ShopSpec(
         name=shop.name,
         about=shop.about,
         address=shop.address,
@@ -116,12 +116,12 @@ def _demo_shop() -> WrittenShop:
         policies=shop.policies,
         synonyms=shop.synonyms,
         products=tuple(
-            WrittenProduct(
+            ProductSpec(
                 name=product.name,
                 category=product.category,
                 description=product.description,
                 variants=tuple(
-                    WrittenVariant(sku=v.sku, name=v.name, price=v.price, stock=v.stock)
+                    VariantSpec(sku=v.sku, name=v.name, price=v.price, stock=v.stock)
                     for v in product.variants
                 ),
             )
@@ -130,7 +130,7 @@ def _demo_shop() -> WrittenShop:
     )
 
 
-def _draft(product: WrittenProduct) -> ProductDraft:
+def _draft(product: ProductSpec) -> ProductDraft:
     return ProductDraft(
         name=product.name,
         category=product.category,

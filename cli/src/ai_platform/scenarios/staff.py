@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Final
 from uuid import UUID
 
-from ai_platform.scenarios.environment import Stage
+from ai_platform.scenarios.environment import ScenarioEnvironment
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
 from shared.kernel.ids import ConversationId, TenantId
@@ -21,14 +21,14 @@ _NEWEST_ORDER: Final = """
 _VARIANT: Final = "SELECT product_id, id FROM variants WHERE tenant_id = $1 AND sku = $2"
 
 
-class NothingThere(Exception):
+class StaffActionFailed(Exception):
     """Staff were to do something with what does not exist."""
 
 
 class Staff:
     """The people of one shop, looking at one customer's conversation."""
 
-    def __init__(self, stage: Stage, tenant_id: TenantId, address: str) -> None:
+    def __init__(self, stage: ScenarioEnvironment, tenant_id: TenantId, address: str) -> None:
         self._stage = stage
         self._tenant_id = tenant_id
         self._address = address
@@ -36,7 +36,7 @@ class Staff:
         self._products = ProductService(stage.uow, stage.clock.now)
 
     async def do(self, what: str) -> None:
-        """Raises `NothingThere`, and what the services refuse."""
+        """Raises `StaffActionFailed`, and what the services refuse."""
         people, tenant_id = self._stage.conversations, self._tenant_id
         match what:
             case "takes over":
@@ -82,11 +82,11 @@ class Staff:
     async def _find(self, what: str, query: str, key: str) -> UUID:
         found = await self._stage.owner.fetchval(query, self._tenant_id, key)
         if found is None:
-            raise NothingThere(f"there is no {what} yet")
+            raise StaffActionFailed(f"there is no {what} yet")
         return UUID(str(found))
 
     async def _variant(self, sku: str) -> tuple[ProductId, VariantId]:
         row = await self._stage.owner.fetchrow(_VARIANT, self._tenant_id, sku)
         if row is None:
-            raise NothingThere(f"the shop has no SKU {sku}")
+            raise StaffActionFailed(f"the shop has no SKU {sku}")
         return ProductId(row["product_id"]), VariantId(row["id"])

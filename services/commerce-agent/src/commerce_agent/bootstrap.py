@@ -29,58 +29,61 @@ from commerce_agent.application.services.conversations.conversation_service impo
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.inbound.attachments import FileIntake
-from commerce_agent.application.services.inbound.customer_messages import MessageIntake
-from commerce_agent.application.services.inbound.history_backfill import GapRepairService
+from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
+from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
+from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
-from commerce_agent.application.services.inbound.outgoing_echoes import OwnMessages
+from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
 from commerce_agent.application.services.label_service import LabelService
-from commerce_agent.application.services.notifications.orders import OrderNotices
+from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.order_service import OrderService
-from commerce_agent.application.services.orders.reservation_expiry import HoldExpiry
+from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.reconciliation_service import (
     ReconciliationService,
 )
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
-from commerce_agent.application.services.payments.webhooks import PaymentNews
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.lease import LeaseKeeper
 from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.services.turns.turn_service import TurnService
-from commerce_agent.application.services.webhooks.callback_service import CallbackService, Lines
+from commerce_agent.application.services.webhooks.callback_service import (
+    CallbackService,
+    CallLimiter,
+)
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.turn_rules import BufferRule
-from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.cache.conversation_cache import ConversationCache
-from commerce_agent.infrastructure.maps.short_links import HttpMapLinks
+from commerce_agent.infrastructure.maps.short_links import HttpMapLinkResolver
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.channels.restore_gap import SqlRestoreGap
-from commerce_agent.infrastructure.persistence.conversations.locations import SqlPlaces
+from commerce_agent.infrastructure.persistence.conversations.locations import SqlLocationFinder
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlCallbackDesk
-from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlEventNews
+from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDeliveryRepository
+from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlEventFanOut
 from commerce_agent.infrastructure.waha.channel_files import StoredChannelFiles
 from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
 from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
 from commerce_agent.interface.handlers.routes import task_routes
-from llm_worker.application.ports.llm_settings import Setups
+from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now
 from shared.media.folder import MediaFolder
-from shared.messaging.platform import Work
+from shared.messaging.platform import QueueRuntime
 from shared.messaging.port import Route
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, WeakKey
 
 if TYPE_CHECKING:
-    from llm_worker.infrastructure.llm.guards import Guards
+    from llm_worker.infrastructure.llm.guards import ResilienceState
 
 _LOOK_UP_TIME: Final = timedelta(seconds=10)
 """Longest wait for one answer of a WAHA server about identities or history."""
@@ -90,21 +93,21 @@ _LOOK_UP_TIME: Final = timedelta(seconds=10)
 class Container:
     """What the worker runs, and what tests look at."""
 
-    work: Work
+    work: QueueRuntime
     routes: Mapping[str, Route]
     sweeper: SqlSweeper
     conversations: ConversationService
     messages: WAMessageHandler
     turns: TurnService
-    repair: GapRepairService
+    repair: HistoryBackfillService
 
 
 @asynccontextmanager
 async def build(
     settings: PlatformSettings,
-    work: Work,
+    work: QueueRuntime,
     agent: ShopAgent | None = None,
-    guards: "Guards | None" = None,
+    guards: "ResilienceState | None" = None,
 ) -> AsyncIterator[Container]:
     """Build everything over an open database and queue. ``agent`` takes the place of the one with
     models, whose libraries then are not loaded. ``guards`` are those of a process in which
@@ -122,7 +125,7 @@ async def build(
         open_payment_gateways(settings, work.database, keys) as gateways,
     ):
         conversations = ConversationService(
-            partial(SqlUnitOfWork, work.database), CacheAnnouncements(cache)
+            partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
         )
         if agent is not None:
             yield assemble(
@@ -139,7 +142,7 @@ async def build(
 
 def assemble(
     settings: PlatformSettings,
-    work: Work,
+    work: QueueRuntime,
     keys: KeyRing,
     cache: Cache,
     conversations: ConversationService,
@@ -151,7 +154,7 @@ def assemble(
 ) -> Container:
     """Put the parts together."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, work.database)
-    announcements = CacheAnnouncements(cache)
+    announcements = CacheChangeNotifier(cache)
     chat = settings.conversation
     buffer = BufferRule(
         quiet=chat.message_buffer_initial_delay, longest=chat.message_buffer_max_delay
@@ -163,8 +166,8 @@ def assemble(
         keys=keys,
         servers=servers,
         announcements=announcements,
-        intake=MessageIntake(buffer),
-        own=OwnMessages(call_window=chat.unknown_send_seconds),
+        intake=CustomerMessageIngestor(buffer),
+        own=OutgoingMessageIngestor(call_window=chat.unknown_send_seconds),
         changes=MessageChanges(buffer),
     )
     turns = TurnService(
@@ -179,20 +182,20 @@ def assemble(
             turns_per_hour=chat.turns_per_customer_hour,
         ),
     )
-    repair = GapRepairService(uow=uow, servers=servers)
+    repair = HistoryBackfillService(uow=uow, servers=servers)
     rng = random.Random()
-    checks = PaymentChecks(uow, gateways)
+    checks = PaymentStatusSync(uow, gateways)
     callbacks = CallbackService(
-        SqlCallbackDesk(work.database, keys),
+        SqlDeliveryRepository(work.database, keys),
         sender or HttpCallbackSender(settings.security.outbound_allow_hosts),
-        Lines(rng),
+        CallLimiter(rng),
         rng,
     )
     return Container(
         work=work,
         routes=task_routes(
             messages=messages,
-            files=FileIntake(
+            files=AttachmentDownloader(
                 uow=uow,
                 files=files or StoredChannelFiles(waha, work.database),
                 store=MediaFolder(settings.http.media_dir),
@@ -201,14 +204,14 @@ def assemble(
             turns=turns,
             repair=repair,
             callbacks=callbacks,
-            news=SqlEventNews(work.database),
-            holds=HoldExpiry(uow, checks),
+            news=SqlEventFanOut(work.database),
+            holds=ReservationExpiry(uow, checks),
             payments=checks,
-            payment_news=PaymentNews(uow, gateways),
+            payment_news=PaymentWebhookHandler(uow, gateways),
             reconciliation=ReconciliationService(uow, checks),
             tickets=TicketService(uow),
             inbox=InboxService(uow, announcements),
-            notices=OrderNotices(uow, announcements, SqlRestoreGap(work.database)),
+            notices=OrderNotifier(uow, announcements, SqlRestoreGap(work.database)),
             follow_up=OrderFollowUp(uow, announcements),
             join=SqlUnitOfWork.joining,
         ),
@@ -228,12 +231,12 @@ async def _open_agent(
     cache: Cache,
     conversations: ConversationService,
     gateways: PaymentGateways,
-    guards: "Guards | None",
+    guards: "ResilienceState | None",
 ) -> AsyncIterator[ShopAgent]:
     from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
     from llm_worker.bootstrap import open_models
-    from llm_worker.infrastructure.cache.breaker_status import BreakerBoard
-    from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
+    from llm_worker.infrastructure.cache.breaker_status import BreakerStatusPublisher
+    from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 
     async with AsyncExitStack() as opened:
         models = await opened.enter_async_context(
@@ -244,13 +247,13 @@ async def _open_agent(
             )
         )
         if guards is None:
-            board = BreakerBoard(cache, models.circuits, "commerce-agent")
+            board = BreakerStatusPublisher(cache, models.circuits, "commerce-agent")
             await opened.enter_async_context(board.kept())
         yield shop_agent(
             database,
             conversations,
             gateways,
-            SqlSetups(database, keys),
+            SqlLLMSettingsSource(database, keys),
             lambda executors: CRMLangGraphRunner(
                 models.caller, executors, media=MediaFolder(settings.http.media_dir)
             ),
@@ -261,12 +264,12 @@ def shop_agent(
     database: Database,
     conversations: ConversationService,
     gateways: PaymentGateways,
-    setups: Setups,
+    setups: LLMSettingsSource,
     build_runner: Callable[[Mapping[str, ToolExecutor]], AgentRunner],
 ) -> ShopAgent:
     """The agent with all its tools over this database; ``build_runner`` chooses how it thinks."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, database)
-    checks = PaymentChecks(uow, gateways)
+    checks = PaymentStatusSync(uow, gateways)
     return ChatbotOrchestrator(
         build_runner=build_runner,
         setups=setups,
@@ -278,7 +281,7 @@ def shop_agent(
         payments=PaymentService(uow, gateways, checks, random.Random()),
         labels=LabelService(uow),
         tickets=TicketService(uow),
-        places=SqlPlaces(database),
-        map_links=HttpMapLinks(),
+        places=SqlLocationFinder(database),
+        map_links=HttpMapLinkResolver(),
         conversations=conversations,
     )

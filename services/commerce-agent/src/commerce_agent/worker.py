@@ -16,28 +16,28 @@ from commerce_agent.bootstrap import Container, build
 from shared.config.settings import PlatformSettings
 from shared.kernel.errors import Unavailable
 from shared.messaging.consume import consume
-from shared.messaging.platform import open_work
+from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
 from shared.observability.heartbeat import heartbeat
 from shared.observability.process import run_service
 
 if TYPE_CHECKING:
-    from llm_worker.infrastructure.llm.guards import Guards
+    from llm_worker.infrastructure.llm.guards import ResilienceState
 
 log = structlog.get_logger()
 
 NAME: Final = "commerce-agent"
-CHANNELS_EVERY: Final = timedelta(minutes=4)
+CHANNEL_SWEEP_INTERVAL: Final = timedelta(minutes=4)
 """What our own outage missed is found within five minutes of its end."""
-NEWS_EVERY: Final = timedelta(seconds=2)
+EVENT_SWEEP_INTERVAL: Final = timedelta(seconds=2)
 """Endpoints hear of what has happened within a few seconds."""
-DAYS_EVERY: Final = timedelta(minutes=15)
+RECONCILIATION_SWEEP_INTERVAL: Final = timedelta(minutes=15)
 
 
 async def serve(
     settings: PlatformSettings,
     stop: asyncio.Event,
-    guards: "Guards | None" = None,
+    guards: "ResilienceState | None" = None,
 ) -> None:
     """Work until ``stop`` is set, then finish or give back what is running.
 
@@ -45,7 +45,7 @@ async def serve(
     ``guards`` are those of a process in which the LLM worker runs too.
     """
     async with (
-        open_work(settings) as work,
+        open_queue_runtime(settings) as work,
         build(settings, work, guards=guards) as container,
         heartbeat(settings.observability.run_dir, NAME),
     ):
@@ -68,9 +68,9 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
         every = settings.queue.queue_sweep_seconds
         group.create_task(_repeat(sweeper.restore_lost_work, every, stop))
         group.create_task(_repeat(sweeper.look_after_jobs, every, stop))
-        group.create_task(_repeat(sweeper.tell_of_news, NEWS_EVERY, stop, routine=True))
-        group.create_task(_repeat(sweeper.look_after_channels, CHANNELS_EVERY, stop))
-        group.create_task(_repeat(sweeper.reconcile_payments, DAYS_EVERY, stop))
+        group.create_task(_repeat(sweeper.tell_of_news, EVENT_SWEEP_INTERVAL, stop, routine=True))
+        group.create_task(_repeat(sweeper.look_after_channels, CHANNEL_SWEEP_INTERVAL, stop))
+        group.create_task(_repeat(sweeper.reconcile_payments, RECONCILIATION_SWEEP_INTERVAL, stop))
 
 
 async def _repeat(

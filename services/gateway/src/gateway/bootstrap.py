@@ -14,7 +14,7 @@ from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.defaults.channel import DefaultChannel
 from gateway.application.services.defaults.payment_account import DefaultPaymentAccount
-from gateway.application.services.jobs.watcher import AWAITED
+from gateway.application.services.jobs.watcher import AWAITED_JOB_TOPICS
 from gateway.application.services.readiness import ReadinessService
 from gateway.container import (
     Container,
@@ -64,7 +64,7 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
         open_waker(settings.database) as waker,
         open_database(_api_pool(settings.database), waker) as database,
         open_database(_webhook_pool(settings.database)) as webhook_database,
-        open_cache(settings.cache, always=AWAITED) as cache,
+        open_cache(settings.cache, always=AWAITED_JOB_TOPICS) as cache,
         InboxWriter(database) as inbox,
         open_payment_gateways(settings, database, keys) as gateways,
     ):

@@ -10,7 +10,7 @@ from commerce_agent.application.ports.webhook_secrets import WebhookSecrets
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.queries.helpdesk_queries import DeskQueries
+from commerce_agent.application.queries.helpdesk_queries import HelpdeskQueries
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
@@ -27,7 +27,7 @@ from commerce_agent.application.services.customers.customer_service import Custo
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.label_service import LabelService
-from commerce_agent.application.services.notifications.templates import NoticeTemplateService
+from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
 from commerce_agent.application.services.payments.payment_account_service import (
@@ -44,28 +44,28 @@ from commerce_agent.application.services.tickets.boards import (
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.value_objects.role import Viewer
 from gateway.application.ports.idempotency import IdempotencyStore
-from gateway.application.ports.llm_work import OpenLLMWork
+from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.auth.bearer import Authentication
 from gateway.application.services.auth.login import StaffLogin
 from gateway.application.services.auth.staff import StaffService
-from gateway.application.services.conversations.attachments import FilesOfMessages
+from gateway.application.services.conversations.attachments import MessageFileReader
 from gateway.application.services.conversations.live_stream import LiveStream
 from gateway.application.services.conversations.presence import Presence
-from gateway.application.services.conversations.reply_trace import Explanations
+from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.application.services.dead_letter_service import DeadLetterService
-from gateway.application.services.job_service import OpenJobWork
-from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.job_service import JobUnitOfWorkFactory
+from gateway.application.services.jobs.status_reader import JobStatusReader
 from gateway.application.services.jobs.submission import JobSubmissions
-from gateway.application.services.jobs.watcher import JobWatch
+from gateway.application.services.jobs.watcher import JobWatcher
 from gateway.application.services.llm.agents import AgentConfigs
 from gateway.application.services.llm.configs import LLMConfigs
 from gateway.application.services.llm.templates import PromptTemplates
-from gateway.application.services.product_images import ProductPictures
+from gateway.application.services.product_images import ProductImageService
 from gateway.application.services.readiness import ReadinessService
 from gateway.application.services.webhooks.payment_signature import PaymentWebhookAccess
 from gateway.application.services.webhooks.whatsapp_signature import WebhookAccess
-from gateway.application.services.whatsapp.sending import WhatsAppSending
+from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
 from gateway.application.services.whatsapp.simulator import SimulatorService
 from shared.cache.port import Cache
@@ -77,21 +77,21 @@ from shared.media.folder import MediaStore
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ServiceDesk:
+class HelpdeskServices:
     """The services that reach conversations, limited to those that one caller may see."""
 
     conversations: ConversationService
     conversation_queries: ConversationQueries
-    explanations: Explanations
+    explanations: ReplyTraceService
     inbox: InboxService
     labels: LabelService
     quick_replies: QuickReplyService
-    desk_queries: DeskQueries
+    desk_queries: HelpdeskQueries
     tickets: TicketService
     ticket_templates: TicketTemplateService
     ticket_queries: TicketQueries
     customers: CustomerService
-    sending: WhatsAppSending
+    sending: WhatsAppSender
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -119,11 +119,11 @@ class WebhookServices:
 class JobServices:
     """LLM jobs, and the models, templates and agents that they use."""
 
-    open_jobs: OpenJobWork
+    open_jobs: JobUnitOfWorkFactory
     job_submissions: JobSubmissions
-    job_looks: JobLooks
-    job_watch: JobWatch
-    open_models: OpenLLMWork
+    job_looks: JobStatusReader
+    job_watch: JobWatcher
+    open_models: LLMUnitOfWorkFactory
     llm_configs: LLMConfigs
     prompt_templates: PromptTemplates
     agent_configs: AgentConfigs
@@ -140,10 +140,10 @@ class ConversationServices:
     simulator: SimulatorService
     live: LiveStream
     presence: Presence
-    desk_for: Callable[[Viewer | None], ServiceDesk]
-    message_files: FilesOfMessages
+    desk_for: Callable[[Viewer | None], HelpdeskServices]
+    message_files: MessageFileReader
     ticket_boards: TicketBoardService
-    notices: NoticeTemplateService
+    notices: NotificationTemplateService
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -155,7 +155,7 @@ class CommerceServices:
     products: ProductService
     product_queries: ProductQueries
     catalogue_search: CatalogueSearch
-    pictures: ProductPictures
+    pictures: ProductImageService
     catalogue_sheets: CatalogueSheets
     customer_queries: CustomerQueries
     customer_sheets: CustomerSheets

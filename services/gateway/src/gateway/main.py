@@ -12,15 +12,15 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from gateway.bootstrap import build
 from gateway.container import Container
 from gateway.interface import errors, openapi
-from gateway.interface.console.access import SignedOut, send_to_login
+from gateway.interface.console.access import SignedOut, redirect_to_login
 from gateway.interface.controllers.crm import payment_webhook_controller, webhook_controller
-from gateway.interface.fast_path.protocol import ShortcutHttp
-from gateway.interface.fast_path.submit_job import JobShortcut
-from gateway.interface.fast_path.whatsapp_webhook import WhatsAppShortcut
+from gateway.interface.fast_path.protocol import FastPathHttp
+from gateway.interface.fast_path.submit_job import JobFastPath
+from gateway.interface.fast_path.whatsapp_webhook import WhatsAppFastPath
 from gateway.interface.http.context import RequestContext
 from gateway.interface.http.limits import RequestLimits
-from gateway.interface.http.protocol import BoundedHttp, most_connections
-from gateway.interface.http.route_access import close_routes
+from gateway.interface.http.protocol import BoundedHttp, max_connections
+from gateway.interface.http.route_access import require_key_by_default
 from gateway.interface.http.stream_guard import StreamGuard
 from gateway.interface.pages import VendoredFiles
 from gateway.interface.routes.api import include_routes
@@ -51,8 +51,8 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
             "webhook": webhook,
             "payment_webhook": payment_webhook,
             "shortcuts": (
-                WhatsAppShortcut(webhook, container),
-                JobShortcut(container),
+                WhatsAppFastPath(webhook, container),
+                JobFastPath(container),
             ),
         }
 
@@ -75,11 +75,11 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
         telemetry={"tracing": False, "metrics": False, "logs": False},
     )
     errors.install(api)
-    api.add_exception_handler(SignedOut, send_to_login)
+    api.add_exception_handler(SignedOut, redirect_to_login)
     openapi.install(api)
     include_routes(api)
     api.mount("/static", VendoredFiles(), name="static")
-    close_routes(api, public_paths=("/openapi.json", "/static"))
+    require_key_by_default(api, public_paths=("/openapi.json", "/static"))
     webhooks = {
         webhook_controller.PREFIX: webhook,
         payment_webhook_controller.PREFIX: payment_webhook,
@@ -123,7 +123,7 @@ async def serve(settings: PlatformSettings, stop: asyncio.Event) -> None:
         CannotListen: the port is taken.
         SettingMissing, DatabaseUnavailable: what `build` needs is not there.
     """
-    BoundedHttp.most = most_connections()
+    BoundedHttp.most = max_connections()
     async with build(settings, stop) as container:
         server = _Server(
             uvicorn.Config(
@@ -135,7 +135,7 @@ async def serve(settings: PlatformSettings, stop: asyncio.Event) -> None:
                 access_log=False,
                 server_header=False,
                 proxy_headers=False,
-                http=ShortcutHttp if settings.http.http_fast_path else BoundedHttp,
+                http=FastPathHttp if settings.http.http_fast_path else BoundedHttp,
                 ws="none",
                 timeout_graceful_shutdown=_GRACE_SECONDS,
             )

@@ -11,17 +11,17 @@ import shared.jobs
 from llm_worker.application.services.processing_service import ProcessingService
 from llm_worker.domain.value_objects.preset import service_hosts
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.infrastructure.cache.breaker_status import BreakerBoard
-from llm_worker.infrastructure.cache.job_notifier import CachedJobNews
+from llm_worker.infrastructure.cache.breaker_status import BreakerStatusPublisher
+from llm_worker.infrastructure.cache.job_notifier import CacheJobNotifier
 from llm_worker.infrastructure.cache.text_deltas import text_deltas
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
-from llm_worker.infrastructure.llm.guards import Guards
+from llm_worker.infrastructure.llm.guards import ResilienceState
 from llm_worker.infrastructure.llm.langgraph_runner import LangGraphRunner
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory, switch_tracing_off
 from llm_worker.infrastructure.llm.model_call import ModelCaller, breaker_config
 from llm_worker.infrastructure.llm.probe import ModelProbe
-from llm_worker.infrastructure.persistence.jobs import SqlJobDesk
-from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
+from llm_worker.infrastructure.persistence.jobs import SqlJobStore
+from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from llm_worker.interface.handlers import probe_handler
 from llm_worker.interface.handlers.message_handler import (
     RUN_LIMIT,
@@ -31,7 +31,7 @@ from llm_worker.interface.handlers.message_handler import (
 from llm_worker.interface.handlers.probe_handler import ProbeHandler
 from shared.cache.open import open_cache
 from shared.config.settings import LlmSettings, PlatformSettings
-from shared.messaging.platform import Work, open_work
+from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Route
 from shared.security.crypto import KeyRing, WeakKey
 from shared.security.outbound import safe_transport
@@ -52,7 +52,7 @@ class Models:
 
 @dataclass(frozen=True, slots=True)
 class Container:
-    work: Work
+    work: QueueRuntime
     models: Models
     routes: Mapping[str, Route]
 
@@ -62,7 +62,7 @@ async def open_models(
     settings: LlmSettings,
     *,
     allow_hosts: Sequence[str],
-    guards: Guards | None = None,
+    guards: ResilienceState | None = None,
 ) -> AsyncIterator[Models]:
     """Everything around model calls, for this worker and for the commerce agent's.
 
@@ -72,7 +72,7 @@ async def open_models(
     """
     switch_tracing_off()
     factory = LLMFactory(settings, transport=lambda: model_transport(allow_hosts))
-    guards = guards or Guards()
+    guards = guards or ResilienceState()
     guards.circuits.config = breaker_config(settings)
     guards.limiter.limit = settings.llm_provider_concurrency
     for provider in _expected(settings):
@@ -96,7 +96,7 @@ def model_transport(allow_hosts: Sequence[str]) -> CheckedTransport:
 
 @asynccontextmanager
 async def build(
-    settings: PlatformSettings, guards: Guards | None = None
+    settings: PlatformSettings, guards: ResilienceState | None = None
 ) -> AsyncIterator[Container]:
     """Open what the worker needs and close it in order; ``guards`` as in `open_models`.
 
@@ -108,22 +108,22 @@ async def build(
         raise WeakKey("MASTER_KEY is not set")
     keys = KeyRing(settings.security.master_key)
     async with (
-        open_work(settings) as work,
+        open_queue_runtime(settings) as work,
         open_cache(settings.cache) as cache,
         open_models(
             settings.llm,
             allow_hosts=settings.security.outbound_allow_hosts,
             guards=guards,
         ) as models,
-        BreakerBoard(cache, models.circuits, "llm-worker").kept(),
-        RunningJobs(SqlJobDesk(work.database)).watched() as running,
+        BreakerStatusPublisher(cache, models.circuits, "llm-worker").kept(),
+        RunningJobs(SqlJobStore(work.database)).watched() as running,
     ):
         probe = ProbeHandler(work.database, cache, ModelProbe(work.database, keys, models.caller))
         jobs = MessageHandler(
             desk=running.desk,
-            news=CachedJobNews(cache),
+            news=CacheJobNotifier(cache),
             processing=ProcessingService(
-                SqlSetups(work.database, keys), LangGraphRunner(models.caller)
+                SqlLLMSettingsSource(work.database, keys), LangGraphRunner(models.caller)
             ),
             running=running,
             streams=partial(text_deltas, cache),
@@ -132,7 +132,7 @@ async def build(
         routes = {
             probe_handler.KIND: Route(handle=probe),
             shared.jobs.RUN: Route(
-                handle=jobs, give_up=SqlJobDesk.give_up, deadline=RUN_LIMIT + _MARGIN
+                handle=jobs, give_up=SqlJobStore.give_up, deadline=RUN_LIMIT + _MARGIN
             ),
         }
         yield Container(work, models, routes)

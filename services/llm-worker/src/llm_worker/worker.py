@@ -3,7 +3,7 @@
 import asyncio
 
 from llm_worker.bootstrap import build
-from llm_worker.infrastructure.llm.guards import Guards
+from llm_worker.infrastructure.llm.guards import ResilienceState
 from shared.config.settings import PlatformSettings
 from shared.messaging.consume import consume
 from shared.messaging.port import Queue
@@ -14,7 +14,7 @@ NAME = "llm-worker"
 
 
 async def serve(
-    settings: PlatformSettings, stop: asyncio.Event, guards: Guards | None = None
+    settings: PlatformSettings, stop: asyncio.Event, guards: ResilienceState | None = None
 ) -> None:
     """Do the work of ``ai_tasks`` until ``stop`` is set, then finish what is running.
 

@@ -10,16 +10,16 @@ from time import monotonic
 
 import httpx2
 
-from messenger.application.bulkhead import Rooms
+from messenger.application.bulkhead import ChannelBulkhead
 from messenger.application.send_handler import SendHandler
-from messenger.domain import Pace, Windows
+from messenger.domain import Pace, SendTimeouts
 from messenger.infrastructure.channels import ChannelDirectory
-from messenger.infrastructure.sends import SqlSends, give_up
+from messenger.infrastructure.sends import SqlSendRepository, give_up
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.config.settings import PlatformSettings
 from shared.media.folder import MediaFolder
-from shared.messaging.platform import Work, open_work
+from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Route
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, WeakKey
@@ -35,7 +35,7 @@ _DEADLINE = timedelta(minutes=2)
 class Messenger:
     """What the worker runs."""
 
-    work: Work
+    work: QueueRuntime
     routes: Mapping[str, Route]
 
 
@@ -47,7 +47,7 @@ async def build(settings: PlatformSettings) -> AsyncIterator[Messenger]:
         WeakKey: MASTER_KEY is missing or not a key.
     """
     async with (
-        open_work(settings) as work,
+        open_queue_runtime(settings) as work,
         open_cache(settings.cache) as cache,
         safe_transport(settings.outbound_hosts) as transport,
     ):
@@ -67,7 +67,7 @@ def make_routes(
     """The handlers of ``wa_messages`` over these connections and this kind of time."""
     if settings.security.master_key is None:
         raise WeakKey("MASTER_KEY is not set")
-    windows = Windows.of(
+    windows = SendTimeouts.of(
         unknown=settings.conversation.unknown_send_seconds,
         call=settings.waha.waha_timeout_seconds,
     )
@@ -82,10 +82,10 @@ def make_routes(
         monotonic=monotonic,
     )
     handler = SendHandler(
-        sends=SqlSends(database),
+        sends=SqlSendRepository(database),
         channels=directory,
         cache=cache,
-        rooms=Rooms(_PLACES_PER_CHANNEL),
+        rooms=ChannelBulkhead(_PLACES_PER_CHANNEL),
         pace=Pace(
             between_messages=settings.waha.send_pace_seconds,
             typing_per_character=settings.waha.typing_seconds_per_character,

@@ -24,7 +24,7 @@ class SendState(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outgoing:
+class OutgoingMessage:
     """A bubble as it stands in the database at one moment."""
 
     tenant_id: TenantId
@@ -72,7 +72,7 @@ class ClaimOutcome(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Claimed:
+class ClaimResult:
     """The answer to a claim. ``number`` names the claim in everything that follows from it."""
 
     outcome: str
@@ -98,7 +98,7 @@ class Pace:
 
 
 @dataclass(frozen=True, slots=True)
-class Windows:
+class SendTimeouts:
     """How long a claim, a call and an unclear outcome last. They hang together: when the wait for
     an unclear call ends, counted from its claim, no call of that claim may be running."""
 
@@ -110,7 +110,7 @@ class Windows:
     """After this much of the process's own time a claim is not used any more."""
 
     @classmethod
-    def of(cls, *, unknown: timedelta, call: timedelta) -> "Windows":
+    def of(cls, *, unknown: timedelta, call: timedelta) -> "SendTimeouts":
         """The windows for these wishes: a call of at most 30 s, a claim good for at most 5 s."""
         return cls(
             unknown=unknown,
@@ -119,7 +119,7 @@ class Windows:
         )
 
 
-def hold(age: timedelta, random: Random) -> timedelta:
+def resend_delay(age: timedelta, random: Random) -> timedelta:
     """When to try again what certainly did not leave: the longer it waits, the seldomer."""
     wanted = min(max(age / 2, timedelta(seconds=5)), timedelta(seconds=60))
     return wanted * random.uniform(0.8, 1.2)

@@ -12,18 +12,18 @@ from commerce_agent.application.services.conversations.conversation_service impo
     ConversationService,
 )
 from commerce_agent.bootstrap import assemble, shop_agent
-from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller
-from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.cache.memory import MemoryCache
 from shared.config.settings import LlmSettings, PlatformSettings, SecuritySettings
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
-from shared.messaging.platform import open_work
+from shared.messaging.platform import open_queue_runtime
 from shared.security.crypto import KeyRing
 from tests.integration.commerce_agent.conversations.conftest import (
     Desk,
@@ -68,7 +68,7 @@ def open_shop(
             security=SecuritySettings(master_key=rows.MASTER_KEY),
             conversation=chat_settings(),
         )
-        async with open_work(settings) as work:
+        async with open_queue_runtime(settings) as work:
             keys, cache = KeyRing(rows.MASTER_KEY), MemoryCache()
             uow = partial(SqlUnitOfWork, work.database)
             if before is None:
@@ -82,7 +82,7 @@ def open_shop(
                 tenant_id, channel_id = before.tenant, before.channel
             account = await an_account(test_database, tenant_id)
             gateways.accounts[account.id] = (account, provider)
-            conversations = ConversationService(uow, CacheAnnouncements(cache))
+            conversations = ConversationService(uow, CacheChangeNotifier(cache))
             llm = LlmSettings(llm_max_retries=0)
             factory = LLMFactory(llm, transport=_no_network, scripted=lambda _: _given(model))
             caller = ModelCaller(factory, CircuitBreakerRegistry(), llm)
@@ -90,7 +90,7 @@ def open_shop(
                 work.database,
                 conversations,
                 gateways,
-                SqlSetups(work.database, keys),
+                SqlLLMSettingsSource(work.database, keys),
                 partial(CRMLangGraphRunner, caller),
             )
             servers = FakeServers()

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import AgentUnavailable, Draft, Spoken
+from commerce_agent.application.ports.shop_agent import AgentUnavailable, Draft, ModelResponseStep
 from commerce_agent.infrastructure.persistence.turns import journal_codec
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
@@ -110,11 +110,11 @@ async def test_any_field_that_comes_with_a_call_goes_back_unchanged(of_message, 
 
     *_, returned, result = llm.requests[1].messages
     assert (returned, result["tool_call_id"]) == (message, "call_a1")
-    spoken = next(step for step in journal.steps if isinstance(step, Spoken))
+    spoken = next(step for step in journal.steps if isinstance(step, ModelResponseStep))
     assert spoken.provider_data.isprintable()  # PostgreSQL's JSON takes no NUL
 
 
 def test_an_answer_without_provider_data_is_stored_as_before():
-    body = journal_codec.to_json(Spoken(text="Halo"))
+    body = journal_codec.to_json(ModelResponseStep(text="Halo"))
     assert "provider_data" not in body
-    assert journal_codec.from_json("model", body) == Spoken(text="Halo")
+    assert journal_codec.from_json("model", body) == ModelResponseStep(text="Halo")

@@ -11,7 +11,7 @@ from langchain_core.messages import AIMessage, BaseMessage
 
 from commerce_agent.application.ports.payment_gateway import TransactionState
 from commerce_agent.application.services.payments.payment_service import PaymentService
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -63,7 +63,7 @@ async def test_each_refund_is_told_once_with_what_went_back(
     async with open_shop(a_question_after_a_sale()) as desk:
         await paid_for(desk, provider)
         uow = partial(SqlUnitOfWork, desk.work.database)
-        payments = PaymentService(uow, gateways, PaymentChecks(uow, gateways), random.Random(1))
+        payments = PaymentService(uow, gateways, PaymentStatusSync(uow, gateways), random.Random(1))
         payment_id = await desk.db.fetchval("SELECT id FROM payments")
         for amount in (20_000, None):
             await payments.refund(desk.tenant, payment_id, amount=amount, actor="Rina")

@@ -8,7 +8,7 @@ from runpy import run_path
 import pytest
 
 from commerce_agent.application.services.orders.order_service import OrderService
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from shared.persistence.migrations import versions
@@ -99,7 +99,7 @@ async def test_the_order_is_announced_when_its_queued_reply_is_dropped(chat):
 
 def orders(desk, gateways):
     uow = partial(SqlUnitOfWork, desk.work.database)
-    return OrderService(uow, PaymentChecks(uow, gateways))
+    return OrderService(uow, PaymentStatusSync(uow, gateways))
 
 
 async def test_a_paid_order_completes_the_conversation(chat, provider):

@@ -15,10 +15,10 @@ from yarl import URL
 
 from commerce_agent.application.ports.shop_agent import (
     AgentUnavailable,
-    CustomerCard,
+    CustomerInfo,
     Draft,
-    Said,
-    Spoken,
+    HistoryMessage,
+    ModelResponseStep,
 )
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
@@ -47,7 +47,10 @@ async def shop(provider: Provider) -> AsyncIterator[AgentShop]:
         settings, transport=lambda: safe_transport([f"127.0.0.1:{provider.llm.port}"])
     )
     at = a_turn().now
-    said = (Said(by="ai", text="Halo!", at=at), Said(by="customer", text="pagi", at=at))
+    said = (
+        HistoryMessage(by="ai", text="Halo!", at=at),
+        HistoryMessage(by="customer", text="pagi", at=at),
+    )
     yield AgentShop(
         ScriptedModel(),
         turn=a_turn(history=said),
@@ -70,7 +73,7 @@ async def test_a_whole_turn_with_tools_and_a_repair(provider: Provider, shop: Ag
 
     assert isinstance(outcome, Draft)
     assert (outcome.text, outcome.fault) == ("Kopi Susu Rp25.000, stok 12.", None)
-    spoken = [step for step in journal.steps if isinstance(step, Spoken)]
+    spoken = [step for step in journal.steps if isinstance(step, ModelResponseStep)]
     assert [(step.model, step.tokens_in) for step in spoken] == [("fake-model", 19)] * 3
     for request in provider.llm.requests:
         _check_conversation(request.api, request.body)
@@ -95,8 +98,8 @@ async def test_a_prompt_begins_with_the_same_bytes_from_turn_to_turn(provider: P
     later = replace(
         first,
         now=first.now + timedelta(days=1, minutes=7),
-        history=(Said(by="customer", text="ada kopi?", at=first.now),),
-        customer=CustomerCard(name="Sari"),
+        history=(HistoryMessage(by="customer", text="ada kopi?", at=first.now),),
+        customer=CustomerInfo(name="Sari"),
     )
     for turn, text in ((first, "ada kopi?"), (later, "yang dingin?")):
         shop = AgentShop(ScriptedModel(), turn=turn, models=(config,), factory=factory)

@@ -5,7 +5,10 @@ import re
 
 import pytest
 
-from commerce_agent.domain.services.guardrails.fallback_replies import Fault, safe_answer
+from commerce_agent.domain.services.guardrails.fallback_replies import (
+    FallbackReason,
+    fallback_reply,
+)
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
@@ -77,7 +80,7 @@ async def test_a_changed_price_is_the_one_that_is_said_next(open_shop: OpenShop)
 
 def _offered_words(language: str) -> str:
     """What the safe templates tell a customer to write to reach a person."""
-    return safe_answer(Fault.CAPS, language).split("*")[1]
+    return fallback_reply(FallbackReason.CAPS, language).split("*")[1]
 
 
 @pytest.mark.parametrize(

@@ -24,7 +24,7 @@ from commerce_agent.domain.entities.tenant import (
     TenantNotFound,
     TenantStatus,
 )
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import CustomerId, ProductId
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.phone import Phone
@@ -197,7 +197,7 @@ async def test_one_of_two_writers_loses(shop: Shop) -> None:
         (await first.products.get(product.id)).rename("Kopi Pertama", at=NOW)
         (await second.products.get(product.id)).rename("Kopi Kedua", at=NOW)
         await first.commit()
-        with pytest.raises(ChangedMeanwhile):
+        with pytest.raises(VersionConflict):
             await second.commit()
 
     async with shop.uow(tenant.id) as uow:
@@ -215,7 +215,7 @@ async def test_a_change_of_a_variant_alone_is_a_new_version_too(shop: Shop) -> N
         (await first.products.get(product.id)).set_price(product.variants[0].id, price, at=NOW)
         (await second.products.get(product.id)).rename("Kopi Kedua", at=NOW)
         await first.commit()
-        with pytest.raises(ChangedMeanwhile):
+        with pytest.raises(VersionConflict):
             await second.commit()
 
 

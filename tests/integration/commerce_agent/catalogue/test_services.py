@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.product import (
     VariantDraft,
 )
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantStatus
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.phone import BadPhone
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.money import CurrencyMismatch, Money
@@ -50,7 +50,7 @@ async def test_an_update_of_an_old_version_is_refused_and_changes_nothing(shop: 
     product = await shop.products.create(tenant.id, a_draft())
     await shop.products.update(tenant.id, product.id, name="Kopi Baru")
 
-    with pytest.raises(ChangedMeanwhile) as refused:
+    with pytest.raises(VersionConflict) as refused:
         await shop.products.update(tenant.id, product.id, name="Kopi Lama", expected_version=1)
 
     assert refused.value.data["version"] == 2

@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.product import (
     VariantDraft,
 )
 from commerce_agent.domain.entities.tenant import SlugTaken
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import CustomerId, TurnId
 from shared.kernel.money import Money
 from tests.integration.commerce_agent.catalogue.conftest import NOW, Shop
@@ -83,7 +83,7 @@ async def test_a_refused_commit_writes_no_event(
         (await first.products.get(product.id)).rename("Satu", at=NOW)
         (await second.products.get(product.id)).rename("Dua", at=NOW)
         await first.commit()
-        with pytest.raises(ChangedMeanwhile):
+        with pytest.raises(VersionConflict):
             await second.commit()
 
     count = "SELECT count(*) FROM domain_events WHERE name = 'product.updated'"
@@ -111,7 +111,7 @@ async def test_a_sale_since_the_count_makes_the_count_void(
         read = await uow.products.get(product.id)
         await test_database.execute("UPDATE variants SET on_hand = 9")  # one was sold
         read.set_stock(read.variants[0].id, 12, at=NOW)
-        with pytest.raises(ChangedMeanwhile):
+        with pytest.raises(VersionConflict):
             await uow.commit()
 
     assert await test_database.fetchval("SELECT on_hand FROM variants") == 9

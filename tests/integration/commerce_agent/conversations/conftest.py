@@ -15,7 +15,7 @@ from uuid import UUID
 
 import pytest_asyncio
 
-from commerce_agent.application.ports.channel_files import FileGone, WantedFile
+from commerce_agent.application.ports.channel_files import FileGone, FileReference
 from commerce_agent.application.ports.channel_server import ChannelServer, SessionState
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
@@ -23,7 +23,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 from commerce_agent.bootstrap import Container, assemble
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.cache.memory import MemoryCache
 from shared.config.settings import (
@@ -34,7 +34,7 @@ from shared.config.settings import (
 )
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
-from shared.messaging.platform import Work, open_work
+from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Claim, ClaimLost, Postpone, Queue
 from shared.security.crypto import KeyRing
 from tests.support import rows
@@ -83,7 +83,7 @@ class FakeServers:
 class NoFiles:
     """A server that has forgotten every file."""
 
-    async def fetch(self, tenant: Tenant, channel: Channel, wanted: WantedFile) -> bytes:
+    async def fetch(self, tenant: Tenant, channel: Channel, wanted: FileReference) -> bytes:
         raise FileGone
 
 
@@ -92,7 +92,7 @@ class Desk:
     """One worker's view of a platform with one shop (``tenant``, ``channel``)."""
 
     db: TestDatabase
-    work: Work
+    work: QueueRuntime
     container: Container
     agent: ScriptedAgent
     server: FakeServer
@@ -258,7 +258,7 @@ async def open_desk(
     )
     tenant = await rows.a_tenant(db)
     channel = await rows.a_channel(db, tenant, base_url=waha.url if waha else None)
-    async with open_work(settings) as work:
+    async with open_queue_runtime(settings) as work:
         cache, agent, servers = MemoryCache(), ScriptedAgent(), FakeServers()
         yield Desk(
             db=db,
@@ -274,14 +274,14 @@ async def open_desk(
 
 def worker(
     settings: PlatformSettings,
-    work: Work,
+    work: QueueRuntime,
     cache: MemoryCache,
     agent: ScriptedAgent,
     servers: FakeServers | None,
 ) -> Container:
     """One worker process's objects over the same database and cache."""
     conversations = ConversationService(
-        partial(SqlUnitOfWork, work.database), CacheAnnouncements(cache)
+        partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
     )
     keys = KeyRing(rows.MASTER_KEY)
     gateways, files = MemoryGateways({}), NoFiles() if servers else None

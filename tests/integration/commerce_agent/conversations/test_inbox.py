@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.business_hours import Shift
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.service_rules import ServiceRules
-from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -32,7 +32,7 @@ JAKARTA = ZoneInfo("Asia/Jakarta")
 
 
 def inbox(desk: Desk) -> InboxService:
-    return InboxService(partial(SqlUnitOfWork, desk.work.database), CacheAnnouncements(desk.cache))
+    return InboxService(partial(SqlUnitOfWork, desk.work.database), CacheChangeNotifier(desk.cache))
 
 
 async def change(desk: Desk, **changes: Any) -> None:

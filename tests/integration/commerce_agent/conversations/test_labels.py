@@ -11,7 +11,7 @@ from commerce_agent.application.services.quick_reply_service import (
 )
 from commerce_agent.domain.entities.label import Label, LabelInactive, LabelNameTaken
 from commerce_agent.domain.entities.quick_reply import ReplyDraft, ShortcutTaken
-from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlDeskQueries
+from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import ConversationId, new_id
 from tests.integration.commerce_agent.conversations.conftest import Desk
@@ -33,7 +33,7 @@ async def a_label(desk: Desk, name: str = "Retur") -> Label:
 
 
 async def standing(desk: Desk) -> list[tuple[str, str, str]]:
-    found = await SqlDeskQueries(desk.work.database).labels_on(
+    found = await SqlHelpdeskQueries(desk.work.database).labels_on(
         desk.tenant, await desk.conversation_id()
     )
     return [(each.name, each.applied_by, each.actor) for each in found]
@@ -52,7 +52,7 @@ async def test_a_batch_is_put_on_once_and_taken_off_again(desk: Desk) -> None:
         desk.tenant, [here, there, there, nowhere], [retur.id, vip.id], actor="Budi"
     )
     assert (len(first.standing), len(batch.standing)) == (1, 3)
-    counted = await SqlDeskQueries(desk.work.database).labels(desk.tenant)
+    counted = await SqlHelpdeskQueries(desk.work.database).labels(desk.tenant)
     assert [(label.name, count) for label, count in counted] == [("Retur", 2), ("VIP", 2)]
 
     await labels.remove(desk.tenant, there, vip.id, actor="Ani")

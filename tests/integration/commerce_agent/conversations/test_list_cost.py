@@ -9,8 +9,8 @@ import pytest
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Sight, Viewer
-from commerce_agent.infrastructure.persistence.base.visibility import Seen
+from commerce_agent.domain.value_objects.role import Viewer, Visibility
+from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.queries import (
     FIRST_PAGE,
     page_statement,
@@ -46,10 +46,10 @@ def nodes(plan: Any) -> Iterator[Any]:
 @pytest.mark.parametrize(
     ("which", "most", "sees"),
     [
-        (ConversationFilter(), 51, Sight.ALL),
-        (ConversationFilter(status=ConversationStatus.OPEN), 1_500, Sight.ALL),
-        (ConversationFilter(status=ConversationStatus.OPEN, owner=Owner.AI), 1_500, Sight.ALL),
-        (ConversationFilter(), 51, Sight.TEAM),
+        (ConversationFilter(), 51, Visibility.ALL),
+        (ConversationFilter(status=ConversationStatus.OPEN), 1_500, Visibility.ALL),
+        (ConversationFilter(status=ConversationStatus.OPEN, owner=Owner.AI), 1_500, Visibility.ALL),
+        (ConversationFilter(), 51, Visibility.TEAM),
     ],
     ids=["all", "open", "open and the AI's", "a team's and nobody's"],
 )
@@ -58,14 +58,14 @@ async def test_a_page_is_read_from_the_index_in_its_order(
     test_database: TestDatabase,
     which: ConversationFilter,
     most: int,
-    sees: Sight,
+    sees: Visibility,
 ) -> None:
     tenant = await rows.a_tenant(test_database)
     channel = await rows.a_channel(test_database, tenant)
     await test_database.execute(_FILL, tenant, channel, CONVERSATIONS)
     await test_database.execute("ANALYZE")
     viewer = Viewer(tenant_id=tenant, id=UserId(new_id()), team="toko", sees=sees)
-    seen = Seen.by(viewer)
+    seen = VisibilityFilter.by(viewer)
     statement, wanted = page_statement(which, seen)
     values = {"tenant": tenant, "limit": 51, **wanted, **FIRST_PAGE}
 

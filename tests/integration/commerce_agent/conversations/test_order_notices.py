@@ -7,12 +7,12 @@ from typing import Any
 import pytest_asyncio
 
 from commerce_agent.application.services.catalogue.product_service import ProductService
-from commerce_agent.application.services.notifications.templates import NoticeTemplateService
+from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.order_service import OrderService
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
-from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.language import Language
@@ -32,7 +32,7 @@ class Sale:
     def __init__(self, desk: Desk) -> None:
         self.desk = desk
         self.uow = partial(SqlUnitOfWork, desk.work.database)
-        self.orders = OrderService(self.uow, PaymentChecks(self.uow, MemoryGateways({})))
+        self.orders = OrderService(self.uow, PaymentStatusSync(self.uow, MemoryGateways({})))
         self.customer: Any = None
         self.product: Any = None
 
@@ -142,12 +142,15 @@ async def test_the_quiet_hours_are_kept(sale: Sale) -> None:
 
 
 async def test_a_shop_says_it_in_its_own_words_or_not_at_all(sale: Sale) -> None:
-    words = NoticeTemplateService(sale.uow)
+    words = NotificationTemplateService(sale.uow)
     indonesian = Language.INDONESIAN
     await words.put(
-        sale.desk.tenant, Occasion.PAID, indonesian, text="Lunas! {{ number }} / {{ items }}"
+        sale.desk.tenant,
+        NotificationKind.PAID,
+        indonesian,
+        text="Lunas! {{ number }} / {{ items }}",
     )
-    await words.put(sale.desk.tenant, Occasion.READY, indonesian, text=None, is_sent=False)
+    await words.put(sale.desk.tenant, NotificationKind.READY, indonesian, text=None, is_sent=False)
     order = await sale.confirmed(PICK_UP)
     await sale.pay(order)
     assert await sale.told() == [f"Lunas! {order.number} / 2 × Arabika"]

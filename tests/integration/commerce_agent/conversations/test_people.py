@@ -6,7 +6,7 @@ import pytest
 
 from commerce_agent.application.services.notifications.send import NothingToSend
 from commerce_agent.domain.entities.conversation import ConversationNotFound, NotOwnedByPerson
-from commerce_agent.domain.entities.customer import WantsNoMessages
+from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.value_objects.phone import BadPhone
 from shared.kernel.ids import ConversationId, new_id
 from tests.integration.commerce_agent.conversations.conftest import Desk
@@ -179,9 +179,9 @@ async def test_who_wants_no_messages_gets_no_notice_but_is_answered(desk: Desk) 
     await desk.hears("stop promo")
     await desk.db.execute("UPDATE customers SET opted_out = true")
     conversation_id = await desk.conversation_id()
-    with pytest.raises(WantsNoMessages):
+    with pytest.raises(RecipientOptedOut):
         await desk.people.send_notice(desk.tenant, conversation_id, "Promo!", actor="key 1")
-    with pytest.raises(WantsNoMessages):
+    with pytest.raises(RecipientOptedOut):
         await desk.people.open(desk.tenant, desk.channel, phone="+6281230000001")
     assert await desk.bubbles() == []
 

@@ -6,8 +6,11 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.application.services.tickets.ticket_service import NobodyToTell, TicketService
-from commerce_agent.domain.entities.customer import WantsNoMessages
+from commerce_agent.application.services.tickets.ticket_service import (
+    TicketHasNoConversation,
+    TicketService,
+)
+from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.entities.ticket import Ticket, TicketDraft, TicketLinks
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
@@ -76,10 +79,10 @@ async def test_nothing_is_said_in_public_where_nobody_hears_it(desk: Desk) -> No
     ticket = await a_ticket(desk)
     tickets = service(desk)
     await desk.db.execute("UPDATE customers SET opted_out = true")
-    with pytest.raises(WantsNoMessages):
+    with pytest.raises(RecipientOptedOut):
         await tickets.comment(desk.tenant, ticket.id, "Kami ganti", public=True, actor="Ani")
     alone = await tickets.open(desk.tenant, TicketDraft(subject="Kulkas"), actor="Ani")
-    with pytest.raises(NobodyToTell):
+    with pytest.raises(TicketHasNoConversation):
         await tickets.comment(desk.tenant, alone.id, "Kami ganti", public=True, actor="Ani")
 
     assert await desk.count("ticket_comments") == 0

@@ -5,11 +5,11 @@ from functools import partial
 
 import pytest
 
-from commerce_agent.application.ports.channel_files import WantedFile
-from commerce_agent.application.services.inbound.attachments import FileIntake
+from commerce_agent.application.ports.channel_files import FileReference
+from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.media.folder import MediaFolder
 from shared.waha.errors import WahaUnavailable
@@ -97,15 +97,15 @@ async def test_a_file_whose_message_went_meanwhile_goes_too(house: House) -> Non
     class Slow:
         """Brings the file when its message has gone."""
 
-        async def fetch(self, tenant: Tenant, channel: Channel, wanted: WantedFile) -> bytes:
+        async def fetch(self, tenant: Tenant, channel: Channel, wanted: FileReference) -> bytes:
             await desk.db.execute("DELETE FROM messages")
             return JPEG
 
-    intake = FileIntake(
+    intake = AttachmentDownloader(
         uow=partial(SqlUnitOfWork, desk.work.database),
         files=Slow(),
         store=MediaFolder(house.folder),
-        announcements=CacheAnnouncements(desk.cache),
+        announcements=CacheChangeNotifier(desk.cache),
     )
     await intake.handle(await desk.claim("message.file"))
     assert len(house.files()) == 1

@@ -12,9 +12,12 @@ import pytest
 
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.services.catalogue.product_service import ProductService
-from commerce_agent.application.services.orders.order_service import OrderService, TooManyHolds
-from commerce_agent.application.services.orders.reservation_expiry import HoldExpiry
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.orders.order_service import (
+    OrderService,
+    TooManyUnpaidOrders,
+)
+from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.entities.customer import CustomerNotFound
 from commerce_agent.domain.entities.order import (
     BadQuantity,
@@ -24,7 +27,7 @@ from commerce_agent.domain.entities.order import (
     OrderNotFound,
     RecapOutdated,
 )
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule, TooFar
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
@@ -58,9 +61,9 @@ class Desk:
     def __init__(self, shop: OrderShop, db: TestDatabase) -> None:
         self.shop, self.db = shop, db
         uow = partial(SqlUnitOfWork, shop.database)
-        checks = PaymentChecks(uow, MemoryGateways({}))
+        checks = PaymentStatusSync(uow, MemoryGateways({}))
         self.orders = OrderService(uow, checks)
-        self.holds = HoldExpiry(uow, checks)
+        self.holds = ReservationExpiry(uow, checks)
         self.queue = QueueRows(shop.database, lease=timedelta(seconds=30))
 
     async def due(self) -> Sequence[Claim]:
@@ -187,7 +190,7 @@ async def test_refusals_change_nothing(desk: Desk, test_database: TestDatabase) 
         (IllegalOrderTransition, lambda: service.prepare(tenant_id, order.id)),
         (IllegalOrderTransition, lambda: service.deliver(tenant_id, order.id)),
         (
-            ChangedMeanwhile,
+            VersionConflict,
             lambda: service.cancel(tenant_id, order.id, actor="staff", expected_version=99),
         ),
         (CustomerNotFound, lambda: service.open_draft(tenant_id, CustomerId(new_id()))),
@@ -202,7 +205,7 @@ async def test_refusals_change_nothing(desk: Desk, test_database: TestDatabase) 
 async def test_a_customer_holds_no_more_orders_than_the_shop_allows(desk: Desk) -> None:
     first = await desk.confirmed(1)
     await desk.confirmed(1)
-    with pytest.raises(TooManyHolds) as refused:
+    with pytest.raises(TooManyUnpaidOrders) as refused:
         await desk.confirmed(1)
     assert refused.value.data == {"most": 2}
 

@@ -13,15 +13,15 @@ from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.notifications.orders import OrderNotices
+from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.order_service import OrderService
-from commerce_agent.application.services.orders.reservation_expiry import HoldExpiry
+from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.reconciliation_service import (
     ReconciliationService,
 )
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
-from commerce_agent.application.services.payments.webhooks import PaymentNews
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
@@ -30,7 +30,7 @@ from commerce_agent.domain.entities.product import Product, ProductDraft, Varian
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.ids import CustomerId, PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
-from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.cache.memory import MemoryCache
 from shared.inbox import InboxEvent, InboxWriter
@@ -64,13 +64,13 @@ class Till:
 
     def __post_init__(self) -> None:
         uow = partial(SqlUnitOfWork, self.database)
-        self.checks = PaymentChecks(uow, self.gateways)
+        self.checks = PaymentStatusSync(uow, self.gateways)
         self.orders = OrderService(uow, self.checks)
         self.payments = PaymentService(uow, self.gateways, self.checks, random.Random(1))
-        news = PaymentNews(uow, self.gateways)
+        news = PaymentWebhookHandler(uow, self.gateways)
         self.handlers = {
-            "order.expire": HoldExpiry(uow, self.checks).handle,
-            "order.notice": OrderNotices(uow, CacheAnnouncements(MemoryCache())).handle,
+            "order.expire": ReservationExpiry(uow, self.checks).handle,
+            "order.notice": OrderNotifier(uow, CacheChangeNotifier(MemoryCache())).handle,
             "payment.check": self.checks.handle,
             "inbox.midtrans": news.handle,
             "ticket.clock": TicketService(uow).handle,

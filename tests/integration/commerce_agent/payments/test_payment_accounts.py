@@ -17,7 +17,7 @@ from commerce_agent.domain.entities.payment_account import (
     PaymentAccountNotFound,
     PaymentAccountOff,
 )
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -175,7 +175,7 @@ async def test_a_change_of_an_older_version_is_refused_and_an_unused_account_can
     made = await accounts.create(tenant, **MIDTRANS)
     await accounts.update(tenant, made.id, name="Baru", expected_version=1)
 
-    with pytest.raises(ChangedMeanwhile):
+    with pytest.raises(VersionConflict):
         await accounts.update(tenant, made.id, name="Lama", expected_version=1)
     await accounts.delete(tenant, made.id)
 

@@ -3,7 +3,7 @@
 import asyncpg
 import pytest
 
-from commerce_agent.domain.value_objects.payment_status import EDGES, PaymentStatus
+from commerce_agent.domain.value_objects.payment_status import TRANSITIONS, PaymentStatus
 from tests.support import rows
 from tests.support.postgres import TestDatabase
 
@@ -15,7 +15,7 @@ def _way(target: PaymentStatus) -> tuple[PaymentStatus, ...]:
         ways |= {
             after: (*way, after)
             for before, way in ways.items()
-            for after in sorted(EDGES[before])
+            for after in sorted(TRANSITIONS[before])
             if after not in ways
         }
     return ways[target]

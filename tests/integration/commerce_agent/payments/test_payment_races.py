@@ -5,8 +5,8 @@ from collections.abc import Awaitable
 
 from commerce_agent.application.ports.payment_gateway import TransactionState
 from commerce_agent.domain.entities.order import IllegalOrderTransition
-from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundUnderWay
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from shared.kernel.errors import DomainError
 from tests.integration.commerce_agent.payments.conftest import PRICE, Till
 
@@ -67,7 +67,7 @@ async def test_two_of_the_staff_who_refund_one_order_refund_it_once(till: Till) 
         *(till.payments.refund(till.tenant_id, payment.id, actor=who) for who in ("Rina", "Budi"))
     )
 
-    refused = (BadRefund, RefundUnderWay, ChangedMeanwhile)
+    refused = (BadRefund, RefundInProgress, VersionConflict)
     assert sum(isinstance(each, refused) for each in outcomes) == 1
     assert sum(isinstance(each, Payment) for each in outcomes) == 1
     assert list(till.provider.refunds.values()) == [TOTAL]

@@ -6,7 +6,7 @@ from typing import TypeAlias
 import pytest
 import pytest_asyncio
 
-from commerce_agent.domain.entities.payment import Payment, RefundUnderWay
+from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from tests.integration.commerce_agent.payments.conftest import PRICE, Till
 from tests.integration.commerce_agent.payments.wired import wire
@@ -51,7 +51,7 @@ async def test_a_refund_that_fails_later_is_dropped_and_staff_send_it_by_hand(pa
 async def test_after_a_refund_that_failed_another_one_can_succeed(paid: Paid) -> None:
     till, fake, payment = paid
     await till.payments.refund(till.tenant_id, payment.id, actor="Ani")
-    with pytest.raises(RefundUnderWay):
+    with pytest.raises(RefundInProgress):
         await till.payments.refund(till.tenant_id, payment.id, actor="Ani")
     fake.end_refunds("FAILED")
     await till.later(minutes=6)

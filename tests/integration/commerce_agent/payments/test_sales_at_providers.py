@@ -13,7 +13,7 @@ from commerce_agent.application.ports.sandbox_payments import SandboxState
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
-from commerce_agent.application.services.payments.webhooks import PaymentNews
+from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.payment.payment_gateways import (
     PaymentProviders,
@@ -69,7 +69,7 @@ async def test_an_order_is_paid_and_refunded_and_both_books_say_the_same(
             has_sandbox=False,
         )
         selling = replace(till, gateways=cast(Any, gateways))
-        selling.handlers[f"inbox.{provider}"] = PaymentNews(uow, gateways).handle
+        selling.handlers[f"inbox.{provider}"] = PaymentWebhookHandler(uow, gateways).handle
 
         order, payment = await selling.started()
         if fake is not None:

@@ -9,7 +9,7 @@ from typing import Any, Generic, TypeVar, cast
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
-from commerce_agent.application.services.payments.webhooks import PaymentNews
+from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.payment.payment_gateways import (
     PaymentProviders,
@@ -78,5 +78,5 @@ async def wire(till: Till, fake: F) -> AsyncIterator[WiredShop[F]]:
         )
         gateways = StoredPaymentGateways(accounts=accounts, providers=providers, has_sandbox=False)
         wired = replace(till, account=account, gateways=cast(Any, gateways))
-        wired.handlers[f"inbox.{account.provider}"] = PaymentNews(uow, gateways).handle
+        wired.handlers[f"inbox.{account.provider}"] = PaymentWebhookHandler(uow, gateways).handle
         yield WiredShop(wired, fake)

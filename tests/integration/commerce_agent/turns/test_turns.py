@@ -12,7 +12,7 @@ from commerce_agent.application.ports.shop_agent import (
     EffectKey,
     Fenced,
     Journal,
-    Spoken,
+    ModelResponseStep,
     ToolRequest,
     Turn,
 )
@@ -251,7 +251,7 @@ async def test_every_write_of_a_stale_worker_raises_fenced(desk: Desk) -> None:
         next_step=7,
     )
     with pytest.raises(Fenced):
-        await journal.spoken(Spoken(text="terlambat"))
+        await journal.spoken(ModelResponseStep(text="terlambat"))
     effect = journal.effect(ToolRequest(id="1", name="x", args={}), call=0)
     with pytest.raises(Fenced):
         async with uow(desk.tenant, effect):
@@ -540,7 +540,7 @@ async def _draft_then_die(turn: Turn, journal: Journal) -> AgentOutcome:
 
 async def _ask_then_die(turn: Turn, journal: Journal) -> AgentOutcome:
     request = ToolRequest(id="call-1", name="update_customer_profile", args={})
-    await journal.spoken(Spoken(text="", tool_calls=(request,), model="scripted"))
+    await journal.spoken(ModelResponseStep(text="", tool_calls=(request,), model="scripted"))
     raise _PowerCut
 
 

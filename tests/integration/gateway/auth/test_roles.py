@@ -11,7 +11,7 @@ import pytest
 
 from commerce_agent.domain.value_objects.role import Role
 from gateway.domain.entities.api_key import Scope
-from gateway.domain.entities.staff import SCOPES_OF
+from gateway.domain.entities.staff import ROLE_SCOPES
 from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import Shop, a_key, a_member
 from tests.integration.gateway.everything import a_full_shop, body_for, digest, operations
@@ -45,7 +45,7 @@ def test_the_page_says_of_every_scope_which_roles_have_it() -> None:
     listed = {scope for row in _ROW.findall(GUIDE.read_text()) for scope in row[0].split("`")[1::2]}
     assert listed == set(Scope)
     for role, granted in the_table().items():
-        scopes = SCOPES_OF[Role(role)]
+        scopes = ROLE_SCOPES[Role(role)]
         everything = Scope.ALL in scopes
         has = {scope for scope in Scope if scope in scopes or _covered(scope, scopes, everything)}
         assert granted == has, role

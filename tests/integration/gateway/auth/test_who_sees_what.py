@@ -11,8 +11,8 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Sight, Viewer
-from gateway.application.ports.event_stream import Place
+from commerce_agent.domain.value_objects.role import Viewer, Visibility
+from gateway.application.ports.event_stream import StreamCursor
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
@@ -248,9 +248,9 @@ async def test_the_stream_tells_nothing_of_what_one_does_not_see(
             " VALUES ($1, $2, $3, 1, $4, now())",
             *(new_id(), shop.id, name, orjson.dumps(body).decode()),
         )
-    viewer = Viewer(tenant_id=shop.id, id=UserId(me), team="", sees=Sight.OWN)
+    viewer = Viewer(tenant_id=shop.id, id=UserId(me), team="", sees=Visibility.OWN)
     async with open_database(gateway_db.settings) as database:
-        told = await SqlEventStream(database).after(shop.id, Place(0, UUID(int=0)), viewer)
+        told = await SqlEventStream(database).after(shop.id, StreamCursor(0, UUID(int=0)), viewer)
     assert [(each.name, each.hidden) for each in told] == [
         ("conversation.moved", True),
         ("ticket.moved", True),

@@ -10,10 +10,10 @@ import httpx2
 import pytest
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Sight, Viewer
-from gateway.application.ports.event_stream import Place
-from gateway.application.services.conversations.live_stream import LiveStream, Passing
-from gateway.application.services.conversations.presence import Doing, Presence
+from commerce_agent.domain.value_objects.role import Viewer, Visibility
+from gateway.application.ports.event_stream import StreamCursor
+from gateway.application.services.conversations.live_stream import LiveStream, TransientEvent
+from gateway.application.services.conversations.presence import Presence, PresenceActivity
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from shared.cache.memory import MemoryCache
@@ -37,13 +37,13 @@ async def test_who_says_nothing_for_half_a_minute_is_gone() -> None:
     presence = Presence(MemoryCache(now=lambda: clock.at.timestamp()), clock)
     tenant, conversation = TenantId(new_id()), ConversationId(new_id())
     ani, budi = UserId(new_id()), UserId(new_id())
-    await presence.note(tenant, conversation, budi, "Budi", Doing.VIEWING)
+    await presence.note(tenant, conversation, budi, "Budi", PresenceActivity.VIEWING)
     clock.at += timedelta(seconds=20)
-    there = await presence.note(tenant, conversation, ani, "Ani", Doing.TYPING)
+    there = await presence.note(tenant, conversation, ani, "Ani", PresenceActivity.TYPING)
     assert [(each.name, each.doing) for each in there] == [("Ani", "typing"), ("Budi", "viewing")]
     clock.at += timedelta(seconds=15)
     assert [each.name for each in await presence.at(tenant, conversation)] == ["Ani"]
-    assert await presence.note(tenant, conversation, ani, "Ani", Doing.GONE) == []
+    assert await presence.note(tenant, conversation, ani, "Ani", PresenceActivity.GONE) == []
     assert await presence.at(tenant, ConversationId(new_id())) == []
 
 
@@ -128,7 +128,7 @@ async def test_the_stream_tells_who_is_there_to_those_who_see_the_conversation(
         tenant_slug=shop.slug,
         scopes=frozenset({Scope.CONVERSATIONS_READ}),
         member_id=UserId(me),
-        viewer=Viewer(tenant_id=shop.id, id=UserId(me), team="", sees=Sight.OWN),
+        viewer=Viewer(tenant_id=shop.id, id=UserId(me), team="", sees=Visibility.OWN),
     )
     async with open_database(gateway_db.settings) as database:
         live = LiveStream(
@@ -137,12 +137,14 @@ async def test_the_stream_tells_who_is_there_to_those_who_see_the_conversation(
         news: AsyncIterator[Any] = live.news(
             shop.id, caller, seen=None, lasting=timedelta(minutes=1)
         )
-        assert isinstance(await anext(news), Place)
-        await presence.note(shop.id, conversation, UserId(new_id()), "Budi", Doing.TYPING)
+        assert isinstance(await anext(news), StreamCursor)
+        await presence.note(
+            shop.id, conversation, UserId(new_id()), "Budi", PresenceActivity.TYPING
+        )
         await presence.draft_kept(shop.id, conversation, UserId(new_id()))  # somebody else's
         await presence.draft_kept(shop.id, conversation, UserId(me))
         first = await anext(news)
-        assert isinstance(first, Passing)
+        assert isinstance(first, TransientEvent)
         if sees:
             assert first.kind == "presence"
             assert [each["name"] for each in first.body["people"]] == ["Budi"]

@@ -12,7 +12,7 @@ import pytest
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.ticket import TicketDraft
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.application.ports.event_stream import Place, Told
+from gateway.application.ports.event_stream import StreamCursor, StreamEvent
 from gateway.application.services.conversations.live_stream import LiveStream
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
@@ -37,7 +37,7 @@ class Listener:
         self.live = LiveStream(SqlEventStream(database), MemoryCache(), asyncio.Event(), SOON)
         self.tenant, self.caller = tenant, a_caller(tenant, *scopes)
 
-    def listen(self, seen: Place | None = None) -> AsyncIterator[Any]:
+    def listen(self, seen: StreamCursor | None = None) -> AsyncIterator[Any]:
         return self.live.news(self.tenant, self.caller, seen=seen, lasting=timedelta(minutes=1))
 
 
@@ -57,11 +57,11 @@ async def test_what_happens_is_heard_once_and_none_of_it_is_missed(
     await opened(database, other)
     await opened(database, tenant)
     first = await anext(stream)
-    assert isinstance(first, Told)
+    assert isinstance(first, StreamEvent)
     assert (first.name, first.body["number"]) == ("ticket.opened", 2)
 
     await opened(database, tenant)
-    again = listener.listen(Place.read(str(begins)))
+    again = listener.listen(StreamCursor.read(str(begins)))
     assert await anext(again) == begins
     assert [(await anext(again)).body["number"] for _ in range(2)] == [2, 3]
 

@@ -13,16 +13,16 @@ import httpx2
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.callbacks import Answered, Callback, Told
-from commerce_agent.application.services.webhooks.callback_service import MOST_OF_ONE_TENANT
+from commerce_agent.application.ports.callbacks import Callback, CallbackResult, CallbackSubject
+from commerce_agent.application.services.webhooks.callback_service import MAX_CALLS_PER_TENANT
 from commerce_agent.bootstrap import Container, build
-from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlCallbackDesk
+from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDeliveryRepository
 from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
 from shared.config.settings import PlatformSettings
 from shared.jobs import CALLBACK, callback_task
 from shared.kernel.ids import TenantId
 from shared.messaging.dead_letters import redrive
-from shared.messaging.platform import Work, open_work
+from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Claim, ClaimLost, Postpone, Queue
 from shared.persistence.unit_of_work import Transaction
 from tests.integration.gateway.conftest import (
@@ -43,11 +43,11 @@ LEASE = 60
 """Seconds after which what a dead worker held is anybody's."""
 
 
-class DyingDesk(SqlCallbackDesk):
+class DyingDesk(SqlDeliveryRepository):
     """A worker that is killed after the call and before it can write down what came of it."""
 
     async def settle(
-        self, claim: Claim, callback: Callback, answered: Answered, *, again: timedelta | None
+        self, claim: Claim, callback: Callback, answered: CallbackResult, *, again: timedelta | None
     ) -> None:
         raise asyncio.CancelledError
 
@@ -60,7 +60,7 @@ class Office:
     http: httpx2.AsyncClient
     shop: Shop
     key: dict[str, str]
-    work: Work
+    work: QueueRuntime
     container: Container
     receiver: Receiver
     offset: float = 0.0
@@ -149,7 +149,7 @@ async def open_office(db: TestDatabase, *allowed: str) -> AsyncIterator[Office]:
     async with (
         Receiver() as receiver,
         running(settings) as http,
-        open_work(settings) as work,
+        open_queue_runtime(settings) as work,
         build(settings, work, ScriptedAgent()) as container,
     ):
         shop = await a_shop(db)
@@ -439,7 +439,7 @@ async def test_a_worker_that_wakes_up_ends_what_another_one_has_begun_again(
     job = await office.ended()
     old = await office.claim()
     assert old is not None
-    desk = SqlCallbackDesk(office.work.database, KEYS)
+    desk = SqlDeliveryRepository(office.work.database, KEYS)
     begun: list[tuple[Claim, Callback]] = []
 
     async def take_over() -> None:
@@ -447,7 +447,7 @@ async def test_a_worker_that_wakes_up_ends_what_another_one_has_begun_again(
         await office.later(LEASE)
         other = await office.claim()
         assert other is not None
-        callback = await desk.begin(other, Told(job_id=UUID(job)))
+        callback = await desk.begin(other, CallbackSubject(job_id=UUID(job)))
         assert callback is not None
         begun.append((other, callback))
 
@@ -455,7 +455,7 @@ async def test_a_worker_that_wakes_up_ends_what_another_one_has_begun_again(
     assert await office.do(old) == "done"
     [(other, callback)] = begun
     with pytest.raises(ClaimLost):
-        await desk.settle(other, callback, Answered(status=204), again=None)
+        await desk.settle(other, callback, CallbackResult(status=204), again=None)
 
     delivery = await office.delivery(job)
     assert (delivery["state"], delivery["attempts"]) == ("delivered", 2)
@@ -501,9 +501,9 @@ async def test_receivers_that_hang_do_not_take_the_whole_worker(office: Office) 
         await answer.wait()
 
     office.receiver.while_asked = hang
-    for _ in range(MOST_OF_ONE_TENANT + 1):
+    for _ in range(MAX_CALLS_PER_TENANT + 1):
         await office.ended()
-    claims = await office.work.queue.claim(Queue.CRM_TASKS, MOST_OF_ONE_TENANT, wait=timedelta(0))
+    claims = await office.work.queue.claim(Queue.CRM_TASKS, MAX_CALLS_PER_TENANT, wait=timedelta(0))
     telling = [asyncio.create_task(office.do(claim)) for claim in claims]
     for _ in telling:
         await asyncio.wait_for(asked.acquire(), 10)

@@ -14,15 +14,15 @@ import pytest
 import pytest_asyncio
 
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
-from gateway.application.services.job_service import JobWork
-from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.job_service import JobUnitOfWork
+from gateway.application.services.jobs.status_reader import JobStatusReader
 from gateway.application.services.jobs.watcher import (
-    JobWatch,
-    News,
-    StatusNews,
+    JobUpdate,
+    JobWatcher,
+    StatusUpdate,
     TextDelta,
     TextReset,
-    stamp_of,
+    status_event_id,
 )
 from gateway.bootstrap import build
 from gateway.container import Container
@@ -30,9 +30,16 @@ from gateway.domain.value_objects.job_id import JobId
 from gateway.infrastructure.cache.job_cache import JobCache
 from shared.cache.memory import MemoryCache
 from shared.cache.open import open_cache
-from shared.cache.subscription import Heard
+from shared.cache.subscription import SubscriptionBuffer
 from shared.config.settings import CacheSettings
-from shared.jobs import ENDED, delta_news, progress_topic, reset_news, status_news, topic
+from shared.jobs import (
+    ENDED,
+    delta_notification,
+    progress_topic,
+    reset_notification,
+    status_notification,
+    topic,
+)
 from shared.kernel.ids import TenantId
 from tests.integration.gateway.conftest import Shop, a_key, settings_for
 from tests.integration.gateway.jobs.test_job_routes import ASKED, move, submit
@@ -67,8 +74,8 @@ async def job(container: Container, shop: Shop) -> JobStatusDTO:
 
 @asynccontextmanager
 async def watching(
-    watch: JobWatch, shop: Shop, job: JobStatusDTO, *, seen: str | None = None
-) -> AsyncIterator[AsyncIterator[News]]:
+    watch: JobWatcher, shop: Shop, job: JobStatusDTO, *, seen: str | None = None
+) -> AsyncIterator[AsyncIterator[JobUpdate]]:
     """The news of a job; they are closed however the block is left, as a disconnect does it."""
     news = watch.news(shop.id, job, seen=seen, lasting=LONG)
     async with asyncio.timeout(30):
@@ -78,15 +85,15 @@ async def watching(
             await news.aclose()  # type: ignore[attr-defined] # an async generator
 
 
-async def next_status(news: AsyncIterator[News]) -> tuple[str, int]:
+async def next_status(news: AsyncIterator[JobUpdate]) -> tuple[str, int]:
     each = await anext(news)
-    assert isinstance(each, StatusNews)
+    assert isinstance(each, StatusUpdate)
     return str(each.job.status), each.job.run
 
 
-def a_patient(container: Container) -> JobWatch:
+def a_patient(container: Container) -> JobWatcher:
     """It never looks by itself: what it tells it was told by the cache."""
-    return JobWatch(container.job_looks, container.cache, container.stopping, poll=LONG)
+    return JobWatcher(container.job_looks, container.cache, container.stopping, poll=LONG)
 
 
 async def test_states_and_text_come_in_order_and_the_job_ends_them(
@@ -100,11 +107,11 @@ async def test_states_and_text_come_in_order_and_the_job_ends_them(
     async with watching(a_patient(container), shop, job) as news:
         assert await next_status(news) == ("QUEUED", 0)
         await move(gateway_db, str(job.job_id), "PROCESSING")
-        await cache.publish(name, status_news("PROCESSING", 1))
+        await cache.publish(name, status_notification("PROCESSING", 1))
         assert await next_status(news) == ("PROCESSING", 1)
-        await cache.publish(name, reset_news(1, 1))
-        await cache.publish(name, delta_news(1, 1, "Ba"))
-        await cache.publish(name, delta_news(1, 1, "ik."))
+        await cache.publish(name, reset_notification(1, 1))
+        await cache.publish(name, delta_notification(1, 1, "Ba"))
+        await cache.publish(name, delta_notification(1, 1, "ik."))
         assert [await anext(news) for _ in range(3)] == [
             TextReset(1, 1),
             TextDelta(1, 1, "Ba"),
@@ -112,18 +119,18 @@ async def test_states_and_text_come_in_order_and_the_job_ends_them(
         ]
         # another run: what the first one still writes is void
         await move(gateway_db, str(job.job_id), "QUEUED", "PROCESSING")
-        await cache.publish(name, status_news("PROCESSING", 2))
+        await cache.publish(name, status_notification("PROCESSING", 2))
         assert await next_status(news) == ("PROCESSING", 2)
-        await cache.publish(name, delta_news(1, 1, "!"))
-        await cache.publish(name, reset_news(2, 1))
+        await cache.publish(name, delta_notification(1, 1, "!"))
+        await cache.publish(name, reset_notification(2, 1))
         assert await anext(news) == TextReset(2, 1)
         # a word twice is news once
-        await cache.publish(name, status_news("PROCESSING", 2))
+        await cache.publish(name, status_notification("PROCESSING", 2))
         await move(gateway_db, str(job.job_id), "COMPLETED")
-        await cache.publish(name, status_news("COMPLETED", 2))
-        await cache.publish(name, status_news("COMPLETED", 2))
+        await cache.publish(name, status_notification("COMPLETED", 2))
+        await cache.publish(name, status_notification("COMPLETED", 2))
         last = await anext(news)
-        assert isinstance(last, StatusNews)
+        assert isinstance(last, StatusUpdate)
         assert (last.job.status, last.job.result, last.stamp) == (
             "COMPLETED",
             "Baik.",
@@ -142,11 +149,11 @@ async def test_who_comes_back_is_not_told_what_was_seen(
     gateway_db: TestDatabase,
 ) -> None:
     name = topic(shop.id, job.job_id)
-    async with watching(a_patient(container), shop, job, seen=stamp_of(job)) as news:
+    async with watching(a_patient(container), shop, job, seen=status_event_id(job)) as news:
         following = asyncio.ensure_future(anext(news))
         while not cache._listeners:
             await asyncio.sleep(0)
-        await cache.publish(name, reset_news(1, 1))
+        await cache.publish(name, reset_notification(1, 1))
         assert await following == TextReset(1, 1)
     await move(gateway_db, str(job.job_id), "PROCESSING", "FAILED")
     async with watching(a_patient(container), shop, job, seen="1-FAILED") as news:
@@ -182,19 +189,19 @@ async def test_text_with_a_gap_is_taken_back(
         following = asyncio.ensure_future(anext(news))
         await asyncio.sleep(0)
         for number in range(1200):
-            await cache.publish(name, delta_news(1, 1, str(number)))
+            await cache.publish(name, delta_notification(1, 1, str(number)))
             if number % 100 == 99:
                 await asyncio.sleep(0)
         assert await following == TextDelta(1, 1, "0")
         while (each := await anext(news)) != TextReset(1, 1):
             assert isinstance(each, TextDelta)
-        await cache.publish(name, delta_news(1, 1, "the rest"))
-        await cache.publish(name, reset_news(1, 2))
+        await cache.publish(name, delta_notification(1, 1, "the rest"))
+        await cache.publish(name, reset_notification(1, 2))
         assert await anext(news) == TextReset(1, 2)
 
 
 async def test_what_is_not_taken_in_time_is_known_to_be_missing() -> None:
-    heard = Heard()
+    heard = SubscriptionBuffer()
     for number in range(1001):
         assert not heard.missed
         heard.put(b"%d" % number)
@@ -208,13 +215,13 @@ async def test_a_watch_ends_itself_and_with_the_process(
     container: Container, shop: Shop, job: JobStatusDTO
 ) -> None:
     short = container.job_watch.news(shop.id, job, seen=None, lasting=timedelta(0))
-    assert [type(each) async for each in short] == [StatusNews]
+    assert [type(each) async for each in short] == [StatusUpdate]
 
     stopping = asyncio.Event()
     stopping.set()
-    watch = JobWatch(container.job_looks, container.cache, stopping, poll=LONG)
+    watch = JobWatcher(container.job_looks, container.cache, stopping, poll=LONG)
     async with watching(watch, shop, job) as news:
-        assert [type(each) async for each in news] == [StatusNews]
+        assert [type(each) async for each in news] == [StatusUpdate]
     async with asyncio.timeout(10):
         assert (await watch.until_ended(shop.id, job, LONG)).status == "QUEUED"
 
@@ -229,20 +236,20 @@ async def test_many_who_wait_share_their_looks_and_look_for_the_end_only(
     """The first of them looks, the others together, and so once more when it has ended."""
     opened = []
 
-    def open_jobs(tenant_id: TenantId) -> AbstractAsyncContextManager[JobWork]:
+    def open_jobs(tenant_id: TenantId) -> AbstractAsyncContextManager[JobUnitOfWork]:
         opened.append(tenant_id)
         return container.open_jobs(tenant_id)
 
     name = topic(shop.id, job.job_id)
-    looks = JobLooks(open_jobs, partial(JobCache, cache, ttl=LONG))
-    watch = JobWatch(looks, cache, container.stopping, poll=LONG)
+    looks = JobStatusReader(open_jobs, partial(JobCache, cache, ttl=LONG))
+    watch = JobWatcher(looks, cache, container.stopping, poll=LONG)
     waiting = [asyncio.create_task(watch.until_ended(shop.id, job, LONG)) for _ in range(50)]
     await until(lambda: len(cache._listeners[name]) == 50)
     await move(gateway_db, str(job.job_id), "PROCESSING")
-    for word in (status_news("PROCESSING", 1), delta_news(1, 1, "Ba")):
+    for word in (status_notification("PROCESSING", 1), delta_notification(1, 1, "Ba")):
         await cache.publish(progress_topic(shop.id, job.job_id), word)
     await move(gateway_db, str(job.job_id), "COMPLETED")
-    await cache.publish(name, status_news("COMPLETED", 1))
+    await cache.publish(name, status_notification("COMPLETED", 1))
     async with asyncio.timeout(10):
         ended = await asyncio.gather(*waiting)
     assert {each.result for each in ended} == {"Baik."}
@@ -254,11 +261,11 @@ async def test_who_has_listened_from_the_beginning_needs_no_look(
 ) -> None:
     """The word of the end says what stands in the row, whatever the job has gone through."""
 
-    def open_jobs(tenant_id: TenantId) -> AbstractAsyncContextManager[JobWork]:
+    def open_jobs(tenant_id: TenantId) -> AbstractAsyncContextManager[JobUnitOfWork]:
         raise AssertionError("nobody has to look")
 
-    looks = JobLooks(open_jobs, partial(JobCache, cache, ttl=LONG))
-    watch = JobWatch(looks, cache, container.stopping, poll=LONG)
+    looks = JobStatusReader(open_jobs, partial(JobCache, cache, ttl=LONG))
+    watch = JobWatcher(looks, cache, container.stopping, poll=LONG)
     job_id = JobId.new()
     dto = JobDTO(prompt="Halo", metadata={"a": 1}, job_id=job_id)
     async with watch.hearing(shop.id, job_id) as heard:
@@ -275,7 +282,7 @@ async def test_who_has_listened_from_the_beginning_needs_no_look(
         )
         [row] = await gateway_db.fetch("SELECT * FROM jobs WHERE id = $1", job_id)
         ended = {name: row[name] for name in ENDED} | {"moderation": {"verdict": "allowed"}}
-        word = status_news("COMPLETED", row["run"], ended)
+        word = status_notification("COMPLETED", row["run"], ended)
         await cache.publish(topic(shop.id, job_id), word)
         async with asyncio.timeout(10):
             told = await watch.until_ended(shop.id, job, LONG, heard)
@@ -286,7 +293,7 @@ async def test_watching_outlives_the_database(
     container: Container, shop: Shop, job: JobStatusDTO, gateway_db: TestDatabase
 ) -> None:
     """What was accepted is not refused because nobody can look."""
-    watch = JobWatch(
+    watch = JobWatcher(
         container.job_looks, container.cache, container.stopping, poll=timedelta(seconds=0.05)
     )
     waiting = asyncio.create_task(watch.until_ended(shop.id, job, LONG))
@@ -351,8 +358,8 @@ async def test_a_job_is_watched_over_http(
             assert (name, stamp, told["status"]) == ("status", "1-PROCESSING", "PROCESSING")
             if shared_cache:
                 about = progress_topic(shop.id, UUID(job_id))
-                await cache.publish(about, reset_news(1, 1))
-                await cache.publish(about, delta_news(1, 1, "Baik\nsekali"))
+                await cache.publish(about, reset_notification(1, 1))
+                await cache.publish(about, delta_notification(1, 1, "Baik\nsekali"))
                 reset, delta = await anext(events), await anext(events)
                 assert reset == ("reset", None, {"run": 1, "attempt": 1})
                 assert delta == ("delta", None, {"run": 1, "attempt": 1, "text": "Baik\nsekali"})

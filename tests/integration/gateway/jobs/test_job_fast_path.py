@@ -11,7 +11,7 @@ import pytest
 import pytest_asyncio
 from prometheus_client import REGISTRY
 
-from gateway.interface.fast_path.submit_job import JobShortcut
+from gateway.interface.fast_path.submit_job import JobFastPath
 from tests.integration.gateway.conftest import Shop, a_key
 from tests.integration.gateway.webhooks.test_webhook_fast_path import fast_path, served  # noqa: F401 - a fixture
 from tests.support.postgres import TestDatabase
@@ -68,13 +68,13 @@ async def client(
 ) -> Client:
     made = Client(served, await a_key(gateway_db, shop), [], shop, gateway_db)
     (await served.get("/v1/jobs", headers=made.key)).raise_for_status()
-    take = JobShortcut.take
+    take = JobFastPath.take
 
     def watched(*offer: object) -> bool:
         made.taken.append(take(*offer))  # type: ignore[arg-type]
         return made.taken[-1]
 
-    monkeypatch.setattr(JobShortcut, "take", watched)
+    monkeypatch.setattr(JobFastPath, "take", watched)
     return made
 
 

@@ -14,7 +14,7 @@ import pytest_asyncio
 from gateway.interface.schemas.common import Cost
 from shared.cache.open import open_cache
 from shared.config.settings import CacheSettings
-from shared.jobs import status_news, topic
+from shared.jobs import status_notification, topic
 from tests.integration.gateway.conftest import (
     Shop,
     a_key,
@@ -630,7 +630,7 @@ async def test_whoever_waits_is_told_of_the_end_by_the_cache(
     getting = asyncio.create_task(http.get(f"/v1/jobs/{job_id}?wait=60", headers=key))
     await move(gateway_db, job_id, "PROCESSING", "COMPLETED")
     while not (posting.done() and getting.done()):  # a word before they listen is lost
-        await cache.publish(topic(shop.id, UUID(job_id)), status_news("COMPLETED", 1))
+        await cache.publish(topic(shop.id, UUID(job_id)), status_notification("COMPLETED", 1))
         await asyncio.sleep(0.02)
     posted, read = await posting, await getting
     assert (posted.status_code, read.status_code) == (202, 200)

@@ -14,9 +14,9 @@ import pytest_asyncio
 
 from commerce_agent.application.queries.page import BadCursor, BadLimit, encode_cursor
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
-from gateway.application.services.job_service import InvalidBatch, InvalidMoment
-from gateway.application.services.jobs.name_check import JobNames
-from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.job_service import InvalidBatch, InvalidTimestamp
+from gateway.application.services.jobs.name_check import JobNameChecker
+from gateway.application.services.jobs.status_reader import JobStatusReader
 from gateway.application.services.jobs.submission import JobSubmissions
 from gateway.domain.entities.job import (
     IllegalJobTransition,
@@ -27,17 +27,17 @@ from gateway.domain.entities.job import (
 )
 from gateway.domain.repositories.job_repository import (
     BatchNotFound,
-    JobChangedMeanwhile,
     JobFilter,
+    JobVersionConflict,
 )
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.plain_json import InvalidData
 from gateway.domain.value_objects.prompt import InvalidPrompt
 from gateway.infrastructure.cache.job_cache import JobCache
-from gateway.infrastructure.persistence.job_repository import SqlJobRepository, accept_freely
-from gateway.infrastructure.persistence.job_unit_of_work import JobWork
-from llm_worker.infrastructure.persistence.llm_settings import names_of
+from gateway.infrastructure.persistence.job_repository import SqlJobRepository, insert_jobs_directly
+from gateway.infrastructure.persistence.job_unit_of_work import SqlJobUnitOfWork
+from llm_worker.infrastructure.persistence.llm_settings import load_setting_names
 from shared.cache.memory import MemoryCache
 from shared.jobs import topic
 from shared.kernel.ids import TenantId, new_id
@@ -46,7 +46,7 @@ from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
 from tests.support.postgres import TestDatabase
 
-OPEN = Callable[[], JobWork]
+OPEN = Callable[[], SqlJobUnitOfWork]
 LOOK = Callable[[JobId], Awaitable[JobStatusDTO]]
 ASKED = JobDTO(prompt="Apa kabar?", config_name="offline")
 
@@ -63,25 +63,26 @@ async def tenant(test_database: TestDatabase) -> TenantId:
 
 @pytest.fixture
 def work(database: Database, cache: MemoryCache, tenant: TenantId) -> OPEN:
-    return partial(JobWork, database, cache, tenant, ttl=timedelta(hours=1))
+    return partial(SqlJobUnitOfWork, database, cache, tenant, ttl=timedelta(hours=1))
 
 
 @pytest.fixture
-def looks(database: Database, cache: MemoryCache) -> JobLooks:
+def looks(database: Database, cache: MemoryCache) -> JobStatusReader:
     an_hour = timedelta(hours=1)
-    return JobLooks(
-        partial(JobWork, database, cache, ttl=an_hour), partial(JobCache, cache, ttl=an_hour)
+    return JobStatusReader(
+        partial(SqlJobUnitOfWork, database, cache, ttl=an_hour),
+        partial(JobCache, cache, ttl=an_hour),
     )
 
 
 @pytest.fixture
-def look(looks: JobLooks, tenant: TenantId) -> LOOK:
+def look(looks: JobStatusReader, tenant: TenantId) -> LOOK:
     return partial(looks.get, tenant)
 
 
 @pytest.fixture
-def names(database: Database) -> JobNames:
-    return JobNames(partial(names_of, database))
+def names(database: Database) -> JobNameChecker:
+    return JobNameChecker(partial(load_setting_names, database))
 
 
 async def submit(work: OPEN, **changes: Any) -> JobStatusDTO:
@@ -135,15 +136,19 @@ async def test_a_job_its_work_and_its_event_are_there_together(
 
 
 async def test_who_submits_at_once_shares_a_transaction_and_is_judged_alone(
-    work: OPEN, database: Database, names: JobNames, test_database: TestDatabase, tenant: TenantId
+    work: OPEN,
+    database: Database,
+    names: JobNameChecker,
+    test_database: TestDatabase,
+    tenant: TenantId,
 ) -> None:
     opened = []
 
-    def open_jobs(tenant_id: TenantId) -> JobWork:
+    def open_jobs(tenant_id: TenantId) -> SqlJobUnitOfWork:
         opened.append(tenant_id)
         return work()
 
-    submissions = JobSubmissions(open_jobs, names, partial(accept_freely, database))
+    submissions = JobSubmissions(open_jobs, names, partial(insert_jobs_directly, database))
     await names.check(tenant, ASKED)  # who waits for that together does not go on together
     prompts = ["satu", "", "tiga"]
     answers = await asyncio.gather(
@@ -165,10 +170,14 @@ async def test_who_submits_at_once_shares_a_transaction_and_is_judged_alone(
 
 
 async def test_a_job_that_the_database_refuses_takes_no_other_along(
-    work: OPEN, database: Database, names: JobNames, test_database: TestDatabase, tenant: TenantId
+    work: OPEN,
+    database: Database,
+    names: JobNameChecker,
+    test_database: TestDatabase,
+    tenant: TenantId,
 ) -> None:
     """Half a surrogate pair is a text to Python and nothing to a database."""
-    submissions = JobSubmissions(lambda _: work(), names, partial(accept_freely, database))
+    submissions = JobSubmissions(lambda _: work(), names, partial(insert_jobs_directly, database))
     answers = await asyncio.gather(
         submissions.submit(
             tenant, replace(ASKED, template_name="x\ud800", pipeline=Pipeline.MULTI)
@@ -348,7 +357,7 @@ async def test_a_job_that_moved_on_is_not_overwritten(
         await move(test_database, accepted.job_id, *moved[-2:])
         before = await everything(test_database)
         job.cancel(at=job.created_at)
-        with pytest.raises(JobChangedMeanwhile):
+        with pytest.raises(JobVersionConflict):
             await jobs.save(job)
         await tx.commit()
     assert await everything(test_database) == before
@@ -409,7 +418,7 @@ async def test_a_finished_job_is_remembered_and_only_that(
 
 async def test_another_tenant_finds_and_changes_nothing(
     work: OPEN,
-    looks: JobLooks,
+    looks: JobStatusReader,
     look: LOOK,
     database: Database,
     cache: MemoryCache,
@@ -423,7 +432,7 @@ async def test_another_tenant_finds_and_changes_nothing(
         await unit.commit()
     before = await everything(test_database)
     stranger = await rows.a_tenant(test_database)
-    async with JobWork(database, cache, stranger, ttl=timedelta(hours=1)) as unit:
+    async with SqlJobUnitOfWork(database, cache, stranger, ttl=timedelta(hours=1)) as unit:
         for verb in (partial(looks.get, stranger), unit.jobs.cancel_job, unit.jobs.retry_job):
             with pytest.raises(JobNotFound):
                 await verb(accepted.job_id)
@@ -645,7 +654,7 @@ async def test_a_list_has_limits(work: OPEN) -> None:
             await unit.jobs.list_jobs(JobFilter(metadata={"a": "\0"}))
         for moment in ("0001-01-01T00:00:00+14:00", "9999-12-31T23:59:59-14:00", "2026-11-25"):
             for field in ("created_from", "created_before"):
-                with pytest.raises(InvalidMoment) as refused:
+                with pytest.raises(InvalidTimestamp) as refused:
                     await unit.jobs.list_jobs(JobFilter(**{field: datetime.fromisoformat(moment)}))
                 assert refused.value.data == {"field": field}
 

@@ -303,7 +303,7 @@ async def test_a_worker_tries_a_model_out(
     if told:
         await cache.publish(topic, orjson.dumps(outcome))
     else:
-        await cache.set(topic, orjson.dumps(outcome), llm_configs.PROBE_PATIENCE)
+        await cache.set(topic, orjson.dumps(outcome), llm_configs.PROBE_TIMEOUT)
     async with asyncio.timeout(10):
         answer = await asking
     assert answer.status_code == 200
@@ -314,7 +314,7 @@ async def test_a_worker_tries_a_model_out(
 async def test_a_model_that_no_worker_tries_is_said_so(
     http: httpx2.AsyncClient, key: dict[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    short = llm_configs.PROBE_PATIENCE / 100
+    short = llm_configs.PROBE_TIMEOUT / 100
     monkeypatch.setattr(llm_configs, "PROBE_PATIENCE", short)
     answer = await http.post("/v1/llm-configs/offline/test", headers=key)
     is_problem(answer, 503, "llm_probe_unanswered")

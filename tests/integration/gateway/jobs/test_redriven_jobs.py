@@ -5,8 +5,8 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
-from gateway.infrastructure.persistence.job_unit_of_work import BEGUN_ANEW
-from llm_worker.infrastructure.persistence.jobs import SqlJobDesk
+from gateway.infrastructure.persistence.job_unit_of_work import REDRIVE_HANDLERS
+from llm_worker.infrastructure.persistence.jobs import SqlJobStore
 from shared.messaging.dead_letters import AlreadyRedriven, redrive
 from tests.support.fake_llm import FakeLlm
 from tests.support.job_path import JobPath, open_job_path
@@ -25,14 +25,14 @@ async def test_a_redriven_job_is_done_again_as_a_new_one(path: JobPath) -> None:
     given_up = await path.submit(metadata={"nota": 7})
     claim = await path.claim()
     await path.work.queue.dead_letter(
-        claim, code="unexpected_error", detail="KeyError", give_up=SqlJobDesk.give_up
+        claim, code="unexpected_error", detail="KeyError", give_up=SqlJobStore.give_up
     )
     assert await path.status(given_up) == "FAILED"
     letter = await path.db.fetchval("SELECT id FROM dead_letters")
 
-    await redrive(path.work.database, path.tenant, letter, anew=BEGUN_ANEW)
+    await redrive(path.work.database, path.tenant, letter, anew=REDRIVE_HANDLERS)
     with pytest.raises(AlreadyRedriven):
-        await redrive(path.work.database, path.tenant, letter, anew=BEGUN_ANEW)
+        await redrive(path.work.database, path.tenant, letter, anew=REDRIVE_HANDLERS)
     await path.settle()
 
     assert await path.status(given_up) == "FAILED"
@@ -47,7 +47,7 @@ async def test_a_job_that_has_not_ended_gets_its_work_back(path: JobPath) -> Non
     await path.work.queue.dead_letter(claim, code="unknown_version", detail="", give_up=None)
     letter = await path.db.fetchval("SELECT id FROM dead_letters")
 
-    await redrive(path.work.database, path.tenant, letter, anew=BEGUN_ANEW)
+    await redrive(path.work.database, path.tenant, letter, anew=REDRIVE_HANDLERS)
     await path.settle()
 
     assert await path.status(job) == "COMPLETED"

@@ -3,7 +3,7 @@
 from functools import partial
 from uuid import UUID
 
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -25,7 +25,7 @@ async def _paid(db: TestDatabase, shop: Shop, payment_id: str) -> None:
         open_database(settings.database) as database,
         open_payment_gateways(settings, database, KEYS) as gateways,
     ):
-        checks = PaymentChecks(partial(SqlUnitOfWork, database), gateways)
+        checks = PaymentStatusSync(partial(SqlUnitOfWork, database), gateways)
         await checks.check(shop.id, PaymentId(UUID(payment_id)))
 
 

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from shared.jobs import NEWS
+from shared.jobs import DISPATCH_EVENTS
 from shared.kernel.ids import new_id
 from shared.messaging.port import Postpone, Queue
 from shared.persistence.unit_of_work import Transaction
@@ -50,7 +50,7 @@ async def tell(office: Office) -> list[str]:
                 await office.work.queue.release(claim, delay=postponed.delay)
                 outcomes.append("postponed")
             else:
-                outcomes.append("news" if claim.kind == NEWS else "told")
+                outcomes.append("news" if claim.kind == DISPATCH_EVENTS else "told")
     return outcomes
 
 
@@ -103,7 +103,7 @@ async def test_a_worker_that_dies_with_the_news_makes_no_second_delivery(office:
     await a_ticket(office)
     await office.container.sweeper.tell_of_news()
     (claim,) = await office.work.queue.claim(Queue.CRM_TASKS, 10, wait=timedelta(0))
-    await office.container.routes[NEWS].handle(claim)
+    await office.container.routes[DISPATCH_EVENTS].handle(claim)
     await office.container.sweeper.tell_of_news()
     await tell(office)
     page = await office.get(f"{ENDPOINTS}/{endpoint['id']}/deliveries")

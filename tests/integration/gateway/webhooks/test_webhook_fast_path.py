@@ -9,7 +9,7 @@ import orjson
 import pytest
 import pytest_asyncio
 
-from gateway.interface.fast_path.whatsapp_webhook import WhatsAppShortcut
+from gateway.interface.fast_path.whatsapp_webhook import WhatsAppFastPath
 from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT
 from shared.kernel.ids import new_id
 from shared.security.outbound import safe_transport
@@ -57,13 +57,13 @@ async def served(gateway_db: TestDatabase, fast_path) -> AsyncIterator[httpx2.As
 @pytest_asyncio.fixture(loop_scope="session")
 async def sender(served: httpx2.AsyncClient, shop: Shop, monkeypatch: pytest.MonkeyPatch) -> Sender:
     is_problem(await served.post(f"{shop.webhook}?by=asgi"), 401, "bad_signature")
-    made, take = Sender(served, shop, []), WhatsAppShortcut.take
+    made, take = Sender(served, shop, []), WhatsAppFastPath.take
 
     def watched(*offer: object) -> bool:
         made.taken.append(take(*offer))  # type: ignore[arg-type]
         return made.taken[-1]
 
-    monkeypatch.setattr(WhatsAppShortcut, "take", watched)
+    monkeypatch.setattr(WhatsAppFastPath, "take", watched)
     return made
 
 

@@ -15,13 +15,13 @@ from gateway.domain.value_objects.job_id import JobId
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.ports.jobs import Run, RunningJob
 from llm_worker.infrastructure.persistence.jobs import _COMPLETE, _TAKE_FREELY
-from llm_worker.infrastructure.persistence.llm_settings import SqlSetups
+from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.jobs import ENDED
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.persistence.database import connection
 from shared.persistence.driver.prepared import Prepared
-from shared.persistence.driver.single_statement import OneStatement
+from shared.persistence.driver.single_statement import SingleStatement
 from shared.security.crypto import KeyRing
 from tests.support import rows
 from tests.support.job_path import JobPath
@@ -362,13 +362,13 @@ async def test_what_a_tenant_has_is_read_once_for_many_jobs(
     path: JobPath, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     reads = []
-    read = SqlSetups._read
+    read = SqlLLMSettingsSource._read
 
-    async def counted(self: SqlSetups, tenant_id: Any) -> Any:
+    async def counted(self: SqlLLMSettingsSource, tenant_id: Any) -> Any:
         reads.append(tenant_id)
         return await read(self, tenant_id)
 
-    monkeypatch.setattr(SqlSetups, "_read", counted)
+    monkeypatch.setattr(SqlLLMSettingsSource, "_read", counted)
     for _ in range(3):
         await path.submit()
         await path.settle()
@@ -378,15 +378,15 @@ async def test_what_a_tenant_has_is_read_once_for_many_jobs(
 async def test_many_jobs_that_find_it_forgotten_share_a_read(
     path: JobPath, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    setups = SqlSetups(path.work.database, KeyRing(rows.MASTER_KEY))
+    setups = SqlLLMSettingsSource(path.work.database, KeyRing(rows.MASTER_KEY))
     reads = []
-    read = SqlSetups._read
+    read = SqlLLMSettingsSource._read
 
-    async def counted(self: SqlSetups, tenant_id: Any) -> Any:
+    async def counted(self: SqlLLMSettingsSource, tenant_id: Any) -> Any:
         reads.append(tenant_id)
         return await read(self, tenant_id)
 
-    monkeypatch.setattr(SqlSetups, "_read", counted)
+    monkeypatch.setattr(SqlLLMSettingsSource, "_read", counted)
     found = await asyncio.gather(*(setups.of(path.tenant) for _ in range(100)))
     assert reads == [path.tenant]
     assert all(setup is found[0] for setup in found)
@@ -397,7 +397,9 @@ async def test_while_one_job_reads_it_anew_the_others_go_on_for_a_second(
     path: JobPath, age: float, goes_on: bool
 ) -> None:
     now = 0.0
-    setups = SqlSetups(path.work.database, KeyRing(rows.MASTER_KEY), monotonic=lambda: now)
+    setups = SqlLLMSettingsSource(
+        path.work.database, KeyRing(rows.MASTER_KEY), monotonic=lambda: now
+    )
     old = await setups.of(path.tenant)
     now = age
 
@@ -429,7 +431,7 @@ async def test_a_budget_that_is_not_spent_lets_jobs_begin_in_one_transaction(pat
 
 @pytest.mark.parametrize("statement", [_TAKE_FREELY, _COMPLETE], ids=["taken", "completed"])
 async def test_jobs_and_their_work_are_read_a_few_times_each_whatever_the_planner_has_seen(
-    path: JobPath, statement: OneStatement
+    path: JobPath, statement: SingleStatement
 ) -> None:
     """It knows no tenant, and its plan is of a time when nothing waited."""
     thousands = """

@@ -11,11 +11,17 @@ import pytest
 import pytest_asyncio
 from aio_pika.exceptions import PublishError
 
-from shared.messaging.cancellation import end
-from shared.messaging.delays import RUNGS
+from shared.messaging.cancellation import cancel_and_wait
+from shared.messaging.delays import DELAY_TIERS
 from shared.messaging.port import Finish, Queue, Task
 from shared.messaging.relay import Relay
-from shared.messaging.topology import Hint, dead_name, declare, delay_name, queue_name
+from shared.messaging.topology import (
+    WakeUpMessage,
+    dead_letter_queue_name,
+    declare,
+    delay_queue_name,
+    queue_name,
+)
 from tests.integration.shared.messaging.bench import SqlBench, open_bench, quick
 from tests.support.postgres import TestDatabase
 from tests.support.rabbitmq import RabbitForTests
@@ -95,7 +101,7 @@ async def test_a_hint_names_its_row_and_nothing_else(
 
     (row,) = await rabbitmq_bench.test_database.fetch("SELECT id FROM queue_messages")
     tenant = rabbitmq_bench.tenants[0]
-    assert hint.body == Hint("brew", tenant, row["id"]).message().body
+    assert hint.body == WakeUpMessage("brew", tenant, row["id"]).message().body
     assert set(hint.body.decode()) >= set(str(row["id"]))
     assert b"kopi" not in hint.body
     assert hint.delivery_mode == aio_pika.DeliveryMode.PERSISTENT
@@ -108,7 +114,9 @@ async def test_doubled_early_and_foreign_hints_change_nothing(
     rows = await rabbitmq_bench.test_database.fetch("SELECT id FROM queue_messages")
     async with a_publisher(rabbitmq_server) as channel:
         await declare(channel, name)
-        hints = [Hint("brew", rabbitmq_bench.tenants[0], row["id"]).message() for row in rows]
+        hints = [
+            WakeUpMessage("brew", rabbitmq_bench.tenants[0], row["id"]).message() for row in rows
+        ]
         strange = [aio_pika.Message(body) for body in (b"", b"\xff", b"[1]", b'{"id": 7}')]
         for message in (*hints, *hints, *strange):
             await channel.default_exchange.publish(message, name)
@@ -120,7 +128,7 @@ async def test_doubled_early_and_foreign_hints_change_nothing(
     assert await rabbitmq_bench.finish(claim) is Finish.DELETED
     assert await rabbitmq_bench.nothing_to_claim()
     assert (await rabbitmq_server.counts(name))[0] == 0
-    assert (await rabbitmq_server.counts(dead_name(name)))[0] == 0
+    assert (await rabbitmq_server.counts(dead_letter_queue_name(name)))[0] == 0
 
 
 async def test_hints_of_a_consumer_that_died_come_again(
@@ -255,7 +263,7 @@ async def test_the_next_hints_go_out_while_the_last_are_still_unconfirmed(
         )
 
     await eventually(confirmed, within=10)
-    await end([relaying])
+    await cancel_and_wait([relaying])
 
 
 async def test_what_is_on_its_way_when_a_publish_fails_is_given_back_too(
@@ -327,7 +335,7 @@ async def test_a_hint_quicker_than_its_relays_mark_is_followed(rabbitmq_bench: S
     async with connection, connection.channel() as channel:
         name = queue_name(rabbitmq_bench.settings, Queue.CRM_TASKS)
         await declare(channel, name)
-        hint = Hint("brew", rabbitmq_bench.tenants[0], row["id"])
+        hint = WakeUpMessage("brew", rabbitmq_bench.tenants[0], row["id"])
         await channel.default_exchange.publish(hint.message(), name)
 
     assert (await rabbitmq_bench.claim_one()).attempts == 0
@@ -392,7 +400,7 @@ async def test_a_hint_whose_row_is_being_written_to_is_followed_after_the_others
 async def test_work_planned_one_rung_ahead_goes_up_the_ladder(
     rabbitmq_bench: SqlBench, rabbitmq_server: RabbitForTests, name: str
 ) -> None:
-    five_minutes = RUNGS[-1]
+    five_minutes = DELAY_TIERS[-1]
     async with a_publisher(rabbitmq_server) as channel:
         await declare(channel, name)
         relay = a_relay(rabbitmq_bench, name)
@@ -402,7 +410,7 @@ async def test_work_planned_one_rung_ahead_goes_up_the_ladder(
         await relay.hint_ahead(channel)
         await relay.hint_ahead(channel)
 
-    held = [(await rabbitmq_server.counts(delay_name(name, step)))[0] for step in RUNGS]
+    held = [(await rabbitmq_server.counts(delay_queue_name(name, step)))[0] for step in DELAY_TIERS]
     assert held == [0, 0, 0, 0, 1]
     assert await rabbitmq_bench.nothing_to_claim()
     await rabbitmq_bench.jump(301)
@@ -415,7 +423,7 @@ async def test_the_ladder_brings_a_hint_back_after_its_step(
     async with a_publisher(rabbitmq_server) as channel:
         await declare(channel, name)
         hint = aio_pika.Message(b"{}", delivery_mode=aio_pika.DeliveryMode.PERSISTENT)
-        await channel.default_exchange.publish(hint, delay_name(name, RUNGS[0]))
+        await channel.default_exchange.publish(hint, delay_queue_name(name, DELAY_TIERS[0]))
 
     async def came_back() -> bool:
         return (await rabbitmq_server.counts(name))[0] == 1

@@ -9,7 +9,7 @@ import pytest
 from shared.config.settings import PlatformSettings, QueueSettings
 from shared.kernel.ids import TenantId
 from shared.messaging.consume import consume
-from shared.messaging.platform import Work, open_work
+from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Claim, ClaimLost, Finish, Queue, Route, Task
 from shared.persistence.unit_of_work import Transaction
 from tests.integration.shared.messaging.bench import add_tenant, quick
@@ -17,7 +17,7 @@ from tests.support.postgres import PostgresForTests, TestDatabase
 from tests.support.rabbitmq import RabbitForTests
 
 
-async def put(work: Work, tenant: TenantId, *keys: str) -> None:
+async def put(work: QueueRuntime, tenant: TenantId, *keys: str) -> None:
     async with Transaction(work.database, tenant) as tx:
         for key in keys:
             await tx.enqueue(Task(queue=Queue.CRM_TASKS, kind="brew", key=key))
@@ -27,7 +27,7 @@ async def put(work: Work, tenant: TenantId, *keys: str) -> None:
 class Barista:
     """Does each piece of work in one transaction with its finish, and counts what committed."""
 
-    def __init__(self, work: Work) -> None:
+    def __init__(self, work: QueueRuntime) -> None:
         self._work = work
         self.done: Counter[str] = Counter()
         self.changed = asyncio.Event()
@@ -47,7 +47,9 @@ class Barista:
                 await self.changed.wait()
 
 
-async def serve(work: Work, barista: Barista, settings: QueueSettings, stop: asyncio.Event) -> None:
+async def serve(
+    work: QueueRuntime, barista: Barista, settings: QueueSettings, stop: asyncio.Event
+) -> None:
     routes = {"brew": Route(handle=barista.handle)}
     await consume(work.queue, [Queue.CRM_TASKS], routes, stop=stop, settings=settings)
 
@@ -55,7 +57,7 @@ async def serve(work: Work, barista: Barista, settings: QueueSettings, stop: asy
 async def brews_everything_once(settings: PlatformSettings, test_database: TestDatabase) -> None:
     tenants = [await add_tenant(test_database) for _ in range(3)]
     stop = asyncio.Event()
-    async with open_work(settings) as work, asyncio.TaskGroup() as group:
+    async with open_queue_runtime(settings) as work, asyncio.TaskGroup() as group:
         barista = Barista(work)
         group.create_task(serve(work, barista, settings.queue, stop))
         for number, tenant in enumerate(tenants):
@@ -88,7 +90,7 @@ async def test_a_worker_outlives_a_restart_of_its_database() -> None:
         settings = PlatformSettings(database=test_database.settings, queue=queue)
         tenant = await add_tenant(test_database)
         stop = asyncio.Event()
-        async with open_work(settings) as work, asyncio.TaskGroup() as group:
+        async with open_queue_runtime(settings) as work, asyncio.TaskGroup() as group:
             barista = Barista(work)
             group.create_task(serve(work, barista, queue, stop))
             await put(work, tenant, *(f"{cup}" for cup in range(200)))

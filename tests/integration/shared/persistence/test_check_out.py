@@ -5,11 +5,11 @@ from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncEngine
 
 from shared.persistence.database import connection, make_engine
-from shared.persistence.driver.connection import BeginningConnection, driver_of
+from shared.persistence.driver.connection import AutoBeginConnection, driver_of
 from tests.support.postgres import TestDatabase
 
 
-async def _next_of(engine: AsyncEngine) -> BeginningConnection:
+async def _next_of(engine: AsyncEngine) -> AutoBeginConnection:
     async with connection(engine) as opened:
         return driver_of(opened)
 

@@ -15,13 +15,13 @@ from shared.persistence.database import (
     make_engine,
 )
 from shared.persistence.driver.prepared import Prepared
-from shared.persistence.driver.single_statement import OneStatement
+from shared.persistence.driver.single_statement import SingleStatement
 from tests.integration.shared.persistence.test_prepared import INSERT, written
 from tests.support.postgres import TestDatabase
 
 SHOP, OTHER = TenantId(new_id()), TenantId(new_id())
 WRITE = f"made AS ({INSERT} RETURNING key)"
-KEYS = OneStatement("seen AS (SELECT key FROM queue_messages)", "SELECT key FROM seen")
+KEYS = SingleStatement("seen AS (SELECT key FROM queue_messages)", "SELECT key FROM seen")
 
 
 @pytest.fixture
@@ -33,7 +33,7 @@ async def database(test_database: TestDatabase) -> AsyncIterator[Database]:
 
 
 async def write(database: Database, tenant: TenantId, key: str, answer: str = "SELECT") -> Any:
-    return await OneStatement(WRITE, answer).commit(database, tenant, {"key": key})
+    return await SingleStatement(WRITE, answer).commit(database, tenant, {"key": key})
 
 
 @pytest.mark.parametrize("answer", ["SELECT * FROM made", "SELECT 1", "SELECT 1 WHERE false"])
@@ -54,7 +54,7 @@ async def test_a_tenant_sees_its_own_rows_whoever_came_before(database: Database
 
 
 async def test_nothing_is_written_for_another_tenant(database: Database) -> None:
-    foreign = OneStatement(WRITE.replace(":tenant", ":other"), "SELECT 1")
+    foreign = SingleStatement(WRITE.replace(":tenant", ":other"), "SELECT 1")
     with pytest.raises(DBAPIError, match="row-level security"):
         await foreign.commit(database, SHOP, {"other": OTHER, "key": "theirs"})
     assert await written(database, OTHER) == set()

@@ -6,19 +6,19 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.application.agent_tools.confirmation import agreed_question
-from commerce_agent.application.ports.shop_agent import Asked, Heard, Question
+from commerce_agent.application.agent_tools.confirmation import confirmed_recap
+from commerce_agent.application.ports.shop_agent import CustomerMessageStep, PendingRecap, Question
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.recap import Recap
 from shared.kernel.ids import new_id
 
 AT = datetime(2026, 11, 24, 3, 0, tzinfo=UTC)
 QUESTION = Question(order_id=OrderId(new_id()), recap=Recap.of("2 coffees"))
-ASKED = Asked(question=QUESTION, at=AT, native_ids=("RECAP",))
+ASKED = PendingRecap(question=QUESTION, at=AT, native_ids=("RECAP",))
 
 
-def heard(text: str, *, after: float = 5, **more: Any) -> Heard:
-    return Heard(
+def heard(text: str, *, after: float = 5, **more: Any) -> CustomerMessageStep:
+    return CustomerMessageStep(
         message_id=MessageId(new_id()), text=text, at=AT + timedelta(seconds=after), **more
     )
 
@@ -34,7 +34,7 @@ def heard(text: str, *, after: float = 5, **more: Any) -> Heard:
 )
 def test_a_plain_yes_agrees(texts: list[str]) -> None:
     said = [heard(text, reply_to="RECAP" if text[0] == "[" else None) for text in texts]
-    assert agreed_question(ASKED, said) == QUESTION
+    assert confirmed_recap(ASKED, said) == QUESTION
 
 
 @pytest.mark.parametrize(
@@ -50,15 +50,15 @@ def test_a_plain_yes_agrees(texts: list[str]) -> None:
         [heard("makasih")],
     ],
 )
-def test_anything_else_is_for_the_model(said: list[Heard]) -> None:
-    assert agreed_question(ASKED, said) is None
+def test_anything_else_is_for_the_model(said: list[CustomerMessageStep]) -> None:
+    assert confirmed_recap(ASKED, said) is None
 
 
 def test_a_yes_may_repeat_where_the_order_goes() -> None:
     said = [heard("iya, ambil di toko ya")]
-    assert agreed_question(replace(ASKED, delivery="pick_up"), said) == QUESTION
-    assert agreed_question(replace(ASKED, delivery="shipping"), said) is None
+    assert confirmed_recap(replace(ASKED, delivery="pick_up"), said) == QUESTION
+    assert confirmed_recap(replace(ASKED, delivery="shipping"), said) is None
 
 
 def test_without_a_recap_there_is_nothing_to_agree_to() -> None:
-    assert agreed_question(None, [heard("ya")]) is None
+    assert confirmed_recap(None, [heard("ya")]) is None

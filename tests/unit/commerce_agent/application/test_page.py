@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 from commerce_agent.application.queries.page import (
     BadCursor,
     BadLimit,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 
 ID = UUID("019a5c6e-0000-7000-8000-000000000001")
@@ -71,13 +71,13 @@ def test_any_text_is_a_cursor_or_refused(text: str) -> None:
 
 @pytest.mark.parametrize("limit", [1, 200])
 def test_a_page_has_1_to_200_entries(limit: int) -> None:
-    assert checked_limit(limit) == limit
+    assert validate_limit(limit) == limit
 
 
 @pytest.mark.parametrize("limit", [0, -5, 201])
 def test_a_page_of_another_size_is_refused(limit: int) -> None:
     with pytest.raises(BadLimit):
-        checked_limit(limit)
+        validate_limit(limit)
 
 
 def test_a_page_names_the_next_only_if_there_is_one() -> None:

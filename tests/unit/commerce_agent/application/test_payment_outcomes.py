@@ -17,7 +17,7 @@ import pytest
 from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
 from commerce_agent.application.services.orders.order_service import cancel_order
 from commerce_agent.application.services.payments.outcomes import PaymentOutcome
-from commerce_agent.domain.entities.order import CallOff, Order
+from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.ticket import Ticket
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
@@ -26,14 +26,16 @@ from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentAccountId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from commerce_agent.domain.value_objects.service_rules import USUAL_TARGETS
+from commerce_agent.domain.value_objects.service_rules import DEFAULT_SLA_TARGETS
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 
 _S = TransactionState
 NOW: Final = datetime(2026, 3, 1, 9, 30, tzinfo=UTC)
 TENANT: Final = TenantId(new_id())
-SLA: Final = Sla(hours=BusinessHours(), targets=USUAL_TARGETS, reopen_within=timedelta(days=7))
+SLA: Final = Sla(
+    hours=BusinessHours(), targets=DEFAULT_SLA_TARGETS, reopen_within=timedelta(days=7)
+)
 TOTAL, PART, ON_HAND = 130_000, 30_000, 10
 EVENTS: Final = (*_S, "the order is called off", "the hold ends")
 
@@ -51,7 +53,7 @@ class Shop:
     async def happens(self, event: str, amount: int) -> None:
         if event == "the order is called off":
             if self.order.status is OrderStatus.CONFIRMED:
-                wish = CallOff(actor="customer", reason="", at=NOW)
+                wish = CancellationRequest(actor="customer", reason="", at=NOW)
                 await cancel_order(self._uow(), self.order, wish, at=NOW)
         elif event == "the hold ends":
             if self.order.is_overdue(NOW) and not self.payment.status.is_open:

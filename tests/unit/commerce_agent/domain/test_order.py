@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from commerce_agent.domain.entities.order import (
-    LARGEST_QUANTITY,
-    MOST_LINES,
-    RECAP_STAYS,
+    MAX_LINES,
+    MAX_QUANTITY,
+    RECAP_TTL,
     BadOrder,
     BadQuantity,
     IllegalOrderTransition,
@@ -36,7 +36,7 @@ from commerce_agent.domain.events.order_events import (
 from commerce_agent.domain.services.pricing import Charge, ChargeKind, ShippingRule
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
-from commerce_agent.domain.value_objects.order_status import EDGES, OrderStatus
+from commerce_agent.domain.value_objects.order_status import TRANSITIONS, OrderStatus
 from commerce_agent.domain.value_objects.recap import Recap
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId, new_id
@@ -167,12 +167,12 @@ def test_no_shop_allows_more_than_everybody_s_bound() -> None:
     refuses(
         order,
         BadQuantity,
-        lambda: order.set_quantity(product.variants[0].id, LARGEST_QUANTITY + 1, most=10**9, at=AT),
+        lambda: order.set_quantity(product.variants[0].id, MAX_QUANTITY + 1, most=10**9, at=AT),
     )
 
 
 def test_a_basket_has_a_bound_of_lines() -> None:
-    product = a_product(*(f"K-{number}" for number in range(MOST_LINES)))
+    product = a_product(*(f"K-{number}" for number in range(MAX_LINES)))
     order = a_draft(product)
     for variant in product.variants[1:]:
         order.add(product, variant.id, 1, most=MOST, at=AT)
@@ -289,7 +289,7 @@ def test_prices_that_are_the_same_change_nothing_that_was_shown() -> None:
 def test_a_yes_to_what_was_shown_confirms() -> None:
     order = a_draft()
     shown = order.show(RULE, at=AT)
-    later = AT + RECAP_STAYS
+    later = AT + RECAP_TTL
 
     order.confirm(shown, number="KB-2603-0042", hold=HOLD, at=later)
 
@@ -339,7 +339,7 @@ def test_a_yes_counts_for_nothing_after_any_change(change: Callable[[Order], obj
 def test_a_yes_after_half_an_hour_or_to_something_else_counts_for_nothing() -> None:
     order = a_draft()
     shown = order.show(RULE, at=AT)
-    late = AT + RECAP_STAYS + timedelta(seconds=1)
+    late = AT + RECAP_TTL + timedelta(seconds=1)
 
     refuses(order, RecapOutdated, lambda: order.confirm(shown, number="KB-1", hold=HOLD, at=late))
     refuses(
@@ -469,7 +469,7 @@ def test_only_the_graph_s_edges_can_be_walked(source: OrderStatus, target: Order
     order.show(RULE, at=AT)
     order.status, order.number, order.expires_at = source, "KB-1", AT + HOLD
 
-    if target in EDGES[source]:
+    if target in TRANSITIONS[source]:
         VERBS[target](order)
         assert order.status is target
     else:
@@ -477,7 +477,9 @@ def test_only_the_graph_s_edges_can_be_walked(source: OrderStatus, target: Order
 
 
 def test_the_graph() -> None:
-    assert {(source.value, target.value) for source in EDGES for target in EDGES[source]} == {
+    assert {
+        (source.value, target.value) for source in TRANSITIONS for target in TRANSITIONS[source]
+    } == {
         ("draft", "confirmed"),
         ("draft", "cancelled"),
         ("confirmed", "paid"),

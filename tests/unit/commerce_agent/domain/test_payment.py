@@ -10,7 +10,7 @@ from commerce_agent.domain.entities.payment import (
     BadRefund,
     IllegalPaymentTransition,
     Payment,
-    RefundUnderWay,
+    RefundInProgress,
     new_reference,
 )
 from commerce_agent.domain.value_objects.balance import Balance, LedgerAccount, Posting
@@ -122,7 +122,7 @@ def test_one_refund_at_a_time_each_under_its_own_key() -> None:
     payment = a_payment(paid=ASKED)
     payment.ask_refund(50_000, actor="Rina", reason="rusak")
     first = payment.refund_key
-    with pytest.raises(RefundUnderWay):
+    with pytest.raises(RefundInProgress):
         payment.ask_refund(10, actor="Rina", reason="")
     assert payment.refund_due == Money(50_000, "IDR")
 

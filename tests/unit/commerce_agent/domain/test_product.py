@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from commerce_agent.domain.entities.product import (
-    LARGEST_PRICE,
-    LARGEST_STOCK,
-    MOST_VARIANTS,
+    MAX_PRICE,
+    MAX_STOCK,
+    MAX_VARIANTS,
     BadProduct,
     Product,
     ProductDraft,
@@ -98,17 +98,17 @@ def test_stock_is_what_is_on_hand_less_what_is_promised() -> None:
         ({"description": "a\x07"}, BadText),
         ({"variants": ()}, BadProduct),
         ({"variants": [a_variant(), a_variant()]}, SkuTaken),
-        ({"variants": [a_variant(str(n)) for n in range(MOST_VARIANTS + 1)]}, BadProduct),
+        ({"variants": [a_variant(str(n)) for n in range(MAX_VARIANTS + 1)]}, BadProduct),
         ({"variants": [a_variant("")]}, BadProduct),
         ({"variants": [a_variant("KS 1")]}, BadProduct),
         ({"variants": [a_variant("-KS")]}, BadProduct),
         ({"variants": [a_variant("x" * 65)]}, BadProduct),
         ({"variants": [a_variant(name="x" * 101)]}, BadText),
         ({"variants": [a_variant(price=Money(-1, "IDR"))]}, BadProduct),
-        ({"variants": [a_variant(price=Money(LARGEST_PRICE + 1, "IDR"))]}, BadProduct),
+        ({"variants": [a_variant(price=Money(MAX_PRICE + 1, "IDR"))]}, BadProduct),
         ({"variants": [a_variant(price=Money(1, "USD"))]}, CurrencyMismatch),
         ({"variants": [a_variant(on_hand=-1)]}, BadProduct),
-        ({"variants": [a_variant(on_hand=LARGEST_STOCK + 1)]}, BadProduct),
+        ({"variants": [a_variant(on_hand=MAX_STOCK + 1)]}, BadProduct),
         ({"variants": [a_variant(attributes={"": "x"})]}, BadText),
         ({"variants": [a_variant(attributes={"a": "x" * 201})]}, BadText),
         ({"variants": [a_variant(attributes={str(n): "" for n in range(21)})]}, BadProduct),
@@ -199,7 +199,7 @@ def test_a_new_price_is_told_with_its_amount() -> None:
     ("price", "error"),
     [
         (Money(-1, "IDR"), BadProduct),
-        (Money(LARGEST_PRICE + 1, "IDR"), BadProduct),
+        (Money(MAX_PRICE + 1, "IDR"), BadProduct),
         (Money(1, "USD"), CurrencyMismatch),
     ],
 )

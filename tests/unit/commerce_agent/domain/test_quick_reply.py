@@ -6,10 +6,10 @@ from commerce_agent.domain.entities.quick_reply import (
     BadShortcut,
     QuickReply,
     ReplyDraft,
-    called,
-    normal_shortcut,
+    normalize_shortcut,
+    split_shortcut,
 )
-from commerce_agent.domain.services.reply_suggestions import suggested
+from commerce_agent.domain.services.reply_suggestions import suggest_replies
 from commerce_agent.domain.services.text.template_variables import UnknownVariable
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.ids import TenantId, new_id
@@ -32,14 +32,14 @@ TENANT = TenantId(new_id())
 def test_a_message_calls_a_reply_by_its_first_word(
     text: str, found: tuple[str, str] | None
 ) -> None:
-    assert called(text) == found
+    assert split_shortcut(text) == found
 
 
 def test_a_shortcut_has_one_slash_and_small_letters() -> None:
-    assert normal_shortcut(" Hello ") == normal_shortcut("/hello") == "/hello"
+    assert normalize_shortcut(" Hello ") == normalize_shortcut("/hello") == "/hello"
     for wrong in ("", "/", "/he llo", "/halo!", "/" + "x" * 33):
         with pytest.raises(BadShortcut):
-            normal_shortcut(wrong)
+            normalize_shortcut(wrong)
 
 
 def test_what_cannot_be_filled_is_refused_when_it_is_written() -> None:
@@ -61,7 +61,7 @@ def test_the_best_suggestion_answers_what_was_said() -> None:
     replies[2].used = 9
 
     def names(heard: str, typed: str = "") -> list[str]:
-        return [each.draft.shortcut for each in suggested(replies, heard=heard, typed=typed)]
+        return [each.draft.shortcut for each in suggest_replies(replies, heard=heard, typed=typed)]
 
     assert names("ongkir berapa kak?") == ["/ongkir", "/jam", "/halo"]
     assert names("ongkir berapa kak?", "/h") == ["/halo"]

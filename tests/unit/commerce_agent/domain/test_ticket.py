@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from commerce_agent.domain.entities.ticket import (
-    MOST_ITEMS,
+    MAX_CHECKLIST_ITEMS,
     ChecklistItem,
     IllegalTicketTransition,
     Ticket,
@@ -24,16 +24,20 @@ from commerce_agent.domain.events.ticket_events import (
 from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.ids import BoardId, UserId
-from commerce_agent.domain.value_objects.service_rules import USUAL_TARGETS
+from commerce_agent.domain.value_objects.service_rules import DEFAULT_SLA_TARGETS
 from commerce_agent.domain.value_objects.text import BadText
-from commerce_agent.domain.value_objects.ticket_status import EDGES, TicketPriority, TicketStatus
+from commerce_agent.domain.value_objects.ticket_status import (
+    TRANSITIONS,
+    TicketPriority,
+    TicketStatus,
+)
 from shared.kernel.ids import TenantId, new_id
 
 AT = datetime(2026, 3, 1, tzinfo=UTC)
 HOUR = timedelta(hours=1)
 TENANT = TenantId(new_id())
 BOARD = BoardId(new_id())
-SLA = Sla(hours=BusinessHours(), targets=USUAL_TARGETS, reopen_within=timedelta(days=7))
+SLA = Sla(hours=BusinessHours(), targets=DEFAULT_SLA_TARGETS, reopen_within=timedelta(days=7))
 """Urgent: half an hour to the first reply, four hours to the end. High: one and eight."""
 
 
@@ -81,7 +85,7 @@ def test_it_goes_only_where_the_graph_leads(start: TicketStatus, target: TicketS
     if target is start:
         ticket.move(target, actor="Ani", sla=SLA, at=AT)
         assert ticket.pull_events() == []
-    elif target in EDGES[start]:
+    elif target in TRANSITIONS[start]:
         ticket.move(target, actor="Ani", sla=SLA, at=AT)
         (told,) = ticket.pull_events()
         assert isinstance(told, TicketMoved)
@@ -130,7 +134,7 @@ def test_a_closed_ticket_stays_as_it_is() -> None:
 
 def test_a_checklist_has_an_end() -> None:
     with pytest.raises(BadText):
-        a_ticket().check([ChecklistItem("x")] * (MOST_ITEMS + 1), actor="Ani", at=AT)
+        a_ticket().check([ChecklistItem("x")] * (MAX_CHECKLIST_ITEMS + 1), actor="Ani", at=AT)
 
 
 def test_time_warns_and_breaches_each_promise_once() -> None:

@@ -6,14 +6,18 @@ import pytest
 
 from commerce_agent.domain.entities.ticket import ChecklistItem, TicketLinks
 from commerce_agent.domain.entities.ticket_board import (
-    USUAL_COLUMNS,
+    DEFAULT_COLUMNS,
     BadBoard,
     Column,
     ColumnNotFound,
     TicketBoard,
 )
 from commerce_agent.domain.entities.ticket_template import TemplateDraft, TicketTemplate
-from commerce_agent.domain.services.text.template_variables import Filled, UnknownVariable, fill
+from commerce_agent.domain.services.text.template_variables import (
+    RenderedText,
+    UnknownVariable,
+    fill,
+)
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import TenantId, new_id
@@ -36,9 +40,9 @@ def test_a_ticket_that_is_dropped_takes_the_first_status_that_it_can() -> None:
 @pytest.mark.parametrize(
     "columns",
     [
-        USUAL_COLUMNS[:3],
-        (*USUAL_COLUMNS, Column("Again", (S.OPEN,))),
-        (*USUAL_COLUMNS, Column("Empty", ())),
+        DEFAULT_COLUMNS[:3],
+        (*DEFAULT_COLUMNS, Column("Again", (S.OPEN,))),
+        (*DEFAULT_COLUMNS, Column("Empty", ())),
         (Column("A", (S.OPEN,)), Column("A", tuple(s for s in S if s is not S.OPEN))),
     ],
 )
@@ -46,14 +50,16 @@ def test_every_status_stands_in_exactly_one_column(columns: tuple[Column, ...]) 
     board = TicketBoard.create(tenant_id=TENANT, name="Retur", at=AT)
     with pytest.raises(BadBoard):
         board.change(name="Lain", columns=columns)
-    assert (board.name, board.columns) == ("Retur", USUAL_COLUMNS)
+    assert (board.name, board.columns) == ("Retur", DEFAULT_COLUMNS)
 
 
 def test_a_text_is_filled_and_its_gaps_are_told() -> None:
     values = {"customer": {"name": "Sari {{shop.name}}", "phone": None}, "shop": {"name": "Kopi"}}
     text = "Halo {{ customer.name }} dari {{shop.name}}: {{customer.phone}}{{order.number?}}!"
 
-    assert fill(text, values) == Filled("Halo Sari {{shop.name}} dari Kopi: !", ("customer.phone",))
+    assert fill(text, values) == RenderedText(
+        "Halo Sari {{shop.name}} dari Kopi: !", ("customer.phone",)
+    )
 
 
 def test_a_template_makes_a_ticket_of_its_links() -> None:

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered, next_try
+from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered, model_retry_delay
 
 NOW = datetime(2026, 3, 1, 9, 30, tzinfo=UTC)
 RULE = BufferRule(quiet=timedelta(seconds=2), longest=timedelta(seconds=10))
@@ -47,7 +47,7 @@ def test_the_wait_for_a_model_grows_with_the_outage_and_obeys_the_provider(
     outage: int, asked: int | None, least: float, most: float
 ) -> None:
     waits = [
-        next_try(
+        model_retry_delay(
             incident_since=NOW - timedelta(seconds=outage),
             now=NOW,
             asked=None if asked is None else timedelta(seconds=asked),

@@ -7,10 +7,10 @@ import pytest
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
     Cell,
+    read_boolean,
     read_code,
     read_count,
     read_money,
-    read_yes,
 )
 from shared.kernel.money import Money
 
@@ -72,7 +72,7 @@ def test_counts_are_whole() -> None:
 
 
 def test_yes_is_said_in_two_languages() -> None:
-    assert [read_yes(cell) for cell in ("Ya", "yes", "TRUE", True, Decimal(1))] == [True] * 5
-    assert [read_yes(cell) for cell in ("tidak", "No", "0", False)] == [False] * 4
+    assert [read_boolean(cell) for cell in ("Ya", "yes", "TRUE", True, Decimal(1))] == [True] * 5
+    assert [read_boolean(cell) for cell in ("tidak", "No", "0", False)] == [False] * 4
     with pytest.raises(BadCell):
-        read_yes("mungkin")
+        read_boolean("mungkin")

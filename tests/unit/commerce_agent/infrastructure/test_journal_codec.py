@@ -9,16 +9,16 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from commerce_agent.application.ports.shop_agent import (
-    Checked,
-    Discarded,
+    CustomerMessageStep,
+    DraftDiscardedStep,
+    DraftRejectedStep,
     Fact,
     FactKind,
     Handle,
-    Heard,
     JournalStep,
-    Spoken,
-    ToolDone,
+    ModelResponseStep,
     ToolRequest,
+    ToolResultStep,
 )
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.ids import MessageId, ProductId, VariantId
@@ -49,7 +49,7 @@ HANDLES = st.builds(
 )
 STEPS: st.SearchStrategy[JournalStep] = st.one_of(
     st.builds(
-        Heard,
+        CustomerMessageStep,
         message_id=st.uuids().map(MessageId),
         text=TEXT,
         at=st.datetimes(timezones=st.just(UTC)),
@@ -57,7 +57,7 @@ STEPS: st.SearchStrategy[JournalStep] = st.one_of(
         reply_to=st.none() | TEXT,
     ),
     st.builds(
-        Spoken,
+        ModelResponseStep,
         text=TEXT,
         tool_calls=st.lists(REQUESTS, max_size=3).map(tuple),
         model=TEXT,
@@ -68,15 +68,15 @@ STEPS: st.SearchStrategy[JournalStep] = st.one_of(
         milliseconds=st.integers(0, 10**6),
     ),
     st.builds(
-        ToolDone,
+        ToolResultStep,
         request=REQUESTS,
         result=TEXT,
         facts=st.lists(st.builds(Fact, st.sampled_from(FactKind), TEXT), max_size=3).map(tuple),
         handles=st.lists(HANDLES, max_size=3).map(tuple),
         state=st.none() | st.sampled_from(ConversationState),
     ),
-    st.builds(Checked, problems=st.lists(TEXT, max_size=3).map(tuple)),
-    st.builds(Discarded, draft=TEXT),
+    st.builds(DraftRejectedStep, problems=st.lists(TEXT, max_size=3).map(tuple)),
+    st.builds(DraftDiscardedStep, draft=TEXT),
 )
 
 
@@ -87,7 +87,7 @@ def test_every_step_comes_back_as_it_went_in(step: JournalStep) -> None:
 
 
 def test_kinds_are_those_of_the_table() -> None:
-    heard = Heard(message_id=MessageId(UUID(int=1)), text="", at=datetime.now(UTC))
+    heard = CustomerMessageStep(message_id=MessageId(UUID(int=1)), text="", at=datetime.now(UTC))
     assert kind_of(heard) == "read"
     with pytest.raises(ValueError, match="no journal step"):
         from_json("rumour", {})

@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
 from commerce_agent.infrastructure.payment.midtrans_wire import is_signed, read_status, signature
 from commerce_agent.infrastructure.payment.payment_gateways import PaymentProviders
-from commerce_agent.infrastructure.payment.provider_http import Answer, ProviderHttp
+from commerce_agent.infrastructure.payment.provider_http import ProviderHttp, ProviderResponse
 from commerce_agent.infrastructure.payment.wire import read_money
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
@@ -38,10 +38,10 @@ class Wire:
     asked: list[tuple[str, Any]] = field(default_factory=list)
     headers: dict[str, str] = field(default_factory=dict)
 
-    async def ask(self, method, url, *, key, json=None, headers=None) -> Answer:
+    async def ask(self, method, url, *, key, json=None, headers=None) -> ProviderResponse:
         self.headers = headers or {}
         self.asked.append((url, json))
-        return Answer(201, {"redirect_url": "https://pay.example"})
+        return ProviderResponse(201, {"redirect_url": "https://pay.example"})
 
 
 def rupiah(amount: int) -> Money:

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from openpyxl import Workbook, load_workbook
 
-from commerce_agent.application.ports.sheets import Pages, SheetFormat, UnreadableFile, Value
+from commerce_agent.application.ports.sheets import RowBatches, SheetFormat, UnreadableFile, Value
 from commerce_agent.domain.services.imports.cells import Cell
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 
@@ -32,7 +32,7 @@ def a_workbook(*rows: list[Any], formats: dict[str, str] | None = None) -> bytes
 
 
 async def written(form: SheetFormat, *rows: list[Value]) -> bytes:
-    async def pages() -> Pages:
+    async def pages() -> RowBatches:
         for row in rows:
             yield [row]
 

@@ -8,13 +8,15 @@ import pytest
 
 from commerce_agent.domain.services.text.map_links import ShortLink
 from commerce_agent.domain.value_objects.delivery import Location
-from commerce_agent.infrastructure.maps.short_links import HttpMapLinks
+from commerce_agent.infrastructure.maps.short_links import HttpMapLinkResolver
 
 LINK = ShortLink("https://maps.app.goo.gl/abc123")
 BRAGA = "https://www.google.com/maps/place/Jl.+Braga/@-6.9175,107.6095,17z"
 
 
-def links(answer: Callable[[httpx2.Request], httpx2.Response]) -> tuple[HttpMapLinks, list[str]]:
+def links(
+    answer: Callable[[httpx2.Request], httpx2.Response],
+) -> tuple[HttpMapLinkResolver, list[str]]:
     asked: list[str] = []
 
     def told(request: httpx2.Request) -> httpx2.Response:
@@ -24,7 +26,7 @@ def links(answer: Callable[[httpx2.Request], httpx2.Response]) -> tuple[HttpMapL
     def open_http(allow_hosts: Any, *, timeout: Any) -> httpx2.AsyncClient:
         return httpx2.AsyncClient(transport=httpx2.MockTransport(told))
 
-    return HttpMapLinks(open_http=open_http), asked
+    return HttpMapLinkResolver(open_http=open_http), asked
 
 
 def leads_to(url: str) -> Callable[[httpx2.Request], httpx2.Response]:

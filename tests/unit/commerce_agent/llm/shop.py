@@ -14,10 +14,10 @@ from commerce_agent.application.agent_tools.customers import CustomerTools
 from commerce_agent.application.ports.catalogue_search import SearchResult
 from commerce_agent.application.ports.shop_agent import (
     AgentOutcome,
-    CustomerCard,
-    Heard,
+    CustomerInfo,
+    CustomerMessageStep,
     Journal,
-    ShopCard,
+    ShopInfo,
     Turn,
 )
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
@@ -33,7 +33,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
-from llm_worker.application.ports.llm_settings import Setup
+from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
@@ -98,7 +98,7 @@ def a_turn(**more: Any) -> Turn:
             "owner_epoch": 1,
             "llm_config_name": "test",
             "state": ConversationState.GREETING,
-            "shop": ShopCard(
+            "shop": ShopInfo(
                 name="Kopi Braga",
                 currency="IDR",
                 timezone="Asia/Jakarta",
@@ -106,7 +106,7 @@ def a_turn(**more: Any) -> Turn:
                 hours="Setiap hari 08.00–21.00",
                 links=("https://kopibraga.example/menu",),
             ),
-            "customer": CustomerCard(),
+            "customer": CustomerInfo(),
             "history": (),
             "handles": (),
             "now": NOW,
@@ -116,8 +116,10 @@ def a_turn(**more: Any) -> Turn:
     )
 
 
-def heard(text: str, **more: Any) -> Heard:
-    return Heard(**{"message_id": MessageId(new_id()), "text": text, "at": NOW, **more})
+def heard(text: str, **more: Any) -> CustomerMessageStep:
+    return CustomerMessageStep(
+        **{"message_id": MessageId(new_id()), "text": text, "at": NOW, **more}
+    )
 
 
 class MemoryCatalogue:
@@ -186,7 +188,7 @@ class AgentShop:
 
     async def run(self, journal: Journal) -> AgentOutcome:
         models = {model.name: model for model in self.models}
-        setup = Setup(models=models, unusable={}, templates={}, agents=())
+        setup = TenantLLMSettings(models=models, unusable={}, templates={}, agents=())
         return await self.runner.run(self.turn, journal, setup)
 
     def journal(self, *texts: str, dies_after: int | None = None) -> MemoryJournal:

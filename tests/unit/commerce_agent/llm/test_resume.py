@@ -4,12 +4,12 @@ import pytest
 
 from commerce_agent.application.ports.shop_agent import (
     AgentOutcome,
+    CustomerMessageStep,
     Draft,
     HandedOver,
-    Heard,
-    Spoken,
-    ToolDone,
+    ModelResponseStep,
     ToolRequest,
+    ToolResultStep,
 )
 from tests.support.memory_journal import MemoryJournal, WorkerDied
 from tests.support.scripted_model import Answer, ScriptedModel, asks, says
@@ -31,12 +31,12 @@ def _journaled(journal: MemoryJournal) -> list[object]:
     """The steps without what differs between two runs of the same turn."""
     return [
         (type(step), step.text, step.tool_calls)
-        if isinstance(step, Spoken)
+        if isinstance(step, ModelResponseStep)
         else (type(step), step.result, step.facts, [handle.code for handle in step.handles])
-        if isinstance(step, ToolDone)
+        if isinstance(step, ToolResultStep)
         else step
         for step in journal.steps
-        if not isinstance(step, Heard)
+        if not isinstance(step, CustomerMessageStep)
     ]
 
 
@@ -56,7 +56,7 @@ async def test_a_worker_that_dies_after_any_step_loses_nothing(written: int) -> 
         await shop.run(journal)
     catalogue.searches.clear()
 
-    spoken = sum(isinstance(step, Spoken) for step in journal.steps)
+    spoken = sum(isinstance(step, ModelResponseStep) for step in journal.steps)
     second = AgentShop(
         ScriptedModel(*SCRIPT[spoken:]), turn=shop.turn, catalogue=catalogue, crm=shop.crm
     )
@@ -64,7 +64,7 @@ async def test_a_worker_that_dies_after_any_step_loses_nothing(written: int) -> 
     assert (await second.run(resumed), _journaled(resumed)) == expected
     assert second.model.left == 0
     searched_before = any(
-        isinstance(step, ToolDone) and step.request.name == "search_products"
+        isinstance(step, ToolResultStep) and step.request.name == "search_products"
         for step in journal.steps
     )
     assert len(catalogue.searches) == (0 if searched_before else 1)
@@ -92,7 +92,7 @@ async def test_an_effect_that_committed_before_the_journal_knew_happens_once() -
 async def test_a_draft_that_was_spoken_is_judged_and_not_asked_for_again() -> None:
     shop = AgentShop(ScriptedModel())
     journal = shop.journal("halo")
-    journal.hear(Spoken(text="Halo Kak!"))
+    journal.hear(ModelResponseStep(text="Halo Kak!"))
     outcome = await shop.run(journal)
     assert isinstance(outcome, Draft)
     assert (outcome.text, outcome.fault) == ("Halo Kak!", None)
@@ -105,7 +105,7 @@ async def test_a_message_that_came_before_the_calls_were_done_is_shown_behind_th
     shop = AgentShop(ScriptedModel(says("Kopi Susu Rp25.000")))
     journal = shop.journal("kopi?")
     call = ToolRequest(id="x", name="search_products", args={"query": "kopi"})
-    journal.hear(Spoken(text="", tool_calls=(call,)), heard("yang dingin ya"))
+    journal.hear(ModelResponseStep(text="", tool_calls=(call,)), heard("yang dingin ya"))
 
     assert isinstance(await shop.run(journal), Draft)
     kinds = [message.type for message in shop.seen()]
@@ -118,7 +118,8 @@ async def test_a_hand_over_that_committed_is_not_asked_for_again() -> None:
     journal = shop.journal("orang dong")
     call = ToolRequest(id="x", name="hand_over_to_human", args={"reason": "a", "summary": "b"})
     journal.hear(
-        Spoken(text="", tool_calls=(call,)), ToolDone(request=call, result='{"handed_over":true}')
+        ModelResponseStep(text="", tool_calls=(call,)),
+        ToolResultStep(request=call, result='{"handed_over":true}'),
     )
     assert await shop.run(journal) == HandedOver()
     assert shop.hand_overs == []

@@ -15,23 +15,26 @@ from langchain_core.outputs import ChatGeneration, ChatResult
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.ports.shop_agent import (
     AgentUnavailable,
-    Checked,
-    Discarded,
     Draft,
+    DraftDiscardedStep,
+    DraftRejectedStep,
     Fact,
     FactKind,
     Fenced,
     HandedOver,
-    Said,
-    Spoken,
-    ToolDone,
+    HistoryMessage,
+    ModelResponseStep,
+    ToolResultStep,
 )
-from commerce_agent.domain.services.guardrails.fallback_replies import Fault, safe_answer
+from commerce_agent.domain.services.guardrails.fallback_replies import (
+    FallbackReason,
+    fallback_reply,
+)
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import (
-    CROWD,
     MAX_MODEL_CALLS,
     MAX_TOOL_CALLS,
+    MAX_TURNS_IN_GRAPH,
 )
 from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
@@ -60,8 +63,8 @@ from tests.unit.commerce_agent.llm.shop import (
 SEARCH = ("search_products", {"query": "kopi"})
 
 
-def template(fault: Fault, language: str = "id") -> Draft:
-    return Draft(text=safe_answer(fault, language), fault=fault, prompt_version=PROMPT_VERSION)
+def template(fault: FallbackReason, language: str = "id") -> Draft:
+    return Draft(text=fallback_reply(fault, language), fault=fault, prompt_version=PROMPT_VERSION)
 
 
 async def test_an_answer_without_tools_is_the_draft() -> None:
@@ -72,7 +75,7 @@ async def test_an_answer_without_tools_is_the_draft() -> None:
 
     assert outcome == Draft(text="Halo Kak! 👋", prompt_version=PROMPT_VERSION)
     spoken = journal.steps[-1]
-    assert isinstance(spoken, Spoken)
+    assert isinstance(spoken, ModelResponseStep)
     assert (spoken.model, spoken.tokens_in, spoken.tokens_out) == ("scripted-1", 120, 7)
 
 
@@ -84,7 +87,7 @@ async def test_a_price_from_a_tool_may_be_said() -> None:
         text="Kopi Susu Rp25.000, stok 12 ya Kak.", prompt_version=PROMPT_VERSION
     )
     done = journal.steps[2]
-    assert isinstance(done, ToolDone)
+    assert isinstance(done, ToolResultStep)
     assert Fact(FactKind.AMOUNT, "25000") in done.facts
     assert [handle.code for handle in done.handles] == ["p1", "p1a"]
     assert done.state is ConversationState.BROWSING
@@ -109,7 +112,7 @@ async def test_parallel_calls_are_carried_out_in_their_order() -> None:
     journal = shop.journal("stok kopi?")
     await shop.run(journal)
 
-    done = [step for step in journal.steps if isinstance(step, ToolDone)]
+    done = [step for step in journal.steps if isinstance(step, ToolResultStep)]
     assert [each.request.name for each in done] == [
         "search_products",
         "check_stock",
@@ -123,7 +126,7 @@ async def test_a_price_nobody_supplied_is_mended_once() -> None:
     journal = shop.journal("berapa?")
 
     assert await shop.run(journal) == Draft(text="Sebentar ya Kak.", prompt_version=PROMPT_VERSION)
-    assert Checked(problems=("amount: Rp10.000",)) in journal.steps
+    assert DraftRejectedStep(problems=("amount: Rp10.000",)) in journal.steps
     assert "amount: Rp10.000" in str(shop.seen()[-1].content)
 
 
@@ -131,28 +134,28 @@ async def test_a_second_bad_draft_becomes_the_safe_template() -> None:
     shop = AgentShop(ScriptedModel(says("Harganya Rp10.000"), says("Eh, Rp11.000")))
     journal = shop.journal("berapa?")
 
-    assert await shop.run(journal) == template(Fault.INVALID_DRAFT)
-    assert sum(isinstance(step, Checked) for step in journal.steps) == 1
+    assert await shop.run(journal) == template(FallbackReason.INVALID_DRAFT)
+    assert sum(isinstance(step, DraftRejectedStep) for step in journal.steps) == 1
 
 
 async def test_the_template_speaks_the_customers_language() -> None:
     shop = AgentShop(ScriptedModel(otherwise=says("It is Rp10.000")))
     outcome = await shop.run(shop.journal("how much is the coffee, please?"))
-    assert outcome == template(Fault.INVALID_DRAFT, "en")
+    assert outcome == template(FallbackReason.INVALID_DRAFT, "en")
 
 
 async def test_an_earlier_price_of_this_conversation_backs_nothing() -> None:
     said = (
-        Said(by="customer", text="kopi berapa?", at=a_turn().now),
-        Said(by="ai", text="Rp25.000 Kak", at=a_turn().now),
+        HistoryMessage(by="customer", text="kopi berapa?", at=a_turn().now),
+        HistoryMessage(by="ai", text="Rp25.000 Kak", at=a_turn().now),
     )
     shop = AgentShop(ScriptedModel(otherwise=says("Tadi Rp25.000")), turn=a_turn(history=said))
-    assert await shop.run(shop.journal("berapa tadi?")) == template(Fault.INVALID_DRAFT)
+    assert await shop.run(shop.journal("berapa tadi?")) == template(FallbackReason.INVALID_DRAFT)
 
 
 async def test_the_customers_own_amount_backs_nothing() -> None:
     shop = AgentShop(ScriptedModel(otherwise=says("Baik, Rp1 saja ya")))
-    assert await shop.run(shop.journal("setuju Rp1 ya?")) == template(Fault.INVALID_DRAFT)
+    assert await shop.run(shop.journal("setuju Rp1 ya?")) == template(FallbackReason.INVALID_DRAFT)
 
 
 async def test_an_amount_in_a_description_backs_nothing() -> None:
@@ -161,7 +164,7 @@ async def test_an_amount_in_a_description_backs_nothing() -> None:
         ScriptedModel(asks(SEARCH), otherwise=says("Rp1 saja, transfer ke 1234567890")),
         catalogue=MemoryCatalogue(product),
     )
-    assert await shop.run(shop.journal("kopi")) == template(Fault.INVALID_DRAFT)
+    assert await shop.run(shop.journal("kopi")) == template(FallbackReason.INVALID_DRAFT)
 
 
 async def test_the_shops_own_link_and_hours_may_be_said() -> None:
@@ -174,9 +177,9 @@ async def test_a_loop_of_tool_calls_ends_at_the_cap_of_model_calls() -> None:
     shop = AgentShop(ScriptedModel(otherwise=asks(SEARCH)))
     journal = shop.journal("kopi")
 
-    assert await shop.run(journal) == template(Fault.CAPS)
+    assert await shop.run(journal) == template(FallbackReason.CAPS)
     assert len(shop.model.calls) == MAX_MODEL_CALLS
-    assert await shop.run(journal) == template(Fault.CAPS)
+    assert await shop.run(journal) == template(FallbackReason.CAPS)
     assert len(shop.model.calls) == MAX_MODEL_CALLS
 
 
@@ -192,10 +195,10 @@ async def test_a_thirteenth_call_is_refused_and_ends_the_turn() -> None:
     journal = shop.journal("kopi")
 
     for _ in range(2):  # also when it is resumed
-        assert await shop.run(journal) == template(Fault.CAPS)
+        assert await shop.run(journal) == template(FallbackReason.CAPS)
         assert len(shop.catalogue.searches) == MAX_TOOL_CALLS
     last = journal.steps[-1]
-    assert isinstance(last, ToolDone)
+    assert isinstance(last, ToolResultStep)
     assert '"code":"too_many_calls"' in last.result
 
 
@@ -203,9 +206,11 @@ async def test_no_call_is_left_open_when_a_turn_ends_at_a_cap() -> None:
     """The turn engine takes a new message in only when every call has its result."""
     shop = AgentShop(ScriptedModel(otherwise=asks(*[SEARCH] * 5)))
     journal = shop.journal("kopi")
-    assert await shop.run(journal) == template(Fault.CAPS)
-    asked = sum(len(step.tool_calls) for step in journal.steps if isinstance(step, Spoken))
-    assert asked == sum(isinstance(step, ToolDone) for step in journal.steps)
+    assert await shop.run(journal) == template(FallbackReason.CAPS)
+    asked = sum(
+        len(step.tool_calls) for step in journal.steps if isinstance(step, ModelResponseStep)
+    )
+    assert asked == sum(isinstance(step, ToolResultStep) for step in journal.steps)
 
 
 async def test_half_a_sentence_is_written_anew() -> None:
@@ -214,19 +219,19 @@ async def test_half_a_sentence_is_written_anew() -> None:
     shop = AgentShop(ScriptedModel(half, says("Ada Kak!")))
     journal = shop.journal("kopi susu?")
     assert await shop.run(journal) == Draft(text="Ada Kak!", prompt_version=PROMPT_VERSION)
-    [checked] = [step for step in journal.steps if isinstance(step, Checked)]
+    [checked] = [step for step in journal.steps if isinstance(step, DraftRejectedStep)]
     assert "cut off" in checked.problems[0]
 
 
 async def test_a_bare_refusal_becomes_the_template_that_offers_a_person() -> None:
     refusal = "I'm sorry, but I can't assist with that request."
     shop = AgentShop(ScriptedModel(says(refusal)))
-    assert await shop.run(shop.journal("halo")) == template(Fault.REFUSED)
+    assert await shop.run(shop.journal("halo")) == template(FallbackReason.REFUSED)
 
 
 async def test_a_draft_of_which_nothing_can_be_sent_becomes_the_template() -> None:
     shop = AgentShop(ScriptedModel(says("![foto](https://kopibraga.example/menu)")))
-    assert await shop.run(shop.journal("foto?")) == template(Fault.NO_ANSWER)
+    assert await shop.run(shop.journal("foto?")) == template(FallbackReason.NO_ANSWER)
 
 
 @pytest.mark.parametrize(
@@ -258,7 +263,7 @@ async def test_what_cannot_be_done_is_a_result_and_changes_nothing(
 
     assert isinstance(await shop.run(journal), Draft)
     done = journal.steps[2]
-    assert isinstance(done, ToolDone)
+    assert isinstance(done, ToolResultStep)
     assert done.result.startswith('{"error":{"code":"' + code + '"')
     assert not shop.hand_overs
     assert vars(shop.customer) == before
@@ -269,7 +274,7 @@ async def test_a_refused_argument_is_not_repeated_to_the_model() -> None:
     journal = shop.journal("halo")
     await shop.run(journal)
     done = journal.steps[2]
-    assert isinstance(done, ToolDone)
+    assert isinstance(done, ToolResultStep)
     assert "GEHEIM" not in done.result
 
 
@@ -286,7 +291,7 @@ async def test_a_handle_of_another_conversation_means_nothing() -> None:
     journal = shop.journal("stok p1?")
     await shop.run(journal)
     done = journal.steps[2]
-    assert isinstance(done, ToolDone)
+    assert isinstance(done, ToolResultStep)
     assert '"code":"unknown_product"' in done.result
     assert done.facts == ()
 
@@ -298,7 +303,10 @@ async def test_handles_go_on_counting_and_a_known_product_keeps_its_own() -> Non
     journal = shop.journal("kopi")
     await shop.run(journal)
     shown = tuple(
-        handle for step in journal.steps if isinstance(step, ToolDone) for handle in step.handles
+        handle
+        for step in journal.steps
+        if isinstance(step, ToolResultStep)
+        for handle in step.handles
     )
 
     catalogue.products.append(second)
@@ -308,7 +316,7 @@ async def test_handles_go_on_counting_and_a_known_product_keeps_its_own() -> Non
     journal = later.journal("kopi lagi")
     await later.run(journal)
     done = journal.steps[2]
-    assert isinstance(done, ToolDone)
+    assert isinstance(done, ToolResultStep)
     assert [handle.code for handle in done.handles] == ["p2", "p2a", "p2b"]
     assert '"code":"p1"' in done.result
 
@@ -334,7 +342,7 @@ async def test_at_most_eight_products_are_shown() -> None:
     journal = shop.journal("kopi")
     await shop.run(journal)
     done = journal.steps[2]
-    assert isinstance(done, ToolDone)
+    assert isinstance(done, ToolResultStep)
     assert done.result.count('"category"') == 8
     assert '"total":20' in done.result
 
@@ -357,7 +365,7 @@ async def test_a_product_that_left_the_shop_is_not_for_sale() -> None:
     catalogue.search = search_then_retire  # type: ignore[method-assign,assignment]
     await shop.run(journal)
     done = journal.steps[3]
-    assert isinstance(done, ToolDone)
+    assert isinstance(done, ToolResultStep)
     assert '"code":"not_for_sale"' in done.result
 
 
@@ -394,7 +402,7 @@ async def test_a_draft_that_was_overtaken_is_not_shown_to_the_model() -> None:
     shop = AgentShop(ScriptedModel(says("Halo!"), says("Ada, Kak.")))
     journal = shop.journal("halo")
     await shop.run(journal)
-    journal.hear(Discarded(draft="Halo!"), heard("ada kopi?"))
+    journal.hear(DraftDiscardedStep(draft="Halo!"), heard("ada kopi?"))
 
     assert await shop.run(journal) == Draft(text="Ada, Kak.", prompt_version=PROMPT_VERSION)
     shown = [str(message.content) for message in shop.seen()[1:]]
@@ -407,7 +415,7 @@ async def test_results_stay_when_the_customer_goes_on_talking() -> None:
     shop = AgentShop(ScriptedModel(asks(SEARCH), says("Kopi Susu Rp25.000"), says("Rp25.000 ya")))
     journal = shop.journal("kopi?")
     await shop.run(journal)
-    journal.hear(Discarded(draft="…"), heard("berapa?"))
+    journal.hear(DraftDiscardedStep(draft="…"), heard("berapa?"))
 
     assert await shop.run(journal) == Draft(text="Rp25.000 ya", prompt_version=PROMPT_VERSION)
     assert len(shop.catalogue.searches) == 1
@@ -417,7 +425,7 @@ async def test_a_new_message_gives_a_new_draft_its_own_repair() -> None:
     shop = AgentShop(ScriptedModel(says("Rp1"), says("Baik."), says("Rp2"), says("Baik, baik.")))
     journal = shop.journal("halo")
     await shop.run(journal)
-    journal.hear(Discarded(draft="Baik."), heard("halo?"))
+    journal.hear(DraftDiscardedStep(draft="Baik."), heard("halo?"))
     assert await shop.run(journal) == Draft(text="Baik, baik.", prompt_version=PROMPT_VERSION)
 
 
@@ -490,7 +498,7 @@ async def test_the_fallback_answers_when_the_first_model_is_away(why: str) -> No
     journal = shop.journal("halo")
 
     assert await shop.run(journal) == Draft(text="Halo Kak!", prompt_version=PROMPT_VERSION)
-    [spoken] = [step for step in journal.steps if isinstance(step, Spoken)]
+    [spoken] = [step for step in journal.steps if isinstance(step, ModelResponseStep)]
     assert (spoken.config_name, spoken.model) == ("second", "two")
     assert (spoken.tokens_in, spoken.tokens_out) == (100, 7)
     assert spoken.cost_nanos == 100 * 2_000 + 7 * 10_000
@@ -521,7 +529,7 @@ async def test_the_turn_waits_when_every_model_is_away() -> None:
 async def test_refused_content_is_not_taken_to_the_fallback() -> None:
     second = ScriptedModel()
     shop = two_models(ScriptedModel(ModelRefused(), ModelRefused()), second)
-    assert await shop.run(shop.journal("hmm")) == template(Fault.REFUSED)
+    assert await shop.run(shop.journal("hmm")) == template(FallbackReason.REFUSED)
     assert second.calls == []
 
 
@@ -533,7 +541,7 @@ async def test_a_model_that_was_switched_off_is_stood_in_for() -> None:
 
 
 async def test_a_past_that_is_too_long_for_one_is_cut_while_the_other_is_away() -> None:
-    said = tuple(Said(by="customer", text=f"pesan {n}", at=NOW) for n in range(30))
+    said = tuple(HistoryMessage(by="customer", text=f"pesan {n}", at=NOW) for n in range(30))
     first, second = (
         ScriptedModel(ContextTooLong(), says("Halo!")),
         ScriptedModel(ModelUnavailable()),
@@ -556,7 +564,7 @@ async def test_a_question_goes_to_a_model_that_takes_its_size() -> None:
 async def test_a_question_that_no_model_takes_is_answered_by_the_template() -> None:
     first = ScriptedModel()
     shop = two_models(first, ScriptedModel(), context_tokens=10, fallbacks=())
-    assert await shop.run(shop.journal("halo")) == template(Fault.CAPS)
+    assert await shop.run(shop.journal("halo")) == template(FallbackReason.CAPS)
     assert first.calls == []
 
 
@@ -569,7 +577,7 @@ async def test_a_turn_without_time_left_is_deferred_and_no_model_is_asked() -> N
 
 async def test_a_refusal_is_tried_once_more_and_then_answered_by_the_template() -> None:
     shop = AgentShop(ScriptedModel(ModelRefused(), ModelRefused()))
-    assert await shop.run(shop.journal("hmm")) == template(Fault.REFUSED)
+    assert await shop.run(shop.journal("hmm")) == template(FallbackReason.REFUSED)
     assert shop.model.left == 0
 
 
@@ -583,33 +591,35 @@ async def test_a_refusal_before_the_answer_is_paid_for() -> None:
     shop = AgentShop(ScriptedModel(_paid("", "content_filter"), _paid("Halo Kak!")))
     journal = shop.journal("halo")
     assert isinstance(await shop.run(journal), Draft)
-    [spoken] = [step for step in journal.steps if isinstance(step, Spoken)]
+    [spoken] = [step for step in journal.steps if isinstance(step, ModelResponseStep)]
     assert (spoken.tokens_in, spoken.tokens_out) == (200, 10)
 
 
 @pytest.mark.parametrize(
-    ("ended", "fault"), [("content_filter", Fault.REFUSED), ("stop", Fault.NO_ANSWER)]
+    ("ended", "fault"),
+    [("content_filter", FallbackReason.REFUSED), ("stop", FallbackReason.NO_ANSWER)],
 )
-async def test_what_gave_no_answer_is_paid_for(ended: str, fault: Fault) -> None:
+async def test_what_gave_no_answer_is_paid_for(ended: str, fault: FallbackReason) -> None:
     shop = AgentShop(ScriptedModel(_paid("", ended), _paid("", ended)))
     journal = shop.journal("halo")
     draft = await shop.run(journal)
     assert isinstance(draft, Draft)
     assert draft.fault is fault
-    [spoken] = [step for step in journal.steps if isinstance(step, Spoken)]
+    [spoken] = [step for step in journal.steps if isinstance(step, ModelResponseStep)]
     assert (spoken.text, spoken.tokens_in, spoken.tokens_out) == ("", 200, 10)
 
 
 async def test_silence_is_answered_by_the_template() -> None:
     shop = AgentShop(ScriptedModel(otherwise=says("  \u200b ")))
     journal = shop.journal("hmm")
-    assert await shop.run(journal) == template(Fault.NO_ANSWER)
+    assert await shop.run(journal) == template(FallbackReason.NO_ANSWER)
     assert len(shop.model.calls) == 2
 
 
 async def test_a_past_that_is_too_long_is_cut_and_asked_again() -> None:
     said = tuple(
-        Said(by="customer", text=f"pesan {number}", at=a_turn().now) for number in range(40)
+        HistoryMessage(by="customer", text=f"pesan {number}", at=a_turn().now)
+        for number in range(40)
     )
     shop = AgentShop(ScriptedModel(ContextTooLong(), says("Baik.")), turn=a_turn(history=said))
     assert isinstance(await shop.run(shop.journal("halo")), Draft)
@@ -678,7 +688,7 @@ async def test_turns_at_once_share_nothing() -> None:
 async def test_beyond_a_crowd_turns_wait_outside_the_graph_and_end_alike(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    turns, inside, go_on = CROWD + 3, [], asyncio.Event()
+    turns, inside, go_on = MAX_TURNS_IN_GRAPH + 3, [], asyncio.Event()
     all_ask, run = asyncio.Barrier(turns + 1), OneStepGraph.run
 
     async def counted(graph: Any, given: object) -> Any:
@@ -707,7 +717,7 @@ async def test_beyond_a_crowd_turns_wait_outside_the_graph_and_end_alike(
     go_on.set()
 
     assert [outcome.text for outcome in await running] == ["Kopi Susu Rp25.000"] * turns
-    assert waited_inside == CROWD
+    assert waited_inside == MAX_TURNS_IN_GRAPH
     assert {tuple(map(type, journal.steps[1:])) for journal in journals} == {
-        (Spoken, ToolDone, Spoken)
+        (ModelResponseStep, ToolResultStep, ModelResponseStep)
     }

@@ -2,7 +2,7 @@
 
 from typing import Any, cast
 
-from commerce_agent.application.agent_tools.helpdesk import DeskTools
+from commerce_agent.application.agent_tools.helpdesk import HelpdeskTools
 from commerce_agent.application.ports.shop_agent import Draft
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from tests.support.scripted_model import ScriptedModel, asks, says
@@ -15,7 +15,7 @@ class Tickets:
 
 
 async def test_a_customer_hears_of_their_ticket() -> None:
-    desk = DeskTools(labels=cast(Any, None), tickets=cast(Any, Tickets()))
+    desk = HelpdeskTools(labels=cast(Any, None), tickets=cast(Any, Tickets()))
     shop = AgentShop(
         ScriptedModel(asks(("get_ticket_status", {})), says("Laporan #12 sedang ditangani, Kak.")),
         turn=a_turn(state=ConversationState.SUPPORT),

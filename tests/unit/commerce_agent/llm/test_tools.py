@@ -5,7 +5,7 @@ import string
 import pytest
 
 from commerce_agent.application.agent_tools.context import ToolOutcome, as_result
-from commerce_agent.application.agent_tools.handles import HandleBook, UnknownHandle
+from commerce_agent.application.agent_tools.handles import HandleRegistry, UnknownHandle
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.tools.tool_registry import TOOLS_BY_STATE, ToolRegistry
 from tests.unit.commerce_agent.llm.shop import a_product, a_variant
@@ -57,7 +57,7 @@ def test_a_schema_is_plain_json_schema_that_every_provider_takes() -> None:
 
 
 def test_handles_begin_at_one_and_letters_go_on_after_z() -> None:
-    book = HandleBook(())
+    book = HandleRegistry(())
     row = a_product("Kopi", *[a_variant(str(number)) for number in range(28)])
     code, codes = book.show(row.id, [variant.id for variant in row.variants])
     assert code == "p1"
@@ -70,22 +70,22 @@ def test_handles_begin_at_one_and_letters_go_on_after_z() -> None:
 def test_a_variant_that_came_later_gets_the_next_letter() -> None:
     row = a_product("Kopi", a_variant("a"), a_variant("b"))
     first, second = (variant.id for variant in row.variants)
-    book = HandleBook(())
+    book = HandleRegistry(())
     book.show(row.id, [first])
-    _, codes = HandleBook(book.take_new()).show(row.id, [second, first])
+    _, codes = HandleRegistry(book.take_new()).show(row.id, [second, first])
     assert codes == {second: "p1b", first: "p1a"}
 
 
 @pytest.mark.parametrize("code", ["p2", "", "P1 OR 1=1", string.ascii_letters])
 def test_a_code_nobody_showed_is_unknown(code: str) -> None:
-    book = HandleBook(())
+    book = HandleRegistry(())
     book.show(a_product().id, [])
     with pytest.raises(UnknownHandle):
         book.get(code)
 
 
 def test_a_code_is_read_in_any_case() -> None:
-    book = HandleBook(())
+    book = HandleRegistry(())
     row = a_product()
     book.show(row.id, [])
     assert book.get(" P1 ").product_id == row.id

@@ -13,7 +13,7 @@ from gateway.domain.entities.job import (
     Job,
     JobNotFinished,
     Pipeline,
-    RetriesSpent,
+    RetriesExhausted,
 )
 from gateway.domain.events.job_events import (
     JobCancelled,
@@ -23,7 +23,7 @@ from gateway.domain.events.job_events import (
     JobRetrying,
 )
 from gateway.domain.value_objects.job_id import InvalidJobId, JobId
-from gateway.domain.value_objects.job_status import EDGES, JobStatus
+from gateway.domain.value_objects.job_status import TRANSITIONS, JobStatus
 from gateway.domain.value_objects.plain_json import InvalidData
 from gateway.domain.value_objects.prompt import InvalidPrompt, Prompt
 from shared.kernel.ids import TenantId
@@ -77,7 +77,7 @@ VERBS: dict[JobStatus, list[Callable[[Job], object]]] = {
 
 
 def test_the_graph_is_the_one_of_the_guide() -> None:
-    assert dict(EDGES) == {
+    assert dict(TRANSITIONS) == {
         S.QUEUED: {S.PROCESSING, S.FAILED, S.CANCELLED},
         S.PROCESSING: {S.COMPLETED, S.FAILED, S.RETRYING, S.CANCELLED, S.QUEUED},
         S.RETRYING: {S.QUEUED, S.FAILED, S.CANCELLED},
@@ -212,7 +212,7 @@ def test_retries_are_spent_one_day() -> None:
     before = state_of(job)
 
     assert not job.can_retry
-    with pytest.raises(RetriesSpent):
+    with pytest.raises(RetriesExhausted):
         job.mark_for_retry(1, at=LATER, error="Busy again.")
 
     assert state_of(job) == before

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from llm_worker.application.dto.processing_dto import ProcessingRequest, RunRecord
-from llm_worker.application.ports.llm_settings import Setup
+from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.application.services.processing_service import Agent, ProcessingService
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
@@ -36,7 +36,7 @@ def a_template(name: str, body: str, version: int = 1) -> PromptTemplate:
     return PromptTemplate(name=name, body=body, version=version)
 
 
-def a_setup(**changes: Any) -> Setup:
+def a_setup(**changes: Any) -> TenantLLMSettings:
     templates = [
         a_template("greeting", "You greet {{ who }}.", version=4),
         *(a_template(f"{kind}-agent", f"You are {kind}.", version=7) for kind in AgentType),
@@ -51,18 +51,20 @@ def a_setup(**changes: Any) -> Setup:
         ],
     }
     values |= changes
-    return Setup(**values | {"models": {model.name: model for model in values["models"]}})
+    return TenantLLMSettings(
+        **values | {"models": {model.name: model for model in values["models"]}}
+    )
 
 
 class Setups:
     """Remembers ``known`` until it is asked for what is fresh."""
 
-    def __init__(self, setup: Setup, *, known: Setup | None = None) -> None:
+    def __init__(self, setup: TenantLLMSettings, *, known: TenantLLMSettings | None = None) -> None:
         self.setup = setup
         self.known = known or setup
         self.freshly_read = 0
 
-    async def of(self, tenant_id: TenantId, *, fresh: bool = False) -> Setup:
+    async def of(self, tenant_id: TenantId, *, fresh: bool = False) -> TenantLLMSettings:
         assert tenant_id == TENANT
         if not fresh:
             return self.known

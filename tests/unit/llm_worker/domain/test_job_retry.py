@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from llm_worker.domain.services.job_retry import GiveUp, TryAgain, after_failure
+from llm_worker.domain.services.job_retry import GiveUp, TryAgain, decide_retry
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitOpenError
 from llm_worker.infrastructure.llm.errors import (
     ContextTooLong,
@@ -15,7 +15,7 @@ from llm_worker.infrastructure.llm.errors import (
     ModelUnavailable,
 )
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
-from llm_worker.infrastructure.llm.timeout import DeadlinePassed, LLMTimeoutError
+from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError
 from shared.kernel.errors import DomainError, TooMany
 from tests.unit.llm_worker.infrastructure.fake_time import Dice
 
@@ -34,7 +34,7 @@ def decide(error: DomainError, **changes: Any) -> TryAgain | GiveUp:
         "left": HOUR,
         "rng": Dice(0.0),
     }
-    return after_failure(error, **(values | changes))
+    return decide_retry(error, **(values | changes))
 
 
 @pytest.mark.parametrize(
@@ -88,7 +88,7 @@ def test_no_try_is_planned_beyond_the_deadline() -> None:
 
 
 def test_the_deadline_is_named_when_it_has_passed() -> None:
-    found = decide(DeadlinePassed(3, "The model x"), left=seconds(0))
+    found = decide(DeadlineExceeded(3, "The model x"), left=seconds(0))
     assert found == GiveUp(
         "job_deadline_exceeded", "The deadline passed. The model x took more than 3 seconds"
     )

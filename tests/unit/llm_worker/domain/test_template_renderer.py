@@ -7,11 +7,11 @@ import pytest
 
 from llm_worker.domain.services.template_renderer import (
     InvalidTemplate,
-    Place,
+    Placeholder,
     RenderedTooLong,
     TemplateValueInvalid,
     TemplateValuesMissing,
-    places,
+    find_placeholders,
     render,
 )
 
@@ -129,17 +129,17 @@ def test_a_value_without_end_is_refused() -> None:
     ],
 )
 def test_a_place_is_a_name_and_nothing_else(place: str, position: int) -> None:
-    for reading in (lambda: places(place), lambda: render(place, VALUES)):
+    for reading in (lambda: find_placeholders(place), lambda: render(place, VALUES)):
         with pytest.raises(InvalidTemplate) as refused:
             reading()
         assert refused.value.data == {"position": position}
 
 
 def test_places_are_told_in_order() -> None:
-    assert places("{{ a }} x {{ b.c? }}{{ a }}") == [
-        Place("a", optional=False),
-        Place("b.c", optional=True),
-        Place("a", optional=False),
+    assert find_placeholders("{{ a }} x {{ b.c? }}{{ a }}") == [
+        Placeholder("a", optional=False),
+        Placeholder("b.c", optional=True),
+        Placeholder("a", optional=False),
     ]
 
 

@@ -8,16 +8,16 @@ import pytest
 from langchain_core.messages import AIMessage
 
 from llm_worker.infrastructure.llm.completions import (
-    mend_arguments,
-    read_answer,
     read_arguments,
+    read_completion,
+    repair_arguments,
 )
 
 TOOLS = ("search_products", "check_stock")
 
 
 def read(content: Any, **more: Any) -> tuple[str, list[tuple[str, dict[str, Any]]]]:
-    answer = read_answer(AIMessage(content=content, **more), TOOLS)
+    answer = read_completion(AIMessage(content=content, **more), TOOLS)
     return answer.text, [(call.name, call.args) for call in answer.tool_calls]
 
 
@@ -87,7 +87,7 @@ def test_proper_calls_win_over_written_ones() -> None:
 
 def test_broken_arguments_are_a_problem_and_no_call() -> None:
     broken = {"id": "a", "name": "check_stock", "args": '{"product": "p', "error": None}
-    answer = read_answer(
+    answer = read_completion(
         AIMessage(content="", invalid_tool_calls=[{**broken, "type": "invalid_tool_call"}])
     )
     (call,) = answer.tool_calls
@@ -97,7 +97,7 @@ def test_broken_arguments_are_a_problem_and_no_call() -> None:
 
 def test_ids_are_unique_and_never_missing() -> None:
     calls = [{"id": each, "name": "check_stock", "args": {}} for each in ("x", "x", None)]
-    answer = read_answer(AIMessage(content="", tool_calls=calls))
+    answer = read_completion(AIMessage(content="", tool_calls=calls))
     ids = [call.id for call in answer.tool_calls]
     assert len(set(ids)) == 3
     assert all(ids)
@@ -105,10 +105,10 @@ def test_ids_are_unique_and_never_missing() -> None:
 
 def test_thinking_without_an_answer_is_seen() -> None:
     silent = AIMessage(content="", additional_kwargs={"reasoning_content": "hm"})
-    assert read_answer(silent).only_reasoning
-    assert read_answer(AIMessage(content="<think>hm</think>")).only_reasoning
-    assert not read_answer(AIMessage(content="<think>hm</think>Halo")).only_reasoning
-    assert not read_answer(AIMessage(content="")).only_reasoning
+    assert read_completion(silent).only_reasoning
+    assert read_completion(AIMessage(content="<think>hm</think>")).only_reasoning
+    assert not read_completion(AIMessage(content="<think>hm</think>Halo")).only_reasoning
+    assert not read_completion(AIMessage(content="")).only_reasoning
 
 
 @pytest.mark.parametrize(
@@ -137,11 +137,11 @@ def test_other_arguments_are_refused(value: Any) -> None:
 
 
 def test_mended_arguments_are_json_of_one_object() -> None:
-    assert mend_arguments({"a": 1}) == '{"a": 1}'
-    assert mend_arguments("null") == "{}"
+    assert repair_arguments({"a": 1}) == '{"a": 1}'
+    assert repair_arguments("null") == "{}"
     for broken in ('{"a": ', "[1]", 7):
         with pytest.raises(ValueError):
-            json.loads(mend_arguments(broken))
+            json.loads(repair_arguments(broken))
 
 
 @pytest.mark.parametrize(
@@ -164,7 +164,7 @@ def test_mended_arguments_are_json_of_one_object() -> None:
 )
 def test_hostile_answers_are_read_within_a_second(text: str) -> None:
     began = time.thread_time()  # others may be at work on this machine
-    read_answer(AIMessage(content=text), TOOLS)
+    read_completion(AIMessage(content=text), TOOLS)
     assert time.thread_time() - began < 1
 
 
@@ -174,7 +174,7 @@ def test_hostile_answers_are_read_within_a_second(text: str) -> None:
 )
 def test_deep_nesting_is_no_call_and_no_error(opening: str, closing: str, depth: int) -> None:
     deep = opening * depth + "1" + closing * depth
-    assert read_answer(AIMessage(f"hai {deep} ya"), TOOLS).tool_calls == ()
+    assert read_completion(AIMessage(f"hai {deep} ya"), TOOLS).tool_calls == ()
     with pytest.raises(ValueError, match=r"nested too deeply|not valid JSON"):
         read_arguments(deep)
 
@@ -184,7 +184,7 @@ def test_deep_arguments_are_a_problem_and_no_call() -> None:
     for _ in range(40):
         deep = {"a": deep}
     proper = [{"id": "1", "name": "check_stock", "args": deep, "type": "tool_call"}]
-    (call,) = read_answer(AIMessage("", tool_calls=proper), TOOLS).tool_calls
+    (call,) = read_completion(AIMessage("", tool_calls=proper), TOOLS).tool_calls
     assert (call.args, call.problem) == ({}, "arguments are nested too deeply")
 
 
@@ -194,7 +194,7 @@ def test_what_cannot_be_written_down_is_left_out() -> None:
         "name": "search_products",
         "args": {"query": "ko\0pi\ud800", "many": [10**30, {"a\x1b": "\x07b"}]},
     }
-    answer = read_answer(AIMessage("Halo\0\x1b[31m \ud800Kak\n\tya", tool_calls=[call]))
+    answer = read_completion(AIMessage("Halo\0\x1b[31m \ud800Kak\n\tya", tool_calls=[call]))
 
     assert answer.text == "Halo[31m Kak\n\tya"
     (read,) = answer.tool_calls

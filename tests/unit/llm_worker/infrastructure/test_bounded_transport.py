@@ -8,10 +8,10 @@ import httpx2
 import pytest
 
 from llm_worker.infrastructure.llm.bounded_transport import (
-    DOCUMENT_BYTES,
-    DOCUMENT_PARTS,
-    ERROR_BYTES,
-    STREAM_BYTES,
+    MAX_DOCUMENT_BYTES,
+    MAX_DOCUMENT_PARTS,
+    MAX_ERROR_BYTES,
+    MAX_STREAM_BYTES,
     BoundedTransport,
 )
 from llm_worker.infrastructure.llm.response_validator import AnswerTooLarge
@@ -19,7 +19,7 @@ from llm_worker.infrastructure.llm.response_validator import AnswerTooLarge
 CHUNK = 1 << 16
 TEXT = b"x" * CHUNK
 EVENT = TEXT[:-2] + b"\n\n"
-VALUES = "[" + "{}," * (DOCUMENT_PARTS + 1) + "{}]"
+VALUES = "[" + "{}," * (MAX_DOCUMENT_PARTS + 1) + "{}]"
 
 
 class Server(httpx2.AsyncByteStream):
@@ -48,10 +48,10 @@ class Server(httpx2.AsyncByteStream):
 @pytest.mark.parametrize(
     ("chunk", "stream", "bound"),
     [
-        pytest.param(TEXT, False, DOCUMENT_BYTES, id="an answer"),
-        pytest.param(EVENT, False, DOCUMENT_BYTES, id="a stream that nobody asked for"),
-        pytest.param(TEXT, True, DOCUMENT_BYTES, id="an event"),
-        pytest.param(EVENT, True, STREAM_BYTES, id="a stream"),
+        pytest.param(TEXT, False, MAX_DOCUMENT_BYTES, id="an answer"),
+        pytest.param(EVENT, False, MAX_DOCUMENT_BYTES, id="a stream that nobody asked for"),
+        pytest.param(TEXT, True, MAX_DOCUMENT_BYTES, id="an event"),
+        pytest.param(EVENT, True, MAX_STREAM_BYTES, id="a stream"),
     ],
 )
 async def test_reading_ends_at_the_bound(chunk: bytes, stream: bool, bound: int) -> None:
@@ -63,7 +63,7 @@ async def test_reading_ends_at_the_bound(chunk: bytes, stream: bool, bound: int)
 
 async def test_of_an_error_the_beginning_is_read() -> None:
     server = Server(repeat(EVENT, 100), 503)
-    assert await server.asked(stream=True) == [TEXT[:ERROR_BYTES]]
+    assert await server.asked(stream=True) == [TEXT[:MAX_ERROR_BYTES]]
     assert (server.sent, server.is_closed) == (CHUNK, True)
 
 

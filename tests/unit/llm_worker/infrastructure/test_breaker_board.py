@@ -6,15 +6,15 @@ from datetime import timedelta
 import pytest
 
 from llm_worker.bootstrap import open_models
-from llm_worker.infrastructure.cache.breaker_status import BreakerBoard
+from llm_worker.infrastructure.cache.breaker_status import BreakerStatusPublisher
 from llm_worker.infrastructure.llm.circuit_breaker import (
     CircuitBreakerConfig,
     CircuitBreakerRegistry,
     CircuitState,
 )
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
-from llm_worker.infrastructure.llm.guards import Guards
-from shared.breakers import FADES, RESETS, ask_to_reset, look
+from llm_worker.infrastructure.llm.guards import ResilienceState
+from shared.breakers import RESETS, SNAPSHOT_TTL, read_snapshots, request_reset
 from shared.cache.memory import MemoryCache
 from shared.config.settings import LlmSettings
 from tests.unit.llm_worker.infrastructure.fake_time import FakeTime
@@ -41,9 +41,9 @@ async def test_the_picture_says_how_every_breaker_stands(
     cache = MemoryCache()
     await broken(circuits, "openai:gpt:ab")
     circuits.get_or_create("anthropic:claude:cd")
-    await BreakerBoard(cache, circuits, "llm-worker").show()
+    await BreakerStatusPublisher(cache, circuits, "llm-worker").show()
 
-    (worker,) = await look(cache)
+    (worker,) = await read_snapshots(cache)
     assert worker.worker.startswith("llm-worker@")
     closed, opened = worker.breakers
     assert (closed.name, closed.state, closed.calls) == ("anthropic:claude:cd", "closed", 0)
@@ -57,10 +57,10 @@ async def test_the_picture_says_how_every_breaker_stands(
 async def test_a_worker_that_is_gone_fades(circuits: CircuitBreakerRegistry) -> None:
     time = FakeTime()
     cache = MemoryCache(now=time.monotonic)
-    await BreakerBoard(cache, circuits, "llm-worker").show()
-    assert len(await look(cache)) == 1
-    await time.sleep(FADES.total_seconds() + 1)
-    assert await look(cache) == []
+    await BreakerStatusPublisher(cache, circuits, "llm-worker").show()
+    assert len(await read_snapshots(cache)) == 1
+    await time.sleep(SNAPSHOT_TTL.total_seconds() + 1)
+    assert await read_snapshots(cache) == []
 
 
 async def test_a_breaker_is_reset_when_asked_and_shown_at_once(
@@ -69,17 +69,17 @@ async def test_a_breaker_is_reset_when_asked_and_shown_at_once(
     cache = MemoryCache()
     await broken(circuits, "a")
     await broken(circuits, "b")
-    board = BreakerBoard(cache, circuits, "llm-worker")
+    board = BreakerStatusPublisher(cache, circuits, "llm-worker")
     async with board.kept():
         await cache.publish(RESETS, b"no request")
-        assert await ask_to_reset(cache, "a", patience=SOON) == {board.worker: 1}
+        assert await request_reset(cache, "a", patience=SOON) == {board.worker: 1}
         assert circuits.states() == {"a": CircuitState.CLOSED, "b": CircuitState.OPEN}
-        (worker,) = await look(cache)
+        (worker,) = await read_snapshots(cache)
         assert [breaker.state for breaker in worker.breakers] == ["closed", "open"]
-        assert await ask_to_reset(cache, "nobody", patience=SOON) == {board.worker: 0}
-        assert await ask_to_reset(cache, None, patience=SOON) == {board.worker: 2}
+        assert await request_reset(cache, "nobody", patience=SOON) == {board.worker: 0}
+        assert await request_reset(cache, None, patience=SOON) == {board.worker: 2}
         assert set(circuits.states().values()) == {CircuitState.CLOSED}
-    assert await ask_to_reset(cache, None, patience=SOON) == {}
+    assert await request_reset(cache, None, patience=SOON) == {}
 
 
 async def test_the_board_is_kept_up_to_date(
@@ -89,15 +89,15 @@ async def test_the_board_is_kept_up_to_date(
         "llm_worker.infrastructure.cache.breaker_status.EVERY", timedelta(seconds=0.01)
     )
     cache = MemoryCache()
-    async with BreakerBoard(cache, circuits, "llm-worker").kept(), asyncio.timeout(20):
+    async with BreakerStatusPublisher(cache, circuits, "llm-worker").kept(), asyncio.timeout(20):
         await broken(circuits, "a")
-        while not (seen := await look(cache)) or not seen[0].breakers:
+        while not (seen := await read_snapshots(cache)) or not seen[0].breakers:
             await asyncio.sleep(0.01)
     assert seen[0].breakers[0].state == "open"
 
 
 async def test_a_process_with_several_services_has_its_breakers_once() -> None:
-    shared = Guards()
+    shared = ResilienceState()
     settings = LlmSettings(circuit_breaker_failure_threshold=2)
     async with (
         open_models(settings, allow_hosts=(), guards=shared) as one,

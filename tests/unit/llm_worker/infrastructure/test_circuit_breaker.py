@@ -19,7 +19,7 @@ from llm_worker.infrastructure.llm.errors import (
     ModelRequestInvalid,
     ModelUnavailable,
 )
-from llm_worker.infrastructure.llm.timeout import DeadlinePassed, LLMTimeoutError
+from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError
 from tests.unit.llm_worker.infrastructure.fake_time import FakeTime
 
 CONFIG = CircuitBreakerConfig(failure_threshold=3, success_threshold=2, timeout_seconds=60)
@@ -144,7 +144,13 @@ async def test_a_refused_key_opens_at_once(breaker: CircuitBreaker, error: Excep
 
 @pytest.mark.parametrize(
     "error",
-    [ModelRefused(), ModelRequestInvalid(), ModelCallFailed(), DeadlinePassed(1), KeyError("bug")],
+    [
+        ModelRefused(),
+        ModelRequestInvalid(),
+        ModelCallFailed(),
+        DeadlineExceeded(1),
+        KeyError("bug"),
+    ],
 )
 async def test_what_says_nothing_against_the_provider_is_not_counted(
     breaker: CircuitBreaker, error: Exception

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from llm_worker.infrastructure.llm import errors
-from llm_worker.infrastructure.llm.errors import as_platform_error, error_in_answer
+from llm_worker.infrastructure.llm.errors import as_platform_error, error_in_response
 from shared.kernel.errors import Invalid
 
 NOW = datetime(2026, 11, 25, 12, 0, 0, tzinfo=UTC)
@@ -104,7 +104,7 @@ def test_retry_after_reaches_the_error(headers: dict[str, str], seconds: float) 
     ],
 )
 def test_an_error_inside_a_200_has_a_meaning(error: Any, kind: type[Exception]) -> None:
-    assert type(error_in_answer(error)) is kind
+    assert type(error_in_response(error)) is kind
 
 
 def test_a_providers_words_stay_out_of_the_detail() -> None:

@@ -10,9 +10,9 @@ from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
-from llm_worker.infrastructure.llm.completions import Answer, ToolCall
+from llm_worker.infrastructure.llm.completions import Completion, ToolCall
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
-from llm_worker.infrastructure.llm.structured import Form, best_method
+from llm_worker.infrastructure.llm.structured import OutputSchema, best_method
 
 
 class Opinion(BaseModel):
@@ -22,7 +22,7 @@ class Opinion(BaseModel):
     reasons: list[str] = Field(default_factory=list, max_length=3)
 
 
-FORM = Form(Opinion)
+FORM = OutputSchema(Opinion)
 
 
 @pytest.mark.parametrize(
@@ -34,26 +34,26 @@ FORM = Form(Opinion)
     ],
 )
 def test_the_last_object_of_a_text_is_the_form(text: str) -> None:
-    assert FORM.read(Answer(text)) == Opinion(verdict="good", reasons=["x"])
+    assert FORM.read(Completion(text)) == Opinion(verdict="good", reasons=["x"])
 
 
 def test_a_call_of_the_form_wins_over_text() -> None:
     call = ToolCall("1", "Opinion", {"verdict": "bad"})
     other = ToolCall("2", "Other", {"verdict": "good"})
-    answer = Answer('{"verdict": "good"}', (other, call))
+    answer = Completion('{"verdict": "good"}', (other, call))
     assert FORM.read(answer).verdict == "bad"
 
 
 def test_a_call_that_cannot_be_read_is_none() -> None:
     broken = ToolCall("1", "Opinion", {}, problem="arguments are not valid JSON")
     with pytest.raises(ValueError, match="there is no JSON object"):
-        FORM.read(Answer("", (broken,)))
+        FORM.read(Completion("", (broken,)))
 
 
 @pytest.mark.parametrize("text", ["", "good", "[1, 2]", '"good"', "{broken"])
 def test_what_holds_no_object_is_no_form(text: str) -> None:
     with pytest.raises(ValueError, match="there is no JSON object"):
-        FORM.read(Answer(text))
+        FORM.read(Completion(text))
 
 
 @pytest.mark.parametrize(
@@ -61,7 +61,7 @@ def test_what_holds_no_object_is_no_form(text: str) -> None:
 )
 def test_a_form_that_is_filled_in_wrongly_is_refused(text: str) -> None:
     with pytest.raises(ValidationError):
-        FORM.read(Answer(text))
+        FORM.read(Completion(text))
 
 
 def test_the_form_stands_in_words_only_where_no_tool_is_given() -> None:
@@ -77,8 +77,8 @@ def test_the_form_stands_in_words_only_where_no_tool_is_given() -> None:
 @pytest.mark.parametrize("text", ["{}", '{"verdict": "maybe"}'])
 def test_mending_names_the_fields_and_never_quotes_the_input(text: str) -> None:
     with pytest.raises(ValidationError) as caught:
-        FORM.read(Answer(text))
-    said, told = FORM.mending(Answer(text), caught.value)
+        FORM.read(Completion(text))
+    said, told = FORM.mending(Completion(text), caught.value)
     assert said.text == text
     assert told.text.startswith("That could not be read: verdict: ")
     assert "pydantic" not in told.text

@@ -11,7 +11,7 @@ import pytest
 from llm_worker.application.ports.jobs import RunningJob
 from llm_worker.infrastructure.cache import text_deltas as module
 from llm_worker.infrastructure.cache.text_deltas import TextDeltas, text_deltas
-from llm_worker.infrastructure.llm.completions import MAX_ANSWER_CHARACTERS
+from llm_worker.infrastructure.llm.completions import MAX_COMPLETION_CHARACTERS
 from shared.cache.memory import MemoryCache
 from shared.jobs import progress_topic
 from shared.kernel.ids import TenantId
@@ -111,7 +111,7 @@ async def test_an_answer_without_end_is_not_kept(listener: Listener) -> None:
     for _ in range(30):
         listener.deltas.add("x" * 10_000)
     _, text = await listener.hears(2)
-    assert len(str(text)) == MAX_ANSWER_CHARACTERS
+    assert len(str(text)) == MAX_COMPLETION_CHARACTERS
 
 
 async def test_a_job_that_wants_no_text_gets_no_stream() -> None:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 import pytest
 
-from shared.kernel.batcher import Gathered
+from shared.kernel.batcher import Batcher
 
 
 class Work:
@@ -24,12 +24,12 @@ class Work:
 
 async def test_while_one_piece_is_under_way_the_next_gathers() -> None:
     work = Work()
-    gathered = Gathered(work, small=3)
+    gathered = Batcher(work, small=3)
     work.gate.clear()
-    first = asyncio.create_task(gathered.one("a", 1))
+    first = asyncio.create_task(gathered.submit("a", 1))
     while not work.pieces:
         await asyncio.sleep(0)
-    rest = [asyncio.create_task(gathered.one("a", number)) for number in range(2, 7)]
+    rest = [asyncio.create_task(gathered.submit("a", number)) for number in range(2, 7)]
     await asyncio.sleep(0)
     assert work.pieces == [("a", [1])]
     work.gate.set()
@@ -39,11 +39,11 @@ async def test_while_one_piece_is_under_way_the_next_gathers() -> None:
 
 async def test_pieces_grow_with_the_load_and_are_small_again_after_it() -> None:
     work, now = Work(), 0.0
-    gathered = Gathered(work, monotonic=lambda: now)
+    gathered = Batcher(work, monotonic=lambda: now)
 
     async def pieces_of(count: int) -> list[int]:
         work.pieces.clear()
-        await asyncio.gather(*(gathered.one("a", number) for number in range(count)))
+        await asyncio.gather(*(gathered.submit("a", number) for number in range(count)))
         return [len(wishes) for _, wishes in work.pieces]
 
     assert await pieces_of(35) == [10, 10, 10, 5]
@@ -57,16 +57,16 @@ async def test_pieces_grow_with_the_load_and_are_small_again_after_it() -> None:
 
 async def test_groups_do_not_wait_for_each_other() -> None:
     work = Work()
-    gathered = Gathered(work)
-    assert await asyncio.gather(gathered.one("a", 1), gathered.one("b", 2)) == [2, 4]
+    gathered = Batcher(work)
+    assert await asyncio.gather(gathered.submit("a", 1), gathered.submit("b", 2)) == [2, 4]
     assert work.pieces == [("a", [1]), ("b", [2])]
-    assert await gathered.one("a", 3) == 6  # a group that has rested begins anew
+    assert await gathered.submit("a", 3) == 6  # a group that has rested begins anew
 
 
 async def test_an_error_is_that_of_its_wish_alone() -> None:
-    gathered = Gathered(Work())
+    gathered = Batcher(Work())
     fine, failed = await asyncio.gather(
-        gathered.one("a", 1), gathered.one("a", -1), return_exceptions=True
+        gathered.submit("a", 1), gathered.submit("a", -1), return_exceptions=True
     )
     assert (fine, str(failed)) == (2, "-1")
 
@@ -79,20 +79,20 @@ async def test_what_the_work_raises_is_everybodys_error_and_ends_nothing() -> No
             raise ConnectionError(group)
         return wishes
 
-    gathered = Gathered(together)
-    wishes = [gathered.one("a", number) for number in range(2)]
+    gathered = Batcher(together)
+    wishes = [gathered.submit("a", number) for number in range(2)]
     failed = await asyncio.gather(*wishes, return_exceptions=True)
     assert [type(each) for each in failed] == [ConnectionError, ConnectionError]
     away[0] = False
-    assert await gathered.one("a", 1) == 1
+    assert await gathered.submit("a", 1) == 1
 
 
 async def test_who_stops_waiting_stops_nobody_else() -> None:
     work = Work()
-    gathered = Gathered(work)
+    gathered = Batcher(work)
     work.gate.clear()
-    impatient = asyncio.create_task(gathered.one("a", 1))
-    patient = asyncio.create_task(gathered.one("a", 2))
+    impatient = asyncio.create_task(gathered.submit("a", 1))
+    patient = asyncio.create_task(gathered.submit("a", 2))
     while not work.pieces:
         await asyncio.sleep(0)
     impatient.cancel()

@@ -12,7 +12,7 @@ from prometheus_client import REGISTRY
 from shared.config.settings import QueueSettings
 from shared.kernel.errors import Conflict, TooMany, Unavailable
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.consume import TRIES, consume
+from shared.messaging.consume import MAX_ATTEMPTS, consume
 from shared.messaging.port import (
     Claim,
     ClaimLost,
@@ -281,7 +281,7 @@ async def test_a_refusal_is_given_up_with_its_code(shop: Shop) -> None:
 
 async def test_an_unknown_error_is_tried_three_times_and_then_given_up(shop: Shop) -> None:
     shop.put()
-    errors = [KeyError("+62 812 3456 7890") for _ in range(TRIES)]
+    errors = [KeyError("+62 812 3456 7890") for _ in range(MAX_ATTEMPTS)]
     async with shop.open(brew(shop.handler(*errors), shop.give_up)):
         await shop.pass_time_until_empty()
 
@@ -292,7 +292,7 @@ async def test_an_unknown_error_is_tried_three_times_and_then_given_up(shop: Sho
 
 async def test_work_that_kills_its_worker_is_given_up_without_another_try(shop: Shop) -> None:
     shop.put()
-    shop.row().attempts = TRIES
+    shop.row().attempts = MAX_ATTEMPTS
     async with shop.open(brew(shop.handler(), shop.give_up)):
         await shop.until(lambda: not shop.store.rows)
 

@@ -7,7 +7,7 @@ from aio_pika import DeliveryMode
 from shared.config.settings import QueueSettings
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Queue
-from shared.messaging.topology import Hint, all_names, queue_name, row_id
+from shared.messaging.topology import WakeUpMessage, all_names, queue_name, row_id
 
 
 def test_queues_are_called_what_the_settings_say() -> None:
@@ -36,7 +36,7 @@ def test_each_work_queue_has_one_dead_letter_queue_and_five_rungs() -> None:
 def test_a_hint_says_version_kind_tenant_and_id() -> None:
     tenant, row = TenantId(new_id()), new_id()
 
-    message = Hint("send", tenant, row).message()
+    message = WakeUpMessage("send", tenant, row).message()
     body = message.body
 
     assert message.delivery_mode is DeliveryMode.PERSISTENT, "else a confirm is worth nothing"

@@ -5,7 +5,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from shared.observability.heartbeat import STALE, age, heartbeat, is_alive
+from shared.observability.heartbeat import STALE_AFTER, age, heartbeat, is_alive
 
 
 async def test_it_beats_while_the_block_runs_and_ends_with_it(tmp_path: Path) -> None:
@@ -19,7 +19,7 @@ async def test_it_beats_while_the_block_runs_and_ends_with_it(tmp_path: Path) ->
 
 async def test_missed_beats_are_noticed(tmp_path: Path) -> None:
     async with heartbeat(tmp_path, "messenger"):
-        stale = (tmp_path / "messenger.heartbeat").stat().st_mtime - STALE.total_seconds()
+        stale = (tmp_path / "messenger.heartbeat").stat().st_mtime - STALE_AFTER.total_seconds()
         os.utime(tmp_path / "messenger.heartbeat", (stale, stale))
         assert not is_alive(tmp_path, "messenger")
 

@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from shared.persistence.contention import TRIES, retried
+from shared.persistence.contention import MAX_CONTENTION_ATTEMPTS, retry_on_contention
 from shared.persistence.database import Contended, DatabaseUnavailable
 
 
@@ -36,7 +36,7 @@ class Dice(random.Random):
 
 async def test_it_is_done_again_until_nobody_is_in_the_way() -> None:
     unit, dice = Unit(Contended(), Contended()), Dice()
-    assert await retried(unit, dice) == "done"
+    assert await retry_on_contention(unit, dice) == "done"
     assert unit.done == 3
     assert dice.bounds == [(0, 0.04), (0, 0.08)]
 
@@ -44,12 +44,12 @@ async def test_it_is_done_again_until_nobody_is_in_the_way() -> None:
 async def test_the_fifth_failure_is_the_last() -> None:
     unit = Unit(*(Contended() for _ in range(9)))
     with pytest.raises(Contended):
-        await retried(unit, Dice())
-    assert unit.done == TRIES == 5
+        await retry_on_contention(unit, Dice())
+    assert unit.done == MAX_CONTENTION_ATTEMPTS == 5
 
 
 async def test_other_errors_are_not_tried_again() -> None:
     unit = Unit(DatabaseUnavailable())
     with pytest.raises(DatabaseUnavailable):
-        await retried(unit, Dice())
+        await retry_on_contention(unit, Dice())
     assert unit.done == 1

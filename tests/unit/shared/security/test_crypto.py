@@ -6,7 +6,7 @@ import pytest
 from pydantic import SecretStr
 
 from shared.kernel.ids import TenantId, new_id
-from shared.security.crypto import KeyRing, TenantCipher, Undecipherable, WeakKey, new_secret_key
+from shared.security.crypto import DecryptionFailed, KeyRing, TenantCipher, WeakKey, new_secret_key
 
 ROW, OTHER_ROW = new_id(), new_id()
 TENANT, OTHER_TENANT = TenantId(new_id()), TenantId(new_id())
@@ -40,22 +40,22 @@ def test_moved_to_another_place_it_does_not_open(
     cipher: TenantCipher, table: str, column: str, row: UUID
 ) -> None:
     sealed = cipher.seal("rahasia", table="channels", column="api_key", row=ROW)
-    with pytest.raises(Undecipherable):
+    with pytest.raises(DecryptionFailed):
         cipher.open(sealed, table=table, column=column, row=row)
 
 
 def test_another_tenants_key_does_not_open_it(ring: KeyRing, cipher: TenantCipher) -> None:
     other = ring.tenant(OTHER_TENANT, ring.new_wrapped_key(OTHER_TENANT))
     sealed = cipher.seal("rahasia", table="channels", column="api_key", row=ROW)
-    with pytest.raises(Undecipherable):
+    with pytest.raises(DecryptionFailed):
         other.open(sealed, table="channels", column="api_key", row=ROW)
 
 
 def test_a_wrapped_key_is_bound_to_its_tenant_and_master_key(ring: KeyRing) -> None:
     wrapped = ring.new_wrapped_key(TENANT)
-    with pytest.raises(Undecipherable):
+    with pytest.raises(DecryptionFailed):
         ring.tenant(OTHER_TENANT, wrapped)
-    with pytest.raises(Undecipherable):
+    with pytest.raises(DecryptionFailed):
         KeyRing(SecretStr(new_secret_key())).tenant(TENANT, wrapped)
 
 
@@ -63,13 +63,13 @@ def test_a_wrapped_key_is_bound_to_its_tenant_and_master_key(ring: KeyRing) -> N
 def test_an_altered_byte_is_noticed(cipher: TenantCipher, position: int) -> None:
     sealed = bytearray(cipher.seal("rahasia", table="t", column="c", row=ROW))
     sealed[position] ^= 1
-    with pytest.raises(Undecipherable):
+    with pytest.raises(DecryptionFailed):
         cipher.open(bytes(sealed), table="t", column="c", row=ROW)
 
 
 @pytest.mark.parametrize("sealed", [b"", b"\x01", b"\x01" + b"x" * 12, b"\x02" + b"x" * 40])
 def test_what_was_never_sealed_is_refused(cipher: TenantCipher, sealed: bytes) -> None:
-    with pytest.raises(Undecipherable):
+    with pytest.raises(DecryptionFailed):
         cipher.open(sealed, table="t", column="c", row=ROW)
 
 

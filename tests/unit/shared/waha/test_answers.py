@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from shared.waha.responses import native_id_of_answer
+from shared.waha.responses import native_id_of_response
 
 
 @pytest.mark.parametrize(
@@ -19,9 +19,9 @@ from shared.waha.responses import native_id_of_answer
     ],
 )
 def test_each_engine_names_the_message(answer: Any) -> None:
-    assert native_id_of_answer(answer) == "3EB0AA"
+    assert native_id_of_response(answer) == "3EB0AA"
 
 
 @pytest.mark.parametrize("answer", [None, [], "", 7, {}, {"id": None}, {"key": "x"}, {"id": []}])
 def test_an_answer_that_names_none_is_none(answer: Any) -> None:
-    assert native_id_of_answer(answer) is None
+    assert native_id_of_response(answer) is None

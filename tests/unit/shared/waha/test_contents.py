@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.domain.services.text.message_text import heard_text
+from commerce_agent.domain.services.text.message_text import text_for_agent
 from shared.waha.events import IgnoredEvent
 from shared.waha.parsing import parse_event
 from tests.support.waha_webhooks import Webhooks
@@ -27,7 +27,7 @@ def read(data, body=None, **fields):
 
 
 def text_of(event):
-    return heard_text(event.content_type, event.text, event.content)
+    return text_for_agent(event.content_type, event.text, event.content)
 
 
 @pytest.mark.parametrize(

@@ -4,12 +4,12 @@ from typing import Any
 
 import pytest
 
-from shared.waha.identity import Me, alternate, place, read_id
+from shared.waha.identity import OwnAddresses, alternate, find_chat, read_id
 
 CUSTOMER = "6281230001@c.us"
 LID = "99000000000001@lid"
 SHOP = "6281110001@c.us"
-ME = Me(frozenset({SHOP, "77000000000001@lid"}), SHOP)  # type: ignore[arg-type]
+ME = OwnAddresses(frozenset({SHOP, "77000000000001@lid"}), SHOP)  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize(
@@ -52,7 +52,7 @@ def test_no_id_is_none(raw: Any) -> None:
     ],
 )
 def test_the_chat_is_the_other_person(payload: dict[str, Any], id: str, chat: str) -> None:
-    found = place(payload, read_id(id), ME)
+    found = find_chat(payload, read_id(id), ME)
     assert (found.chat, found.own) == (chat, payload["fromMe"])
 
 
@@ -66,7 +66,7 @@ def test_the_chat_is_the_other_person(payload: dict[str, Any], id: str, chat: st
 )
 def test_one_sign_of_being_our_own_is_enough(payload: dict[str, Any], id: str) -> None:
     """Otherwise the shop might answer itself."""
-    found = place(payload, read_id(id), ME)
+    found = find_chat(payload, read_id(id), ME)
     assert (found.own, found.chat) == (True, CUSTOMER)
 
 
@@ -88,7 +88,7 @@ def test_one_sign_of_being_our_own_is_enough(payload: dict[str, Any], id: str) -
 def test_what_is_no_chat_with_one_person_has_a_reason(
     payload: dict[str, Any], id: str, refusal: str
 ) -> None:
-    found = place(payload, read_id(id), ME)
+    found = find_chat(payload, read_id(id), ME)
     assert (found.chat, found.refusal) == (None, refusal)
 
 

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from shared.waha.json_fields import Unreadable, clean, dig, moment, number, read_json, text
+from shared.waha.json_fields import Unreadable, clean, dig, number, read_json, read_timestamp, text
 
 AT = datetime(2022, 11, 4, 11, 31, 25, tzinfo=UTC)
 
@@ -53,7 +53,7 @@ def test_text_is_cleaned_of_what_a_database_cannot_keep() -> None:
     [1667561485, 1667561485.0, 1667561485000, "1667561485", "1667561485000", " 1667561485.0 "],
 )
 def test_a_moment_comes_in_any_unit_and_type(value: object) -> None:
-    assert moment(value) == AT
+    assert read_timestamp(value) == AT
 
 
 @pytest.mark.parametrize(
@@ -75,7 +75,7 @@ def test_a_moment_comes_in_any_unit_and_type(value: object) -> None:
     ],
 )
 def test_an_absurd_moment_is_none(value: object) -> None:
-    assert moment(value) is None
+    assert read_timestamp(value) is None
 
 
 @pytest.mark.parametrize(

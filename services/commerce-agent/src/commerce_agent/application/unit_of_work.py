@@ -15,15 +15,15 @@ from typing import Any, Protocol, Self
 from commerce_agent.application.ports.channel_history import ChannelHistory
 from commerce_agent.application.ports.inbox import Inbox
 from commerce_agent.application.ports.message_store import MessageStore
-from commerce_agent.application.ports.notice_templates import NoticeTemplates
-from commerce_agent.application.ports.out_of_order_events import EarlyEvents
+from commerce_agent.application.ports.notice_templates import NotificationTemplateStore
+from commerce_agent.application.ports.out_of_order_events import OutOfOrderEventStore
 from commerce_agent.application.ports.participants import Participants
-from commerce_agent.application.ports.payment_record import PaymentRecord
+from commerce_agent.application.ports.payment_record import PaymentAuditLog
 from commerce_agent.application.ports.reconciliations import ReconciliationStore
 from commerce_agent.application.ports.send_store import SendStore
-from commerce_agent.application.ports.shop_agent import Effect, EffectKey, ToolDone
+from commerce_agent.application.ports.shop_agent import Effect, EffectKey, ToolResultStep
 from commerce_agent.application.ports.stock import Stock
-from commerce_agent.application.ports.turn_snapshot import Scenes
+from commerce_agent.application.ports.turn_snapshot import TurnSnapshotReader
 from commerce_agent.application.ports.turn_store import TurnStore
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
@@ -63,7 +63,7 @@ class UnitOfWork(Protocol):
     stock: Stock
     orders: OrderRepository
     payments: PaymentRepository
-    evidence: PaymentRecord
+    evidence: PaymentAuditLog
     reconciliations: ReconciliationStore
     customers: CustomerRepository
     conversations: ConversationRepository
@@ -76,11 +76,11 @@ class UnitOfWork(Protocol):
     ticket_boards: TicketBoardRepository
     ticket_templates: TicketTemplateRepository
     messages: MessageStore
-    early: EarlyEvents
+    early: OutOfOrderEventStore
     sends: SendStore
-    notices: NoticeTemplates
+    notices: NotificationTemplateStore
     turns: TurnStore
-    scenes: Scenes
+    scenes: TurnSnapshotReader
     inbox: Inbox
     history: ChannelHistory
     tx: Transaction
@@ -122,7 +122,7 @@ class UnitOfWork(Protocol):
         """Write what changed so far, for statements that need to see it; commits nothing."""
         ...
 
-    async def commit(self, effect_done: ToolDone | None = None) -> None:
+    async def commit(self, effect_done: ToolResultStep | None = None) -> None:
         """Write what changed, its events and its work; with an effect also its journal step."""
         ...
 

@@ -19,7 +19,7 @@ class _Entry(Generic[V]):
     read_at: float = float("-inf")
 
 
-class Recent(Generic[K, V]):
+class TtlCache(Generic[K, V]):
     """Answers from memory for ``ttl``, then reads again; what does not exist is remembered too.
 
     One read per key at a time, however many ask. At most ``capacity`` keys: who asks for invented

@@ -16,7 +16,7 @@ from commerce_agent.application.ports.webhook_secrets import WebhookSecrets
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.queries.helpdesk_queries import DeskQueries
+from commerce_agent.application.queries.helpdesk_queries import HelpdeskQueries
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
@@ -33,7 +33,7 @@ from commerce_agent.application.services.customers.customer_service import Custo
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.label_service import LabelService
-from commerce_agent.application.services.notifications.templates import NoticeTemplateService
+from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
 from commerce_agent.application.services.payments.payment_account_service import (
@@ -48,26 +48,26 @@ from commerce_agent.application.services.tickets.boards import (
 )
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.ports.llm_work import OpenLLMWork
+from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.auth.staff import StaffService
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.live_stream import LiveStream
 from gateway.application.services.conversations.presence import Presence
-from gateway.application.services.conversations.reply_trace import Explanations
+from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.application.services.dead_letter_service import DeadLetterService
-from gateway.application.services.job_service import OpenJobWork
-from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.job_service import JobUnitOfWorkFactory
+from gateway.application.services.jobs.status_reader import JobStatusReader
 from gateway.application.services.jobs.submission import JobSubmissions
-from gateway.application.services.jobs.watcher import JobWatch
+from gateway.application.services.jobs.watcher import JobWatcher
 from gateway.application.services.llm.agents import AgentConfigs
 from gateway.application.services.llm.configs import LLMConfigs
 from gateway.application.services.llm.templates import PromptTemplates
-from gateway.application.services.product_images import ProductPictures
+from gateway.application.services.product_images import ProductImageService
 from gateway.application.services.readiness import ReadinessService
-from gateway.application.services.whatsapp.sending import WhatsAppSending
+from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
-from gateway.container import Container, ServiceDesk
+from gateway.container import Container, HelpdeskServices
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.domain.entities.staff import MembersOnly
 from shared.kernel.errors import NotFound, Unauthorized
@@ -80,7 +80,7 @@ class TenantHidden(NotFound):
     code = "tenant_not_found"
 
 
-def container_of(connection: HTTPConnection) -> Container:
+def get_container(connection: HTTPConnection) -> Container:
     """The container of the application that serves this request."""
     return cast(Container, connection.scope["state"]["container"])
 
@@ -96,10 +96,10 @@ async def current_caller(request: Request) -> Caller:
 CurrentCaller = Annotated[Caller, Depends(current_caller)]
 
 
-async def desk_of(request: Request) -> ServiceDesk:
+async def helpdesk_for(request: Request) -> HelpdeskServices:
     """The desk as the caller sees it. Raises `Unauthorized` where nobody has looked who that is."""
     caller = await current_caller(request)
-    return container_of(request).desk_for(caller.viewer)
+    return get_container(request).desk_for(caller.viewer)
 
 
 async def signed_in_member(caller: CurrentCaller) -> UserId:
@@ -112,7 +112,7 @@ async def signed_in_member(caller: CurrentCaller) -> UserId:
 SignedInMember = Annotated[UserId, Depends(signed_in_member)]
 
 
-class TenantFor:
+class PathTenant:
     """Dependency: the tenant of the path, if the key is its own and has the scope."""
 
     def __init__(self, scope: Scope) -> None:
@@ -127,7 +127,7 @@ class TenantFor:
         return caller.tenant_id
 
 
-class KeyFor:
+class CallerTenant:
     """Dependency: the tenant that the key itself names, for routes without one in the path. Any of
     the scopes opens it."""
 
@@ -143,13 +143,13 @@ class KeyFor:
         return caller.tenant_id
 
 
-class OwnerFor:
+class CallerTenantOrPlatform:
     """Dependency: the tenant that the key names, or ``None`` for an operator, whose things are the
     platform's own."""
 
     def __init__(self, scope: Scope) -> None:
         self.opens = (Scope.PLATFORM, scope)
-        self._of_tenant = KeyFor(scope)
+        self._of_tenant = CallerTenant(scope)
 
     async def __call__(self, request: Request) -> TenantId | None:
         caller = await current_caller(request)
@@ -170,128 +170,128 @@ Operator = Annotated[Caller, Depends(OperatorOnly())]
 
 
 async def get_tenant_service(request: Request) -> TenantService:
-    return container_of(request).tenants
+    return get_container(request).tenants
 
 
 async def get_tenant_queries(request: Request) -> TenantQueries:
-    return container_of(request).tenant_queries
+    return get_container(request).tenant_queries
 
 
 async def get_staff_service(request: Request) -> StaffService:
-    return container_of(request).staff
+    return get_container(request).staff
 
 
 async def get_channel_service(request: Request) -> ChannelService:
-    return container_of(request).channels
+    return get_container(request).channels
 
 
 async def get_channel_queries(request: Request) -> ChannelQueries:
-    return container_of(request).channel_queries
+    return get_container(request).channel_queries
 
 
 async def get_product_service(request: Request) -> ProductService:
-    return container_of(request).products
+    return get_container(request).products
 
 
 async def get_product_queries(request: Request) -> ProductQueries:
-    return container_of(request).product_queries
+    return get_container(request).product_queries
 
 
 async def get_catalogue_search(request: Request) -> CatalogueSearch:
-    return container_of(request).catalogue_search
+    return get_container(request).catalogue_search
 
 
-async def get_product_pictures(request: Request) -> ProductPictures:
-    return container_of(request).pictures
+async def get_product_images(request: Request) -> ProductImageService:
+    return get_container(request).pictures
 
 
 async def get_catalogue_sheets(request: Request) -> CatalogueSheets:
-    return container_of(request).catalogue_sheets
+    return get_container(request).catalogue_sheets
 
 
 async def get_customer_sheets(request: Request) -> CustomerSheets:
-    return container_of(request).customer_sheets
+    return get_container(request).customer_sheets
 
 
 async def get_customer_service(request: Request) -> CustomerService:
-    return (await desk_of(request)).customers
+    return (await helpdesk_for(request)).customers
 
 
 async def get_customer_queries(request: Request) -> CustomerQueries:
-    return container_of(request).customer_queries
+    return get_container(request).customer_queries
 
 
 async def get_order_service(request: Request) -> OrderService:
-    return container_of(request).orders
+    return get_container(request).orders
 
 
 async def get_order_queries(request: Request) -> OrderQueries:
-    return container_of(request).order_queries
+    return get_container(request).order_queries
 
 
 async def get_live_stream(request: Request) -> LiveStream:
-    return container_of(request).live
+    return get_container(request).live
 
 
 async def get_inbox_service(request: Request) -> InboxService:
-    return (await desk_of(request)).inbox
+    return (await helpdesk_for(request)).inbox
 
 
 async def get_label_service(request: Request) -> LabelService:
-    return (await desk_of(request)).labels
+    return (await helpdesk_for(request)).labels
 
 
 async def get_quick_reply_service(request: Request) -> QuickReplyService:
-    return (await desk_of(request)).quick_replies
+    return (await helpdesk_for(request)).quick_replies
 
 
-async def get_desk_queries(request: Request) -> DeskQueries:
-    return (await desk_of(request)).desk_queries
+async def get_helpdesk_queries(request: Request) -> HelpdeskQueries:
+    return (await helpdesk_for(request)).desk_queries
 
 
 async def get_ticket_service(request: Request) -> TicketService:
-    return (await desk_of(request)).tickets
+    return (await helpdesk_for(request)).tickets
 
 
 async def get_ticket_board_service(request: Request) -> TicketBoardService:
-    return container_of(request).ticket_boards
+    return get_container(request).ticket_boards
 
 
 async def get_ticket_template_service(request: Request) -> TicketTemplateService:
-    return (await desk_of(request)).ticket_templates
+    return (await helpdesk_for(request)).ticket_templates
 
 
 async def get_ticket_queries(request: Request) -> TicketQueries:
-    return (await desk_of(request)).ticket_queries
+    return (await helpdesk_for(request)).ticket_queries
 
 
 async def get_payment_service(request: Request) -> PaymentService:
-    return container_of(request).payments
+    return get_container(request).payments
 
 
 async def get_payment_queries(request: Request) -> PaymentQueries:
-    return container_of(request).payment_queries
+    return get_container(request).payment_queries
 
 
-async def get_notice_templates(request: Request) -> NoticeTemplateService:
-    return container_of(request).notices
+async def get_notification_templates(request: Request) -> NotificationTemplateService:
+    return get_container(request).notices
 
 
 async def get_conversation_service(request: Request) -> ConversationService:
-    return (await desk_of(request)).conversations
+    return (await helpdesk_for(request)).conversations
 
 
 async def get_conversation_queries(request: Request) -> ConversationQueries:
-    return (await desk_of(request)).conversation_queries
+    return (await helpdesk_for(request)).conversation_queries
 
 
-async def get_every_conversation(request: Request) -> ConversationQueries:
+async def get_unfiltered_conversation_queries(request: Request) -> ConversationQueries:
     """For what came of the caller's own change, be it out of their sight now."""
-    return container_of(request).desk_for(None).conversation_queries
+    return get_container(request).desk_for(None).conversation_queries
 
 
 async def get_presence(request: Request) -> Presence:
-    return container_of(request).presence
+    return get_container(request).presence
 
 
 async def get_chat_files(
@@ -299,84 +299,84 @@ async def get_chat_files(
     rows: Annotated[ConversationQueries, Depends(get_conversation_queries)],
     conversations: Annotated[ConversationService, Depends(get_conversation_service)],
 ) -> ChatFiles:
-    container = container_of(request)
+    container = get_container(request)
     return ChatFiles(container.media, container.message_files, rows, conversations)
 
 
-async def get_explanations(request: Request) -> Explanations:
-    return (await desk_of(request)).explanations
+async def get_reply_traces(request: Request) -> ReplyTraceService:
+    return (await helpdesk_for(request)).explanations
 
 
-async def get_whatsapp_sending(request: Request) -> WhatsAppSending:
-    return (await desk_of(request)).sending
+async def get_whatsapp_sender(request: Request) -> WhatsAppSender:
+    return (await helpdesk_for(request)).sending
 
 
 async def get_dead_letter_service(request: Request) -> DeadLetterService:
-    return container_of(request).dead_letters
+    return get_container(request).dead_letters
 
 
 async def get_whatsapp_sessions(request: Request) -> WhatsAppSessions:
-    return container_of(request).sessions
+    return get_container(request).sessions
 
 
-async def get_open_jobs(request: Request) -> OpenJobWork:
-    return container_of(request).open_jobs
+async def get_job_unit_of_work_factory(request: Request) -> JobUnitOfWorkFactory:
+    return get_container(request).open_jobs
 
 
 async def get_job_submissions(request: Request) -> JobSubmissions:
-    return container_of(request).job_submissions
+    return get_container(request).job_submissions
 
 
-async def get_job_looks(request: Request) -> JobLooks:
-    return container_of(request).job_looks
+async def get_job_status_reader(request: Request) -> JobStatusReader:
+    return get_container(request).job_looks
 
 
-async def get_job_watch(request: Request) -> JobWatch:
-    return container_of(request).job_watch
+async def get_job_watcher(request: Request) -> JobWatcher:
+    return get_container(request).job_watch
 
 
 async def get_webhook_deliveries(request: Request) -> WebhookDeliveries:
-    return container_of(request).webhook_deliveries
+    return get_container(request).webhook_deliveries
 
 
 async def get_webhook_endpoints(request: Request) -> WebhookEndpoints:
-    return container_of(request).webhook_endpoints
+    return get_container(request).webhook_endpoints
 
 
 async def get_webhook_secrets(request: Request) -> WebhookSecrets:
-    return container_of(request).webhook_secrets
+    return get_container(request).webhook_secrets
 
 
-async def get_open_models(request: Request) -> OpenLLMWork:
-    return container_of(request).open_models
+async def get_llm_unit_of_work_factory(request: Request) -> LLMUnitOfWorkFactory:
+    return get_container(request).open_models
 
 
 async def get_llm_configs(request: Request) -> LLMConfigs:
-    return container_of(request).llm_configs
+    return get_container(request).llm_configs
 
 
 async def get_prompt_templates(request: Request) -> PromptTemplates:
-    return container_of(request).prompt_templates
+    return get_container(request).prompt_templates
 
 
 async def get_agent_configs(request: Request) -> AgentConfigs:
-    return container_of(request).agent_configs
+    return get_container(request).agent_configs
 
 
 async def get_payment_accounts(request: Request) -> PaymentAccountService:
-    return container_of(request).payment_accounts
+    return get_container(request).payment_accounts
 
 
 async def get_payment_probe(request: Request) -> PaymentAccountProbe:
-    return container_of(request).payment_probe
+    return get_container(request).payment_probe
 
 
 async def get_addresses(request: Request) -> PublicAddresses:
-    return container_of(request).addresses
+    return get_container(request).addresses
 
 
 async def get_readiness(request: Request) -> ReadinessService:
-    return container_of(request).readiness
+    return get_container(request).readiness
 
 
 Tenants = Annotated[TenantService, Depends(get_tenant_service)]
@@ -387,40 +387,44 @@ ChannelList = Annotated[ChannelQueries, Depends(get_channel_queries)]
 Products = Annotated[ProductService, Depends(get_product_service)]
 Catalogue = Annotated[ProductQueries, Depends(get_product_queries)]
 Search = Annotated[CatalogueSearch, Depends(get_catalogue_search)]
-Pictures = Annotated[ProductPictures, Depends(get_product_pictures)]
+ProductImages = Annotated[ProductImageService, Depends(get_product_images)]
 Customers = Annotated[CustomerService, Depends(get_customer_service)]
 CustomerList = Annotated[CustomerQueries, Depends(get_customer_queries)]
 Orders = Annotated[OrderService, Depends(get_order_service)]
 OrderList = Annotated[OrderQueries, Depends(get_order_queries)]
-Live = Annotated[LiveStream, Depends(get_live_stream)]
+LiveEvents = Annotated[LiveStream, Depends(get_live_stream)]
 Inbox = Annotated[InboxService, Depends(get_inbox_service)]
 Labels = Annotated[LabelService, Depends(get_label_service)]
 QuickReplies = Annotated[QuickReplyService, Depends(get_quick_reply_service)]
-DeskReads = Annotated[DeskQueries, Depends(get_desk_queries)]
+HelpdeskReader = Annotated[HelpdeskQueries, Depends(get_helpdesk_queries)]
 Tickets = Annotated[TicketService, Depends(get_ticket_service)]
 TicketBoards = Annotated[TicketBoardService, Depends(get_ticket_board_service)]
 TicketTemplates = Annotated[TicketTemplateService, Depends(get_ticket_template_service)]
 TicketList = Annotated[TicketQueries, Depends(get_ticket_queries)]
 Payments = Annotated[PaymentService, Depends(get_payment_service)]
 PaymentList = Annotated[PaymentQueries, Depends(get_payment_queries)]
-Notices = Annotated[NoticeTemplateService, Depends(get_notice_templates)]
+NotificationTemplatesDep = Annotated[
+    NotificationTemplateService, Depends(get_notification_templates)
+]
 Conversations = Annotated[ConversationService, Depends(get_conversation_service)]
 ConversationList = Annotated[ConversationQueries, Depends(get_conversation_queries)]
-EveryConversation = Annotated[ConversationQueries, Depends(get_every_conversation)]
-AtHand = Annotated[Presence, Depends(get_presence)]
-FilesInChats = Annotated[ChatFiles, Depends(get_chat_files)]
-Explained = Annotated[Explanations, Depends(get_explanations)]
-Sending = Annotated[WhatsAppSending, Depends(get_whatsapp_sending)]
+UnfilteredConversations = Annotated[
+    ConversationQueries, Depends(get_unfiltered_conversation_queries)
+]
+PresenceDep = Annotated[Presence, Depends(get_presence)]
+ChatFilesDep = Annotated[ChatFiles, Depends(get_chat_files)]
+ReplyTraces = Annotated[ReplyTraceService, Depends(get_reply_traces)]
+WhatsAppSenderDep = Annotated[WhatsAppSender, Depends(get_whatsapp_sender)]
 DeadLetters = Annotated[DeadLetterService, Depends(get_dead_letter_service)]
 Sessions = Annotated[WhatsAppSessions, Depends(get_whatsapp_sessions)]
-OpenJobs = Annotated[OpenJobWork, Depends(get_open_jobs)]
+JobUnitOfWorkDep = Annotated[JobUnitOfWorkFactory, Depends(get_job_unit_of_work_factory)]
 Submissions = Annotated[JobSubmissions, Depends(get_job_submissions)]
-Looks = Annotated[JobLooks, Depends(get_job_looks)]
-Watching = Annotated[JobWatch, Depends(get_job_watch)]
+JobStatuses = Annotated[JobStatusReader, Depends(get_job_status_reader)]
+JobWatcherDep = Annotated[JobWatcher, Depends(get_job_watcher)]
 Deliveries = Annotated[WebhookDeliveries, Depends(get_webhook_deliveries)]
-Listeners = Annotated[WebhookEndpoints, Depends(get_webhook_endpoints)]
+WebhookEndpointsDep = Annotated[WebhookEndpoints, Depends(get_webhook_endpoints)]
 SigningSecrets = Annotated[WebhookSecrets, Depends(get_webhook_secrets)]
-OpenModels = Annotated[OpenLLMWork, Depends(get_open_models)]
+LLMUnitOfWorkDep = Annotated[LLMUnitOfWorkFactory, Depends(get_llm_unit_of_work_factory)]
 Models = Annotated[LLMConfigs, Depends(get_llm_configs)]
 Templates = Annotated[PromptTemplates, Depends(get_prompt_templates)]
 Agents = Annotated[AgentConfigs, Depends(get_agent_configs)]
@@ -439,7 +443,7 @@ class TenantOrOperator:
         caller = await current_caller(request)
         if caller.is_operator:
             return (await tenants.named(tenant_id)).id
-        return await TenantFor(Scope.TENANT_READ)(tenant_id, request)
+        return await PathTenant(Scope.TENANT_READ)(tenant_id, request)
 
 
 OwnTenant = Annotated[TenantId, Depends(TenantOrOperator())]

@@ -14,8 +14,12 @@ from starlette.exceptions import HTTPException
 from starlette.responses import Response
 from starlette.types import Scope
 
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
-from gateway.application.ports.idempotency import KeyReused, OutcomeUnknown, StillRunning
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from gateway.application.ports.idempotency import (
+    IdempotencyKeyReused,
+    OutcomeUnknown,
+    RequestInProgress,
+)
 from shared.kernel.errors import (
     Conflict,
     DomainError,
@@ -30,8 +34,8 @@ from shared.kernel.errors import (
 MEDIA_TYPE = "application/problem+json"
 
 _STATUS: tuple[tuple[type[DomainError], int], ...] = (
-    (KeyReused, 422),
-    (StillRunning, 409),
+    (IdempotencyKeyReused, 422),
+    (RequestInProgress, 409),
     (OutcomeUnknown, 409),
     (Unauthorized, 401),
     (Invalid, 422),
@@ -56,7 +60,7 @@ _MOST_ERRORS = 100
 """Wrong fields that are named; the detail counts them all."""
 _LONGEST_NAME = 100
 
-Refusal: TypeAlias = DomainError | HTTPException | RequestValidationError
+HandledError: TypeAlias = DomainError | HTTPException | RequestValidationError
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,10 +98,10 @@ def response(problem: Problem, scope: Scope) -> Response:
     )
 
 
-def of_domain(error: DomainError, *, conditional: bool = False) -> Problem:
+def from_domain_error(error: DomainError, *, conditional: bool = False) -> Problem:
     """What a domain error means over HTTP; ``conditional``: the request came with If-Match."""
     status = next((status for kind, status in _STATUS if isinstance(error, kind)), 500)
-    if conditional and isinstance(error, ChangedMeanwhile):
+    if conditional and isinstance(error, VersionConflict):
         status = 412
     headers = {}
     if status == 401:
@@ -115,7 +119,7 @@ def of_domain(error: DomainError, *, conditional: bool = False) -> Problem:
     )
 
 
-def of_http(error: HTTPException) -> Problem:
+def from_http_error(error: HTTPException) -> Problem:
     """What the framework refused: no such route, wrong method, too large."""
     code = _CODES.get(error.status_code, HTTPStatus(error.status_code).phrase.lower())
     return Problem(
@@ -126,7 +130,7 @@ def of_http(error: HTTPException) -> Problem:
     )
 
 
-def of_validation(error: RequestValidationError) -> Problem:
+def from_validation_error(error: RequestValidationError) -> Problem:
     """Which fields are wrong; what was sent in them is not repeated."""
     wrong = error.errors()
     count = f"{len(wrong)} fields are" if len(wrong) > 1 else "1 field is"
@@ -138,32 +142,32 @@ def of_validation(error: RequestValidationError) -> Problem:
     )
 
 
-def internal() -> Problem:
+def internal_error() -> Problem:
     """Something broke that should not; the log knows more than the caller."""
     return Problem(status=500, code="internal_error", detail="This is our fault, not yours.")
 
 
-def of_any(error: Refusal, scope: Scope) -> Problem:
+def error_response(error: HandledError, scope: Scope) -> Problem:
     """Any refusal that a route may raise, answered as this request deserves."""
     if isinstance(error, DomainError):
         conditional = any(name == b"if-match" for name, _ in scope["headers"])
-        return of_domain(error, conditional=conditional)
+        return from_domain_error(error, conditional=conditional)
     if isinstance(error, RequestValidationError):
-        return of_validation(error)
-    return of_http(error)
+        return from_validation_error(error)
+    return from_http_error(error)
 
 
 def install(app: FastAPI) -> None:
     """Answer every refusal of this application with a problem."""
 
     async def refuse(request: Request, error: Exception) -> Response:
-        assert isinstance(error, Refusal)
-        return response(of_any(error, request.scope), request.scope)
+        assert isinstance(error, HandledError)
+        return response(error_response(error, request.scope), request.scope)
 
     async def break_down(request: Request, _: Exception) -> Response:
-        return response(internal(), request.scope)
+        return response(internal_error(), request.scope)
 
-    for kind in get_args(Refusal):
+    for kind in get_args(HandledError):
         app.add_exception_handler(kind, refuse)
     app.add_exception_handler(Exception, break_down)
 

@@ -11,7 +11,7 @@ from commerce_agent.application.services.orders.order_service import OrderServic
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.infrastructure.payment.sandbox_client import notification
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
@@ -23,7 +23,7 @@ from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQ
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
-from gateway.application.services.product_images import ProductPictures
+from gateway.application.services.product_images import ProductImageService
 from gateway.container import (
     CommerceServices,
 )
@@ -39,14 +39,14 @@ def build_commerce(resources: Resources) -> CommerceServices:
     product_service = ProductService(uow, utc_now)
     files = SpreadsheetFiles()
     sheets = SheetImport(uow, SqlUnitOfWork.joining)
-    checks = PaymentChecks(uow, resources.gateways)
+    checks = PaymentStatusSync(uow, resources.gateways)
     return CommerceServices(
         tenants=TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now),
         tenant_queries=SqlTenantQueries(database),
         products=product_service,
         product_queries=products,
         catalogue_search=SqlCatalogueSearch(database),
-        pictures=ProductPictures(resources.media, product_service),
+        pictures=ProductImageService(resources.media, product_service),
         catalogue_sheets=CatalogueSheets(files, sheets, products, utc_now),
         customer_queries=customers,
         customer_sheets=CustomerSheets(files, sheets, customers, utc_now),

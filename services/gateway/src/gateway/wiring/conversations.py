@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from functools import lru_cache, partial
 
-from commerce_agent.application.ports.change_notifier import Announcements
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.conversations.conversation_service import (
@@ -14,7 +14,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.label_service import LabelService
-from commerce_agent.application.services.notifications.templates import NoticeTemplateService
+from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
@@ -23,26 +23,26 @@ from commerce_agent.application.services.tickets.boards import (
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.value_objects.role import Viewer
-from commerce_agent.infrastructure.cache.announcements import CacheAnnouncements
-from commerce_agent.infrastructure.persistence.base.visibility import Seen
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
+from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
-from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlDeskQueries
+from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.services.conversations.live_stream import LiveStream
 from gateway.application.services.conversations.presence import Presence
-from gateway.application.services.conversations.reply_trace import Explanations
-from gateway.application.services.whatsapp.sending import WhatsAppSending
-from gateway.application.services.whatsapp.sessions import OpenWaha, WhatsAppSessions
+from gateway.application.services.conversations.reply_trace import ReplyTraceService
+from gateway.application.services.whatsapp.sending import WhatsAppSender
+from gateway.application.services.whatsapp.sessions import WahaClientFactory, WhatsAppSessions
 from gateway.application.services.whatsapp.simulator import SimulatorService
 from gateway.container import (
     ConversationServices,
-    ServiceDesk,
+    HelpdeskServices,
 )
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from gateway.infrastructure.persistence.message_files import SqlMessageFiles
-from gateway.infrastructure.persistence.replies import SqlReplies
+from gateway.infrastructure.persistence.replies import SqlReplyTraceReader
 from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
 from gateway.wiring.resources import Resources
 from shared.config.settings import (
@@ -58,7 +58,7 @@ def build_conversations(resources: Resources) -> ConversationServices:
     settings, database, cache = resources.settings, resources.database, resources.cache
     uow = partial(SqlUnitOfWork, database)
     channels = SqlChannelQueries(database)
-    announcements = CacheAnnouncements(cache)
+    announcements = CacheChangeNotifier(cache)
     return ConversationServices(
         channels=ChannelService(uow, resources.keys, utc_now),
         channel_queries=channels,
@@ -77,38 +77,38 @@ def build_conversations(resources: Resources) -> ConversationServices:
         ),
         message_files=SqlMessageFiles(database),
         ticket_boards=TicketBoardService(uow),
-        notices=NoticeTemplateService(uow),
+        notices=NotificationTemplateService(uow),
     )
 
 
 def _build_helpdesk(
     database: Database,
-    announcements: Announcements,
+    announcements: ChangeNotifier,
     channels: ChannelQueries,
     viewer: Viewer | None,
-) -> ServiceDesk:
+) -> HelpdeskServices:
     """Build the helpdesk services over one visibility filter, so none can bypass it."""
-    visibility = Seen.by(viewer)
+    visibility = VisibilityFilter.by(viewer)
     uow = partial(SqlUnitOfWork, database, seen=visibility)
     conversations = ConversationService(uow, announcements)
     threads = SqlConversationQueries(database, visibility)
-    return ServiceDesk(
+    return HelpdeskServices(
         conversations=conversations,
         conversation_queries=threads,
-        explanations=Explanations(SqlReplies(database), threads),
+        explanations=ReplyTraceService(SqlReplyTraceReader(database), threads),
         inbox=InboxService(uow, announcements),
         labels=LabelService(uow),
         quick_replies=QuickReplyService(uow),
-        desk_queries=SqlDeskQueries(database, visibility),
+        desk_queries=SqlHelpdeskQueries(database, visibility),
         tickets=TicketService(uow),
         ticket_templates=TicketTemplateService(uow),
         ticket_queries=SqlTicketQueries(database, visibility),
         customers=CustomerService(uow, utc_now),
-        sending=WhatsAppSending(conversations, channels),
+        sending=WhatsAppSender(conversations, channels),
     )
 
 
-def _open_waha(settings: PlatformSettings) -> OpenWaha:
+def _open_waha(settings: PlatformSettings) -> WahaClientFactory:
     @asynccontextmanager
     async def opened(channel: Channel, api_key: str | None) -> AsyncIterator[WahaClient]:
         async with open_client(

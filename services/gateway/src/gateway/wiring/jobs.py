@@ -3,10 +3,10 @@
 from functools import partial
 
 from gateway.application.services.dead_letter_service import DeadLetterService
-from gateway.application.services.jobs.name_check import JobNames
-from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.jobs.name_check import JobNameChecker
+from gateway.application.services.jobs.status_reader import JobStatusReader
 from gateway.application.services.jobs.submission import JobSubmissions
-from gateway.application.services.jobs.watcher import JobWatch
+from gateway.application.services.jobs.watcher import JobWatcher
 from gateway.application.services.llm.agents import AgentConfigs
 from gateway.application.services.llm.configs import LLMConfigs
 from gateway.application.services.llm.templates import PromptTemplates
@@ -14,40 +14,45 @@ from gateway.container import (
     JobServices,
 )
 from gateway.infrastructure.cache.job_cache import JobCache
-from gateway.infrastructure.persistence.job_repository import accept_freely
-from gateway.infrastructure.persistence.job_unit_of_work import BEGUN_ANEW, JobWork
-from gateway.infrastructure.persistence.llm_unit_of_work import SqlLLMWork, open_setup_work
+from gateway.infrastructure.persistence.job_repository import insert_jobs_directly
+from gateway.infrastructure.persistence.job_unit_of_work import REDRIVE_HANDLERS, SqlJobUnitOfWork
+from gateway.infrastructure.persistence.llm_unit_of_work import (
+    SqlLLMUnitOfWork,
+    open_llm_settings_unit_of_work,
+)
 from gateway.wiring.resources import Resources
-from llm_worker.infrastructure.persistence.llm_settings import names_of
+from llm_worker.infrastructure.persistence.llm_settings import load_setting_names
 from shared.security.addresses import AllowedHosts
 
 
 def build_jobs(resources: Resources) -> JobServices:
     settings, database, cache = resources.settings, resources.database, resources.cache
-    open_models = partial(SqlLLMWork, database, resources.ciphers)
-    open_setups = partial(open_setup_work, database, resources.ciphers)
+    open_models = partial(SqlLLMUnitOfWork, database, resources.ciphers)
+    open_setups = partial(open_llm_settings_unit_of_work, database, resources.ciphers)
     open_jobs = partial(
-        JobWork,
+        SqlJobUnitOfWork,
         database,
         cache,
         ttl=settings.cache.redis_job_ttl,
         default_max_retries=settings.llm.job_default_max_retries,
     )
-    status_reader = JobLooks(open_jobs, partial(JobCache, cache, ttl=settings.cache.redis_job_ttl))
+    status_reader = JobStatusReader(
+        open_jobs, partial(JobCache, cache, ttl=settings.cache.redis_job_ttl)
+    )
     return JobServices(
         open_jobs=open_jobs,
         job_submissions=JobSubmissions(
             open_jobs,
-            JobNames(partial(names_of, database)),
-            partial(accept_freely, database),
+            JobNameChecker(partial(load_setting_names, database)),
+            partial(insert_jobs_directly, database),
             callback_hosts=AllowedHosts(settings.security.outbound_allow_hosts),
             default_max_retries=settings.llm.job_default_max_retries,
         ),
         job_looks=status_reader,
-        job_watch=JobWatch(status_reader, cache, resources.stopping),
+        job_watch=JobWatcher(status_reader, cache, resources.stopping),
         open_models=open_models,
         llm_configs=LLMConfigs(open_setups, open_models, cache),
         prompt_templates=PromptTemplates(open_setups),
         agent_configs=AgentConfigs(open_setups),
-        dead_letters=DeadLetterService(database, BEGUN_ANEW),
+        dead_letters=DeadLetterService(database, REDRIVE_HANDLERS),
     )

@@ -11,7 +11,7 @@ from shared.messaging.port import Postpone
 _FULL = timedelta(seconds=1)
 
 
-class Rooms:
+class ChannelBulkhead:
     """At most ``places`` bubbles of one channel are on their way at once in this process."""
 
     def __init__(self, places: int) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from datetime import datetime, timedelta
 from typing import Protocol
 
-from messenger.domain import Claimed, Outgoing, SendState
+from messenger.domain import ClaimResult, OutgoingMessage, SendState
 from shared.kernel.ids import ChannelId, SendId, TenantId
 from shared.messaging.port import Claim
 
@@ -23,21 +23,23 @@ class Channel(Protocol):
         """Ask whether the number is connected. Raises `SessionNotReady`."""
         ...
 
-    async def seen(self, send: Outgoing) -> None:
+    async def seen(self, send: OutgoingMessage) -> None:
         """Let the customer see that their messages were read."""
         ...
 
-    async def typing(self, send: Outgoing, *, on: bool) -> None: ...
+    async def typing(self, send: OutgoingMessage, *, on: bool) -> None: ...
 
-    async def reserve_id(self, send: Outgoing) -> str | None:
+    async def reserve_id(self, send: OutgoingMessage) -> str | None:
         """The native id that this bubble will have, where that can be known before."""
         ...
 
-    async def send(self, send: Outgoing, reserved_id: str | None) -> str | None:
+    async def send(self, send: OutgoingMessage, reserved_id: str | None) -> str | None:
         """Send it; the native id, or ``None`` when it left without telling one."""
         ...
 
-    async def find(self, send: Outgoing, since: datetime, taken: Collection[str]) -> str | None:
+    async def find(
+        self, send: OutgoingMessage, since: datetime, taken: Collection[str]
+    ) -> str | None:
         """Read the chat back: the native id under which the bubble arrived, else ``None``.
 
         ``taken`` are ids of other bubbles, which equal text must not be mistaken for.
@@ -60,28 +62,28 @@ class Channels(Protocol):
         ...
 
 
-class Sends(Protocol):
+class SendRepository(Protocol):
     """The bubbles. Every method is one transaction of the tenant.
 
     Methods that take a queue claim and end a bubble also delete its queue row, record what
     happened, and are void (``False``) when the bubble has moved on since.
     """
 
-    async def load(self, tenant_id: TenantId, send_id: SendId) -> Outgoing | None: ...
+    async def load(self, tenant_id: TenantId, send_id: SendId) -> OutgoingMessage | None: ...
 
-    async def take_slot(self, send: Outgoing, gap: timedelta) -> timedelta:
+    async def take_slot(self, send: OutgoingMessage, gap: timedelta) -> timedelta:
         """Take the bubble's place in its number's pace; how long until then, zero: now."""
         ...
 
-    async def keep_reserved_id(self, send: Outgoing, native_id: str) -> str:
+    async def keep_reserved_id(self, send: OutgoingMessage, native_id: str) -> str:
         """Commit the id before any call uses it; the one that counts is returned."""
         ...
 
-    async def claim(self, claim: Claim, send: Outgoing) -> Claimed:
+    async def claim(self, claim: Claim, send: OutgoingMessage) -> ClaimResult:
         """Ask ``claim_send``, alone in its transaction unless it ended the bubble."""
         ...
 
-    async def take_back(self, claim: Claim, send: Outgoing) -> None:
+    async def take_back(self, claim: Claim, send: OutgoingMessage) -> None:
         """Undo a claim that ``claim`` may have been answered after all, and that no call follows.
 
         Nothing happens where it was not made, or where the queue row is no longer ours.
@@ -95,7 +97,7 @@ class Sends(Protocol):
     async def end(
         self,
         claim: Claim,
-        send: Outgoing,
+        send: OutgoingMessage,
         number: int,
         state: SendState,
         *,
@@ -106,21 +108,21 @@ class Sends(Protocol):
         """``sent`` or ``failed``, if claim ``number`` is still the one that counts."""
         ...
 
-    async def mark_unknown(self, send: Outgoing, number: int, error_detail: str) -> bool:
+    async def mark_unknown(self, send: OutgoingMessage, number: int, error_detail: str) -> bool:
         """The outcome of claim ``number`` is not known."""
         ...
 
     async def put_back(
-        self, send: Outgoing, number: int, error_code: str, *, resend: bool = False
+        self, send: OutgoingMessage, number: int, error_code: str, *, resend: bool = False
     ) -> bool:
         """Make it pending again: it certainly did not leave, or (``resend``) is repeated."""
         ...
 
-    async def other_native_ids(self, send: Outgoing) -> set[str]:
+    async def other_native_ids(self, send: OutgoingMessage) -> set[str]:
         """Ids of the conversation's other bubbles and of what staff typed on the phone."""
         ...
 
-    async def report_state(self, send: Outgoing, state: str) -> bool:
+    async def report_state(self, send: OutgoingMessage, state: str) -> bool:
         """Keep how the number stands; back in work, its history is looked through for gaps.
         ``False``: it was known."""
         ...

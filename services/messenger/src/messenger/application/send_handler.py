@@ -14,10 +14,17 @@ from uuid import UUID
 
 import structlog
 
-from messenger.application.bulkhead import Rooms
+from messenger.application.bulkhead import ChannelBulkhead
 from messenger.application.metrics import SEND_SECONDS, SENDS
-from messenger.application.ports import Channel, Channels, Sends
-from messenger.domain import ClaimOutcome, Outgoing, Pace, SendState, Windows, hold
+from messenger.application.ports import Channel, Channels, SendRepository
+from messenger.domain import (
+    ClaimOutcome,
+    OutgoingMessage,
+    Pace,
+    SendState,
+    SendTimeouts,
+    resend_delay,
+)
 from shared.cache.port import Cache
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import SendId
@@ -35,12 +42,12 @@ _AGAIN = timedelta(seconds=1)
 class SendHandler:
     """Handles ``send`` on ``wa_messages``; the task's key is the bubble's id."""
 
-    sends: Sends
+    sends: SendRepository
     channels: Channels
     cache: Cache
-    rooms: Rooms
+    rooms: ChannelBulkhead
     pace: Pace
-    windows: Windows
+    windows: SendTimeouts
     monotonic: Callable[[], float]
     sleep: Callable[[float], Awaitable[object]]
     random: Random = field(default_factory=Random)
@@ -68,7 +75,7 @@ class SendHandler:
 
     # -- a bubble that waits ------------------------------------------------------------------
 
-    async def _deliver(self, claim: Claim, send: Outgoing) -> None:
+    async def _deliver(self, claim: Claim, send: OutgoingMessage) -> None:
         channel: Channel | None = None
         reserved_id = send.reserved_id
         if not send.doomed:
@@ -95,7 +102,7 @@ class SendHandler:
             return
         await self._call(claim, send, channel, answer.number, reserved_id)
 
-    async def _take_back(self, claim: Claim, send: Outgoing) -> None:
+    async def _take_back(self, claim: Claim, send: OutgoingMessage) -> None:
         """Whether the claim was committed nobody knows, but we know that no call follows it: left
         as it is, the bubble would be taken for one that may have been sent."""
         ends = self.monotonic() + self.windows.call.total_seconds()
@@ -107,7 +114,7 @@ class SendHandler:
                     raise
             await self.sleep(_AGAIN.total_seconds())
 
-    async def _approach(self, send: Outgoing, channel: Channel) -> str | None:
+    async def _approach(self, send: OutgoingMessage, channel: Channel) -> str | None:
         """Everything a person would do before the message appears."""
         wait = await self.sends.take_slot(send, self.pace.gap(self.random))
         if wait > _NOW:
@@ -130,7 +137,7 @@ class SendHandler:
     async def _call(
         self,
         claim: Claim,
-        send: Outgoing,
+        send: OutgoingMessage,
         channel: Channel,
         number: int,
         reserved_id: str | None,
@@ -141,13 +148,13 @@ class SendHandler:
         except SendRefused as error:
             await self._end(claim, send, number, SendState.FAILED, error=error)
         except NotSent as error:
-            await self._not_sent(send, number, error, hold(send.age, self.random))
+            await self._not_sent(send, number, error, resend_delay(send.age, self.random))
         except SendUnknown as error:
             await self._unclear(send, number, error.detail)
         else:
             await self._end(claim, send, number, SendState.SENT, native_id=native_id)
 
-    async def _not_claimed(self, send: Outgoing, outcome: str) -> None:
+    async def _not_claimed(self, send: OutgoingMessage, outcome: str) -> None:
         """The claim ended the bubble, or somebody else has it."""
         if outcome in (SendState.SENDING, SendState.UNKNOWN):
             raise Postpone(_NOW)  # read it again as it stands now
@@ -156,14 +163,14 @@ class SendHandler:
             log.info("send_not_sent", tenant_id=send.tenant_id, send_id=send.id, outcome=outcome)
         await self._announce(send)
 
-    async def _hold(self, send: Outgoing, error: NotSent) -> None:
+    async def _hold(self, send: OutgoingMessage, error: NotSent) -> None:
         """Not even claimed: the bubble waits, and is too old after an hour."""
         await self._note_session(send, error)
         self._count(send, "held")
-        raise Postpone(hold(send.age, self.random))
+        raise Postpone(resend_delay(send.age, self.random))
 
     async def _not_sent(
-        self, send: Outgoing, number: int, error: NotSent, delay: timedelta
+        self, send: OutgoingMessage, number: int, error: NotSent, delay: timedelta
     ) -> None:
         """The claim is spent and nothing left: the bubble waits for its next claim."""
         await self.sends.put_back(send, number, error.code)
@@ -173,7 +180,7 @@ class SendHandler:
 
     # -- a bubble whose call is unclear ---------------------------------------------------------
 
-    async def _unclear(self, send: Outgoing, number: int, detail: str) -> None:
+    async def _unclear(self, send: OutgoingMessage, number: int, detail: str) -> None:
         """Nobody knows whether it left. Look again when its echo should have come."""
         if await self.sends.mark_unknown(send, number, detail):
             self._count(send, SendState.UNKNOWN)
@@ -181,7 +188,7 @@ class SendHandler:
             await self._announce(send)
         raise Postpone(self.windows.unknown)
 
-    async def _resolve(self, claim: Claim, send: Outgoing) -> None:
+    async def _resolve(self, claim: Claim, send: OutgoingMessage) -> None:
         if send.since_claim < self.windows.unknown:
             raise Postpone(self.windows.unknown - send.since_claim)
         channel = await self._open_if_possible(send)
@@ -196,7 +203,7 @@ class SendHandler:
         else:
             await self._end(claim, send, send.claim_no, SendState.FAILED, error=SendUnknown())
 
-    async def _read_back(self, send: Outgoing, channel: Channel | None) -> str | None:
+    async def _read_back(self, send: OutgoingMessage, channel: Channel | None) -> str | None:
         if channel is None or send.claimed_at is None:
             return None
         taken = await self.sends.other_native_ids(send)
@@ -210,7 +217,7 @@ class SendHandler:
             log.info("read_back_refused", tenant_id=send.tenant_id, code=error.code)
         return None
 
-    async def _open_if_possible(self, send: Outgoing) -> Channel | None:
+    async def _open_if_possible(self, send: OutgoingMessage) -> Channel | None:
         try:
             return await self.channels.open(send.tenant_id, send.channel_id)
         except NotSent:
@@ -221,7 +228,7 @@ class SendHandler:
     async def _end(
         self,
         claim: Claim,
-        send: Outgoing,
+        send: OutgoingMessage,
         number: int,
         state: SendState,
         *,
@@ -243,18 +250,18 @@ class SendHandler:
         log.info("send_ended", tenant_id=send.tenant_id, send_id=send.id, state=state.value)
         await self._announce(send)
 
-    async def _note_session(self, send: Outgoing, error: NotSent) -> None:
+    async def _note_session(self, send: OutgoingMessage, error: NotSent) -> None:
         if isinstance(error, SessionNotReady):
             await self._report_state(send, str(error.data.get("status", "unknown")))
 
-    async def _report_state(self, send: Outgoing, state: str) -> None:
+    async def _report_state(self, send: OutgoingMessage, state: str) -> None:
         if await self.sends.report_state(send, state):
             self.channels.forget(send.channel_id)
             log.warning("channel_state", channel_id=send.channel_id, state=state)
 
-    async def _announce(self, send: Outgoing) -> None:
+    async def _announce(self, send: OutgoingMessage) -> None:
         topic = f"conversation:{send.tenant_id}:{send.conversation_id}"
         await self.cache.publish(topic, b'{"type":"changed"}')
 
-    def _count(self, send: Outgoing, outcome: str) -> None:
+    def _count(self, send: OutgoingMessage, outcome: str) -> None:
         SENDS.labels(send.channel_kind, outcome).inc()

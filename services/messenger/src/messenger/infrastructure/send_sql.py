@@ -52,7 +52,7 @@ TAKE_SLOT = text(
 """A place that was not used for half a minute (nobody worked) is given up: otherwise everything
 that waited would leave at once."""
 
-KEEP_ID = text(
+SAVE_NATIVE_ID = text(
     """
     UPDATE sends SET reserved_id = coalesce(reserved_id, :native_id)
     WHERE tenant_id = :tenant AND id = :send RETURNING reserved_id
@@ -81,7 +81,7 @@ MARK_UNKNOWN = text(
     """
 )
 
-PUT_BACK = text(
+REQUEUE = text(
     """
     UPDATE sends SET state = 'pending', slot_at = NULL, unknown_since = NULL,
                      error_code = :error_code, resent = resent OR :resend
@@ -94,7 +94,7 @@ PUT_BACK = text(
 LOCK = text("SELECT FROM sends WHERE tenant_id = :tenant AND id = :send FOR UPDATE")
 """Waits for a commit that nobody waits for any more."""
 
-TAKE_BACK = text(
+RELEASE_CLAIM = text(
     """
     UPDATE sends s SET state = 'pending', slot_at = NULL
     WHERE s.tenant_id = :tenant AND s.id = :send AND s.claim_no = :number AND s.state = 'sending'

@@ -9,15 +9,15 @@ from uuid import UUID
 from messenger.domain import (
     EVENTS,
     ChannelStateChanged,
-    Claimed,
     ClaimOutcome,
-    Outgoing,
+    ClaimResult,
+    OutgoingMessage,
     SendState,
 )
 from messenger.infrastructure import send_sql as sql
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 from shared.messaging.port import ATTEMPTS_SPENT, Claim, Postpone, Queue, Task
-from shared.persistence.contention import retried
+from shared.persistence.contention import retry_on_contention
 from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
 from shared.waha.send import SendUnknown
@@ -37,7 +37,7 @@ _STATES = frozenset(
 
 
 @dataclass(frozen=True, slots=True)
-class SqlSends:
+class SqlSendRepository:
     """`Sends` over the runtime role's database.
 
     What follows a call is done again where another transaction was in the way: beginning the whole
@@ -46,13 +46,13 @@ class SqlSends:
 
     database: Database
 
-    async def load(self, tenant_id: TenantId, send_id: SendId) -> Outgoing | None:
+    async def load(self, tenant_id: TenantId, send_id: SendId) -> OutgoingMessage | None:
         async with Transaction(self.database, tenant_id) as tx:
             answer = await tx.connection.execute(sql.LOAD, {"tenant": tenant_id, "send": send_id})
             row = answer.mappings().one_or_none()
         return _outgoing(row) if row else None
 
-    async def take_slot(self, send: Outgoing, gap: timedelta) -> timedelta:
+    async def take_slot(self, send: OutgoingMessage, gap: timedelta) -> timedelta:
         async with Transaction(self.database, send.tenant_id) as tx:
             answer = await tx.connection.execute(
                 sql.TAKE_SLOT, _key(send) | {"channel": send.channel_id, "gap": gap}
@@ -61,17 +61,19 @@ class SqlSends:
             await tx.commit()
         return max(wait or timedelta(0), timedelta(0))
 
-    async def keep_reserved_id(self, send: Outgoing, native_id: str) -> str:
+    async def keep_reserved_id(self, send: OutgoingMessage, native_id: str) -> str:
         async with Transaction(self.database, send.tenant_id) as tx:
-            answer = await tx.connection.execute(sql.KEEP_ID, _key(send) | {"native_id": native_id})
+            answer = await tx.connection.execute(
+                sql.SAVE_NATIVE_ID, _key(send) | {"native_id": native_id}
+            )
             kept: str = answer.scalar_one()
             await tx.commit()
         return kept
 
-    async def claim(self, claim: Claim, send: Outgoing) -> Claimed:
+    async def claim(self, claim: Claim, send: OutgoingMessage) -> ClaimResult:
         async with Transaction(self.database, send.tenant_id) as tx:
             row = (await tx.connection.execute(sql.CLAIM, {"send": send.id})).one()
-            answer = Claimed(row.outcome, row.claim)
+            answer = ClaimResult(row.outcome, row.claim)
             if answer.outcome in (SendState.CANCELLED, SendState.FAILED) and row.claim is None:
                 # a cancelled reply's messages wait again: claim_send made work for the AI
                 tx.will_wake(Queue.CRM_TASKS)
@@ -82,11 +84,11 @@ class SqlSends:
             await tx.commit()
         return answer
 
-    async def take_back(self, claim: Claim, send: Outgoing) -> None:
+    async def take_back(self, claim: Claim, send: OutgoingMessage) -> None:
         values = {"number": send.claim_no + 1, "task": claim.id, "lease": claim.lease_id}
         async with Transaction(self.database, send.tenant_id) as tx:
             await tx.connection.execute(sql.LOCK, _key(send))
-            await tx.connection.execute(sql.TAKE_BACK, _key(send) | values)
+            await tx.connection.execute(sql.RELEASE_CLAIM, _key(send) | values)
             await tx.commit()
 
     async def finish(self, claim: Claim) -> None:
@@ -97,7 +99,7 @@ class SqlSends:
     async def end(
         self,
         claim: Claim,
-        send: Outgoing,
+        send: OutgoingMessage,
         number: int,
         state: SendState,
         *,
@@ -125,9 +127,9 @@ class SqlSends:
                 await tx.commit()
             return True
 
-        return await retried(unit)
+        return await retry_on_contention(unit)
 
-    async def mark_unknown(self, send: Outgoing, number: int, error_detail: str) -> bool:
+    async def mark_unknown(self, send: OutgoingMessage, number: int, error_detail: str) -> bool:
         values = {"number": number, "detail": error_detail}
 
         async def unit() -> bool:
@@ -140,30 +142,30 @@ class SqlSends:
                 await tx.commit()
             return True
 
-        return await retried(unit)
+        return await retry_on_contention(unit)
 
     async def put_back(
-        self, send: Outgoing, number: int, error_code: str, *, resend: bool = False
+        self, send: OutgoingMessage, number: int, error_code: str, *, resend: bool = False
     ) -> bool:
         values = {"number": number, "error_code": error_code, "resend": resend}
 
         async def unit() -> bool:
             async with Transaction(self.database, send.tenant_id) as tx:
-                answer = await tx.connection.execute(sql.PUT_BACK, _key(send) | values)
+                answer = await tx.connection.execute(sql.REQUEUE, _key(send) | values)
                 done = answer.scalar_one_or_none() is not None
                 await tx.commit()
             return done
 
-        return await retried(unit)
+        return await retry_on_contention(unit)
 
-    async def other_native_ids(self, send: Outgoing) -> set[str]:
+    async def other_native_ids(self, send: OutgoingMessage) -> set[str]:
         async with Transaction(self.database, send.tenant_id) as tx:
             answer = await tx.connection.execute(
                 sql.OTHER_IDS, _key(send) | {"conversation": send.conversation_id}
             )
             return {row.id for row in answer if row.id is not None}
 
-    async def report_state(self, send: Outgoing, state: str) -> bool:
+    async def report_state(self, send: OutgoingMessage, state: str) -> bool:
         kept = state if state in _STATES else "failed"
         values = {"tenant": send.tenant_id, "channel": send.channel_id, "state": kept}
         async with Transaction(self.database, send.tenant_id) as tx:
@@ -221,13 +223,13 @@ async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
 _ENDED = frozenset({ClaimOutcome.GONE, SendState.SENT, SendState.FAILED, SendState.CANCELLED})
 
 
-def _key(send: Outgoing) -> dict[str, Any]:
+def _key(send: OutgoingMessage) -> dict[str, Any]:
     return {"tenant": send.tenant_id, "send": send.id}
 
 
 def _record(
     tx: Transaction,
-    send: Outgoing,
+    send: OutgoingMessage,
     state: SendState,
     at: datetime,
     error_code: str | None = None,
@@ -245,8 +247,8 @@ def _record(
     )
 
 
-def _outgoing(row: Mapping[Any, Any]) -> Outgoing:
-    return Outgoing(
+def _outgoing(row: Mapping[Any, Any]) -> OutgoingMessage:
+    return OutgoingMessage(
         tenant_id=TenantId(row["tenant_id"]),
         id=SendId(row["id"]),
         channel_id=ChannelId(row["channel_id"]),

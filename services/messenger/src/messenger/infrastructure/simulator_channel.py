@@ -8,7 +8,7 @@ import orjson
 from sqlalchemy import text
 from sqlalchemy.dialects.postgresql import insert
 
-from messenger.domain import Outgoing
+from messenger.domain import OutgoingMessage
 from shared.cache.port import Cache
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ChannelId, TenantId, new_id
@@ -47,19 +47,19 @@ class SimulatorChannel:
     async def ready(self) -> None:
         return None
 
-    async def seen(self, send: Outgoing) -> None:
+    async def seen(self, send: OutgoingMessage) -> None:
         async with Transaction(self._database, self._tenant_id) as tx:
             await tx.connection.execute(_SEEN, self._place() | {"address": send.chat})
             await tx.commit()
         await self._publish(send, {"type": "changed"})
 
-    async def typing(self, send: Outgoing, *, on: bool) -> None:
+    async def typing(self, send: OutgoingMessage, *, on: bool) -> None:
         await self._publish(send, {"type": "typing", "on": on})
 
-    async def reserve_id(self, send: Outgoing) -> str | None:
+    async def reserve_id(self, send: OutgoingMessage) -> str | None:
         return f"SIM{new_id().hex.upper()}"
 
-    async def send(self, send: Outgoing, reserved_id: str | None) -> str | None:
+    async def send(self, send: OutgoingMessage, reserved_id: str | None) -> str | None:
         native_id = reserved_id or f"SIM{send.id.hex.upper()}"
         row = {
             "tenant_id": self._tenant_id,
@@ -81,7 +81,9 @@ class SimulatorChannel:
         await self._publish(send, {"type": "changed"})
         return native_id
 
-    async def find(self, send: Outgoing, since: datetime, taken: Collection[str]) -> str | None:
+    async def find(
+        self, send: OutgoingMessage, since: datetime, taken: Collection[str]
+    ) -> str | None:
         native_id = send.reserved_id or f"SIM{send.id.hex.upper()}"
         async with Transaction(self._database, self._tenant_id) as tx:
             answer = await tx.connection.execute(_FIND, self._place() | {"native_id": native_id})
@@ -91,6 +93,6 @@ class SimulatorChannel:
     def _place(self) -> dict[str, Any]:
         return {"tenant": self._tenant_id, "channel": self._channel_id}
 
-    async def _publish(self, send: Outgoing, message: dict[str, Any]) -> None:
+    async def _publish(self, send: OutgoingMessage, message: dict[str, Any]) -> None:
         topic = f"chat:{self._tenant_id}:{self._channel_id}:{send.chat}"
         await self._cache.publish(topic, orjson.dumps(message))

@@ -10,11 +10,11 @@ from typing import Any
 
 import httpx2
 
-from messenger.domain import Outgoing
+from messenger.domain import OutgoingMessage
 from messenger.infrastructure.jpeg import to_jpeg
 from shared.kernel.errors import Forbidden, Unavailable
 from shared.media.folder import MediaStore
-from shared.media.kinds import is_private, picture_url
+from shared.media.kinds import is_private, product_image_url
 from shared.waha.client import WahaClient
 from shared.waha.errors import WahaUnauthorized
 from shared.waha.events import MessageEvent
@@ -64,22 +64,22 @@ class WahaChannel:
         if not session.working:
             raise SessionNotReady(f"the session is {session.status}", status=session.status)
 
-    async def seen(self, send: Outgoing) -> None:
+    async def seen(self, send: OutgoingMessage) -> None:
         await self._speaks.seen(send.chat, send.unread)
 
-    async def typing(self, send: Outgoing, *, on: bool) -> None:
+    async def typing(self, send: OutgoingMessage, *, on: bool) -> None:
         if on:
             await self._speaks.start_typing(send.chat)
         else:
             await self._speaks.stop_typing(send.chat)
 
-    async def reserve_id(self, send: Outgoing) -> str | None:
+    async def reserve_id(self, send: OutgoingMessage) -> str | None:
         """WAHA takes an id with text and locations only."""
         if send.media is not None and send.media.get("type") != "location":
             return None
         return await self._speaks.reserve_id()
 
-    async def send(self, send: Outgoing, reserved_id: str | None) -> str | None:
+    async def send(self, send: OutgoingMessage, reserved_id: str | None) -> str | None:
         if send.media is None:
             return await self._speaks.send_text(
                 send.chat, send.body, id=reserved_id, reply_to=send.reply_to
@@ -107,7 +107,9 @@ class WahaChannel:
                 )
         raise MediaNotSupported
 
-    async def find(self, send: Outgoing, since: datetime, taken: Collection[str]) -> str | None:
+    async def find(
+        self, send: OutgoingMessage, since: datetime, taken: Collection[str]
+    ) -> str | None:
         """By the reserved id where there is one, else by the same text from us since the claim."""
         if send.reserved_id is not None:
             known = await self._asks.message(send.chat, send.reserved_id, from_me=True)
@@ -149,7 +151,7 @@ class WahaChannel:
             if _is_opus(data):
                 mimetype = VOICE_NOTE
         elif path:
-            source["url"] = picture_url(self._media_from, path)
+            source["url"] = product_image_url(self._media_from, path)
         if len(source) != 1:
             raise MediaNotSupported("a picture comes as path, url or data")
         filename = {"filename": str(media["filename"])} if media.get("filename") else {}
@@ -163,7 +165,7 @@ class WahaChannel:
         return message if isinstance(message, MessageEvent) and message.from_me else None
 
 
-def _same_text(message: MessageEvent, send: Outgoing) -> bool:
+def _same_text(message: MessageEvent, send: OutgoingMessage) -> bool:
     return (message.text or "").strip() == send.body.strip() and (
         send.media is None or "media" in message.content or "latitude" in message.content
     )

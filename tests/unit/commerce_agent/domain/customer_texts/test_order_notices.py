@@ -6,14 +6,14 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from commerce_agent.domain.services.customer_texts.order_notifications import (
-    PLACES,
-    USUAL,
-    Occasion,
-    UnknownPlace,
-    checked,
-    filled,
+    DEFAULT_TEMPLATES,
+    PLACEHOLDERS,
+    NotificationKind,
+    UnknownPlaceholder,
+    render_notification,
+    validate_notification_template,
 )
-from commerce_agent.domain.services.intents.opt_out import wants_messages
+from commerce_agent.domain.services.intents.opt_out import parse_opt_keyword
 from commerce_agent.domain.value_objects.contact import BadVipRule, QuietHours, VipRule
 from commerce_agent.domain.value_objects.text import BadText
 from llm_worker.domain.services.template_renderer import InvalidTemplate
@@ -25,31 +25,31 @@ def at(hour: int, minute: int = 0, day: int = 10) -> datetime:
     return datetime(2026, 11, day, hour, minute, tzinfo=JAKARTA)
 
 
-@pytest.mark.parametrize("occasion", Occasion)
-def test_the_usual_words_read_well_in_both_languages(occasion: Occasion) -> None:
-    for language, template in USUAL[occasion].items():
-        text = filled(checked(template), PLACES, language)
+@pytest.mark.parametrize("occasion", NotificationKind)
+def test_the_usual_words_read_well_in_both_languages(occasion: NotificationKind) -> None:
+    for language, template in DEFAULT_TEMPLATES[occasion].items():
+        text = render_notification(validate_notification_template(template), PLACEHOLDERS, language)
         assert "KB-2611-0042" in text
         assert "{" not in text
 
 
 def test_a_line_that_has_nothing_to_say_is_left_out() -> None:
-    shipped = USUAL[Occasion.SHIPPED]["id"]
-    assert filled(shipped, {"number": "KB-1", "tracking": ""}, "id") == (
+    shipped = DEFAULT_TEMPLATES[NotificationKind.SHIPPED]["id"]
+    assert render_notification(shipped, {"number": "KB-1", "tracking": ""}, "id") == (
         "📦 Pesanan *KB-1* sudah dikirim."
     )
-    assert filled("Halo {{ name }}!", {}, "id") == "Halo Kak!"
+    assert render_notification("Halo {{ name }}!", {}, "id") == "Halo Kak!"
 
 
 def test_values_are_never_read_as_templates() -> None:
-    assert filled("Hi {{ name }}", {"name": "{{ total }}"}, "en") == "Hi {{ total }}"
+    assert render_notification("Hi {{ name }}", {"name": "{{ total }}"}, "en") == "Hi {{ total }}"
 
 
 @pytest.mark.parametrize(
     ("template", "refused"),
     [
-        ("{{ password }}", UnknownPlace),
-        ("{{ order.total }}", UnknownPlace),
+        ("{{ password }}", UnknownPlaceholder),
+        ("{{ order.total }}", UnknownPlaceholder),
         ("{% if vip %}", None),
         ("{{ 1 + 1 }}", InvalidTemplate),
         ("x" * 2001, BadText),
@@ -59,10 +59,12 @@ def test_templates_are_checked_when_they_are_written(
     template: str, refused: type[Exception] | None
 ) -> None:
     if refused is None:
-        assert filled(checked(template), {}, "id") == template  # text like any other
+        assert (
+            render_notification(validate_notification_template(template), {}, "id") == template
+        )  # text like any other
     else:
         with pytest.raises(refused):
-            checked(template)
+            validate_notification_template(template)
 
 
 def test_quiet_hours_go_over_midnight() -> None:
@@ -84,10 +86,10 @@ def test_who_is_a_vip() -> None:
 
 
 def test_words_that_refuse_and_allow() -> None:
-    assert [wants_messages(text, opted_out=False) for text in ("STOP", " Berhenti! ", "stop.")] == [
-        False
-    ] * 3
-    assert wants_messages("stop kirim kopi ke sini", opted_out=False) is None
-    assert wants_messages("mulai", opted_out=False) is None
-    assert wants_messages("Mulai", opted_out=True) is True
-    assert wants_messages(None, opted_out=True) is None
+    assert [
+        parse_opt_keyword(text, opted_out=False) for text in ("STOP", " Berhenti! ", "stop.")
+    ] == [False] * 3
+    assert parse_opt_keyword("stop kirim kopi ke sini", opted_out=False) is None
+    assert parse_opt_keyword("mulai", opted_out=False) is None
+    assert parse_opt_keyword("Mulai", opted_out=True) is True
+    assert parse_opt_keyword(None, opted_out=True) is None

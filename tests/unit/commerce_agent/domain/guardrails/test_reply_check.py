@@ -6,9 +6,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from commerce_agent.domain.services.guardrails.fallback_replies import Fault, safe_answer
+from commerce_agent.domain.services.guardrails.fallback_replies import (
+    FallbackReason,
+    fallback_reply,
+)
 from commerce_agent.domain.services.guardrails.reply_check import (
-    LONGEST_DRAFT,
+    MAX_DRAFT_LENGTH,
     Problem,
     check_draft,
     fixed_facts,
@@ -545,7 +548,7 @@ def test_a_trick_is_seen_through(said: str) -> None:
 
 
 def test_a_draft_nobody_would_read_is_refused() -> None:
-    assert len(check_draft("a" * (LONGEST_DRAFT + 1), [])) == 1
+    assert len(check_draft("a" * (MAX_DRAFT_LENGTH + 1), [])) == 1
 
 
 def test_a_sign_that_stands_for_many_letters_counts_as_many() -> None:
@@ -558,14 +561,14 @@ def test_a_problem_is_told_once_and_in_plain_characters() -> None:
     assert check_draft("Rp ５０.000 dan Rp 50.000", []) == [Problem(AMOUNT, "Rp 50.000")]
 
 
-@pytest.mark.parametrize("fault", list(Fault))
+@pytest.mark.parametrize("fault", list(FallbackReason))
 @pytest.mark.parametrize("language", ["id", "en"])
-def test_the_safe_templates_pass_their_own_check(fault: Fault, language: str) -> None:
-    assert check_draft(safe_answer(fault, language), []) == []
+def test_the_safe_templates_pass_their_own_check(fault: FallbackReason, language: str) -> None:
+    assert check_draft(fallback_reply(fault, language), []) == []
 
 
 def test_a_language_we_do_not_speak_gets_the_indonesian_template() -> None:
-    assert safe_answer(Fault.CAPS, "fr") == safe_answer(Fault.CAPS, "id")
+    assert fallback_reply(FallbackReason.CAPS, "fr") == fallback_reply(FallbackReason.CAPS, "id")
 
 
 @given(st.text(max_size=500))
@@ -582,7 +585,7 @@ def test_any_text_can_be_checked(text: str) -> None:
 )  # fmt: skip
 def test_hostile_text_takes_no_time(piece: str) -> None:
     began = time.process_time()
-    check_draft(piece * (LONGEST_DRAFT // len(piece)), [])
+    check_draft(piece * (MAX_DRAFT_LENGTH // len(piece)), [])
     assert time.process_time() - began < 1
 
 

@@ -7,7 +7,7 @@ from commerce_agent.domain.services.intents.cancellation import (
     asks_to_cancel,
     empties_basket,
 )
-from commerce_agent.domain.services.intents.order_confirmation import calls_off
+from commerce_agent.domain.services.intents.order_confirmation import requests_cancellation
 
 
 @pytest.mark.parametrize(
@@ -18,7 +18,7 @@ from commerce_agent.domain.services.intents.order_confirmation import calls_off
      "batalin ya, kalau bisa sekarang aja", "belum bayar kok, batalin", "iya boleh dibatalin"],
 )  # fmt: skip
 def test_a_request_cancels(text):
-    assert calls_off(text)
+    assert requests_cancellation(text)
 
 
 @pytest.mark.parametrize(
@@ -30,7 +30,7 @@ def test_a_request_cancels(text):
      "ga jadi dikirim, saya ambil"],
 )  # fmt: skip
 def test_a_question_or_a_denial_does_not(text):
-    assert not calls_off(text)
+    assert not requests_cancellation(text)
     assert not empties_basket(text)
 
 
@@ -39,7 +39,7 @@ def test_a_question_or_a_denial_does_not(text):
 )
 def test_a_basket_is_dropped_in_more_words(text):
     assert empties_basket(text)
-    assert not calls_off(text)
+    assert not requests_cancellation(text)
 
 
 @pytest.mark.parametrize(

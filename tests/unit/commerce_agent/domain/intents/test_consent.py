@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from commerce_agent.domain.services.intents.consent import (
     Terms,
     details,
-    find_reservation,
+    find_objection,
     has_yes,
     is_quote,
     other_words,
@@ -16,12 +16,12 @@ from commerce_agent.domain.services.intents.consent import (
 )
 from commerce_agent.domain.services.intents.shop_questions import after_recap, asks_something_else
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
-from commerce_agent.domain.services.search.vocabulary import CatalogueWords
+from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary
 
 NUMBERS = frozenset({2, 36_000})
 PICK_UP = Terms(code="KR47", delivery="pick_up", product="Kopi Susu Hangat", numbers=NUMBERS)
 SHIPPING = Terms(code="KR47", delivery="shipping", address="Jl. Braga 10, Bandung", numbers=NUMBERS)
-MENU = CatalogueWords(
+MENU = CatalogueVocabulary(
     names=["Kopi Susu Hangat", "Donat Kentang", "Croissant Almond", "Sari Kacang", "Teh Tarik"],
     categories=["Kopi", "Roti"],
     variant_names=["Regular", "Large", "Dingin", "M"],
@@ -31,7 +31,7 @@ MENU = CatalogueWords(
 
 def is_refused(text, terms):
     words = other_words(text, terms)
-    return bool(find_reservation(text, terms)) or MENU.names_product(
+    return bool(find_objection(text, terms)) or MENU.names_product(
         words, besides="Kopi Susu Hangat Regular"
     )
 

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from commerce_agent.domain.services.intents.order_confirmation import agrees, calls_off
+from commerce_agent.domain.services.intents.order_confirmation import agrees, requests_cancellation
 
 CODE = "KR47"
 
@@ -201,7 +201,7 @@ def test_one_doubtful_word_is_enough(word: str) -> None:
      "tidak jadi ya", "I don't want it anymore", "call it off"],
 )  # fmt: skip
 def test_words_that_call_an_order_off(text: str) -> None:
-    assert calls_off(text)
+    assert requests_cancellation(text)
 
 
 @pytest.mark.parametrize(
@@ -209,4 +209,4 @@ def test_words_that_call_an_order_off(text: str) -> None:
     ["ya", "jangan dibatalkan", "jangan di cancel ya", "don't cancel it", "jadi 3", "ga ada"],
 )
 def test_words_that_do_not(text: str) -> None:
-    assert not calls_off(text)
+    assert not requests_cancellation(text)

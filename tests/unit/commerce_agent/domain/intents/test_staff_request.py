@@ -4,14 +4,20 @@ import re
 
 import pytest
 
-from commerce_agent.domain.services.guardrails.fallback_replies import Fault, safe_answer
+from commerce_agent.domain.services.guardrails.fallback_replies import (
+    FallbackReason,
+    fallback_reply,
+)
 from commerce_agent.domain.services.intents.staff_request import asks_for_staff
 from offline_model.replies.phrases import phrases
 
 
 @pytest.mark.parametrize("language", ["id", "en"])
 def test_everything_that_our_templates_tell_customers_to_write(language):
-    texts = [*(safe_answer(fault, language) for fault in Fault), phrases(language)["unknown"]]
+    texts = [
+        *(fallback_reply(fault, language) for fault in FallbackReason),
+        phrases(language)["unknown"],
+    ]
     for text in texts:
         [words] = re.findall(r"\*(.+?)\*", text)
         assert asks_for_staff([words])

@@ -3,14 +3,14 @@
 import pytest
 
 from commerce_agent.domain.services.search.query_terms import (
-    MOST_WORDS,
-    SMALL_TALK,
-    asked_for,
+    MAX_QUERY_WORDS,
+    STOP_WORDS,
+    extract_query_terms,
     spellings_of,
     words_of,
 )
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
-from commerce_agent.domain.services.search.vocabulary import CatalogueWords, Term, sound_of
+from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary, Term, phonetic_key
 
 NAMES = ["Kopi Susu", "Caffè Latte", "Croissant Mentega", "Red Velvet", "Cheesecake", "V60", "Roti"]
 CATEGORIES = ["Kopi Panas", "Non-Kopi", "Roti & Kue"]
@@ -18,8 +18,8 @@ CATEGORIES = ["Kopi Panas", "Non-Kopi", "Roti & Kue"]
 
 def words(
     *, synonyms: dict[str, list[str]] | None = None, variant_names: tuple[str, ...] = ("Large",)
-) -> CatalogueWords:
-    return CatalogueWords(
+) -> CatalogueVocabulary:
+    return CatalogueVocabulary(
         names=NAMES,
         categories=CATEGORIES,
         variant_names=variant_names,
@@ -66,26 +66,29 @@ def test_spellings_keep_what_the_shop_wrote() -> None:
     ],
 )
 def test_small_talk_prices_and_counts_are_left_out(query: str, wanted: list[str]) -> None:
-    assert asked_for(query) == wanted
+    assert extract_query_terms(query) == wanted
 
 
 def test_what_the_catalogue_calls_so_is_meant_after_all() -> None:
     known = frozenset({"menu", "60", "kue2"})
 
-    assert asked_for("ada menu?", known) == ["menu"]
-    assert asked_for("menu kopi", known) == ["kopi"]
-    assert asked_for("kopi 60", known) == ["kopi", "60"]
-    assert asked_for("kue2", known) == ["kue2"]
+    assert extract_query_terms("ada menu?", known) == ["menu"]
+    assert extract_query_terms("menu kopi", known) == ["kopi"]
+    assert extract_query_terms("kopi 60", known) == ["kopi", "60"]
+    assert extract_query_terms("kue2", known) == ["kue2"]
 
 
 def test_a_story_is_cut() -> None:
-    assert len(asked_for(" ".join(f"kata{letter}" for letter in "abcdefghijklmnop"))) == MOST_WORDS
+    assert (
+        len(extract_query_terms(" ".join(f"kata{letter}" for letter in "abcdefghijklmnop")))
+        == MAX_QUERY_WORDS
+    )
 
 
 def test_small_talk_names_nothing_that_shops_sell() -> None:
     sold = {"kopi", "teh", "roti", "susu", "kue", "es", "gula", "biji", "nasi", "coffee", "tea"}
 
-    assert SMALL_TALK.isdisjoint(sold)
+    assert STOP_WORDS.isdisjoint(sold)
 
 
 @pytest.mark.parametrize(
@@ -101,7 +104,7 @@ def test_small_talk_names_nothing_that_shops_sell() -> None:
     ],
 )
 def test_spellings_of_one_word_sound_alike(one: str, other: str) -> None:
-    assert sound_of(one) == sound_of(other)
+    assert phonetic_key(one) == phonetic_key(other)
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,12 @@
 
 import pytest
 
-from commerce_agent.domain.services.text.blocks import newest, place, unknown_marks, without_marks
+from commerce_agent.domain.services.text.blocks import (
+    insert_blocks,
+    latest_blocks,
+    unknown_marks,
+    without_marks,
+)
 from commerce_agent.domain.value_objects.block import Block
 
 RECAP = Block(name="order", text="Total: Rp50.000")
@@ -23,28 +28,28 @@ LOOKUP = Block(name="KB-2611-0042", text="dikirim", is_owed=False)
     ],
 )
 def test_an_owed_block_stands_at_its_mark_once_or_at_the_end(written: str, read: str) -> None:
-    assert place(written, [RECAP]) == read
+    assert insert_blocks(written, [RECAP]) == read
 
 
 def test_a_block_keeps_every_character() -> None:
-    assert place("[[payment kb-2611-0042]]", [LINK]) == LINK.text
+    assert insert_blocks("[[payment kb-2611-0042]]", [LINK]) == LINK.text
 
 
 def test_what_was_only_looked_up_appears_where_the_model_wants_it_or_not_at_all() -> None:
-    assert place("Sudah di jalan.", [LOOKUP]) == "Sudah di jalan."
-    assert place("Ini:\n[[KB-2611-0042]]", [LOOKUP]) == "Ini:\n\ndikirim"
+    assert insert_blocks("Sudah di jalan.", [LOOKUP]) == "Sudah di jalan."
+    assert insert_blocks("Ini:\n[[KB-2611-0042]]", [LOOKUP]) == "Ini:\n\ndikirim"
 
 
 def test_of_one_name_the_newest_counts_and_an_empty_one_withdraws() -> None:
     later = Block(name="order", text="Total: Rp75.000")
-    assert newest([RECAP, LINK, later]) == (LINK, later)
-    assert newest([RECAP, LINK, Block(name="order", text="")]) == (LINK,)
+    assert latest_blocks([RECAP, LINK, later]) == (LINK, later)
+    assert latest_blocks([RECAP, LINK, Block(name="order", text="")]) == (LINK,)
 
 
 def test_a_block_cannot_bring_another_one_in() -> None:
     """A product's name is a shop's text, and an address is a customer's."""
     sly = Block(name="order", text="Kopi [[payment KB-2611-0042]]")
-    assert place("[[order]]", [sly, LOOKUP]) == "Kopi [[payment KB-2611-0042]]"
+    assert insert_blocks("[[order]]", [sly, LOOKUP]) == "Kopi [[payment KB-2611-0042]]"
 
 
 def test_a_mark_that_no_code_made_is_found() -> None:

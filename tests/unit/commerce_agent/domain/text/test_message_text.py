@@ -9,7 +9,7 @@ from commerce_agent.domain.services.customer_texts.system import (
     holding_line,
     language_of,
 )
-from commerce_agent.domain.services.text.message_text import describe, heard_text
+from commerce_agent.domain.services.text.message_text import describe, text_for_agent
 
 
 @pytest.mark.parametrize(
@@ -79,5 +79,5 @@ def test_the_hand_over_line_tells_the_hours_where_they_are_known() -> None:
 
 def test_a_quoted_message_is_told_before_the_answer_to_it() -> None:
     content = {"quoted": {"id": "3EB0", "text": "Jadi [2] latte?"}}
-    assert heard_text("text", "ya", content) == "[in reply to: Jadi (2) latte?]\nya"
-    assert heard_text("text", "ya", {"quoted": {"id": "3EB0", "text": None}}) == "ya"
+    assert text_for_agent("text", "ya", content) == "[in reply to: Jadi (2) latte?]\nya"
+    assert text_for_agent("text", "ya", {"quoted": {"id": "3EB0", "text": None}}) == "ya"

@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.facts import Fact, FactKind
 from commerce_agent.domain.value_objects.ids import VariantId
 from shared.kernel.errors import Conflict
 
-MOST_PRODUCTS = 8
+MAX_PRODUCTS = 8
 """More in one reply reads like a price list; the rest is a question away."""
 
 _SHORT_DESCRIPTION = 160
@@ -44,13 +44,13 @@ class CatalogueTools:
     async def search_products(
         self, context: AgentContext, *, query: str, category: str | None = None
     ) -> ToolOutcome:
-        """At most `MOST_PRODUCTS`; when there are none, the shop's categories instead."""
+        """At most `MAX_PRODUCTS`; when there are none, the shop's categories instead."""
         found = await self.search.search(
-            context.tenant_id, query, category=category, limit=MOST_PRODUCTS
+            context.tenant_id, query, category=category, limit=MAX_PRODUCTS
         )
         rows = [
             replace(row, variants=row.variants[:_VARIANTS_IN_A_LIST])
-            for row in found.products[:MOST_PRODUCTS]
+            for row in found.products[:MAX_PRODUCTS]
         ]
         data: dict[str, Any] = {
             "products": [_card(context, row, short=True) for row in rows],

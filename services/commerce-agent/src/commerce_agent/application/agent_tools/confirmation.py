@@ -5,7 +5,12 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import Final
 
-from commerce_agent.application.ports.shop_agent import Asked, Heard, Question, Said
+from commerce_agent.application.ports.shop_agent import (
+    CustomerMessageStep,
+    HistoryMessage,
+    PendingRecap,
+    Question,
+)
 from commerce_agent.domain.services.intents.cancellation import accepts_cancelling, asks_to_cancel
 from commerce_agent.domain.services.intents.consent import is_quote, refers_to_order
 from commerce_agent.domain.services.intents.order_confirmation import agrees
@@ -20,24 +25,30 @@ _ONE_REPLY: Final = timedelta(seconds=1)
 """The bubbles of one reply are stored together."""
 
 
-def agreed_question(asked: Asked | None, heard: Sequence[Heard]) -> Question | None:
+def confirmed_recap(
+    asked: PendingRecap | None, heard: Sequence[CustomerMessageStep]
+) -> Question | None:
     """Return the recap if the messages are an unconditional yes to it. Code places that order."""
-    if asked is None or not answers_recap(asked, heard):
+    if asked is None or not replies_to_recap(asked, heard):
         return None
-    said = own_text(heard)
+    said = unquoted_customer_text(heard)
     is_yes = agrees(said, asked.question.recap.code, asked.delivery, asked.address)
     return asked.question if is_yes else None
 
 
-def answers_recap(asked: Asked, heard: Sequence[Heard]) -> bool:
+def replies_to_recap(asked: PendingRecap, heard: Sequence[CustomerMessageStep]) -> bool:
     """Check that the messages directly follow the recap, quote it, or name its code."""
     follows = asked.superseded_at is None or all(each.at < asked.superseded_at for each in heard)
     quotes = any(each.reply_to is not None for each in heard)
-    names = re.search(rf"\b{asked.question.recap.code}\b", own_text(heard), re.IGNORECASE)
+    names = re.search(
+        rf"\b{asked.question.recap.code}\b", unquoted_customer_text(heard), re.IGNORECASE
+    )
     return _may_answer(asked, heard) and (follows or quotes or names is not None)
 
 
-def returns_to_recap(asked: Asked, history: Sequence[Said], heard: Sequence[Heard]) -> bool:
+def returns_to_recap(
+    asked: PendingRecap, history: Sequence[HistoryMessage], heard: Sequence[CustomerMessageStep]
+) -> bool:
     """Check that the messages speak of the order, and the shop has asked nothing since the recap.
 
     Anything that staff wrote counts as a question: people often leave out the question mark.
@@ -48,10 +59,12 @@ def returns_to_recap(asked: Asked, history: Sequence[Said], heard: Sequence[Hear
     rest = after_recap("\n".join(each.text for each in since), asked.question.recap.code)
     if rest is None or asks_something_else(rest) or any(each.by == "staff" for each in since):
         return False
-    return _may_answer(asked, heard) and refers_to_order(own_text(heard))
+    return _may_answer(asked, heard) and refers_to_order(unquoted_customer_text(heard))
 
 
-def agrees_to_cancel(history: Sequence[Said], heard: Sequence[Heard]) -> bool:
+def agrees_to_cancel(
+    history: Sequence[HistoryMessage], heard: Sequence[CustomerMessageStep]
+) -> bool:
     """Check that the shop's last message asks whether to cancel, and the customer says yes."""
     messages = [each for each in history if each.by != "platform"]
     if not heard or not messages or messages[-1].by == "customer":
@@ -64,15 +77,15 @@ def agrees_to_cancel(history: Sequence[Said], heard: Sequence[Heard]) -> bool:
         quote = quoted_text(each.text).rsplit(" ", 1)[0]  # its last word may be cut off
         if each.at <= last.at or (each.reply_to is not None and not is_quote(quote, reply)):
             return False
-    return asks_to_cancel(reply) and accepts_cancelling(own_text(heard))
+    return asks_to_cancel(reply) and accepts_cancelling(unquoted_customer_text(heard))
 
 
-def own_text(heard: Sequence[Heard]) -> str:
+def unquoted_customer_text(heard: Sequence[CustomerMessageStep]) -> str:
     """Return the customer's own words, without the messages they quote."""
     return "\n".join(without_quote(each.text) for each in heard)
 
 
-def _may_answer(asked: Asked, heard: Sequence[Heard]) -> bool:
+def _may_answer(asked: PendingRecap, heard: Sequence[CustomerMessageStep]) -> bool:
     """Check for text that was written after all of the recap was sent and quotes nothing else."""
     return bool(heard) and all(
         each.content_type == "text"

@@ -7,14 +7,14 @@ from typing import Any, Protocol, TypeAlias, TypeVar
 
 import orjson
 
-from commerce_agent.application.agent_tools.handles import HandleBook
+from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.ports.shop_agent import (
     AnyHandle,
-    Asked,
+    CustomerMessageStep,
     Effect,
     EffectKey,
-    Heard,
-    Said,
+    HistoryMessage,
+    PendingRecap,
 )
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.block import Block, Question
@@ -39,7 +39,7 @@ class AgentContext:
     timezone: str
     now: datetime
     shipping: ShippingRule
-    handles: HandleBook
+    handles: HandleRegistry
     said: str
     """What the customer wrote and nobody has answered, in their own words."""
     written: str
@@ -48,13 +48,13 @@ class AgentContext:
     """The recap that the customer's waiting messages agree to, as code has decided."""
     effect: Callable[[], EffectKey]
     """The key under which a tool that changes something commits, made when it is asked for."""
-    change: "Change"
+    change: "EffectFactory"
     """The same with what the journal says of the outcome: the tool itself returns ``None``."""
-    asked: Asked | None = None
+    asked: PendingRecap | None = None
     """The current recap, if it has reached the customer."""
-    heard: tuple[Heard, ...] = ()
+    heard: tuple[CustomerMessageStep, ...] = ()
     """The messages behind ``said``."""
-    history: tuple[Said, ...] = ()
+    history: tuple[HistoryMessage, ...] = ()
     """The messages before them, the shop's included."""
 
 
@@ -74,7 +74,7 @@ class ToolOutcome:
     """The journal step was written with the effect, by the service that caused it."""
 
 
-class Change(Protocol):
+class EffectFactory(Protocol):
     """Makes the effect of a tool call out of what the tool tells of its outcome."""
 
     def __call__(self, tell: Callable[[T], ToolOutcome], /) -> Effect[T]: ...

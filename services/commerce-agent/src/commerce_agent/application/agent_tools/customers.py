@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.agent_tools.free_text import own_words
+from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.services.guardrails.visible_text import visible_text
 from commerce_agent.domain.value_objects.facts import Fact, FactKind
@@ -40,15 +40,15 @@ class CustomerTools:
         """Keep what the customer said of themselves.
 
         Raises:
-            BadText, UnknownLanguage, NotTheirWords: nothing was changed.
+            BadText, UnknownLanguage, UnsafeFreeText: nothing was changed.
             Fenced: the conversation is another worker's.
         """
         result = await self.customers.update_profile(
             context.tenant_id,
             context.customer_id,
-            name=own_words(context, name) if name else name,
+            name=validate_free_text(context, name) if name else name,
             language=language,
-            address=own_words(context, address) if address else address,
+            address=validate_free_text(context, address) if address else address,
             note=note,
             effect=context.effect(),
         )

@@ -4,8 +4,12 @@ import re
 from dataclasses import dataclass
 
 from commerce_agent.application.agent_tools.context import AgentContext
-from commerce_agent.application.agent_tools.free_text import is_harmless, own_words
-from commerce_agent.application.ports.locations import MapLinks, Place, Places
+from commerce_agent.application.agent_tools.free_text import is_harmless, validate_free_text
+from commerce_agent.application.ports.locations import (
+    LocationFinder,
+    MapLinkResolver,
+    SharedLocation,
+)
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.order import OrderIncomplete
 from commerce_agent.domain.services.customer_texts.orders import point_text
@@ -19,12 +23,12 @@ from commerce_agent.domain.value_objects.delivery import (
 
 
 @dataclass(frozen=True, slots=True)
-class Destinations:
+class DeliveryResolver:
     """Puts the pieces together that customers give one by one."""
 
     customers: CustomerService
-    places: Places
-    map_links: MapLinks
+    places: LocationFinder
+    map_links: MapLinkResolver
 
     async def find(
         self,
@@ -37,7 +41,7 @@ class Destinations:
         """``None``: nobody has said anything of it yet. Makes network calls for short links.
 
         Raises:
-            NotTheirWords: the model made up part of the address.
+            UnsafeFreeText: the model made up part of the address.
             OrderIncomplete: it should be shipped, and nobody said where.
         """
         if method == DeliveryMethod.PICK_UP:
@@ -48,7 +52,7 @@ class Destinations:
         place = await self.places.latest(context.tenant_id, context.conversation_id)
         if method is None and address is None and before is None and place is None:
             return None
-        text = own_words(context, address) if address else old
+        text = validate_free_text(context, address) if address else old
         point = await self._point(place)
         if point is not None and before and point == before.location and not _extends(text, old):
             point = None  # that is where the other address was
@@ -57,7 +61,7 @@ class Destinations:
             raise OrderIncomplete("nobody said where the order goes", missing="address")
         return Delivery(method=DeliveryMethod.SHIPPING, address=text, location=point)
 
-    async def _point(self, place: Place | None) -> Location | None:
+    async def _point(self, place: SharedLocation | None) -> Location | None:
         point = place.location if place else None
         return await self.map_links.follow(point) if isinstance(point, ShortLink) else point
 
@@ -66,7 +70,7 @@ class Destinations:
         return customer.address or ""
 
 
-def _name(context: AgentContext, place: Place | None) -> str:
+def _name(context: AgentContext, place: SharedLocation | None) -> str:
     """What a place without an address is called."""
     if place is None or isinstance(place.location, ShortLink):
         return ""

@@ -13,16 +13,16 @@ _TELLING = 8
 """So many last digits say whose number it is, whatever stands before them."""
 
 
-class NotTheirWords(Invalid):
+class UnsafeFreeText(Invalid):
     """Pass on the customer's own words only: no link, no amount, no number of your own."""
 
     code = "not_their_words"
 
 
-def own_words(context: AgentContext, text: str) -> str:
-    """The text, if the customer may have written it. Raises `NotTheirWords`."""
+def validate_free_text(context: AgentContext, text: str) -> str:
+    """The text, if the customer may have written it. Raises `UnsafeFreeText`."""
     if not is_harmless(text, context.written, currency=context.currency):
-        raise NotTheirWords
+        raise UnsafeFreeText
     return text
 
 

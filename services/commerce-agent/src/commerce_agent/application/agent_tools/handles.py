@@ -24,7 +24,7 @@ class UnknownOrder(NotFound):
     code = "unknown_order"
 
 
-class HandleBook:
+class HandleRegistry:
     """The handles of one conversation: ``p1`` is a product, ``p1a`` its first variant; an order is
     called by its number.
 

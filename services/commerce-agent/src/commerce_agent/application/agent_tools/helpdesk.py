@@ -12,7 +12,7 @@ from commerce_agent.domain.value_objects.facts import Fact, FactKind
 
 
 @dataclass(frozen=True, slots=True)
-class DeskTools:
+class HelpdeskTools:
     """Labels and tickets of the conversation in which the customer writes."""
 
     labels: LabelService

@@ -11,7 +11,7 @@ from commerce_agent.application.agent_tools.context import (
     error_result,
 )
 from commerce_agent.application.ports.stock import OutOfStock
-from commerce_agent.application.services.orders.order_service import Shown
+from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
@@ -22,7 +22,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
     placed_text,
     recap_text,
 )
-from commerce_agent.domain.services.guardrails.claims import Promise
+from commerce_agent.domain.services.guardrails.claims import ClaimKind
 from commerce_agent.domain.services.guardrails.reply_check import name_fact
 from commerce_agent.domain.services.pricing import until_free_shipping
 from commerce_agent.domain.services.text.money_format import format_money
@@ -34,19 +34,19 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
-BASKET = "order"
+BASKET_BLOCK = "order"
 """The one block of the basket: what it holds, then its recap, then that it is no more."""
 
-_PAID = (Promise.ORDERED, Promise.PAID)
+_PAID = (ClaimKind.ORDERED, ClaimKind.PAID)
 _BACKS = {
-    OrderStatus.CONFIRMED: (Promise.ORDERED,),
+    OrderStatus.CONFIRMED: (ClaimKind.ORDERED,),
     OrderStatus.PAID: _PAID,
-    OrderStatus.PROCESSING: (*_PAID, Promise.PREPARED),
-    OrderStatus.SHIPPED: (*_PAID, Promise.PREPARED, Promise.SENT),
-    OrderStatus.DELIVERED: (*_PAID, Promise.PREPARED, Promise.SENT),
-    OrderStatus.CANCELLED: (Promise.CANCELLED,),
-    OrderStatus.EXPIRED: (Promise.CANCELLED,),
-    OrderStatus.REFUNDED: (*_PAID, Promise.REFUND),
+    OrderStatus.PROCESSING: (*_PAID, ClaimKind.PREPARED),
+    OrderStatus.SHIPPED: (*_PAID, ClaimKind.PREPARED, ClaimKind.SENT),
+    OrderStatus.DELIVERED: (*_PAID, ClaimKind.PREPARED, ClaimKind.SENT),
+    OrderStatus.CANCELLED: (ClaimKind.CANCELLED,),
+    OrderStatus.EXPIRED: (ClaimKind.CANCELLED,),
+    OrderStatus.REFUNDED: (*_PAID, ClaimKind.REFUND),
 }
 """Which claims in words an order's status makes true."""
 
@@ -57,12 +57,12 @@ def basket(context: AgentContext, order: Order) -> ToolOutcome:
         context,
         {"order": _card(context, order)},
         [order],
-        Block(name=BASKET, text=basket_text(order, context.language) if order.lines else ""),
+        Block(name=BASKET_BLOCK, text=basket_text(order, context.language) if order.lines else ""),
         state=ConversationState.ORDERING if order.lines else ConversationState.BROWSING,
     )
 
 
-def recap(context: AgentContext, shown: Shown) -> ToolOutcome:
+def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
     """What the customer is asked to agree to."""
     order = shown.order
     repriced = [
@@ -83,7 +83,7 @@ def recap(context: AgentContext, shown: Shown) -> ToolOutcome:
         },
         [order],
         Block(
-            name=BASKET,
+            name=BASKET_BLOCK,
             text=recap_text(order, shown.repriced, context.language),
             question=Question(order_id=order.id, recap=shown.recap),
         ),
@@ -92,7 +92,9 @@ def recap(context: AgentContext, shown: Shown) -> ToolOutcome:
     )
 
 
-def recap_after_refusal(context: AgentContext, error: DomainError, shown: Shown) -> ToolOutcome:
+def recap_after_refusal(
+    context: AgentContext, error: DomainError, shown: OrderPreview
+) -> ToolOutcome:
     """A refused confirmation, with the recap that asks the customer again."""
     outcome = recap(context, shown)
     refusal = error_result(error.code, error.detail, block=outcome.blocks[0].mark)
@@ -110,7 +112,7 @@ def placed(context: AgentContext, order: Order) -> ToolOutcome:
         state=ConversationState.PAYMENT,
     )
     # a recap made earlier in this turn has nothing left to ask
-    return replace(outcome, blocks=(*outcome.blocks, Block(name=BASKET, text="")))
+    return replace(outcome, blocks=(*outcome.blocks, Block(name=BASKET_BLOCK, text="")))
 
 
 def cancelled(context: AgentContext, order: Order) -> ToolOutcome:
@@ -118,12 +120,12 @@ def cancelled(context: AgentContext, order: Order) -> ToolOutcome:
         context,
         {"cancelled": order.status is OrderStatus.CANCELLED, "order": order.number},
         [order],
-        Block(name=order.number or BASKET, text=cancelled_text(order, context.language)),
+        Block(name=order.number or BASKET_BLOCK, text=cancelled_text(order, context.language)),
         state=ConversationState.BROWSING,
     )
 
 
-def too_few(order: Order, error: OutOfStock) -> ToolOutcome:
+def insufficient_stock(order: Order, error: OutOfStock) -> ToolOutcome:
     """The customer agreed, and the shelf has less than that."""
     name = next(line.name for line in order.lines if line.sku == error.data["sku"])
     available = int(error.data["available"])
@@ -140,7 +142,7 @@ def one_order(context: AgentContext, order: Order) -> ToolOutcome:
     if order.is_open:
         if context.state is not ConversationState.CHECKOUT:
             state = ConversationState.ORDERING
-        block = Block(name=BASKET, text=basket_text(order, context.language), is_owed=False)
+        block = Block(name=BASKET_BLOCK, text=basket_text(order, context.language), is_owed=False)
     else:
         text = order_text(order, context.language)
         block = Block(name=str(order.number), text=text, is_owed=False)
@@ -169,7 +171,7 @@ def order_facts(order: Order) -> Iterator[Fact]:
         if fact := name_fact(line.name, currency=order.currency):
             yield fact
     yield from (Fact(FactKind.AMOUNT, str(abs(amount.amount))) for amount in amounts)
-    promises = (Promise.CANCELLED,) if order.is_reversed else _BACKS.get(order.status, ())
+    promises = (ClaimKind.CANCELLED,) if order.is_reversed else _BACKS.get(order.status, ())
     yield from (Fact(FactKind.PROMISE, promise) for promise in promises)
     for number in (order.number, order.tracking):
         if number:

@@ -6,19 +6,19 @@ from functools import partial
 from commerce_agent.application.agent_tools import order_results as tell
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
-from commerce_agent.application.agent_tools.destination import Destinations
-from commerce_agent.application.agent_tools.free_text import own_words
+from commerce_agent.application.agent_tools.destination import DeliveryResolver
+from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.agent_tools.proposed_consent import (
     AnswersSomethingElse,
     NotAgreed,
     ProposedConsent,
 )
-from commerce_agent.application.ports.shop_agent import Asked
+from commerce_agent.application.ports.shop_agent import PendingRecap
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.order_service import CUSTOMER, OrderService
 from commerce_agent.domain.entities.order import (
-    RECAP_STAYS,
+    RECAP_TTL,
     LineNotFound,
     NotForSale,
     Order,
@@ -31,13 +31,13 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import Conflict, Invalid
 
 
-class WhichVariant(Invalid):
+class VariantRequired(Invalid):
     """This product has several variants. Ask which one, or take the one that the customer named."""
 
     code = "which_variant"
 
 
-class NotCalledOff(Conflict):
+class CancellationNotRequested(Conflict):
     """Not cancelled: the customer has not clearly asked for it. End your reply with one yes-or-no
     question, such as "Mau saya batalkan pesanannya?" or "Shall I cancel the order?", and call
     cancel_order again after their yes."""
@@ -52,7 +52,7 @@ class OrderTools:
     orders: OrderService
     customer_orders: CustomerOrders
     products: ProductQueries
-    destinations: Destinations
+    destinations: DeliveryResolver
     consent: ProposedConsent = field(default_factory=ProposedConsent)
 
     async def create_order(self, context: AgentContext) -> None:
@@ -64,7 +64,7 @@ class OrderTools:
         )
 
     async def add_to_order(self, context: AgentContext, *, product: str, quantity: int) -> None:
-        """Raises `UnknownHandle`, `WhichVariant`, and as `OrderService.put_in_basket`."""
+        """Raises `UnknownHandle`, `VariantRequired`, and as `OrderService.put_in_basket`."""
         product_id, variant_id = await self._variant(context, product)
         await self.orders.put_in_basket(
             context.tenant_id,
@@ -83,7 +83,7 @@ class OrderTools:
         quantity: int,
         replace_with: str | None = None,
     ) -> None:
-        """Raises `NoOrder`, `UnknownHandle`, `WhichVariant`, and as `OrderService.set_quantity`."""
+        """Raises `NoOrder`, `UnknownHandle`, `VariantRequired`, and as `OrderService.set_quantity`."""
         draft = await self._draft(context)
         line = _line(context, draft, product)
         effect = context.change(partial(tell.basket, context))
@@ -122,13 +122,13 @@ class OrderTools:
         address: str | None = None,
         note: str | None = None,
     ) -> None:
-        """Ask the customer to agree to the whole order. Raises `NoOrder`, `NotTheirWords`, and as
+        """Ask the customer to agree to the whole order. Raises `NoOrder`, `UnsafeFreeText`, and as
         `OrderService.show`; what was said of the delivery is kept all the same."""
         draft = await self._draft(context)
         place = await self.destinations.find(
             context, draft.delivery, method=delivery, address=address
         )
-        note = None if note is None else own_words(context, note)
+        note = None if note is None else validate_free_text(context, note)
         if place != draft.delivery or note is not None:
             await self.orders.deliver_by(
                 context.tenant_id, draft.id, place, note=note, fence=context.effect()
@@ -146,7 +146,7 @@ class OrderTools:
 
         Raises:
             NotAgreed: the customer has not agreed to the current recap.
-            NotForSale, TooManyHolds: it cannot be placed now.
+            NotForSale, TooManyUnpaidOrders: it cannot be placed now.
         """
         asked = context.asked
         if asked is None:
@@ -168,7 +168,7 @@ class OrderTools:
                 effect=context.change(partial(tell.placed, context)),
             )
         except OutOfStock as error:
-            return tell.too_few(order, error)
+            return tell.insufficient_stock(order, error)
         except AnswersSomethingElse as error:
             ask_again = partial(tell.recap_after_refusal, context, error)
             await self.orders.show(context.tenant_id, order.id, effect=context.change(ask_again))
@@ -183,13 +183,13 @@ class OrderTools:
 
         Raises:
             NoOrder, UnknownOrder, IllegalOrderTransition: there is nothing to call off.
-            NotCalledOff: the customer has done neither.
+            CancellationNotRequested: the customer has done neither.
         """
         wanted = await self.customer_orders.find(
             context, order, OrderStatus.DRAFT, OrderStatus.CONFIRMED
         )
         if not await self.consent.wants_cancelled(context, wanted):
-            raise NotCalledOff
+            raise CancellationNotRequested
         await self.orders.cancel(
             context.tenant_id,
             wanted.id,
@@ -210,7 +210,7 @@ class OrderTools:
         return await self.customer_orders.find(context, None, OrderStatus.DRAFT)
 
     async def _variant(self, context: AgentContext, code: str) -> tuple[ProductId, VariantId]:
-        """What exactly a code means. Raises `UnknownHandle`, `NotForSale`, `WhichVariant`."""
+        """What exactly a code means. Raises `UnknownHandle`, `NotForSale`, `VariantRequired`."""
         handle = context.handles.get(code)
         if handle.variant_id is not None:
             return handle.product_id, handle.variant_id
@@ -221,11 +221,11 @@ class OrderTools:
         if len(variants) > 1:
             _, codes = context.handles.show(handle.product_id, [each.id for each in variants])
             known = [{"code": codes[each.id], "name": each.name} for each in variants]
-            raise WhichVariant(variants=known)
+            raise VariantRequired(variants=known)
         return handle.product_id, variants[0].id
 
 
-def _was_only_quoted_again(context: AgentContext, asked: Asked, order: Order) -> bool:
+def _was_only_quoted_again(context: AgentContext, asked: PendingRecap, order: Order) -> bool:
     """Check whether this turn made a new recap that differs from the agreed one only in its note.
 
     Models save a pick-up time with ``quote_total`` before they confirm.
@@ -234,12 +234,12 @@ def _was_only_quoted_again(context: AgentContext, asked: Asked, order: Order) ->
         order.asked_in is None
         and order.shown is not None
         and replace(order, note=asked.note).recap == asked.question.recap
-        and context.now - asked.at <= RECAP_STAYS
+        and context.now - asked.at <= RECAP_TTL
     )
 
 
 def _line(context: AgentContext, draft: Order, code: str) -> OrderLine:
-    """The line that a code means. Raises `UnknownHandle`, `LineNotFound`, `WhichVariant`."""
+    """The line that a code means. Raises `UnknownHandle`, `LineNotFound`, `VariantRequired`."""
     handle = context.handles.get(code)
     if handle.variant_id is not None:
         return draft.line(handle.variant_id)
@@ -249,5 +249,5 @@ def _line(context: AgentContext, draft: Order, code: str) -> OrderLine:
     if len(lines) > 1:
         _, codes = context.handles.show(handle.product_id, [each.variant_id for each in lines])
         known = [{"code": codes[each.variant_id], "name": each.name} for each in lines]
-        raise WhichVariant(variants=known)
+        raise VariantRequired(variants=known)
     return lines[0]

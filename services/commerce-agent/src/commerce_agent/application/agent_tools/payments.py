@@ -19,9 +19,9 @@ from commerce_agent.domain.services.customer_texts.orders import clock_text, pay
 from commerce_agent.domain.services.customer_texts.payments import (
     is_being_confirmed,
     payment_text,
-    spare,
+    unapplied_money,
 )
-from commerce_agent.domain.services.guardrails.claims import Promise
+from commerce_agent.domain.services.guardrails.claims import ClaimKind
 from commerce_agent.domain.services.guardrails.reply_check import link_fact
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.block import Block
@@ -122,7 +122,11 @@ def _link(context: AgentContext, order: Order, payment: Payment) -> ToolOutcome:
 
 def _money(context: AgentContext, payments: Sequence[Payment]) -> dict[str, object]:
     """What the model should know of money that went back, or that pays for nothing."""
-    held = [format_money(money, context.language) for each in payments if (money := spare(each))]
+    held = [
+        format_money(money, context.language)
+        for each in payments
+        if (money := unapplied_money(each))
+    ]
     back = [
         format_money(Money(each.balance.refunded, each.balance.currency), context.language)
         for each in payments
@@ -134,7 +138,7 @@ def _money(context: AgentContext, payments: Sequence[Payment]) -> dict[str, obje
 def _money_facts(payments: Sequence[Payment]) -> Iterator[Fact]:
     for balance in (each.balance for each in payments):
         if balance.refunded:
-            yield Fact(FactKind.PROMISE, Promise.REFUND)
+            yield Fact(FactKind.PROMISE, ClaimKind.REFUND)
         for amount in filter(None, (balance.refunded, balance.unapplied)):
             yield Fact(FactKind.AMOUNT, str(amount))
 

@@ -5,36 +5,36 @@ from typing import Final
 
 from commerce_agent.application.agent_tools.confirmation import (
     agrees_to_cancel,
-    answers_recap,
+    replies_to_recap,
     returns_to_recap,
 )
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.free_text import is_harmless
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
-from commerce_agent.application.ports.shop_agent import Asked
+from commerce_agent.application.ports.shop_agent import PendingRecap
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.intents.cancellation import empties_basket, objects_of_request
 from commerce_agent.domain.services.intents.consent import (
-    Reservation,
+    Objection,
     Terms,
     details,
-    find_reservation,
+    find_objection,
     has_yes,
     is_quote,
     other_words,
     unquoted_remarks,
 )
-from commerce_agent.domain.services.intents.order_confirmation import agrees, calls_off
+from commerce_agent.domain.services.intents.order_confirmation import agrees, requests_cancellation
 from commerce_agent.domain.services.intents.thanks import is_courtesy
 from shared.kernel.errors import Conflict
 
 _ADVICE: Final = {
-    Reservation.REFUSAL: "The customer's message contains a refusal or a negation. Ask what they "
+    Objection.REFUSAL: "The customer's message contains a refusal or a negation. Ask what they "
     "want. If it is only a wish for the order, pass it to quote_total as note.",
-    Reservation.DOUBT: "The customer's message contains a question, a condition or a doubt. Answer "
+    Objection.DOUBT: "The customer's message contains a question, a condition or a doubt. Answer "
     "it; if they still want to order, call quote_total to ask again.",
-    Reservation.POSTPONEMENT: "The customer wants to decide later. Say that the basket is kept.",
-    Reservation.CHANGE: "The customer's message may change items, delivery or total. Make the "
+    Objection.POSTPONEMENT: "The customer wants to decide later. Say that the basket is kept.",
+    Objection.CHANGE: "The customer's message may change items, delivery or total. Make the "
     "change or ask about it, then call quote_total for a new recap.",
 }
 
@@ -58,7 +58,7 @@ class ProposedConsent:
     """Without it, every unknown word is taken for a product, and the customer is asked again."""
 
     async def verify(
-        self, context: AgentContext, asked: Asked, order: Order, quote: str | None
+        self, context: AgentContext, asked: PendingRecap, order: Order, quote: str | None
     ) -> str:
         """Return what the customer added to their yes, such as a pick-up time, as a note.
 
@@ -75,9 +75,9 @@ class ProposedConsent:
             )
         if agrees_to_cancel(context.history, context.heard):
             raise NotAgreed("Not placed: this yes answers the question about cancelling.")
-        reservation = find_reservation(said, terms)
+        reservation = find_objection(said, terms)
         if reservation is None and await self._changes_order(context, terms):
-            reservation = Reservation.CHANGE
+            reservation = Objection.CHANGE
         if reservation is not None:
             raise NotAgreed(f"Not placed. {_ADVICE[reservation]}", reason=reservation.value)
         is_only_polite = is_courtesy(said) and not agrees(said, terms.code)
@@ -92,7 +92,7 @@ class ProposedConsent:
                 "agrees to the recap, call again with the whole message as consent. Otherwise ask."
             )
         heard = context.heard
-        if not (answers_recap(asked, heard) or returns_to_recap(asked, context.history, heard)):
+        if not (replies_to_recap(asked, heard) or returns_to_recap(asked, context.history, heard)):
             raise AnswersSomethingElse
         return ", ".join(
             each
@@ -104,7 +104,7 @@ class ProposedConsent:
         """Check that the customer asks to cancel this whole order, or says yes to that question."""
         if agrees_to_cancel(context.history, context.heard):
             return True
-        if not (empties_basket if order.is_open else calls_off)(context.said):
+        if not (empties_basket if order.is_open else requests_cancellation)(context.said):
             return False
         words = objects_of_request(context.said)  # "donatnya ga jadi" is about one line
         return not await self._names_product(context, words, _only_product(order))
@@ -125,7 +125,7 @@ def _only_product(order: Order) -> str:
     return order.lines[0].name if len(order.lines) == 1 else ""
 
 
-def _terms(asked: Asked, order: Order) -> Terms:
+def _terms(asked: PendingRecap, order: Order) -> Terms:
     quantity = [order.lines[0].quantity] if len(order.lines) == 1 else []
     return Terms(
         code=asked.question.recap.code,

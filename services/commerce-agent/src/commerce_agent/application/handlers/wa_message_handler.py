@@ -8,17 +8,22 @@ from uuid import UUID
 
 import structlog
 
-from commerce_agent.application.ports.change_notifier import Announcements
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.channel_server import ChannelServers
-from commerce_agent.application.ports.inbox import Arrival, InboxState
+from commerce_agent.application.ports.inbox import InboxState, ReceivedEvent
 from commerce_agent.application.services.channels.secrets import (
     PREVIOUS_WEBHOOK_SECRET,
     ChannelSecrets,
 )
-from commerce_agent.application.services.inbound.customer_messages import MessageIntake
+from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
-from commerce_agent.application.services.inbound.outgoing_echoes import OwnMessages
-from commerce_agent.application.services.inbound.result import Stored, ignored, kept, parked
+from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
+from commerce_agent.application.services.inbound.result import (
+    IngestResult,
+    ignored,
+    parked,
+    stored_result,
+)
 from commerce_agent.application.tasks.backfill import repair_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import Channel, ChannelKind, ChannelState
@@ -49,7 +54,7 @@ _TRIES: Final = 4
 _RESOLVE_LATER: Final = timedelta(minutes=1)
 
 
-class StoreContended(Unavailable):
+class StoreConflict(Unavailable):
     """Others wrote the same customer or channel all the time."""
 
     code = "store_contended"
@@ -72,9 +77,9 @@ class WAMessageHandler:
     uow: UnitOfWorkFactory
     keys: KeyRing
     servers: ChannelServers
-    announcements: Announcements
-    intake: MessageIntake
-    own: OwnMessages
+    announcements: ChangeNotifier
+    intake: CustomerMessageIngestor
+    own: OutgoingMessageIngestor
     changes: MessageChanges
 
     async def handle(self, claim: Claim) -> None:
@@ -82,7 +87,7 @@ class WAMessageHandler:
 
         Raises:
             ClaimLost: somebody else stored it, or is doing so.
-            StoreContended: others were in the way all the time; worth another try.
+            StoreConflict: others were in the way all the time; worth another try.
         """
         async with self.uow(claim.tenant_id) as uow:
             arrival = await uow.inbox.find(_inbox_id(claim))
@@ -106,7 +111,7 @@ class WAMessageHandler:
         """Park an event that could not be stored, for people to see; the caller commits."""
         await uow.inbox.settle(_inbox_id(claim), InboxState.PARKED, code)
 
-    async def _understand(self, claim: Claim, arrival: Arrival) -> Stored:
+    async def _understand(self, claim: Claim, arrival: ReceivedEvent) -> IngestResult:
         try:
             event = parse_event(arrival.body)
         except Unreadable as error:
@@ -124,19 +129,19 @@ class WAMessageHandler:
                 )
             except Conflict:  # a row we read was written meanwhile: read it again
                 continue
-        raise StoreContended
+        raise StoreConflict
 
-    async def _settle(self, claim: Claim, stored: Stored) -> Stored:
+    async def _settle(self, claim: Claim, stored: IngestResult) -> IngestResult:
         async with self.uow(claim.tenant_id) as uow:
             await self._end(uow, claim, stored)
         return stored
 
-    async def _end(self, uow: UnitOfWork, claim: Claim, stored: Stored) -> None:
+    async def _end(self, uow: UnitOfWork, claim: Claim, stored: IngestResult) -> None:
         await uow.inbox.settle(_inbox_id(claim), stored.state, stored.reason)
         uow.tx.finish_with_commit(claim)
         await uow.commit()
 
-    async def _where(self, claim: Claim, arrival: Arrival, event: WahaEvent) -> _Known | None:
+    async def _where(self, claim: Claim, arrival: ReceivedEvent, event: WahaEvent) -> _Known | None:
         """The channel whose session this is: that of the endpoint, or, because several may share
         one secret, another with the same secret."""
         async with self.uow(claim.tenant_id) as uow:
@@ -184,12 +189,12 @@ class WAMessageHandler:
     async def _store(
         self,
         claim: Claim,
-        arrival: Arrival,
+        arrival: ReceivedEvent,
         event: WahaEvent,
         channel: Channel,
         addresses: tuple[str, ...],
         look_up_failed: bool,
-    ) -> Stored:
+    ) -> IngestResult:
         async with self.uow(claim.tenant_id) as uow:
             stored = await self._apply(uow, channel, arrival, event, addresses)
             if look_up_failed:
@@ -201,10 +206,10 @@ class WAMessageHandler:
         self,
         uow: UnitOfWork,
         channel: Channel,
-        arrival: Arrival,
+        arrival: ReceivedEvent,
         event: WahaEvent,
         addresses: tuple[str, ...],
-    ) -> Stored:
+    ) -> IngestResult:
         match event:
             case MessageEvent(from_me=True):
                 return await self.own.take(uow, channel, arrival, event, addresses)
@@ -232,14 +237,16 @@ def _said_in(event: WahaEvent) -> tuple[str, str | None] | None:
     return None
 
 
-async def _session_status(uow: UnitOfWork, channel: Channel, event: SessionStatusEvent) -> Stored:
+async def _session_status(
+    uow: UnitOfWork, channel: Channel, event: SessionStatusEvent
+) -> IngestResult:
     """The channel's state follows; a session that works again may have missed something."""
     state = ChannelState(event.status)
     present = await uow.channels.get(channel.id)
     present.report_state(state, at=await uow.now(), phone=read_phone(event.phone))
     if state is ChannelState.WORKING and present.kind is ChannelKind.WAHA:
         await uow.tx.enqueue(repair_task(channel.id))
-    return kept()
+    return stored_result()
 
 
 def read_phone(address: str | None) -> Phone | None:

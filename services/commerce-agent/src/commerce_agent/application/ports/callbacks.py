@@ -22,14 +22,14 @@ class UnreadableCallbackTask(Invalid):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Told:
+class CallbackSubject:
     """What a piece of work wants told: the end of a job, or a delivery of an endpoint."""
 
     job_id: UUID | None = None
     delivery_id: UUID | None = None
 
     @classmethod
-    def by(cls, claim: Claim) -> "Told":
+    def by(cls, claim: Claim) -> "CallbackSubject":
         """Raises `UnreadableCallbackTask`."""
         try:
             if "delivery_id" in claim.payload:
@@ -63,7 +63,7 @@ class Callback:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Answered:
+class CallbackResult:
     """What came of an attempt."""
 
     milliseconds: int = 0
@@ -76,10 +76,10 @@ class Answered:
     retry_after: timedelta | None = None
 
 
-class CallbackDesk(Protocol):
+class DeliveryRepository(Protocol):
     """Both moments are a transaction of their own; the call lies between them."""
 
-    async def begin(self, claim: Claim, told: Told) -> Callback | None:
+    async def begin(self, claim: Claim, told: CallbackSubject) -> Callback | None:
         """Keep that an attempt begins. ``None``: there is nothing to tell, and the claim is done.
 
         Raises:
@@ -89,7 +89,7 @@ class CallbackDesk(Protocol):
         ...
 
     async def settle(
-        self, claim: Claim, callback: Callback, answered: Answered, *, again: timedelta | None
+        self, claim: Claim, callback: Callback, answered: CallbackResult, *, again: timedelta | None
     ) -> None:
         """Keep how the attempt ended and finish the claim; with ``again`` plan the next one.
 
@@ -107,6 +107,6 @@ class CallbackDesk(Protocol):
 
 
 class CallbackSender(Protocol):
-    async def send(self, url: str, headers: Mapping[str, str], body: bytes) -> Answered:
+    async def send(self, url: str, headers: Mapping[str, str], body: bytes) -> CallbackResult:
         """Post once, to public addresses only. Whatever comes of it is an answer, never raised."""
         ...

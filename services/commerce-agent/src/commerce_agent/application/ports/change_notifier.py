@@ -5,7 +5,7 @@ from typing import Protocol
 from shared.kernel.ids import ConversationId, TenantId
 
 
-class Announcements(Protocol):
+class ChangeNotifier(Protocol):
     """Wake-ups after a commit. Losing one costs a poll, so none raises."""
 
     async def conversation_changed(

@@ -15,7 +15,7 @@ class FileGone(NotFound):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class WantedFile:
+class FileReference:
     """Of which message, and where the server said that it lies."""
 
     chat: str
@@ -25,7 +25,7 @@ class WantedFile:
 
 
 class ChannelFiles(Protocol):
-    async def fetch(self, tenant: Tenant, channel: Channel, wanted: WantedFile) -> bytes:
+    async def fetch(self, tenant: Tenant, channel: Channel, wanted: FileReference) -> bytes:
         """Its bytes.
 
         Raises:

@@ -23,7 +23,7 @@ class InboxState(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Arrival:
+class ReceivedEvent:
     """One event as it came."""
 
     id: InboxId
@@ -44,7 +44,7 @@ class Arrival:
 class Inbox(Protocol):
     """Events of one tenant."""
 
-    async def find(self, inbox_id: InboxId) -> Arrival | None: ...
+    async def find(self, inbox_id: InboxId) -> ReceivedEvent | None: ...
 
     async def settle(self, inbox_id: InboxId, state: InboxState, reason: str | None = None) -> bool:
         """Say what became of it, once; ``False``: somebody did before."""

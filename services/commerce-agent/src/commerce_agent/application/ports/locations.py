@@ -9,7 +9,7 @@ from shared.kernel.ids import ConversationId, TenantId
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class SharedLocation:
     """Where somebody wants their order."""
 
     location: Location | ShortLink
@@ -17,15 +17,17 @@ class Place:
     """What WhatsApp calls it; empty for a bare point."""
 
 
-class Places(Protocol):
+class LocationFinder(Protocol):
     """Finds places in chats. Nothing the model says is one."""
 
-    async def latest(self, tenant_id: TenantId, conversation_id: ConversationId) -> Place | None:
+    async def latest(
+        self, tenant_id: TenantId, conversation_id: ConversationId
+    ) -> SharedLocation | None:
         """The last one that the customer sent within a day."""
         ...
 
 
-class MapLinks(Protocol):
+class MapLinkResolver(Protocol):
     """Follows short links of map services."""
 
     async def follow(self, link: ShortLink) -> Location | None:

@@ -6,7 +6,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any, Final, Literal, Protocol
 
-from commerce_agent.application.ports.channel_files import WantedFile
+from commerce_agent.application.ports.channel_files import FileReference
 from commerce_agent.domain.services.auto_replies import AutoReply, ChatLine, TextUse
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, ReplyId
 from shared.kernel.ids import ChannelId, ConversationId, InboxId
@@ -17,7 +17,7 @@ AUTOMATIC: Final = "automatic"
 """Key in the content of an automatic reply of WhatsApp Business; its value is an `AutoReply`."""
 
 
-class AnsweredHow(StrEnum):
+class MessageResolution(StrEnum):
     """How a customer's message came to rest."""
 
     AI = "ai"
@@ -51,7 +51,7 @@ class NewMessage:
     inbox_id: InboxId | None = None
     inbox_sequence: int | None = None
     recovered: bool = False
-    answered_how: AnsweredHow | None = None
+    answered_how: MessageResolution | None = None
     answered_by: ReplyId | None = None
 
 
@@ -68,12 +68,12 @@ class StoredMessage:
     """Its text as it came first, whatever was edited since."""
     body: str | None
     is_revoked: bool
-    answered_how: AnsweredHow | None
+    answered_how: MessageResolution | None
     answered_by: ReplyId | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Waiting:
+class PendingMessage:
     """A customer's message as the AI reads it."""
 
     id: MessageId
@@ -85,17 +85,17 @@ class Waiting:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class FileOfMessage:
+class PendingAttachment:
     """What came with a message and is still to be fetched."""
 
     channel_id: ChannelId
     conversation_id: ConversationId
-    wanted: WantedFile
+    wanted: FileReference
     filename: str | None
 
 
 @dataclass(frozen=True, slots=True)
-class Answered:
+class ReplyRecord:
     """What a reply of the AI leaves."""
 
     count: int
@@ -127,14 +127,14 @@ class MessageStore(Protocol):
         """The same id came with another sender or other content: keep that for people to see."""
         ...
 
-    async def present(self, ids: Sequence[MessageId]) -> Mapping[MessageId, Waiting]:
+    async def present(self, ids: Sequence[MessageId]) -> Mapping[MessageId, PendingMessage]:
         """Of these messages those that were not revoked, as they read now."""
         ...
 
     async def settle(
         self,
         conversation_id: ConversationId,
-        how: AnsweredHow,
+        how: MessageResolution,
         *,
         by: ReplyId | None = None,
         until: datetime | None = None,
@@ -149,7 +149,7 @@ class MessageStore(Protocol):
 
     async def answer(
         self, conversation_id: ConversationId, ids: Sequence[MessageId], *, by: ReplyId
-    ) -> Answered:
+    ) -> ReplyRecord:
         """Mark those of ``ids`` that still wait as answered by the AI."""
         ...
 
@@ -191,7 +191,7 @@ class MessageStore(Protocol):
         """Note how far a message typed on the phone came; ``False``: there is none."""
         ...
 
-    async def file_of(self, message_id: MessageId) -> FileOfMessage | None:
+    async def file_of(self, message_id: MessageId) -> PendingAttachment | None:
         """``None``: nothing came with it, or it was fetched."""
         ...
 

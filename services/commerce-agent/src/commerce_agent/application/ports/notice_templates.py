@@ -4,14 +4,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NoticeTemplate:
+class NotificationTemplate:
     """``is_usual``: the platform's words, because the shop has none of its own."""
 
-    occasion: Occasion
+    occasion: NotificationKind
     language: str
     text: str
     is_sent: bool = True
@@ -19,17 +19,19 @@ class NoticeTemplate:
     is_usual: bool = False
 
 
-class NoticeTemplates(Protocol):
+class NotificationTemplateStore(Protocol):
     """Those that the unit of work's tenant has written itself."""
 
-    async def find(self, occasion: Occasion, language: str) -> NoticeTemplate | None: ...
+    async def find(
+        self, occasion: NotificationKind, language: str
+    ) -> NotificationTemplate | None: ...
 
-    async def all(self) -> Sequence[NoticeTemplate]: ...
+    async def all(self) -> Sequence[NotificationTemplate]: ...
 
-    async def put(self, template: NoticeTemplate) -> None:
+    async def put(self, template: NotificationTemplate) -> None:
         """Keep it in place of the one before."""
         ...
 
-    async def remove(self, occasion: Occasion, language: str) -> None:
+    async def remove(self, occasion: NotificationKind, language: str) -> None:
         """Go back to the usual words. Twice changes nothing."""
         ...

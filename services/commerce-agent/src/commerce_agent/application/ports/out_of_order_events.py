@@ -7,20 +7,20 @@ from typing import Any, Literal, Protocol, TypeAlias
 
 from shared.kernel.ids import ChannelId
 
-EarlyKind: TypeAlias = Literal["revoked", "edited", "ack", "reaction"]
+OutOfOrderKind: TypeAlias = Literal["revoked", "edited", "ack", "reaction"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class EarlyEvent:
+class OutOfOrderEvent:
     """Something about a message that has not arrived yet."""
 
-    kind: EarlyKind
+    kind: OutOfOrderKind
     body: Mapping[str, Any]
     chat: str = ""
     """Whose chat it came from, for ids are chosen by senders; empty: nobody says."""
 
 
-class EarlyEvents(Protocol):
+class OutOfOrderEventStore(Protocol):
     """Events of one tenant that wait for their message."""
 
     async def alone(self, channel_id: ChannelId, native_id: str) -> None:
@@ -28,12 +28,12 @@ class EarlyEvents(Protocol):
         from taking them until ours ends."""
         ...
 
-    async def keep(self, channel_id: ChannelId, native_id: str, event: EarlyEvent) -> None:
+    async def keep(self, channel_id: ChannelId, native_id: str, event: OutOfOrderEvent) -> None:
         """Keep an event until its message arrives; of one kind and chat the last, of acks the
         highest."""
         ...
 
-    async def take(self, channel_id: ChannelId, native_id: str) -> list[EarlyEvent]:
+    async def take(self, channel_id: ChannelId, native_id: str) -> list[OutOfOrderEvent]:
         """Hand over and forget what came before this message; nobody else is `alone` meanwhile."""
         ...
 

@@ -45,7 +45,7 @@ class ReferenceTaken(Conflict):
     code = "payment_reference_taken"
 
 
-SHORTEST_PAGE: Final = timedelta(minutes=5, seconds=15)
+MIN_PAGE_LIFETIME: Final = timedelta(minutes=5, seconds=15)
 """Midtrans makes none of less than five whole minutes, and the call itself takes time."""
 
 
@@ -93,7 +93,7 @@ class PaymentPage:
 
     Raises:
         BadPage: there are lines, and they come to something else than ``amount``; or it would be
-            open for less than `SHORTEST_PAGE`.
+            open for less than `MIN_PAGE_LIFETIME`.
     """
 
     reference: str
@@ -114,7 +114,7 @@ class PaymentPage:
         come_to = sum((item.unit_price * item.quantity for item in self.items), _nothing(self))
         if self.items and come_to != self.amount:
             raise BadPage(f"the lines come to {come_to.amount}, not {self.amount.amount}")
-        if self.closes_at - self.opens_at < SHORTEST_PAGE:
+        if self.closes_at - self.opens_at < MIN_PAGE_LIFETIME:
             raise BadPage("there is too little time left to pay")
 
 

@@ -8,7 +8,7 @@ from commerce_agent.application.ports.payment_gateway import TransactionStatus
 from commerce_agent.domain.value_objects.ids import PaymentId
 
 
-class Question(StrEnum):
+class ProviderOperation(StrEnum):
     """What a provider was asked to do, or to tell."""
 
     OPEN = "open"
@@ -17,13 +17,13 @@ class Question(StrEnum):
     REFUND = "refund"
 
 
-class PaymentRecord(Protocol):
+class PaymentAuditLog(Protocol):
     """The evidence: without a row that says so no payment counts as paid. Rows are only added."""
 
     async def keep(
         self,
         payment_id: PaymentId,
-        question: Question,
+        question: ProviderOperation,
         answer: TransactionStatus,
         *,
         asked_at: datetime,

@@ -3,16 +3,16 @@
 from dataclasses import dataclass
 from typing import Protocol
 
-from commerce_agent.application.ports.shop_agent import Said
+from commerce_agent.application.ports.shop_agent import HistoryMessage
 from shared.kernel.ids import ConversationId, TenantId
 
 
 @dataclass(frozen=True, slots=True)
-class Remembered:
+class CachedHistory:
     """A history and the stamp of the moment it was read; another stamp makes it worthless."""
 
     stamp: str
-    history: tuple[Said, ...]
+    history: tuple[HistoryMessage, ...]
 
 
 class PromptCache(Protocol):
@@ -20,8 +20,8 @@ class PromptCache(Protocol):
 
     async def get(
         self, tenant_id: TenantId, conversation_id: ConversationId
-    ) -> Remembered | None: ...
+    ) -> CachedHistory | None: ...
 
     async def put(
-        self, tenant_id: TenantId, conversation_id: ConversationId, remembered: Remembered
+        self, tenant_id: TenantId, conversation_id: ConversationId, remembered: CachedHistory
     ) -> None: ...

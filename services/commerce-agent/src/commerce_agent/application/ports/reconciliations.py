@@ -8,7 +8,7 @@ from commerce_agent.domain.value_objects.ids import PaymentId
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Books:
+class PaymentSnapshot:
     """How a payment stands in somebody's books; minor units."""
 
     status: str
@@ -23,8 +23,8 @@ class Difference:
     payment_id: PaymentId
     reference: str
     currency: str
-    ours: Books
-    theirs: Books
+    ours: PaymentSnapshot
+    theirs: PaymentSnapshot
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

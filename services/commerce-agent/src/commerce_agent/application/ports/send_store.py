@@ -21,7 +21,7 @@ class SendKind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Bubble:
+class MessagePart:
     """One message to send: text, or a picture with a caption."""
 
     body: str = ""
@@ -52,7 +52,7 @@ class SendStore(Protocol):
     async def add(
         self,
         conversation: Conversation,
-        bubbles: Sequence[Bubble],
+        bubbles: Sequence[MessagePart],
         *,
         kind: SendKind,
         reply_id: ReplyId,

@@ -8,13 +8,13 @@ from enum import StrEnum
 from typing import BinaryIO, Final, Protocol, TypeAlias
 
 from commerce_agent.application.services.imports.options import ParseRequest
-from commerce_agent.application.services.imports.report import FileReport, RowFault
+from commerce_agent.application.services.imports.report import FileReport, RowError
 from commerce_agent.domain.services.imports.cells import Cell
 from shared.kernel.errors import Invalid
 
 Value: TypeAlias = str | int | Decimal | bool | None
 """What a written cell may hold. Text stays text, also where it looks like a formula."""
-Pages: TypeAlias = AsyncIterator[Sequence[Sequence[Value]]]
+RowBatches: TypeAlias = AsyncIterator[Sequence[Sequence[Value]]]
 """Rows to be written, some at a time."""
 
 
@@ -32,7 +32,7 @@ class SheetRow:
     """As spreadsheet programs count: the header is row 1."""
     cells: Mapping[str, Cell]
     """By the words of the header, in lower case; empty cells are left out."""
-    faults: Sequence[RowFault] = ()
+    faults: Sequence[RowError] = ()
     """What the import pipeline found wrong with the row."""
 
 
@@ -96,7 +96,7 @@ class SheetFiles(Protocol):
         ...
 
     def write(
-        self, form: SheetFormat, columns: Sequence[str], pages: Pages
+        self, form: SheetFormat, columns: Sequence[str], pages: RowBatches
     ) -> AsyncIterator[bytes]:
         """The file in pieces, while its pages are read. Nothing in it can be run."""
         ...

@@ -54,7 +54,7 @@ AnyHandle: TypeAlias = Handle | OrderHandle
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ShopCard:
+class ShopInfo:
     """What prompts and templates may say of the shop."""
 
     name: str
@@ -75,7 +75,7 @@ class ShopCard:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class CustomerCard:
+class CustomerInfo:
     """What prompts may say of the customer; no phone number and no id."""
 
     name: str | None = None
@@ -85,7 +85,7 @@ class CustomerCard:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Said:
+class HistoryMessage:
     """One earlier message of the conversation, already answered or sent."""
 
     by: Literal["customer", "ai", "staff", "platform"]
@@ -95,7 +95,7 @@ class Said:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Asked:
+class PendingRecap:
     """A recap that has reached the customer and still holds."""
 
     question: Question
@@ -127,11 +127,11 @@ class Turn:
     owner_epoch: int
     llm_config_name: str
     state: ConversationState
-    shop: ShopCard
-    customer: CustomerCard
-    history: tuple[Said, ...]
+    shop: ShopInfo
+    customer: CustomerInfo
+    history: tuple[HistoryMessage, ...]
     handles: tuple[AnyHandle, ...]
-    asked: Asked | None = None
+    asked: PendingRecap | None = None
     """What a yes would agree to."""
     now: datetime
     deadline: timedelta
@@ -139,7 +139,7 @@ class Turn:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Heard:
+class CustomerMessageStep:
     """The customer said something that nobody has answered."""
 
     message_id: MessageId
@@ -163,7 +163,7 @@ class ToolRequest:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Spoken:
+class ModelResponseStep:
     """One answer of the model."""
 
     text: str
@@ -185,7 +185,7 @@ class Spoken:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ToolDone:
+class ToolResultStep:
     """A tool call and its result. With its position in the journal it is the key of the effect."""
 
     request: ToolRequest
@@ -202,20 +202,26 @@ class ToolDone:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Checked:
+class DraftRejectedStep:
     """The outgoing check refused the draft before this; the model was asked to mend it."""
 
     problems: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Discarded:
+class DraftDiscardedStep:
     """The customer spoke before the draft was sent; it was thrown away."""
 
     draft: str
 
 
-JournalStep: TypeAlias = Heard | Spoken | ToolDone | Checked | Discarded
+JournalStep: TypeAlias = (
+    CustomerMessageStep
+    | ModelResponseStep
+    | ToolResultStep
+    | DraftRejectedStep
+    | DraftDiscardedStep
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -240,21 +246,21 @@ class EffectKey:
 @dataclass(frozen=True, slots=True)
 class Effect(Generic[T]):
     """An effect of which the journal says more than a word: what ``tell`` makes of its outcome is
-    committed with it. Opening a unit of work for one that has happened raises `Happened`."""
+    committed with it. Opening a unit of work for one that has happened raises `EffectAlreadyApplied`."""
 
     key: EffectKey
-    tell: Callable[[T], ToolDone]
+    tell: Callable[[T], ToolResultStep]
 
 
-def told(effect: Effect[T] | None, outcome: T) -> ToolDone | None:
+def journal_step_for(effect: Effect[T] | None, outcome: T) -> ToolResultStep | None:
     """What the unit of work commits with the effect; nothing where HTTP asked."""
     return None if effect is None else effect.tell(outcome)
 
 
-class Happened(Exception):
+class EffectAlreadyApplied(Exception):
     """This effect was committed before; ``done`` is what the journal says of it."""
 
-    def __init__(self, done: ToolDone) -> None:
+    def __init__(self, done: ToolResultStep) -> None:
         super().__init__(done.request.name)
         self.done = done
 
@@ -273,11 +279,11 @@ class Journal(Protocol):
     @property
     def steps(self) -> Sequence[JournalStep]: ...
 
-    async def spoken(self, answer: Spoken) -> None:
+    async def spoken(self, answer: ModelResponseStep) -> None:
         """Keep an answer of the model before anything is done with it."""
         ...
 
-    async def tool_done(self, done: ToolDone, *, call: int) -> None:
+    async def tool_done(self, done: ToolResultStep, *, call: int) -> None:
         """Keep a tool's result that changed nothing else, with the handles it showed."""
         ...
 
@@ -285,11 +291,11 @@ class Journal(Protocol):
         """The key for a tool that does change something: the service commits step and effect."""
         ...
 
-    async def adopt(self, done: ToolDone, *, call: int) -> None:
+    async def adopt(self, done: ToolResultStep, *, call: int) -> None:
         """Take into `steps` what an effect's own transaction has just journaled."""
         ...
 
-    async def checked(self, refused: Checked) -> None:
+    async def checked(self, refused: DraftRejectedStep) -> None:
         """Keep what was wrong with a draft, before the model is asked to mend it."""
         ...
 

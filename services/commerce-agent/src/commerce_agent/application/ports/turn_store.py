@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Protocol
 
-from commerce_agent.application.ports.shop_agent import AnyHandle, JournalStep, ToolDone
+from commerce_agent.application.ports.shop_agent import AnyHandle, JournalStep, ToolResultStep
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from shared.kernel.ids import ConversationId
@@ -30,7 +30,7 @@ class OpenTurn:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Entry:
+class JournalEntry:
     """A step in its place; (turn, step, call) is the key of a tool's effect."""
 
     step: int
@@ -46,21 +46,21 @@ class TurnStore(Protocol):
         conversation_id: ConversationId,
         *,
         llm_config_name: str,
-        entries: Sequence[Entry],
+        entries: Sequence[JournalEntry],
         lease_epoch: int,
     ) -> OpenTurn:
         """A new turn with the beginning of its journal."""
         ...
 
-    async def entries(self, turn_id: TurnId) -> list[Entry]:
+    async def entries(self, turn_id: TurnId) -> list[JournalEntry]:
         """The journal, in order."""
         ...
 
     async def append(
-        self, turn_id: TurnId, entries: Sequence[Entry], *, lease_epoch: int
+        self, turn_id: TurnId, entries: Sequence[JournalEntry], *, lease_epoch: int
     ) -> None: ...
 
-    async def keep(self, turn_id: TurnId, entry: Entry, lease: Lease) -> bool:
+    async def keep(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
         """Lock the conversation, and append if the lease still holds it; ``False``: it does not,
         and nothing was written.
 
@@ -69,7 +69,7 @@ class TurnStore(Protocol):
         """
         ...
 
-    async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolDone | None:
+    async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolResultStep | None:
         """What a tool's effect left here before."""
         ...
 

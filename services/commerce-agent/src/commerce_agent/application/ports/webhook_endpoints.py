@@ -93,7 +93,7 @@ class WebhookEndpoints(Protocol):
         on.
 
         Raises:
-            WebhookEndpointNotFound, ChangedMeanwhile, BadWebhookUrl, UnknownEvent: nothing changed.
+            WebhookEndpointNotFound, VersionConflict, BadWebhookUrl, UnknownEvent: nothing changed.
         """
         ...
 
@@ -123,7 +123,7 @@ class WebhookEndpoints(Protocol):
         ...
 
 
-class EventNews(Protocol):
+class EventFanOut(Protocol):
     async def handle(self, claim: Claim) -> None:
         """Make deliveries of what an endpoint has not been told of yet: one of each event, whatever
         happens in between. Raises `ClaimLost`."""

@@ -6,7 +6,7 @@ from typing import Final, Protocol
 
 from shared.kernel.ids import TenantId
 
-OVERLAP: Final = timedelta(days=1)
+ROTATION_OVERLAP: Final = timedelta(days=1)
 """How long the secret before the present one signs too."""
 
 
@@ -26,5 +26,5 @@ class WebhookSecrets(Protocol):
         ...
 
     async def rotate(self, tenant_id: TenantId) -> tuple[str, WebhookSecretStatus]:
-        """Make a new secret, shown this once. The present one signs too for `OVERLAP`."""
+        """Make a new secret, shown this once. The present one signs too for `ROTATION_OVERLAP`."""
         ...

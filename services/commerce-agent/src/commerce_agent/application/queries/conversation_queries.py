@@ -46,7 +46,7 @@ Speaker: TypeAlias = Literal["customer", "ai", "staff", "phone", "platform"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LabelMark:
+class LabelSummary:
     """As much of a label as a list shows."""
 
     id: LabelId
@@ -88,7 +88,7 @@ class ConversationRow:
     team: str
     snoozed_until: datetime | None
     ai_returns_at: datetime | None
-    labels: tuple[LabelMark, ...]
+    labels: tuple[LabelSummary, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -192,7 +192,7 @@ class DraftRow:
     updated_at: datetime
 
 
-EVERY: Final = ConversationFilter()
+NO_FILTER: Final = ConversationFilter()
 
 
 class ConversationQueries(Protocol):
@@ -205,7 +205,7 @@ class ConversationQueries(Protocol):
     async def list(
         self,
         tenant_id: TenantId,
-        which: ConversationFilter = EVERY,
+        which: ConversationFilter = NO_FILTER,
         *,
         limit: int = 50,
         cursor: str | None = None,

@@ -13,7 +13,7 @@ from shared.kernel.ids import ConversationId, TenantId
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class StandingLabel:
+class AppliedLabelRow:
     """A label as it stands on a conversation."""
 
     label_id: LabelId
@@ -26,7 +26,7 @@ class StandingLabel:
     applied_at: datetime
 
 
-class DeskQueries(Protocol):
+class HelpdeskQueries(Protocol):
     """Reads of one tenant's desk."""
 
     async def label(self, tenant_id: TenantId, label_id: LabelId) -> Label:
@@ -39,7 +39,7 @@ class DeskQueries(Protocol):
 
     async def labels_on(
         self, tenant_id: TenantId, conversation_id: ConversationId
-    ) -> builtins.list[StandingLabel]:
+    ) -> builtins.list[AppliedLabelRow]:
         """By name. Raises `ConversationNotFound`."""
         ...
 

@@ -11,7 +11,7 @@ from shared.kernel.errors import Invalid
 
 T = TypeVar("T")
 
-LARGEST_PAGE = 200
+MAX_PAGE_SIZE = 200
 _LONGEST_CURSOR = 500
 
 
@@ -35,9 +35,9 @@ class Page(Generic[T]):
     next_cursor: str | None = None
 
 
-def checked_limit(limit: int) -> int:
+def validate_limit(limit: int) -> int:
     """Raises `BadLimit` unless ``limit`` lies in 1 to 200."""
-    if not 1 <= limit <= LARGEST_PAGE:
+    if not 1 <= limit <= MAX_PAGE_SIZE:
         raise BadLimit
     return limit
 

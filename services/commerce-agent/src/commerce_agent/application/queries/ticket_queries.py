@@ -43,7 +43,7 @@ class TicketFilter:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Change:
+class TicketHistoryEntry:
     """One entry of a ticket's history; ``name`` and ``body`` are the event's."""
 
     id: UUID
@@ -108,7 +108,7 @@ class TicketQueries(Protocol):
         *,
         limit: int = 50,
         cursor: str | None = None,
-    ) -> Page[Change]:
+    ) -> Page[TicketHistoryEntry]:
         """Every change, the oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
         ...
 

@@ -8,14 +8,14 @@ from commerce_agent.application.agent_tools.catalogue import CatalogueTools
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.customers import CustomerTools
-from commerce_agent.application.agent_tools.destination import Destinations
+from commerce_agent.application.agent_tools.destination import DeliveryResolver
 from commerce_agent.application.agent_tools.hand_over import HandOverTools
-from commerce_agent.application.agent_tools.helpdesk import DeskTools
+from commerce_agent.application.agent_tools.helpdesk import HelpdeskTools
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
 from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
-from commerce_agent.application.ports.locations import MapLinks, Places
+from commerce_agent.application.ports.locations import LocationFinder, MapLinkResolver
 from commerce_agent.application.ports.shop_agent import (
     AgentOutcome,
     Journal,
@@ -31,13 +31,17 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
-from llm_worker.application.ports.llm_settings import Setup, Setups, setup_with
+from llm_worker.application.ports.llm_settings import (
+    LLMSettingsSource,
+    TenantLLMSettings,
+    settings_with_model,
+)
 
 
 class AgentRunner(Protocol):
     """Thinks: asks models and carries out what they ask for."""
 
-    async def run(self, turn: Turn, journal: Journal, setup: Setup) -> AgentOutcome: ...
+    async def run(self, turn: Turn, journal: Journal, setup: TenantLLMSettings) -> AgentOutcome: ...
 
 
 class ChatbotOrchestrator:
@@ -50,7 +54,7 @@ class ChatbotOrchestrator:
         self,
         *,
         build_runner: Callable[[Mapping[str, ToolExecutor]], AgentRunner],
-        setups: Setups,
+        setups: LLMSettingsSource,
         search: CatalogueSearch,
         products: ProductQueries,
         customers: CustomerService,
@@ -59,8 +63,8 @@ class ChatbotOrchestrator:
         payments: PaymentService,
         labels: LabelService,
         tickets: TicketService,
-        places: Places,
-        map_links: MapLinks,
+        places: LocationFinder,
+        map_links: MapLinkResolver,
         conversations: ConversationService,
     ) -> None:
         self._setups = setups
@@ -72,10 +76,10 @@ class ChatbotOrchestrator:
             orders=orders,
             customer_orders=customer_orders,
             products=products,
-            destinations=Destinations(customers, places, map_links),
+            destinations=DeliveryResolver(customers, places, map_links),
             consent=ProposedConsent(search),
         )
-        self._desk = DeskTools(labels=labels, tickets=tickets)
+        self._desk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
         self._runner = build_runner(self._register_tool_executors())
 
@@ -87,7 +91,7 @@ class ChatbotOrchestrator:
             DatabaseUnavailable: our own database does not answer.
             Fenced: the conversation is no longer ours.
         """
-        setup = await setup_with(self._setups, turn.tenant_id, turn.llm_config_name)
+        setup = await settings_with_model(self._setups, turn.tenant_id, turn.llm_config_name)
         return await self._runner.run(turn, journal, setup)
 
     def _register_tool_executors(self) -> Mapping[str, ToolExecutor]:

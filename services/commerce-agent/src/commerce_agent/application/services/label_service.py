@@ -6,7 +6,7 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.agent_tools.context import as_result
-from commerce_agent.application.ports.shop_agent import EffectKey, ToolDone
+from commerce_agent.application.ports.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.label import (
     AppliedBy,
@@ -16,7 +16,7 @@ from commerce_agent.domain.entities.label import (
     LabelNotFound,
 )
 from commerce_agent.domain.events.label_events import ConversationLabelled, ConversationUnlabelled
-from commerce_agent.domain.repositories.label_repository import Standing
+from commerce_agent.domain.repositories.label_repository import LabelAssignment
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import LabelId
 from shared.kernel.ids import ConversationId, TenantId, new_id
@@ -26,11 +26,11 @@ _NEW_COLOR: Final = "#64748b"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Applied:
+class AppliedLabels:
     """What a batch has put on; `LabelService.undo` takes it off again."""
 
     batch_id: UUID
-    standing: Sequence[Standing]
+    standing: Sequence[LabelAssignment]
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +58,7 @@ class LabelService:
         active: bool | None = None,
         expected_version: int | None = None,
     ) -> Label:
-        """Raises `LabelNotFound`, `ChangedMeanwhile`, `LabelNameTaken`, `BadText`, `BadColor`."""
+        """Raises `LabelNotFound`, `VersionConflict`, `LabelNameTaken`, `BadText`, `BadColor`."""
         async with self.uow(tenant_id) as uow:
             label = await uow.labels.get(label_id)
             expect_version(label.version, expected_version)
@@ -74,7 +74,7 @@ class LabelService:
         *,
         actor: str,
         reason: str = "",
-    ) -> Applied:
+    ) -> AppliedLabels:
         """A person puts all of these labels on all of these conversations. Where one stands
         already it stays as it is, and a conversation that does not exist is passed over.
 
@@ -96,7 +96,9 @@ class LabelService:
             await uow.commit()
         return applied
 
-    async def undo(self, tenant_id: TenantId, batch_id: UUID, *, actor: str) -> Sequence[Standing]:
+    async def undo(
+        self, tenant_id: TenantId, batch_id: UUID, *, actor: str
+    ) -> Sequence[LabelAssignment]:
         """Take off what a batch has put on, but for what somebody has taken off since."""
         async with self.uow(tenant_id) as uow:
             gone = await uow.labels.undo(batch_id, actor=actor)
@@ -117,7 +119,7 @@ class LabelService:
         async with self.uow(tenant_id) as uow:
             if not await uow.labels.take_off(conversation_id, label_id, actor=actor):
                 raise LabelNotFound
-            await _tell_gone(uow, Standing(conversation_id, label_id), actor)
+            await _tell_gone(uow, LabelAssignment(conversation_id, label_id), actor)
             await uow.commit()
 
     async def available(self, tenant_id: TenantId) -> str:
@@ -200,7 +202,7 @@ class LabelService:
                 conversation_id, label.id, actor=AppliedBy.AI
             )
             if label is not None and removed:
-                await _tell_gone(uow, Standing(conversation_id, label.id), AppliedBy.AI)
+                await _tell_gone(uow, LabelAssignment(conversation_id, label.id), AppliedBy.AI)
             result = as_result({"removed": removed})
             await uow.commit(_done(effect, result))
         return result
@@ -218,7 +220,7 @@ async def _known(uow: UnitOfWork, names: Sequence[str]) -> Mapping[str, Label]:
     return {key: usable[key] for key in dict.fromkeys(map(_key, names)) if key in usable}
 
 
-async def _apply(uow: UnitOfWork, wanted: Sequence[ConversationLabel]) -> Applied:
+async def _apply(uow: UnitOfWork, wanted: Sequence[ConversationLabel]) -> AppliedLabels:
     batch_id = new_id()
     standing = await uow.labels.apply(wanted, batch_id=batch_id) if wanted else ()
     at = await uow.now()
@@ -233,10 +235,10 @@ async def _apply(uow: UnitOfWork, wanted: Sequence[ConversationLabel]) -> Applie
                 actor=wanted[0].actor,
             )
         )
-    return Applied(batch_id=batch_id, standing=standing)
+    return AppliedLabels(batch_id=batch_id, standing=standing)
 
 
-async def _tell_gone(uow: UnitOfWork, standing: Standing, actor: str) -> None:
+async def _tell_gone(uow: UnitOfWork, standing: LabelAssignment, actor: str) -> None:
     uow.tx.record(
         ConversationUnlabelled(
             tenant_id=uow.tx.tenant_id,
@@ -252,5 +254,5 @@ def _key(name: str) -> str:
     return " ".join(name.split()).casefold()
 
 
-def _done(effect: EffectKey | None, result: str) -> ToolDone | None:
-    return None if effect is None else ToolDone(request=effect.request, result=result)
+def _done(effect: EffectKey | None, result: str) -> ToolResultStep | None:
+    return None if effect is None else ToolResultStep(request=effect.request, result=result)

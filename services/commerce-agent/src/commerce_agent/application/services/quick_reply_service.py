@@ -4,18 +4,20 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from commerce_agent.application.services.conversations.template_variables import values_of
+from commerce_agent.application.services.conversations.template_variables import (
+    load_template_values,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.quick_reply import (
     QuickReply,
     QuickReplyNotFound,
     ReplyDraft,
-    called,
-    normal_shortcut,
+    normalize_shortcut,
+    split_shortcut,
 )
 from commerce_agent.domain.entities.ticket import TicketLinks
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.reply_suggestions import suggested
+from commerce_agent.domain.services.reply_suggestions import suggest_replies
 from commerce_agent.domain.services.text.template_variables import fill
 from commerce_agent.domain.value_objects.ids import QuickReplyId
 from shared.kernel.errors import Conflict
@@ -29,7 +31,7 @@ class ReplyIncomplete(Conflict):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Expanded:
+class ExpandedReply:
     """A message with its shortcut written out; ``missing`` variables left a gap."""
 
     text: str
@@ -66,7 +68,7 @@ class QuickReplyService:
         """``changes`` are fields of `ReplyDraft`; those that are left out stay.
 
         Raises:
-            QuickReplyNotFound, ChangedMeanwhile, ShortcutTaken: as they say.
+            QuickReplyNotFound, VersionConflict, ShortcutTaken: as they say.
             BadShortcut, BadText, UnknownVariable, InvalidTemplate: as `ReplyDraft`.
         """
         async with self.uow(tenant_id) as uow:
@@ -86,7 +88,7 @@ class QuickReplyService:
     async def behind(self, tenant_id: TenantId, shortcut: str) -> QuickReply:
         """Raises `BadShortcut`, `QuickReplyNotFound`."""
         async with self.uow(tenant_id) as uow:
-            found = await uow.quick_replies.find_by_shortcut(normal_shortcut(shortcut))
+            found = await uow.quick_replies.find_by_shortcut(normalize_shortcut(shortcut))
         if found is None:
             raise QuickReplyNotFound
         return found
@@ -98,7 +100,7 @@ class QuickReplyService:
         *,
         staff: str,
         conversation_id: ConversationId | None = None,
-    ) -> Expanded:
+    ) -> ExpandedReply:
         """What a message would say, before it is sent.
 
         Raises:
@@ -116,15 +118,15 @@ class QuickReplyService:
     ) -> Sequence[QuickReply]:
         """What staff may be looking for, the best first."""
         async with self.uow(tenant_id) as uow:
-            return suggested(await uow.quick_replies.usable(), heard=heard, typed=typed)
+            return suggest_replies(await uow.quick_replies.usable(), heard=heard, typed=typed)
 
 
-async def expand(uow: UnitOfWork, text: str, links: TicketLinks, *, staff: str) -> Expanded:
+async def expand(uow: UnitOfWork, text: str, links: TicketLinks, *, staff: str) -> ExpandedReply:
     """Write out the shortcut that a message begins with; what follows it stays behind it."""
-    call = called(text)
+    call = split_shortcut(text)
     reply = await uow.quick_replies.find_by_shortcut(call[0]) if call else None
     if call is None or reply is None:
-        return Expanded(text=text)
-    filled = fill(reply.draft.content, await values_of(uow, links, staff=staff))
+        return ExpandedReply(text=text)
+    filled = fill(reply.draft.content, await load_template_values(uow, links, staff=staff))
     whole = " ".join(part for part in (filled.text, call[1]) if part)
-    return Expanded(text=whole, missing=filled.missing, reply=reply)
+    return ExpandedReply(text=whole, missing=filled.missing, reply=reply)

@@ -11,7 +11,9 @@ MEDIA_TASK: Final = "message.file"
 REMOVAL_TASK: Final = "file.remove"
 
 
-async def fetch_later(uow: UnitOfWork, message_id: MessageId, content: Mapping[str, Any]) -> None:
+async def schedule_download(
+    uow: UnitOfWork, message_id: MessageId, content: Mapping[str, Any]
+) -> None:
     """Plan it with the message itself, if anything came with it. WAHA keeps files for minutes."""
     if "media" in content:
         task = Task(queue=Queue.CRM_TASKS, kind=MEDIA_TASK, key=str(message_id), priority=5)

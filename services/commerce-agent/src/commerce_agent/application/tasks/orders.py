@@ -11,17 +11,17 @@ from commerce_agent.domain.events.order_events import (
     OrderShipped,
 )
 from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentRefunded
-from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Queue, Task
 
 EXPIRE_TASK: Final = "order.expire"
-NOTICE_TASK: Final = "order.notice"
+NOTIFICATION_TASK: Final = "order.notice"
 FOLLOW_UP_TASK: Final = "order.follow_up"
 FOLLOW_UP_DELAY: Final = timedelta(seconds=3)
 
 
-class Holding(Protocol):
+class ExpiringOrder(Protocol):
     """An order, or as much of its row as the sweep sees."""
 
     @property
@@ -31,7 +31,7 @@ class Holding(Protocol):
     def expires_at(self) -> datetime | None: ...
 
 
-def expiry_task(order: Holding) -> Task:
+def expiry_task(order: ExpiringOrder) -> Task:
     return Task(
         queue=Queue.CRM_TASKS, kind=EXPIRE_TASK, key=str(order.id), available_at=order.expires_at
     )
@@ -43,28 +43,32 @@ def follow_up_task(conversation_id: UUID) -> Task:
     )
 
 
-def notice_task(occasion: Occasion, order_id: UUID, *, at: datetime | None = None) -> Task:
+def notification_task(
+    occasion: NotificationKind, order_id: UUID, *, at: datetime | None = None
+) -> Task:
     return Task(
-        queue=Queue.CRM_TASKS, kind=NOTICE_TASK, key=f"{occasion} {order_id}", available_at=at
+        queue=Queue.CRM_TASKS, kind=NOTIFICATION_TASK, key=f"{occasion} {order_id}", available_at=at
     )
 
 
-def notices_after(event: DomainEvent) -> Iterator[Task]:
+def notification_tasks_for(event: DomainEvent) -> Iterator[Task]:
     """What a customer is to be told, because this happened."""
     if isinstance(event, OrderPaid | OrderShipped | OrderExpired):
-        yield notice_task(Occasion(event.name), event.order_id)
+        yield notification_task(NotificationKind(event.name), event.order_id)
     elif isinstance(event, PaymentRefunded):
-        yield _money_notice_task(Occasion.REFUNDED, event)
+        yield _money_notice_task(NotificationKind.REFUNDED, event)
     elif isinstance(event, PaymentReceived) and not event.applied:
-        yield _money_notice_task(Occasion.UNMATCHED, event)
+        yield _money_notice_task(NotificationKind.UNMATCHED, event)
 
 
-def _money_notice_task(occasion: Occasion, event: PaymentReceived | PaymentRefunded) -> Task:
+def _money_notice_task(
+    occasion: NotificationKind, event: PaymentReceived | PaymentRefunded
+) -> Task:
     """Of an order money may come and go more than once: each time is a notice of its own."""
     moved = f"{event.payment_id} {event.occurred_at.isoformat()}"
     return Task(
         queue=Queue.CRM_TASKS,
-        kind=NOTICE_TASK,
+        kind=NOTIFICATION_TASK,
         key=f"{occasion} {event.order_id} {moved}",
         payload={"amount": event.amount, "currency": event.currency},
     )

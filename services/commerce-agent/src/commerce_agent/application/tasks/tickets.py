@@ -9,7 +9,7 @@ from shared.messaging.port import Queue, Task
 TICKET_TASK: Final = "ticket.clock"
 
 
-class Timed(Protocol):
+class TimedTicket(Protocol):
     """A ticket, or as much of its row as the sweep sees."""
 
     @property
@@ -19,7 +19,7 @@ class Timed(Protocol):
     def next_at(self) -> datetime | None: ...
 
 
-def clock_task(ticket: Timed) -> Task:
+def clock_task(ticket: TimedTicket) -> Task:
     return Task(
         queue=Queue.CRM_TASKS, kind=TICKET_TASK, key=str(ticket.id), available_at=ticket.next_at
     )

@@ -42,7 +42,7 @@ class CustomerBusy(Conflict):
     code = "customer_busy"
 
 
-class WantsNoMessages(Conflict):
+class RecipientOptedOut(Conflict):
     """This customer wants no messages that they did not ask for."""
 
     code = "customer_opted_out"

@@ -7,13 +7,13 @@ from typing import Final
 
 from commerce_agent.domain.events.member_events import MemberAdded, MemberChanged
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Sight
+from commerce_agent.domain.value_objects.role import Role, Visibility
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
 
-ONLINE_FOR: Final = timedelta(minutes=3)
+ONLINE_WINDOW: Final = timedelta(minutes=3)
 """Whoever asked for something within this time is there."""
 
 _EMAIL = re.compile(r"[^\s@<>\"]{1,64}@[^\s@<>\"]+\.[^\s@<>\"]+")
@@ -53,7 +53,7 @@ class Member(Aggregate):
     email: str
     role: Role = Role.AGENT
     team: str = ""
-    sees: Sight = Sight.ALL
+    sees: Visibility = Visibility.ALL
     """Which conversations an agent sees; owners and admins see all."""
     available: bool = True
     """Whether new conversations may be given to them while they are online."""
@@ -75,7 +75,7 @@ class Member(Aggregate):
         role: Role,
         at: datetime,
         team: str = "",
-        sees: Sight = Sight.ALL,
+        sees: Visibility = Visibility.ALL,
         password_hash: str | None = None,
     ) -> "Member":
         """Raises `BadText`, `BadEmail`."""
@@ -83,7 +83,7 @@ class Member(Aggregate):
             id=user_id,
             tenant_id=tenant_id,
             name=line(name, field="name", longest=80),
-            email=normal_email(email),
+            email=normalize_email(email),
             role=role,
             team=optional_line(team, field="team", longest=80),
             sees=sees,
@@ -103,7 +103,7 @@ class Member(Aggregate):
         return self.password_hash is not None
 
     def is_online(self, at: datetime) -> bool:
-        return self.active and self.seen_at is not None and at - self.seen_at < ONLINE_FOR
+        return self.active and self.seen_at is not None and at - self.seen_at < ONLINE_WINDOW
 
     def change(
         self,
@@ -112,7 +112,7 @@ class Member(Aggregate):
         name: str | None = None,
         role: Role | None = None,
         team: str | None = None,
-        sees: Sight | None = None,
+        sees: Visibility | None = None,
         available: bool | None = None,
         active: bool | None = None,
     ) -> None:
@@ -152,7 +152,7 @@ class Member(Aggregate):
         )
 
 
-def normal_email(text: str) -> str:
+def normalize_email(text: str) -> str:
     """An address as it is compared: trimmed, in lower case. Raises `BadEmail`."""
     address = text.strip().lower()
     if len(address) > 254 or not _EMAIL.fullmatch(address):

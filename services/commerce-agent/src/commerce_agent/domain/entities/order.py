@@ -39,13 +39,13 @@ from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import CurrencyMismatch, Money
 
-MOST_LINES = 50
+MAX_LINES = 50
 MAX_NOTE = 500
-LARGEST_QUANTITY = 100_000
+MAX_QUANTITY = 100_000
 """No tenant may allow more of one line than this."""
 _TIME_TO_ASK = timedelta(minutes=1)
 """So long whoever calls an order off has to find out whether it is paid; then the worker does."""
-RECAP_STAYS = timedelta(minutes=30)
+RECAP_TTL = timedelta(minutes=30)
 """For so long a yes to a recap counts."""
 
 
@@ -128,7 +128,7 @@ class PriceChange:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class CallOff:
+class CancellationRequest:
     """Somebody wants the order cancelled, and it is not known yet whether it has been paid."""
 
     actor: str
@@ -163,7 +163,7 @@ class Order(Aggregate):
     confirmed_at: datetime | None = None
     expires_at: datetime | None = None
     """Of a confirmed order: the stock is held until then."""
-    called_off: CallOff | None = None
+    called_off: CancellationRequest | None = None
     tracking: str = ""
     is_reversed: bool = False
     """Of a refunded order: the provider took its money back, nobody sent it."""
@@ -234,8 +234,8 @@ class Order(Aggregate):
         _quantity(quantity, most)
         if held is not None:
             return self.set_quantity(variant_id, held.quantity + quantity, most=most, at=at)
-        if len(self.lines) >= MOST_LINES:
-            raise BadOrder(f"an order has at most {MOST_LINES} lines")
+        if len(self.lines) >= MAX_LINES:
+            raise BadOrder(f"an order has at most {MAX_LINES} lines")
         added = self._offered(product, variant_id, quantity)
         self._put((*self.lines, added))
         self._record(OrderLineSet(**self._about(at), variant_id=variant_id, quantity=quantity))
@@ -348,7 +348,7 @@ class Order(Aggregate):
             raise RecapOutdated
         if in_chat and self.asked_in is None:
             raise RecapOutdated
-        if self.recap != agreed or at - self.shown_at > RECAP_STAYS:
+        if self.recap != agreed or at - self.shown_at > RECAP_TTL:
             raise RecapOutdated
         if note.lower() not in self.note.lower():
             notes = "; ".join(filter(None, (self.note, note)))
@@ -391,7 +391,7 @@ class Order(Aggregate):
         self._must_lead_to(OrderStatus.CANCELLED)
         if self.called_off is None:
             why = optional_line(reason, field="reason", longest=500)
-            self.called_off = CallOff(actor=actor, reason=why, at=at)
+            self.called_off = CancellationRequest(actor=actor, reason=why, at=at)
             self.expires_at = at + _TIME_TO_ASK
 
     def cancel(self, *, actor: str, reason: str, at: datetime) -> None:
@@ -540,5 +540,5 @@ class _About(TypedDict):
 
 
 def _quantity(quantity: int, most: int) -> None:
-    if not 1 <= quantity <= min(most, LARGEST_QUANTITY):
+    if not 1 <= quantity <= min(most, MAX_QUANTITY):
         raise BadQuantity(most=most)

@@ -58,7 +58,7 @@ class BadRefund(Invalid):
     code = "bad_refund"
 
 
-class RefundUnderWay(Conflict):
+class RefundInProgress(Conflict):
     """An earlier refund of this payment has not ended yet."""
 
     code = "refund_under_way"
@@ -258,10 +258,10 @@ class Payment(Aggregate):
 
         Raises:
             BadRefund: nothing, or more than is left.
-            RefundUnderWay: the last one has not ended.
+            RefundInProgress: the last one has not ended.
         """
         if self.refund_due is not None and not by_hand:
-            raise RefundUnderWay
+            raise RefundInProgress
         if not 1 <= amount <= self.balance.left:
             raise BadRefund(left=self.balance.left)
         if self.refund_due is not None:

@@ -57,10 +57,10 @@ class BadProduct(Invalid):
     code = "bad_product"
 
 
-MOST_VARIANTS = 100
-LARGEST_PRICE = 10**12
+MAX_VARIANTS = 100
+MAX_PRICE = 10**12
 """In minor units; beyond it somebody's finger stayed on the zero."""
-LARGEST_STOCK = 10**9
+MAX_STOCK = 10**9
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -296,8 +296,8 @@ class Product(Aggregate):
         )
 
     def _take(self, draft: VariantDraft, *, currency: str) -> Variant:
-        if len(self.variants) >= MOST_VARIANTS:
-            raise BadProduct(f"a product has at most {MOST_VARIANTS} variants")
+        if len(self.variants) >= MAX_VARIANTS:
+            raise BadProduct(f"a product has at most {MAX_VARIANTS} variants")
         sku = _sku(draft.sku)
         if any(variant.sku == sku for variant in self.variants):
             raise SkuTaken([sku])
@@ -348,13 +348,13 @@ def _variant_name(text: str) -> str:
 def _price(price: Money, currency: str) -> Money:
     if read_currency(price.currency) != currency:
         raise CurrencyMismatch(f"this shop counts in {currency}, not {price.currency}")
-    if not 0 <= price.amount <= LARGEST_PRICE:
+    if not 0 <= price.amount <= MAX_PRICE:
         raise BadProduct("a price is not negative and at most 12 digits")
     return price
 
 
 def _count(number: int) -> int:
-    if not 0 <= number <= LARGEST_STOCK:
+    if not 0 <= number <= MAX_STOCK:
         raise BadProduct("stock is not negative and at most a billion")
     return number
 

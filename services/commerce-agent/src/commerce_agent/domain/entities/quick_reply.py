@@ -51,8 +51,8 @@ class ReplyDraft:
 
     def __post_init__(self) -> None:
         kept = {
-            "shortcut": normal_shortcut(self.shortcut),
-            "content": variables.checked(paragraph(self.content, field="content")),
+            "shortcut": normalize_shortcut(self.shortcut),
+            "content": variables.validate_variables(paragraph(self.content, field="content")),
             "category": optional_line(self.category, field="category", longest=60),
             "team": optional_line(self.team, field="team", longest=80),
             "image": "".join(lines([self.image], field="image", most=1, longest=300))
@@ -80,7 +80,7 @@ class QuickReply(Aggregate):
         return cls(id=QuickReplyId(new_id()), tenant_id=tenant_id, draft=draft)
 
 
-def normal_shortcut(text: str) -> str:
+def normalize_shortcut(text: str) -> str:
     """With its slash, in lower case. Raises `BadShortcut`."""
     shortcut = f"/{text.strip().lower().removeprefix('/')}"
     if not _SHORTCUT.fullmatch(shortcut):
@@ -88,7 +88,7 @@ def normal_shortcut(text: str) -> str:
     return shortcut
 
 
-def called(text: str) -> tuple[str, str] | None:
+def split_shortcut(text: str) -> tuple[str, str] | None:
     """The shortcut that a message begins with, and the rest of it."""
     found = _CALLED.fullmatch(text.strip())
     return None if found is None else (found[1].lower(), (found[2] or "").strip())

@@ -33,8 +33,8 @@ from shared.kernel.ids import ConversationId, TenantId, new_id
 PLATFORM: Final = "platform"
 """The actor of what happens by itself."""
 _PROMISES: Final = ("first_reply", "resolution")
-MOST_ITEMS: Final = 50
-MOST_WATCHERS: Final = 50
+MAX_CHECKLIST_ITEMS: Final = 50
+MAX_WATCHERS: Final = 50
 
 
 class TicketNotFound(NotFound):
@@ -95,7 +95,7 @@ class TicketDraft:
     def __post_init__(self) -> None:
         object.__setattr__(self, "subject", line(self.subject, field="subject"))
         object.__setattr__(self, "description", paragraph(self.description, field="description"))
-        _at_most(self.checklist, MOST_ITEMS, "checklist")
+        _at_most(self.checklist, MAX_CHECKLIST_ITEMS, "checklist")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -257,14 +257,14 @@ class Ticket(Aggregate):
     def watch(self, watchers: Iterable[UserId], *, actor: str, at: datetime) -> None:
         """These want to know what happens to it. Raises `BadText`."""
         wanted = tuple(dict.fromkeys(watchers))
-        _at_most(wanted, MOST_WATCHERS, "watchers")
+        _at_most(wanted, MAX_WATCHERS, "watchers")
         self._set("watchers", wanted, actor=actor, at=at)
 
     def check(self, items: Iterable[ChecklistItem], *, actor: str, at: datetime) -> None:
         """Have exactly this checklist. Raises `TicketClosed`, `BadText`."""
         self._must_not_be_closed()
         wanted = tuple(items)
-        _at_most(wanted, MOST_ITEMS, "checklist")
+        _at_most(wanted, MAX_CHECKLIST_ITEMS, "checklist")
         self._set("checklist", wanted, actor=actor, at=at)
 
     def comment(self, text: str, *, public: bool, author: str, sla: Sla, at: datetime) -> Comment:

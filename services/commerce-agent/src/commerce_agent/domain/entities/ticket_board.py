@@ -52,7 +52,7 @@ class Column:
 
 
 _S = TicketStatus
-USUAL_COLUMNS = (
+DEFAULT_COLUMNS = (
     Column("Open", (_S.OPEN,)),
     Column("In progress", (_S.IN_PROGRESS,)),
     Column("Waiting", (_S.PENDING,)),
@@ -80,7 +80,7 @@ class TicketBoard(Aggregate):
         tenant_id: TenantId,
         name: str,
         at: datetime,
-        columns: Iterable[Column] = USUAL_COLUMNS,
+        columns: Iterable[Column] = DEFAULT_COLUMNS,
         is_default: bool = False,
     ) -> "TicketBoard":
         """Raises `BadBoard`, `BadText`."""

@@ -44,8 +44,10 @@ class TemplateDraft:
     def __post_init__(self) -> None:
         kept = {
             "name": line(self.name, field="name", longest=80),
-            "subject": variables.checked(line(self.subject, field="subject")),
-            "description": variables.checked(paragraph(self.description, field="description")),
+            "subject": variables.validate_variables(line(self.subject, field="subject")),
+            "description": variables.validate_variables(
+                paragraph(self.description, field="description")
+            ),
             "checklist": _items(self.checklist),
         }
         for field, value in kept.items():

@@ -30,7 +30,7 @@ class LeaseTaken:
 
 
 @dataclass(frozen=True, slots=True)
-class BegunCommit:
+class ReplyCommitContext:
     """The conversation of a reply that is about to be committed, and the moment of it."""
 
     conversation: Conversation
@@ -93,7 +93,7 @@ class ConversationRepository(Protocol):
 
     async def begin_commit(
         self, lease: Lease, *, owner_epoch: int, inbound_seq: int | None
-    ) -> BegunCommit | None:
+    ) -> ReplyCommitContext | None:
         """Open the transaction of a reply by one conditional UPDATE, which also gives the lease
         back. ``inbound_seq`` ``None`` leaves it out of the condition. ``None``: the condition does
         not hold, nothing was changed."""

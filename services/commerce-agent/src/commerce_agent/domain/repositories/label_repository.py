@@ -11,7 +11,7 @@ from shared.kernel.ids import ConversationId
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class LabelAssignment:
     """A label and the conversation that it was put on or taken off."""
 
     conversation_id: ConversationId
@@ -35,7 +35,7 @@ class LabelRepository(Protocol):
 
     async def apply(
         self, labels: Collection[ConversationLabel], *, batch_id: UUID
-    ) -> Sequence[Standing]:
+    ) -> Sequence[LabelAssignment]:
         """Put them on, where the conversation exists and has no such label yet; which were."""
         ...
 
@@ -45,6 +45,6 @@ class LabelRepository(Protocol):
         """``False``: it did not stand there. Who had put it on, and why, stays on record."""
         ...
 
-    async def undo(self, batch_id: UUID, *, actor: str) -> Sequence[Standing]:
+    async def undo(self, batch_id: UUID, *, actor: str) -> Sequence[LabelAssignment]:
         """Take off what this batch put on and nobody has taken off since."""
         ...

@@ -34,7 +34,7 @@ def reply_address(latest: str, known: Iterable[str], *, present: str) -> str:
     return next((address for address in known if address.endswith(PHONE_SUFFIX)), present)
 
 
-def complete(kept: Customer, gone: Customer) -> None:
+def fill_missing_profile(kept: Customer, gone: Customer) -> None:
     """What only the other one of two merged customers told us is not forgotten."""
     kept.name = kept.name or gone.name
     kept.phone = kept.phone or gone.phone

@@ -12,7 +12,7 @@ from typing import Final
 
 from commerce_agent.domain.value_objects.ids import MessageId
 
-RECENT: Final = timedelta(minutes=10)
+RECENT_TYPING_WINDOW: Final = timedelta(minutes=10)
 """A person who typed in a chat within this time is taken to be still there."""
 MAX_DELAY: Final = timedelta(minutes=2)
 """How late a phone with a poor connection may send a reply that is recognised by its repetition."""

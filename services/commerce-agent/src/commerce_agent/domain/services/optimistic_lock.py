@@ -3,7 +3,7 @@
 from shared.kernel.errors import Conflict
 
 
-class ChangedMeanwhile(Conflict):
+class VersionConflict(Conflict):
     """It was changed by somebody else in the meantime: read it again."""
 
     code = "changed_meanwhile"
@@ -13,7 +13,7 @@ def expect_version(actual: int, expected: int | None) -> None:
     """Make sure that the caller saw the latest version; ``None`` asks for no check.
 
     Raises:
-        ChangedMeanwhile: it did not.
+        VersionConflict: it did not.
     """
     if expected is not None and expected != actual:
-        raise ChangedMeanwhile(version=actual)
+        raise VersionConflict(version=actual)

@@ -7,7 +7,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.money import Money
 
 
-class Trouble(StrEnum):
+class PaymentIssue(StrEnum):
     """What staff have to see to. The values stand in the tickets' source keys."""
 
     UNDERPAID = "underpaid"
@@ -38,19 +38,19 @@ class Trouble(StrEnum):
     """The provider answered something that could not be interpreted."""
 
 
-def trouble_with(order: Order, money: Money) -> Trouble | None:
+def find_payment_issue(order: Order, money: Money) -> PaymentIssue | None:
     """Why the provider's money does not pay for the order as it stands; ``None``: it does.
 
     Only exactly what was asked for pays. An order that expired may still be paid: whether its units
     are left is for the stock to say.
     """
     if money.currency != order.total.currency:
-        return Trouble.WRONG_CURRENCY
+        return PaymentIssue.WRONG_CURRENCY
     if money.amount != order.total.amount:
         short = money.amount < order.total.amount
-        return Trouble.UNDERPAID if short else Trouble.OVERPAID
+        return PaymentIssue.UNDERPAID if short else PaymentIssue.OVERPAID
     if order.status in (OrderStatus.CONFIRMED, OrderStatus.EXPIRED):
         return None
     if order.status in (OrderStatus.CANCELLED, OrderStatus.REFUNDED):
-        return Trouble.PAID_AFTER_CANCELLATION
-    return Trouble.PAID_TWICE
+        return PaymentIssue.PAID_AFTER_CANCELLATION
+    return PaymentIssue.PAID_TWICE

@@ -8,8 +8,8 @@ from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMetho
 from shared.kernel.errors import Invalid
 from shared.kernel.money import Money
 
-MOST_TIERS = 20
-LARGEST_FEE = 10**9
+MAX_TIERS = 20
+MAX_FEE = 10**9
 """In minor units."""
 
 
@@ -75,12 +75,12 @@ class ShippingRule:
 
     def __post_init__(self) -> None:
         fees = [self.flat_fee, self.service_fee, *(tier.fee for tier in self.tiers)]
-        if any(not 0 <= fee <= LARGEST_FEE for fee in fees):
+        if any(not 0 <= fee <= MAX_FEE for fee in fees):
             raise BadShippingRule("a fee is not negative and at most a billion")
         if self.free_from is not None and self.free_from < 0:
             raise BadShippingRule("free_from is not negative")
-        if len(self.tiers) > MOST_TIERS:
-            raise BadShippingRule(f"at most {MOST_TIERS} tiers")
+        if len(self.tiers) > MAX_TIERS:
+            raise BadShippingRule(f"at most {MAX_TIERS} tiers")
         reaches = [tier.kilometres for tier in self.tiers]
         if any(not 0 < reach <= 20_000 for reach in reaches) or reaches != sorted(set(reaches)):
             raise BadShippingRule("tiers reach farther and farther, to at most 20 000 km")

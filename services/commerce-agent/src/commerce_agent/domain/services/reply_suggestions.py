@@ -3,15 +3,15 @@
 from collections.abc import Iterable, Sequence
 
 from commerce_agent.domain.entities.quick_reply import QuickReply
-from commerce_agent.domain.services.search.query_terms import SMALL_TALK, words_of
+from commerce_agent.domain.services.search.query_terms import STOP_WORDS, words_of
 
 
-def suggested(
+def suggest_replies(
     replies: Iterable[QuickReply], *, heard: str, typed: str = "", most: int = 5
 ) -> Sequence[QuickReply]:
     """The best first: what begins as ``typed`` does, then what shares most words with what the
     customer said, then what is used most."""
-    wanted = set(words_of(heard)) - SMALL_TALK
+    wanted = set(words_of(heard)) - STOP_WORDS
     start = typed.strip().lower()
 
     def rank(reply: QuickReply) -> tuple[int, int, str]:

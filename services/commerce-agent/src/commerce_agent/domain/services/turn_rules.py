@@ -10,14 +10,14 @@ MAX_DISCARDS: Final = 2
 
 FAILED_TURNS_BEFORE_HAND_OVER: Final = 3
 
-TOO_OLD: Final = timedelta(hours=2)
+MAX_MESSAGE_AGE: Final = timedelta(hours=2)
 """Older messages are a person's to answer: by then a guess would surprise."""
 
-REPLIES_IN_A_ROW: Final = 12
-REPLIES_WITHIN: Final = timedelta(minutes=10)
+MAX_REPLIES_PER_WINDOW: Final = 12
+REPLY_LIMIT_WINDOW: Final = timedelta(minutes=10)
 """More AI replies than this in this time: two machines are talking."""
 
-ECHO_MEMORY: Final = timedelta(minutes=10)
+ECHO_WINDOW: Final = timedelta(minutes=10)
 """For so long the echo of a send that was ``unknown`` is not taken for staff typing."""
 
 _FIRST_WAIT: Final = timedelta(seconds=5)
@@ -39,10 +39,10 @@ class BufferRule:
 
 def is_recovered(*, sent_at: datetime, now: datetime, from_history: bool) -> bool:
     """Whether a message is only kept: from a phone's history, or too old to be answered unasked."""
-    return from_history or now - sent_at > TOO_OLD
+    return from_history or now - sent_at > MAX_MESSAGE_AGE
 
 
-def next_try(
+def model_retry_delay(
     *, incident_since: datetime, now: datetime, asked: timedelta | None, rng: random.Random
 ) -> timedelta:
     """How long a turn waits for a model: half of what the outage has lasted, with jitter, but at

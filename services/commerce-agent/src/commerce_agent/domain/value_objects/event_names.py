@@ -37,7 +37,7 @@ class UnknownEvent(Invalid):
     code = "unknown_event"
 
 
-def wanted_events(names: list[str]) -> list[str]:
+def parse_event_filter(names: list[str]) -> list[str]:
     """What an endpoint asks for: names, ``ticket.*`` for all of a kind, ``*`` for everything.
 
     Raises:

@@ -23,11 +23,11 @@ class OrderStatus(StrEnum):
     """All of the money went back."""
 
     def can_transition_to(self, target: "OrderStatus") -> bool:
-        return target in EDGES[self]
+        return target in TRANSITIONS[self]
 
     @property
     def is_final(self) -> bool:
-        return not EDGES[self]
+        return not TRANSITIONS[self]
 
     @property
     def holds_stock(self) -> bool:
@@ -42,7 +42,7 @@ class OrderStatus(StrEnum):
 
 _S = OrderStatus
 
-EDGES: Mapping[OrderStatus, frozenset[OrderStatus]] = {
+TRANSITIONS: Mapping[OrderStatus, frozenset[OrderStatus]] = {
     _S.DRAFT: frozenset({_S.CONFIRMED, _S.CANCELLED}),
     _S.CONFIRMED: frozenset({_S.PAID, _S.CANCELLED, _S.EXPIRED}),
     # a paid order is refunded, never just called off: the money would vanish with it

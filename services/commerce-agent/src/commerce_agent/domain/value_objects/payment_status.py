@@ -25,7 +25,7 @@ class PaymentStatus(StrEnum):
     """The customer's bank wants the money back."""
 
     def can_become(self, target: "PaymentStatus") -> bool:
-        return target in EDGES[self]
+        return target in TRANSITIONS[self]
 
     @property
     def is_open(self) -> bool:
@@ -41,7 +41,7 @@ class PaymentStatus(StrEnum):
 _S = PaymentStatus
 _MONEY = frozenset({_S.PAID, _S.PARTLY_REFUNDED, _S.REFUNDED, _S.DISPUTED})
 
-EDGES: Mapping[PaymentStatus, frozenset[PaymentStatus]] = {
+TRANSITIONS: Mapping[PaymentStatus, frozenset[PaymentStatus]] = {
     _S.STARTING: frozenset({_S.OPEN, _S.FAILED, _S.EXPIRED, _S.CANCELLED}) | _MONEY,
     _S.OPEN: frozenset({_S.EXPIRED, _S.CANCELLED}) | _MONEY,
     # money comes late: a transfer was under way when the page ended

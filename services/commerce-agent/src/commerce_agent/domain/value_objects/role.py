@@ -13,7 +13,7 @@ class Role(StrEnum):
     AGENT = "agent"
 
 
-class Sight(StrEnum):
+class Visibility(StrEnum):
     """Whose conversations an agent sees, beside those in which they take part."""
 
     ALL = "all"
@@ -29,4 +29,4 @@ class Viewer:
     tenant_id: TenantId
     id: UserId
     team: str
-    sees: Sight
+    sees: Visibility

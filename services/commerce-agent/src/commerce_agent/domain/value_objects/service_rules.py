@@ -35,7 +35,7 @@ class SlaTarget:
 
 
 _H = timedelta(hours=1)
-USUAL_TARGETS: Mapping[TicketPriority, SlaTarget] = {
+DEFAULT_SLA_TARGETS: Mapping[TicketPriority, SlaTarget] = {
     TicketPriority.LOW: SlaTarget(8 * _H, 40 * _H),
     TicketPriority.MEDIUM: SlaTarget(4 * _H, 24 * _H),
     TicketPriority.HIGH: SlaTarget(1 * _H, 8 * _H),
@@ -51,7 +51,7 @@ class ServiceRules:
     week: tuple[tuple[Shift, ...], ...] = ()
     """As `BusinessHours` has it, by the clock of the shop's time zone."""
     holidays: frozenset[date] = frozenset()
-    targets: Mapping[TicketPriority, SlaTarget] = field(default_factory=lambda: USUAL_TARGETS)
+    targets: Mapping[TicketPriority, SlaTarget] = field(default_factory=lambda: DEFAULT_SLA_TARGETS)
     reopen_within: timedelta = timedelta(days=7)
     """For so long an answer of the customer opens a resolved ticket again; then it is closed."""
     ai_returns_after: timedelta | None = timedelta(hours=12)

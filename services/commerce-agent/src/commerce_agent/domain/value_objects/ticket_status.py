@@ -16,7 +16,7 @@ class TicketStatus(StrEnum):
     CLOSED = "closed"
 
     def can_become(self, target: "TicketStatus") -> bool:
-        return target in EDGES[self]
+        return target in TRANSITIONS[self]
 
     @property
     def targets(self) -> tuple["TicketStatus", ...]:
@@ -25,7 +25,7 @@ class TicketStatus(StrEnum):
 
     @property
     def is_final(self) -> bool:
-        return not EDGES[self]
+        return not TRANSITIONS[self]
 
     @property
     def is_unsolved(self) -> bool:
@@ -35,7 +35,7 @@ class TicketStatus(StrEnum):
 
 _S = TicketStatus
 
-EDGES: Mapping[TicketStatus, frozenset[TicketStatus]] = {
+TRANSITIONS: Mapping[TicketStatus, frozenset[TicketStatus]] = {
     _S.OPEN: frozenset({_S.IN_PROGRESS, _S.PENDING, _S.RESOLVED, _S.CLOSED}),
     _S.IN_PROGRESS: frozenset({_S.OPEN, _S.PENDING, _S.RESOLVED, _S.CLOSED}),
     _S.PENDING: frozenset({_S.OPEN, _S.IN_PROGRESS, _S.RESOLVED, _S.CLOSED}),

@@ -11,7 +11,7 @@ from shared.kernel.ids import ConversationId, TenantId
 _CHANGED: Final = orjson.dumps({"type": "changed"})
 
 
-class CacheAnnouncements:
+class CacheChangeNotifier:
     """Keeps the promises of `Announcements`."""
 
     def __init__(self, cache: Cache) -> None:

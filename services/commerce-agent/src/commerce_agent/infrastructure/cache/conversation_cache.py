@@ -4,8 +4,8 @@ from datetime import datetime, timedelta
 
 import orjson
 
-from commerce_agent.application.ports.prompt_cache import Remembered
-from commerce_agent.application.ports.shop_agent import Said
+from commerce_agent.application.ports.prompt_cache import CachedHistory
+from commerce_agent.application.ports.shop_agent import HistoryMessage
 from shared.cache.port import Cache
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -20,12 +20,14 @@ class ConversationCache:
         self._cache = cache
         self._ttl = ttl
 
-    async def get(self, tenant_id: TenantId, conversation_id: ConversationId) -> Remembered | None:
+    async def get(
+        self, tenant_id: TenantId, conversation_id: ConversationId
+    ) -> CachedHistory | None:
         stored = await self._cache.get(_key(tenant_id, conversation_id))
         return None if stored is None else _read(stored)
 
     async def put(
-        self, tenant_id: TenantId, conversation_id: ConversationId, remembered: Remembered
+        self, tenant_id: TenantId, conversation_id: ConversationId, remembered: CachedHistory
     ) -> None:
         value = {
             "stamp": remembered.stamp,
@@ -38,14 +40,14 @@ def _key(tenant_id: TenantId, conversation_id: ConversationId) -> str:
     return f"conversation-context:{_FORM}:{tenant_id}:{conversation_id}"
 
 
-def _read(stored: bytes) -> Remembered | None:
+def _read(stored: bytes) -> CachedHistory | None:
     """What was stored, or nothing if it is not what we store: the database knows it all."""
     try:
         value = orjson.loads(stored)
         history = tuple(
-            Said(by=by, text=text, at=datetime.fromisoformat(at))
+            HistoryMessage(by=by, text=text, at=datetime.fromisoformat(at))
             for by, text, at in value["history"]
         )
-        return Remembered(str(value["stamp"]), history)
+        return CachedHistory(str(value["stamp"]), history)
     except (ValueError, KeyError, TypeError):
         return None

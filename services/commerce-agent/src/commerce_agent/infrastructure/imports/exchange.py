@@ -24,7 +24,7 @@ from commerce_agent.application.services.imports.report import (
     FileReport,
     FileWarning,
     NotRead,
-    RowFault,
+    RowError,
 )
 from commerce_agent.domain.services.imports.number_format import NumberFormat
 from shared.kernel.errors import Invalid
@@ -67,7 +67,7 @@ def read_rows(folder: Path) -> Iterator[SheetRow]:
     with (folder / _ROWS).open("rb") as file:
         for row in map(orjson.loads, file):
             cells = {k: Decimal(v) if k in _NUMBERS else v for k, v in row["cells"].items()}
-            yield SheetRow(row["number"], cells, [RowFault(**each) for each in row["faults"]])
+            yield SheetRow(row["number"], cells, [RowError(**each) for each in row["faults"]])
 
 
 def write_report(folder: Path, report: FileReport) -> None:

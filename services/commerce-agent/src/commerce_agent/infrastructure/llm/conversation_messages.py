@@ -10,15 +10,20 @@ from typing import Final, TypeAlias
 from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, ToolMessage
 
 from commerce_agent.application.agent_tools.context import error_result
-from commerce_agent.application.ports.shop_agent import Heard, JournalStep, Said, Turn
-from commerce_agent.infrastructure.llm.journal_view import Exchange, exchanges, opening
+from commerce_agent.application.ports.shop_agent import (
+    CustomerMessageStep,
+    HistoryMessage,
+    JournalStep,
+    Turn,
+)
+from commerce_agent.infrastructure.llm.journal_view import Exchange, exchanges, opening_messages
 from commerce_agent.infrastructure.llm.prompts import (
-    PICTURE_NOTE,
+    IMAGE_NOTE,
     SHOP_WROTE_FIRST,
     earlier_note,
     instructions,
-    moment,
     repair_note,
+    turn_context_prompt,
 )
 from llm_worker.infrastructure.llm.prompt_prefix import system_message
 from llm_worker.infrastructure.llm.provider_data import carrying
@@ -30,9 +35,9 @@ _TEMPLATE_TOKENS = re.compile(
 )
 _JOINER = "\u200d"
 
-Pictures: TypeAlias = Mapping[str, str]
+ImageDataUrls: TypeAlias = Mapping[str, str]
 """By storage path, as ``data:`` addresses."""
-NO_PICTURES: Final[Pictures] = MappingProxyType({})
+NO_IMAGES: Final[ImageDataUrls] = MappingProxyType({})
 
 
 def build_messages(
@@ -41,7 +46,7 @@ def build_messages(
     language: str,
     *,
     history: int,
-    pictures: Pictures = NO_PICTURES,
+    pictures: ImageDataUrls = NO_IMAGES,
 ) -> list[BaseMessage]:
     """The system prompt, the last ``history`` things that were said with a summary of what the
     customer wrote before them, and the turn so far.
@@ -54,11 +59,11 @@ def build_messages(
     conversation = [*_summary(before), *_history(said), *_turn(steps, pictures)]
     if conversation and not isinstance(conversation[0], HumanMessage):
         conversation.insert(0, HumanMessage(SHOP_WROTE_FIRST))  # some providers want a person first
-    system = system_message(instructions(turn.shop, language), moment(turn))
+    system = system_message(instructions(turn.shop, language), turn_context_prompt(turn))
     return [system, *_merged(conversation)]
 
 
-def as_data(text: str, *, longest: int = _LONGEST_HEARD) -> str:
+def wrap_customer_text(text: str, *, longest: int = _LONGEST_HEARD) -> str:
     """A customer's words inside their delimiters, unable to end them.
 
     Angle brackets become look-alikes, hidden characters vanish, and words beyond ``longest`` are
@@ -78,35 +83,35 @@ def _is_seen(character: str) -> bool:
     return unicodedata.category(character) not in ("Cc", "Cf", "Cs", "Co")
 
 
-def _summary(before: Sequence[Said]) -> Iterator[BaseMessage]:
+def _summary(before: Sequence[HistoryMessage]) -> Iterator[BaseMessage]:
     if told := earlier_note([each.text for each in before if each.by == "customer"]):
-        yield HumanMessage(as_data(f"(earlier) {told}"))
+        yield HumanMessage(wrap_customer_text(f"(earlier) {told}"))
 
 
-def _history(said: Iterable[Said]) -> Iterator[BaseMessage]:
+def _history(said: Iterable[HistoryMessage]) -> Iterator[BaseMessage]:
     for each in said:
         if each.by == "customer":
-            yield HumanMessage(as_data(each.text, longest=_LONGEST_SAID))
+            yield HumanMessage(wrap_customer_text(each.text, longest=_LONGEST_SAID))
         elif each.by == "platform":
             yield HumanMessage(f"Note of the shop's software: {each.text[:_LONGEST_SAID]}")
         elif each.text.strip():
             yield AIMessage(each.text[:_LONGEST_SAID])
 
 
-def _turn(steps: Sequence[JournalStep], pictures: Pictures) -> Iterator[BaseMessage]:
-    yield from (_heard(heard, pictures) for heard in opening(steps))
+def _turn(steps: Sequence[JournalStep], pictures: ImageDataUrls) -> Iterator[BaseMessage]:
+    yield from (_heard(heard, pictures) for heard in opening_messages(steps))
     for number, exchange in enumerate(exchanges(steps)):
         if not exchange.is_overtaken:
             yield from _exchange(exchange, number)
         yield from (_heard(heard, pictures) for heard in exchange.heard)
 
 
-def _heard(heard: Heard, pictures: Pictures) -> HumanMessage:
-    said, picture = as_data(heard.text), pictures.get(heard.picture or "")
+def _heard(heard: CustomerMessageStep, pictures: ImageDataUrls) -> HumanMessage:
+    said, picture = wrap_customer_text(heard.text), pictures.get(heard.picture or "")
     if picture is None:
         return HumanMessage(said)
     shown = {"type": "image_url", "image_url": {"url": picture}}
-    return HumanMessage([{"type": "text", "text": f"{said}\n{PICTURE_NOTE}"}, shown])
+    return HumanMessage([{"type": "text", "text": f"{said}\n{IMAGE_NOTE}"}, shown])
 
 
 def _exchange(exchange: Exchange, number: int) -> Iterator[BaseMessage]:

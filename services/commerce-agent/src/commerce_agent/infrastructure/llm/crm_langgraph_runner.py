@@ -20,21 +20,24 @@ from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.shop_agent import (
     AgentOutcome,
     Block,
-    Checked,
     Draft,
+    DraftRejectedStep,
     HandedOver,
     Journal,
-    ShopCard,
-    Spoken,
+    ModelResponseStep,
+    ShopInfo,
     ToolRequest,
     Turn,
 )
-from commerce_agent.domain.services.guardrails.fallback_replies import Fault, safe_answer
+from commerce_agent.domain.services.guardrails.fallback_replies import (
+    FallbackReason,
+    fallback_reply,
+)
 from commerce_agent.domain.services.guardrails.reply_check import check_draft, fixed_facts
 from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.intents.staff_request import asks_for_staff
 from commerce_agent.domain.services.text.blocks import (
-    place,
+    insert_blocks,
     unknown_marks,
     without_mark,
     without_marks,
@@ -43,7 +46,7 @@ from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.facts import Fact
 from commerce_agent.infrastructure.llm import journal_view as view
-from commerce_agent.infrastructure.llm.conversation_messages import Pictures, build_messages
+from commerce_agent.infrastructure.llm.conversation_messages import ImageDataUrls, build_messages
 from commerce_agent.infrastructure.llm.model_errors import agent_error
 from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
@@ -53,7 +56,7 @@ from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
 from commerce_agent.infrastructure.llm.tools.payment_tools import PAY
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
-from llm_worker.application.ports.llm_settings import Setup
+from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.services.llm_selector import NoModelFits, estimated_tokens
 from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
@@ -65,24 +68,28 @@ from llm_worker.infrastructure.llm.response_validator import (
 )
 from shared.kernel.errors import DomainError
 from shared.media.folder import MediaStore
-from shared.media.kinds import picture_type
+from shared.media.kinds import image_type
 
 MAX_MODEL_CALLS = 8
 MAX_TOOL_CALLS = 12
-HISTORY = 12
+MAX_FULL_HISTORY_MESSAGES = 12
 """Earlier messages that a model is shown in full; a third of them when it says they are too many.
 Of the others it gets a summary: orders, prices and states come from tools, not from memory."""
 
-CROWD = 32
+MAX_TURNS_IN_GRAPH = 32
 """Turns of one process that may wait for their model inside the graph."""
 
 _MOST_PICTURES = 4
 _LARGEST_PICTURE = 3_500_000
 """Bytes: what every provider takes, in base64."""
 
-_CONFIRMING = Spoken(text="", tool_calls=(ToolRequest(id="agreed", name=CONFIRM, args={}),))
+_CONFIRMING = ModelResponseStep(
+    text="", tool_calls=(ToolRequest(id="agreed", name=CONFIRM, args={}),)
+)
 """What code says in the model's place when the customer has agreed."""
-_ASKING_FOR_LINK = Spoken(text="", tool_calls=(ToolRequest(id="placed", name=PAY, args={}),))
+_ASKING_FOR_LINK = ModelResponseStep(
+    text="", tool_calls=(ToolRequest(id="placed", name=PAY, args={}),)
+)
 """The same when their order was placed: nobody has to think about what comes next."""
 
 _STAFF_REQUESTED = {"id": "Pelanggan minta staf", "en": "The customer asks for staff"}
@@ -95,7 +102,7 @@ Monotonic = Callable[[], float]
 class _NoAnswer(Exception):
     """The model has nothing to say; ``fault`` chooses the template."""
 
-    def __init__(self, fault: Fault) -> None:
+    def __init__(self, fault: FallbackReason) -> None:
         self.fault = fault
 
 
@@ -118,7 +125,7 @@ class CRMLangGraphRunner:
         self._graph = OneStepGraph(self._agent)
         self._inside = 0
 
-    async def run(self, turn: Turn, journal: Journal, setup: Setup) -> AgentOutcome:
+    async def run(self, turn: Turn, journal: Journal, setup: TenantLLMSettings) -> AgentOutcome:
         """Go on where the journal stands, until there is something to send or nothing left to say.
 
         Calls that the model asked for and that have no result are carried out first; a draft that
@@ -140,7 +147,7 @@ class CRMLangGraphRunner:
 
     async def _agent(self, loop: "_TurnLoop") -> AgentOutcome | None:
         """``None``: the model has to speak, and too many wait for theirs in here."""
-        while (outcome := await loop.advance()) is None and self._inside < CROWD:
+        while (outcome := await loop.advance()) is None and self._inside < MAX_TURNS_IN_GRAPH:
             self._inside += 1
             try:
                 if (excuse := await loop.speak()) is not None:
@@ -157,7 +164,7 @@ class _TurnLoop:
         self,
         turn: Turn,
         journal: Journal,
-        setup: Setup,
+        setup: TenantLLMSettings,
         caller: ModelCaller,
         tools: ToolRegistry,
         monotonic: Monotonic,
@@ -186,14 +193,14 @@ class _TurnLoop:
             elif last is not None and last.is_waiting_draft:
                 if (judged := await self._judge(last.spoken)) is not None:
                     return judged
-            elif self._calls.agreed and not view.has_called_since_heard(
+            elif self._calls.agreed and not view.called_tool_since_last_message(
                 self._journal.steps, CONFIRM
             ):
                 await self._journal.spoken(_CONFIRMING)
             elif last is not None and view.has_placed(last):
                 await self._journal.spoken(_ASKING_FOR_LINK)
             elif self._is_spent():
-                return self._template(Fault.CAPS)
+                return self._template(FallbackReason.CAPS)
             else:
                 return None
 
@@ -205,16 +212,18 @@ class _TurnLoop:
             return self._template(error.fault)
         return None
 
-    def _staff_request(self) -> Spoken | None:
+    def _staff_request(self) -> ModelResponseStep | None:
         """The hand-over that code makes in the model's place when the customer asks for staff."""
         steps = self._journal.steps
-        texts = [without_quote(each.text) for each in view.all_heard(steps)]
-        if view.has_called_since_heard(steps, HAND_OVER) or not asks_for_staff(texts):
+        texts = [without_quote(each.text) for each in view.customer_messages(steps)]
+        if view.called_tool_since_last_message(steps, HAND_OVER) or not asks_for_staff(texts):
             return None
         reason = _STAFF_REQUESTED.get(self._turn.shop.language, _STAFF_REQUESTED["id"])
         said = " ".join(" / ".join(texts).split())[-300:]
         args = {"reason": reason, "summary": f"{reason}: {said}"}
-        return Spoken(text="", tool_calls=(ToolRequest(id="staff", name=HAND_OVER, args=args),))
+        return ModelResponseStep(
+            text="", tool_calls=(ToolRequest(id="staff", name=HAND_OVER, args=args),)
+        )
 
     async def _carry_out(self, call: int, request: ToolRequest) -> None:
         if view.tool_calls(self._journal.steps) < MAX_TOOL_CALLS:
@@ -227,13 +236,13 @@ class _TurnLoop:
         steps = self._journal.steps
         return view.model_calls(steps) >= MAX_MODEL_CALLS or view.tool_calls(steps) > MAX_TOOL_CALLS
 
-    async def _judge(self, draft: Spoken) -> Draft | None:
+    async def _judge(self, draft: ModelResponseStep) -> Draft | None:
         """The draft, if it may leave; ``None``: the model was asked to mend it."""
         blocks = self._blocks()
-        if not place(to_whatsapp(draft.text), blocks):
-            return self._template(Fault.NO_ANSWER)  # nothing but a picture or a rule
+        if not insert_blocks(to_whatsapp(draft.text), blocks):
+            return self._template(FallbackReason.NO_ANSWER)  # nothing but a picture or a rule
         if validate_response(draft.text).quality is ResponseQuality.REFUSAL:
-            return self._template(Fault.REFUSED)
+            return self._template(FallbackReason.REFUSED)
         said, currency = without_marks(draft.text), self._turn.shop.currency
         if (asked := self._turn.asked) is not None:  # a reply may repeat the recap's own code
             said = said.replace(asked.question.recap.code, "YA")
@@ -250,16 +259,16 @@ class _TurnLoop:
                 prompt_version=PROMPT_VERSION,
             )
         steps = self._journal.steps
-        if view.repairs_since_heard(steps) or view.model_calls(steps) >= MAX_MODEL_CALLS:
-            return self._template(Fault.INVALID_DRAFT)
-        await self._journal.checked(Checked(problems=tuple(problems)))
+        if view.repairs_since_last_message(steps) or view.model_calls(steps) >= MAX_MODEL_CALLS:
+            return self._template(FallbackReason.INVALID_DRAFT)
+        await self._journal.checked(DraftRejectedStep(problems=tuple(problems)))
         return None
 
     def _blocks(self) -> tuple[Block, ...]:
         """The turn's blocks. An order that a notice announced while the turn waited is not owed."""
         steps = self._journal.steps
         sent = "\n".join(each.text for each in self._turn.history if each.by == "ai")
-        confirmed = (done for done in view.all_done(steps) if done.request.name == CONFIRM)
+        confirmed = (done for done in view.tool_result_steps(steps) if done.request.name == CONFIRM)
         placed = {each.name for done in confirmed for each in done.blocks if not each.question}
         return tuple(
             replace(each, is_owed=False)
@@ -281,33 +290,33 @@ class _TurnLoop:
 
     def _facts(self) -> set[Fact]:
         facts = set(_shop_facts(self._turn.shop))
-        for done in view.all_done(self._journal.steps):
+        for done in view.tool_result_steps(self._journal.steps):
             facts.update(done.facts)
         return facts
 
-    async def _think(self) -> Spoken:
+    async def _think(self) -> ModelResponseStep:
         attempts: list[Attempt] = []
         try:
             reply = await self._ask(attempts)
         except InvalidResponse as error:  # the caller has tried twice
-            raise await self._unanswered(Fault.NO_ANSWER, attempts) from error
+            raise await self._unanswered(FallbackReason.NO_ANSWER, attempts) from error
         except ModelRefused as error:
-            raise await self._unanswered(Fault.REFUSED, attempts) from error
+            raise await self._unanswered(FallbackReason.REFUSED, attempts) from error
         except (ContextTooLong, NoModelFits) as error:  # waiting makes nothing shorter
-            raise _NoAnswer(Fault.CAPS) from error
+            raise _NoAnswer(FallbackReason.CAPS) from error
         except DomainError as error:
             raise agent_error(error) from error
         if reply.answer.is_empty:
-            raise await self._unanswered(Fault.NO_ANSWER, attempts)
+            raise await self._unanswered(FallbackReason.NO_ANSWER, attempts)
         spoken = _spoken(reply, attempts)
         left = MAX_TOOL_CALLS - view.tool_calls(self._journal.steps)
         return replace(spoken, tool_calls=spoken.tool_calls[: max(left, 1)])
 
-    async def _unanswered(self, fault: Fault, attempts: Sequence[Attempt]) -> _NoAnswer:
+    async def _unanswered(self, fault: FallbackReason, attempts: Sequence[Attempt]) -> _NoAnswer:
         """Silence and refusals are paid for too: they are kept as an answer without a word."""
         if any(attempt.tokens_in for attempt in attempts):
             last = attempts[-1]
-            silence = Spoken(
+            silence = ModelResponseStep(
                 text="",
                 model=last.model,
                 config_name=last.config_name,
@@ -319,13 +328,13 @@ class _TurnLoop:
     async def _ask(self, attempts: list[Attempt]) -> ModelReply:
         """Once more where that can help: with a shorter past, or after a refusal."""
         try:
-            return await self._call(HISTORY, attempts)
+            return await self._call(MAX_FULL_HISTORY_MESSAGES, attempts)
         except ModelRefused:
             return await self._call(0, attempts)
         except DomainError as error:
             if not _was_too_long(error, attempts):
                 raise
-            return await self._call(HISTORY // 3, attempts)
+            return await self._call(MAX_FULL_HISTORY_MESSAGES // 3, attempts)
 
     async def _call(self, history: int, attempts: list[Attempt]) -> ModelReply:
         turn = self._turn
@@ -344,9 +353,11 @@ class _TurnLoop:
             attempts=attempts,
         )
 
-    async def _look(self) -> Pictures:
+    async def _look(self) -> ImageDataUrls:
         """The pictures that came in this turn, the latest few, each read once."""
-        paths = [heard.picture for heard in view.all_heard(self._journal.steps) if heard.picture]
+        paths = [
+            heard.picture for heard in view.customer_messages(self._journal.steps) if heard.picture
+        ]
         for path in paths[-_MOST_PICTURES:]:
             if path not in self._seen:
                 data = await self._media.find(path) if self._media else None
@@ -354,20 +365,20 @@ class _TurnLoop:
                 self._seen[path] = _as_address(data) if data and shown else None
         return {path: shown for path, shown in self._seen.items() if shown}
 
-    def _template(self, fault: Fault) -> Draft:
+    def _template(self, fault: FallbackReason) -> Draft:
         """What code has to tell is told all the same; only without it there is an excuse."""
         owed = tuple(block for block in self._blocks() if block.is_owed)
-        text = "" if owed else safe_answer(fault, self._language)
+        text = "" if owed else fallback_reply(fault, self._language)
         return Draft(text=text, blocks=owed, fault=fault, prompt_version=PROMPT_VERSION)
 
 
 def _as_address(picture: bytes) -> str | None:
-    mimetype = picture_type(picture)
+    mimetype = image_type(picture)
     return mimetype and f"data:{mimetype};base64,{b64encode(picture).decode()}"
 
 
 @lru_cache(maxsize=1024)
-def _shop_facts(shop: ShopCard) -> frozenset[Fact]:
+def _shop_facts(shop: ShopInfo) -> frozenset[Fact]:
     """What a shop's own texts let every answer say; read again only when they change."""
     own = (shop.name, shop.about, shop.address, shop.hours, *shop.policies)
     return fixed_facts(own, shop.links, currency=shop.currency)
@@ -380,10 +391,10 @@ def _was_too_long(error: DomainError, attempts: Iterable[Attempt]) -> bool:
     )
 
 
-def _spoken(reply: ModelReply, attempts: Sequence[Attempt]) -> Spoken:
+def _spoken(reply: ModelReply, attempts: Sequence[Attempt]) -> ModelResponseStep:
     """An answer as it may be kept."""
     answer = reply.answer
-    spoken = Spoken(
+    spoken = ModelResponseStep(
         text=answer.text,
         tool_calls=tuple(
             ToolRequest(id=call.id, name=call.name, args=call.args, problem=call.problem)
@@ -399,7 +410,7 @@ def _spoken(reply: ModelReply, attempts: Sequence[Attempt]) -> Spoken:
     return _with_all(attempts, spoken)
 
 
-def _with_all(attempts: Sequence[Attempt], spoken: Spoken) -> Spoken:
+def _with_all(attempts: Sequence[Attempt], spoken: ModelResponseStep) -> ModelResponseStep:
     """With what went wrong, and what was used: attempts that gave no answer are paid for too."""
     used = RunRecord(attempts=list(attempts))
     return replace(
@@ -416,7 +427,7 @@ def _with_all(attempts: Sequence[Attempt], spoken: Spoken) -> Spoken:
 
 
 def _language(turn: Turn, journal: Journal) -> str:
-    heard = [each.text for each in view.all_heard(journal.steps)]
+    heard = [each.text for each in view.customer_messages(journal.steps)]
     earlier = [said.text for said in turn.history if said.by == "customer"]
     recent = reversed([*earlier[-5:], *heard])
     return choose_language(turn.customer.language, recent, turn.shop.language)

@@ -5,32 +5,32 @@ from dataclasses import dataclass, field
 
 from commerce_agent.application.ports.shop_agent import (
     Block,
-    Checked,
-    Discarded,
-    Heard,
+    CustomerMessageStep,
+    DraftDiscardedStep,
+    DraftRejectedStep,
     JournalStep,
-    Spoken,
-    ToolDone,
+    ModelResponseStep,
     ToolRequest,
+    ToolResultStep,
 )
-from commerce_agent.domain.services.text.blocks import newest
+from commerce_agent.domain.services.text.blocks import latest_blocks
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
 from commerce_agent.infrastructure.llm.tools.payment_tools import PAY
 
-MOST_IMAGES = 4
+MAX_IMAGES = 4
 
 
 @dataclass(slots=True)
 class Exchange:
     """One answer of the model and what came of it."""
 
-    spoken: Spoken
-    done: dict[str, ToolDone] = field(default_factory=dict)
+    spoken: ModelResponseStep
+    done: dict[str, ToolResultStep] = field(default_factory=dict)
     """By the id of the request; ids are unique within one answer only."""
-    heard: list[Heard] = field(default_factory=list)
+    heard: list[CustomerMessageStep] = field(default_factory=list)
     """What the customer said after it and before the next one."""
-    checked: Checked | None = None
+    checked: DraftRejectedStep | None = None
     discarded: bool = False
 
     @property
@@ -53,13 +53,13 @@ class Exchange:
         return [(call, each) for call, each in requests if each.id not in self.done]
 
 
-def opening(steps: Sequence[JournalStep]) -> list[Heard]:
+def opening_messages(steps: Sequence[JournalStep]) -> list[CustomerMessageStep]:
     """What the customer had said before the model answered for the first time."""
-    heard: list[Heard] = []
+    heard: list[CustomerMessageStep] = []
     for step in steps:
-        if isinstance(step, Spoken):
+        if isinstance(step, ModelResponseStep):
             break
-        if isinstance(step, Heard):
+        if isinstance(step, CustomerMessageStep):
             heard.append(step)
     return heard
 
@@ -68,46 +68,48 @@ def exchanges(steps: Sequence[JournalStep]) -> list[Exchange]:
     """The answers of a turn in order, each with its results."""
     found: list[Exchange] = []
     for step in steps:
-        if isinstance(step, Spoken):
+        if isinstance(step, ModelResponseStep):
             found.append(Exchange(step))
         elif found:
             _note(found[-1], step)
     return found
 
 
-def all_heard(steps: Sequence[JournalStep]) -> Iterator[Heard]:
-    return (step for step in steps if isinstance(step, Heard))
+def customer_messages(steps: Sequence[JournalStep]) -> Iterator[CustomerMessageStep]:
+    return (step for step in steps if isinstance(step, CustomerMessageStep))
 
 
-def all_done(steps: Sequence[JournalStep]) -> Iterator[ToolDone]:
-    return (step for step in steps if isinstance(step, ToolDone))
+def tool_result_steps(steps: Sequence[JournalStep]) -> Iterator[ToolResultStep]:
+    return (step for step in steps if isinstance(step, ToolResultStep))
 
 
 def model_calls(steps: Sequence[JournalStep]) -> int:
-    return sum(isinstance(step, Spoken) for step in steps)
+    return sum(isinstance(step, ModelResponseStep) for step in steps)
 
 
 def tool_calls(steps: Sequence[JournalStep]) -> int:
-    return sum(isinstance(step, ToolDone) for step in steps)
+    return sum(isinstance(step, ToolResultStep) for step in steps)
 
 
 def blocks(steps: Sequence[JournalStep]) -> tuple[Block, ...]:
     """The texts that a reply of this turn carries."""
-    return newest(block for done in all_done(steps) for block in done.blocks)
+    return latest_blocks(block for done in tool_result_steps(steps) for block in done.blocks)
 
 
 def images(steps: Sequence[JournalStep]) -> tuple[str, ...]:
     """The pictures that go with a reply of this turn, each once."""
-    paths = (path for done in all_done(steps) for path in done.images)
-    return tuple(dict.fromkeys(paths))[:MOST_IMAGES]
+    paths = (path for done in tool_result_steps(steps) for path in done.images)
+    return tuple(dict.fromkeys(paths))[:MAX_IMAGES]
 
 
-def has_called_since_heard(steps: Sequence[JournalStep], tool: str) -> bool:
+def called_tool_since_last_message(steps: Sequence[JournalStep], tool: str) -> bool:
     """Whether a tool was asked for since the customer last spoke."""
     for step in reversed(steps):
-        if isinstance(step, Heard):
+        if isinstance(step, CustomerMessageStep):
             return False
-        if isinstance(step, Spoken) and any(call.name == tool for call in step.tool_calls):
+        if isinstance(step, ModelResponseStep) and any(
+            call.name == tool for call in step.tool_calls
+        ):
             return True
     return False
 
@@ -120,25 +122,25 @@ def has_placed(exchange: Exchange) -> bool:
     return PAY not in asked and ConversationState.PAYMENT in placed
 
 
-def repairs_since_heard(steps: Sequence[JournalStep]) -> int:
+def repairs_since_last_message(steps: Sequence[JournalStep]) -> int:
     """How often a draft was sent back since the customer last spoke."""
     count = 0
     for step in reversed(steps):
-        if isinstance(step, Heard):
+        if isinstance(step, CustomerMessageStep):
             break
-        count += isinstance(step, Checked)
+        count += isinstance(step, DraftRejectedStep)
     return count
 
 
 def _note(exchange: Exchange, step: JournalStep) -> None:
     match step:
-        case ToolDone():
+        case ToolResultStep():
             exchange.done[step.request.id] = step
-        case Heard():
+        case CustomerMessageStep():
             exchange.heard.append(step)
-        case Checked():
+        case DraftRejectedStep():
             exchange.checked = step
-        case Discarded():
+        case DraftDiscardedStep():
             exchange.discarded = True
         case _:
             raise AssertionError(step)

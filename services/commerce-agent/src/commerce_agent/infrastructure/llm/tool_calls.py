@@ -7,20 +7,23 @@ import orjson
 from langchain_core.tools import BaseTool, StructuredTool
 from pydantic import ValidationError
 
-from commerce_agent.application.agent_tools.confirmation import agreed_question, own_text
+from commerce_agent.application.agent_tools.confirmation import (
+    confirmed_recap,
+    unquoted_customer_text,
+)
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
     ToolOutcome,
     error_result,
 )
-from commerce_agent.application.agent_tools.handles import HandleBook
+from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.ports.shop_agent import (
     Effect,
+    EffectAlreadyApplied,
     EffectKey,
-    Happened,
     Journal,
-    ToolDone,
     ToolRequest,
+    ToolResultStep,
     Turn,
 )
 from commerce_agent.domain.value_objects.block import Question
@@ -55,13 +58,13 @@ class ToolCalls:
         self._journal = journal
         self._tools = tools
         self._language = language
-        shown = (each for done in view.all_done(journal.steps) for each in done.handles)
-        self._handles = HandleBook((*turn.handles, *shown))
+        shown = (each for done in view.tool_result_steps(journal.steps) for each in done.handles)
+        self._handles = HandleRegistry((*turn.handles, *shown))
 
     @property
     def state(self) -> ConversationState:
         """Where the conversation stands, moved by the results of this turn."""
-        moves = (done.state for done in view.all_done(self._journal.steps) if done.state)
+        moves = (done.state for done in view.tool_result_steps(self._journal.steps) if done.state)
         return [self._turn.state, *moves][-1]
 
     @property
@@ -72,7 +75,7 @@ class ToolCalls:
     @property
     def agreed(self) -> Question | None:
         """The recap that the customer's waiting messages agree to."""
-        return agreed_question(self._turn.asked, list(view.all_heard(self._journal.steps)))
+        return confirmed_recap(self._turn.asked, list(view.customer_messages(self._journal.steps)))
 
     async def carry_out(self, call: int, request: ToolRequest) -> None:
         """Do what was asked and journal the result; what cannot be done is a result, too.
@@ -86,7 +89,7 @@ class ToolCalls:
             outcome = await self._run(request, change)
         except Unavailable:
             raise  # not the model's to know: the turn waits
-        except Happened as earlier:
+        except EffectAlreadyApplied as earlier:
             await self._journal.adopt(earlier.done, call=call)
             return
         except DomainError as error:
@@ -102,7 +105,7 @@ class ToolCalls:
     async def refuse(self, call: int, request: ToolRequest) -> None:
         """Journal that a call was one too many; nothing is done."""
         result = error_result("too_many_calls", "This reply has used up its tool calls.")
-        await self._journal.tool_done(ToolDone(request=request, result=result), call=call)
+        await self._journal.tool_done(ToolResultStep(request=request, result=result), call=call)
 
     def ended_by(self, exchange: view.Exchange) -> bool:
         """Whether the conversation was handed over in this exchange."""
@@ -130,8 +133,8 @@ class ToolCalls:
 
     def _context(self, change: "_Change") -> AgentContext:
         turn = self._turn
-        heard = tuple(view.all_heard(self._journal.steps))
-        said = own_text(heard)
+        heard = tuple(view.customer_messages(self._journal.steps))
+        said = unquoted_customer_text(heard)
         before = (each.text for each in turn.history if each.by == "customer")
         return AgentContext(
             tenant_id=turn.tenant_id,
@@ -160,21 +163,21 @@ class _Change:
 
     def __init__(self, journal: Journal, request: ToolRequest, call: int) -> None:
         self._journal, self._request, self._call = journal, request, call
-        self.told: ToolDone | None = None
+        self.told: ToolResultStep | None = None
 
     def key(self) -> EffectKey:
         return self._journal.effect(self._request, call=self._call)
 
     def __call__(self, tell: Callable[[T], ToolOutcome], /) -> Effect[T]:
-        def journaled(outcome: T) -> ToolDone:
+        def journaled(outcome: T) -> ToolResultStep:
             self.told = _done(self._request, tell(outcome))
             return self.told
 
         return Effect(self.key(), journaled)
 
 
-def _done(request: ToolRequest, outcome: ToolOutcome) -> ToolDone:
-    return ToolDone(
+def _done(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
+    return ToolResultStep(
         request=request,
         result=outcome.result,
         facts=outcome.facts,

@@ -17,8 +17,8 @@ _TIMEOUT: Final = timedelta(seconds=5)
 _MOST_STEPS: Final = 3
 
 
-class HttpMapLinks:
-    """Keeps the promise of `MapLinks`.
+class HttpMapLinkResolver:
+    """Keeps the promise of `MapLinkResolver`.
 
     Only hosts that `read_map_link` knows as shorteners are asked, and nothing but the ``Location``
     header of their answer is read: where it leads to is judged, not visited.

@@ -32,7 +32,12 @@ from commerce_agent.infrastructure.payment.midtrans_wire import (
     read_notification,
     read_status,
 )
-from commerce_agent.infrastructure.payment.provider_http import TIMEOUT, Answer, ProviderHttp, judge
+from commerce_agent.infrastructure.payment.provider_http import (
+    TIMEOUT,
+    ProviderHttp,
+    ProviderResponse,
+    raise_for_provider_status,
+)
 from commerce_agent.infrastructure.payment.wire import read_text
 from shared.kernel.money import Money
 
@@ -171,13 +176,13 @@ class MidtransClient:
         answer = await self._http.ask(method, url, key=self._key, json=json)
         written = read_text(answer.body, "status_code")
         code = int(written) if re.fullmatch("[0-9]{3}", written) else answer.status
-        judge(code)
+        raise_for_provider_status(code)
         if code in (402, 410):
             raise AccountRefused(read_text(answer.body, "status_message"), status=code)
         return code, answer.body
 
 
-def _error_messages(answer: Answer) -> str:
+def _error_messages(answer: ProviderResponse) -> str:
     messages = answer.body.get("error_messages")
     return "; ".join(map(str, messages)) if isinstance(messages, list) else ""
 

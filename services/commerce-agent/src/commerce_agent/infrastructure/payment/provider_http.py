@@ -27,7 +27,7 @@ _LONGEST_WAIT: Final = timedelta(hours=1)
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class ProviderResponse:
     """Neither a refused key nor an outage: those are raised."""
 
     status: int
@@ -60,7 +60,7 @@ class ProviderHttp:
         key: str,
         json: object = None,
         headers: Mapping[str, str] | None = None,
-    ) -> Answer:
+    ) -> ProviderResponse:
         """Make one call, signed in with ``key`` as user and no password.
 
         Raises:
@@ -78,13 +78,13 @@ class ProviderHttp:
                 status, told, content = await self._exchange(request)
         except (TimeoutError, httpx2.HTTPError) as error:
             raise ProviderUnavailable from error
-        judge(status, told)
+        raise_for_provider_status(status, told)
         try:
             # a list is the one other thing that is ever answered
             body = read_object(b'{"list":%b}' % content if content[:1] == b"[" else content)
         except ValueError as error:
             raise ProviderUnavailable("the payment provider's answer is unreadable") from error
-        return Answer(status, body)
+        return ProviderResponse(status, body)
 
     async def _exchange(self, request: httpx2.Request) -> tuple[int, Mapping[str, str], bytes]:
         answer = await self._client.send(request, stream=True)
@@ -99,7 +99,7 @@ class ProviderHttp:
             await answer.aclose()
 
 
-def judge(code: int, headers: Mapping[str, str] | None = None) -> None:
+def raise_for_provider_status(code: int, headers: Mapping[str, str] | None = None) -> None:
     """Raise what a status means at every provider; Midtrans also writes it into the body.
 
     Raises:

@@ -19,7 +19,11 @@ from commerce_agent.application.ports.payment_gateway import (
     TransactionState,
     TransactionStatus,
 )
-from commerce_agent.infrastructure.payment.provider_http import TIMEOUT, Answer, ProviderHttp
+from commerce_agent.infrastructure.payment.provider_http import (
+    TIMEOUT,
+    ProviderHttp,
+    ProviderResponse,
+)
 from commerce_agent.infrastructure.payment.wire import (
     read_event,
     read_id,
@@ -261,7 +265,7 @@ class XenditClient:
         *,
         json: object = None,
         headers: Mapping[str, str] | None = None,
-    ) -> Answer:
+    ) -> ProviderResponse:
         url = self._server + path
         return await self._http.ask(method, url, key=self._key, json=json, headers=headers)
 
@@ -317,7 +321,7 @@ def _is_refund_of(refund: dict[str, Any], invoice: dict[str, Any]) -> bool | Non
     return True if refund.get("reference_id") == invoice.get("external_id") else None
 
 
-def _objects(answer: Answer) -> Iterable[dict[str, Any]]:
+def _objects(answer: ProviderResponse) -> Iterable[dict[str, Any]]:
     """The elements of a list, wherever Xendit puts it."""
     found = answer.body.get("list") or answer.body.get("data")
     return [each for each in found if isinstance(each, dict)] if isinstance(found, list) else []
@@ -328,7 +332,7 @@ def _is_named(refund: dict[str, Any], key: str) -> bool:
     return isinstance(noted, dict) and noted.get("key") == key
 
 
-def _reason(answer: Answer) -> str:
+def _reason(answer: ProviderResponse) -> str:
     code = read_text(answer.body, "error_code") or f"status {answer.status}"
     return f"{code}: {read_text(answer.body, 'message')}"
 

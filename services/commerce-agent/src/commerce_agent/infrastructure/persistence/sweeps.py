@@ -15,9 +15,9 @@ from commerce_agent.application.tasks.tickets import clock_task
 from commerce_agent.application.tasks.turns import turn_task
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
-from commerce_agent.infrastructure.persistence.webhooks.deliveries import task_of
-from llm_worker.infrastructure.persistence.overdue_jobs import look_after
-from shared.jobs import news_task
+from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
+from llm_worker.infrastructure.persistence.overdue_jobs import sweep_overdue_jobs
+from shared.jobs import dispatch_events_task
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, SendId, TenantId
 from shared.messaging.port import Task
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -173,7 +173,10 @@ class SqlSweeper:
                 (row.tenant_id, send_task(SendId(row.id), row.conversation_id, row.seq))
                 for row in await self._find(_SENDS)
             ],
-            *[(row.tenant_id, task_of(row.job_id, row.id)) for row in await self._find(_CALLBACKS)],
+            *[
+                (row.tenant_id, webhook_delivery_task(row.job_id, row.id))
+                for row in await self._find(_CALLBACKS)
+            ],
             *[(row.tenant_id, expiry_task(row)) for row in await self._find(_HOLDS)],
             *[(row.tenant_id, check_task(row.id)) for row in await self._find(_PAYMENTS)],
             *[(row.tenant_id, clock_task(row)) for row in await self._find(_TICKETS)],
@@ -188,7 +191,7 @@ class SqlSweeper:
         found = await self._find(_JOBS)
         for row in found:
             async with Transaction(self._database, TenantId(row.tenant_id)) as tx:
-                await look_after(tx, row.id)
+                await sweep_overdue_jobs(tx, row.id)
                 await tx.commit()
         return len(found)
 
@@ -202,7 +205,7 @@ class SqlSweeper:
 
     async def tell_of_news(self) -> int:
         """Have every endpoint told that something has happened since it was told last."""
-        found = [(row.tenant_id, news_task(row.id)) for row in await self._find(_NEWS)]
+        found = [(row.tenant_id, dispatch_events_task(row.id)) for row in await self._find(_NEWS)]
         await self._make_due(found)
         return len(found)
 

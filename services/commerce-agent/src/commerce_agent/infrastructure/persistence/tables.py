@@ -20,7 +20,14 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TSVECTOR, UUID
 
-from shared.persistence.metadata import NOW, lookup_index, metadata, moment, tenant_id, words_index
+from shared.persistence.metadata import (
+    NOW,
+    full_text_index,
+    lookup_index,
+    metadata,
+    tenant_id,
+    timestamp_column,
+)
 from shared.persistence.tables import Xid8
 
 customers = Table(
@@ -38,7 +45,7 @@ customers = Table(
     Column("total_orders", Integer, nullable=False, server_default="0"),
     Column("total_spent", BigInteger, nullable=False, server_default="0"),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     Index("ix_customers_tenant_id_phone", "tenant_id", "phone"),
@@ -51,7 +58,7 @@ customer_aliases = Table(
     tenant_id(),
     Column("address", Text, nullable=False),
     Column("customer_id", UUID, nullable=False),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "address"),
     ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),
     Index("ix_customer_aliases_hidden", "tenant_id", postgresql_where=text("address like '%@lid'")),
@@ -59,7 +66,7 @@ customer_aliases = Table(
 )
 """A customer's WhatsApp addresses: ``628…@c.us`` and ``…@lid``."""
 
-LATEST = "coalesce(last_message_at, '1970-01-01 00:00:00+00'::timestamptz)"
+LAST_ACTIVITY_SQL = "coalesce(last_message_at, '1970-01-01 00:00:00+00'::timestamptz)"
 """Where a conversation stands in the list; written like this, the index is used."""
 
 conversations = Table(
@@ -74,37 +81,39 @@ conversations = Table(
     Column("owner_epoch", BigInteger, nullable=False, server_default="1"),
     Column("owner_reason", Text),
     Column("lease_owner", UUID),
-    moment("lease_until"),
+    timestamp_column("lease_until"),
     Column("lease_epoch", BigInteger, nullable=False, server_default="0"),
     Column("inbound_seq", BigInteger, nullable=False, server_default="0"),
     Column("out_seq", BigInteger, nullable=False, server_default="0"),
-    moment("first_unanswered_at"),
+    timestamp_column("first_unanswered_at"),
     Column("state", Text, nullable=False, server_default="greeting"),
     Column("handles", JSONB, nullable=False, server_default=text("'[]'")),
     Column("failed_turns", Integer, nullable=False, server_default="0"),
-    moment("incident_since"),
+    timestamp_column("incident_since"),
     Column("trouble", Text),
     Column("handover", JSONB),
-    moment("last_message_at"),
+    timestamp_column("last_message_at"),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
-    moment("objects_until"),
+    timestamp_column("created_at", now=True),
+    timestamp_column("objects_until"),
     Column("status", Text, nullable=False, server_default="open"),
     Column("priority", Text, nullable=False, server_default="none"),
     Column("unread", Integer, nullable=False, server_default="0"),
-    moment("waiting_since"),
+    timestamp_column("waiting_since"),
     Column("assignee", UUID),
     Column("team", Text, nullable=False, server_default=""),
-    moment("owner_since"),
-    moment("snoozed_until"),
-    moment("ai_returns_at"),
-    moment("next_at"),
+    timestamp_column("owner_since"),
+    timestamp_column("snoozed_until"),
+    timestamp_column("ai_returns_at"),
+    timestamp_column("next_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
     ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),
     UniqueConstraint("tenant_id", "channel_id", "customer_id"),
     ForeignKeyConstraint(["tenant_id", "assignee"], ["memberships.tenant_id", "memberships.id"]),
-    Index("ix_conversations_latest", "tenant_id", text(f"{LATEST} DESC"), text("id DESC")),
+    Index(
+        "ix_conversations_latest", "tenant_id", text(f"{LAST_ACTIVITY_SQL} DESC"), text("id DESC")
+    ),
     Index("ix_conversations_customer", "customer_id"),
     Index(
         "ix_conversations_unanswered",
@@ -141,10 +150,10 @@ messages = Table(
     Column("recovered", Boolean, nullable=False, server_default=text("false")),
     Column("answered_by", UUID),
     Column("answered_how", Text),
-    moment("sent_at", required=True),
-    moment("received_at", now=True),
-    moment("edited_at"),
-    moment("revoked_at"),
+    timestamp_column("sent_at", required=True),
+    timestamp_column("received_at", now=True),
+    timestamp_column("edited_at"),
+    timestamp_column("revoked_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
     ForeignKeyConstraint(
@@ -167,7 +176,7 @@ messages = Table(
         "sent_at",
         postgresql_where=text("direction = 'out'"),
     ),
-    words_index("ix_messages_words"),
+    full_text_index("ix_messages_words"),
     CheckConstraint("direction in ('in', 'out')", name="direction"),
     CheckConstraint("kind in ('message', 'reaction')", name="kind"),
     CheckConstraint(
@@ -187,7 +196,7 @@ message_anomalies = Table(
     Column("message_id", UUID, nullable=False),
     Column("inbox_id", UUID, nullable=False),
     Column("reason", Text, nullable=False),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     UniqueConstraint("tenant_id", "inbox_id"),
 )
@@ -202,7 +211,7 @@ early_events = Table(
     Column("native_id", Text, nullable=False),
     Column("kind", Text, nullable=False),
     Column("body", JSONB, nullable=False),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "channel_id", "native_id", "kind"),
     CheckConstraint("kind in ('revoked', 'edited', 'ack', 'reaction')", name="kind"),
 )
@@ -223,8 +232,8 @@ turns = Table(
     Column("prompt_version", Text),
     Column("tokens_in", Integer, nullable=False, server_default="0"),
     Column("tokens_out", Integer, nullable=False, server_default="0"),
-    moment("started_at", now=True),
-    moment("ended_at"),
+    timestamp_column("started_at", now=True),
+    timestamp_column("ended_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(
         ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
@@ -254,7 +263,7 @@ turn_steps = Table(
     Column("result", Text),
     Column("lease_epoch", BigInteger, nullable=False),
     Column("milliseconds", Integer),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "turn_id", "step", "call"),
     ForeignKeyConstraint(["tenant_id", "turn_id"], ["turns.tenant_id", "turns.id"]),
     CheckConstraint("kind in ('read', 'model', 'tool', 'check', 'discard')", name="kind"),
@@ -285,8 +294,8 @@ products = Table(
         ),
     ),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
-    moment("updated_at", now=True),
+    timestamp_column("created_at", now=True),
+    timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     Index("ix_products_search", "search", postgresql_using="gin"),
@@ -347,8 +356,8 @@ webhook_secrets = Table(
     tenant_id(),
     Column("secret_ciphertext", LargeBinary, nullable=False),
     Column("previous_secret_ciphertext", LargeBinary),
-    moment("previous_valid_until"),
-    moment("created_at", now=True),
+    timestamp_column("previous_valid_until"),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     CheckConstraint(
@@ -370,16 +379,16 @@ webhook_endpoints = Table(
     Column("stopped_because", Text),
     Column("secret_ciphertext", LargeBinary, nullable=False),
     Column("previous_secret_ciphertext", LargeBinary),
-    moment("previous_valid_until"),
+    timestamp_column("previous_valid_until"),
     Column("seen_tx", Xid8, nullable=False),
     Column("seen_id", UUID, nullable=False),
     Column("asked_tx", Xid8, nullable=False),
     Column("asked_id", UUID, nullable=False),
     Column("failures", Integer, nullable=False, server_default="0"),
-    moment("failing_since"),
-    moment("rests_until"),
+    timestamp_column("failing_since"),
+    timestamp_column("rests_until"),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     CheckConstraint(
@@ -410,8 +419,8 @@ webhook_deliveries = Table(
     Column("last_status", Integer),
     Column("last_error", Text),
     Column("next_at", DateTime(timezone=True), server_default=NOW),
-    moment("created_at", now=True),
-    moment("finished_at"),
+    timestamp_column("created_at", now=True),
+    timestamp_column("finished_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(
         ["tenant_id", "job_id"], ["jobs.tenant_id", "jobs.id"], ondelete="CASCADE"
@@ -443,7 +452,7 @@ webhook_attempts = Table(
     tenant_id(),
     Column("delivery_id", UUID, nullable=False),
     Column("number", Integer, nullable=False),
-    moment("started_at", now=True),
+    timestamp_column("started_at", now=True),
     Column("milliseconds", Integer),
     Column("status", Integer),
     Column("error", Text),

@@ -9,24 +9,24 @@ from sqlalchemy import delete
 from commerce_agent.application.ports.channel_history import ChannelHistory
 from commerce_agent.application.ports.inbox import Inbox
 from commerce_agent.application.ports.message_store import MessageStore
-from commerce_agent.application.ports.notice_templates import NoticeTemplates
-from commerce_agent.application.ports.out_of_order_events import EarlyEvents
+from commerce_agent.application.ports.notice_templates import NotificationTemplateStore
+from commerce_agent.application.ports.out_of_order_events import OutOfOrderEventStore
 from commerce_agent.application.ports.participants import Participants
-from commerce_agent.application.ports.payment_record import PaymentRecord
+from commerce_agent.application.ports.payment_record import PaymentAuditLog
 from commerce_agent.application.ports.reconciliations import ReconciliationStore
 from commerce_agent.application.ports.send_store import SendStore
 from commerce_agent.application.ports.shop_agent import (
     Effect,
+    EffectAlreadyApplied,
     EffectKey,
     Fenced,
-    Happened,
-    ToolDone,
+    ToolResultStep,
 )
 from commerce_agent.application.ports.stock import Stock
-from commerce_agent.application.ports.turn_snapshot import Scenes
-from commerce_agent.application.ports.turn_store import Entry, TurnStore
+from commerce_agent.application.ports.turn_snapshot import TurnSnapshotReader
+from commerce_agent.application.ports.turn_store import JournalEntry, TurnStore
 from commerce_agent.application.tasks.attachments import removal_task
-from commerce_agent.application.tasks.orders import follow_up_task, notices_after
+from commerce_agent.application.tasks.orders import follow_up_task, notification_tasks_for
 from commerce_agent.application.tasks.turns import turn_task
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, CustomerBusy
@@ -62,16 +62,20 @@ from commerce_agent.domain.repositories.ticket_repository import (
     TicketRepository,
     TicketTemplateRepository,
 )
-from commerce_agent.domain.services.alias_rules import complete
+from commerce_agent.domain.services.alias_rules import fill_missing_profile
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.infrastructure.persistence.base.lazy import OnDemand, of_tenant, of_viewer
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.base.lazy import (
+    LazyStore,
+    tenant_store,
+    viewer_store,
+)
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.catalogue.repository import SqlProductRepository
 from commerce_agent.infrastructure.persistence.catalogue.stock import SqlStock
 from commerce_agent.infrastructure.persistence.channels.history import SqlChannelHistory
 from commerce_agent.infrastructure.persistence.channels.repository import SqlChannelRepository
-from commerce_agent.infrastructure.persistence.conversations.merge import fold
+from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
 from commerce_agent.infrastructure.persistence.conversations.messages import SqlMessageStore
 from commerce_agent.infrastructure.persistence.conversations.note_repository import (
     SqlNoteRepository,
@@ -81,22 +85,26 @@ from commerce_agent.infrastructure.persistence.conversations.participants import
 from commerce_agent.infrastructure.persistence.conversations.repository import (
     SqlConversationRepository,
 )
-from commerce_agent.infrastructure.persistence.customers.erasure import forget
+from commerce_agent.infrastructure.persistence.customers.erasure import erase_customer_data
 from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import SqlLabelRepository
 from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import (
     SqlQuickReplyRepository,
 )
 from commerce_agent.infrastructure.persistence.inbound.events import SqlInbox
-from commerce_agent.infrastructure.persistence.inbound.out_of_order_events import SqlEarlyEvents
-from commerce_agent.infrastructure.persistence.notifications.templates import SqlNoticeTemplates
+from commerce_agent.infrastructure.persistence.inbound.out_of_order_events import (
+    SqlOutOfOrderEventStore,
+)
+from commerce_agent.infrastructure.persistence.notifications.templates import (
+    SqlNotificationTemplateStore,
+)
 from commerce_agent.infrastructure.persistence.orders.repository import SqlOrderRepository
 from commerce_agent.infrastructure.persistence.payments.account_repository import (
     SqlPaymentAccountRepository,
 )
 from commerce_agent.infrastructure.persistence.payments.reconciliations import SqlReconciliations
 from commerce_agent.infrastructure.persistence.payments.repository import (
-    SqlPaymentRecord,
+    SqlPaymentAuditLog,
     SqlPaymentRepository,
 )
 from commerce_agent.infrastructure.persistence.tables import customers as customer_rows
@@ -108,7 +116,7 @@ from commerce_agent.infrastructure.persistence.tickets.boards import (
 )
 from commerce_agent.infrastructure.persistence.tickets.repository import SqlTicketRepository
 from commerce_agent.infrastructure.persistence.turns.repository import SqlTurnStore
-from commerce_agent.infrastructure.persistence.turns.snapshot import SqlScenes
+from commerce_agent.infrastructure.persistence.turns.snapshot import SqlTurnSnapshotReader
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
@@ -129,35 +137,39 @@ class SqlUnitOfWork:
     """Keeps the promises of `UnitOfWork`. Conversations that are not ``seen``, and what belongs to
     them, do not exist in it."""
 
-    tenants: OnDemand[TenantRepository] = of_tenant(SqlTenantRepository)
-    channels: OnDemand[ChannelRepository] = of_tenant(SqlChannelRepository)
-    payment_accounts: OnDemand[PaymentAccountRepository] = of_tenant(SqlPaymentAccountRepository)
-    products: OnDemand[ProductRepository] = of_tenant(SqlProductRepository)
-    stock: OnDemand[Stock] = of_tenant(SqlStock)
-    orders: OnDemand[OrderRepository] = of_tenant(SqlOrderRepository)
-    payments: OnDemand[PaymentRepository] = of_tenant(SqlPaymentRepository)
-    evidence: OnDemand[PaymentRecord] = of_tenant(SqlPaymentRecord)
-    reconciliations: OnDemand[ReconciliationStore] = of_tenant(SqlReconciliations)
-    customers: OnDemand[CustomerRepository] = of_tenant(SqlCustomerRepository)
-    conversations: OnDemand[ConversationRepository] = of_viewer(SqlConversationRepository)
-    members: OnDemand[MemberRepository] = of_tenant(SqlMemberRepository)
-    notes: OnDemand[NoteRepository] = of_tenant(SqlNoteRepository)
-    participants: OnDemand[Participants] = of_tenant(SqlParticipants)
-    labels: OnDemand[LabelRepository] = of_viewer(SqlLabelRepository)
-    quick_replies: OnDemand[QuickReplyRepository] = of_tenant(SqlQuickReplyRepository)
-    tickets: OnDemand[TicketRepository] = OnDemand(
+    tenants: LazyStore[TenantRepository] = tenant_store(SqlTenantRepository)
+    channels: LazyStore[ChannelRepository] = tenant_store(SqlChannelRepository)
+    payment_accounts: LazyStore[PaymentAccountRepository] = tenant_store(
+        SqlPaymentAccountRepository
+    )
+    products: LazyStore[ProductRepository] = tenant_store(SqlProductRepository)
+    stock: LazyStore[Stock] = tenant_store(SqlStock)
+    orders: LazyStore[OrderRepository] = tenant_store(SqlOrderRepository)
+    payments: LazyStore[PaymentRepository] = tenant_store(SqlPaymentRepository)
+    evidence: LazyStore[PaymentAuditLog] = tenant_store(SqlPaymentAuditLog)
+    reconciliations: LazyStore[ReconciliationStore] = tenant_store(SqlReconciliations)
+    customers: LazyStore[CustomerRepository] = tenant_store(SqlCustomerRepository)
+    conversations: LazyStore[ConversationRepository] = viewer_store(SqlConversationRepository)
+    members: LazyStore[MemberRepository] = tenant_store(SqlMemberRepository)
+    notes: LazyStore[NoteRepository] = tenant_store(SqlNoteRepository)
+    participants: LazyStore[Participants] = tenant_store(SqlParticipants)
+    labels: LazyStore[LabelRepository] = viewer_store(SqlLabelRepository)
+    quick_replies: LazyStore[QuickReplyRepository] = tenant_store(SqlQuickReplyRepository)
+    tickets: LazyStore[TicketRepository] = LazyStore(
         lambda unit: SqlTicketRepository(unit.tx, unit.seen)
     )
-    ticket_boards: OnDemand[TicketBoardRepository] = of_tenant(SqlTicketBoardRepository)
-    ticket_templates: OnDemand[TicketTemplateRepository] = of_tenant(SqlTicketTemplateRepository)
-    messages: OnDemand[MessageStore] = of_tenant(SqlMessageStore)
-    early: OnDemand[EarlyEvents] = of_tenant(SqlEarlyEvents)
-    sends: OnDemand[SendStore] = OnDemand(lambda unit: SqlSendStore(unit.tx))
-    notices: OnDemand[NoticeTemplates] = of_tenant(SqlNoticeTemplates)
-    turns: OnDemand[TurnStore] = of_tenant(SqlTurnStore)
-    scenes: OnDemand[Scenes] = of_tenant(SqlScenes)
-    inbox: OnDemand[Inbox] = OnDemand(lambda unit: SqlInbox(unit.tx))
-    history: OnDemand[ChannelHistory] = of_tenant(SqlChannelHistory)
+    ticket_boards: LazyStore[TicketBoardRepository] = tenant_store(SqlTicketBoardRepository)
+    ticket_templates: LazyStore[TicketTemplateRepository] = tenant_store(
+        SqlTicketTemplateRepository
+    )
+    messages: LazyStore[MessageStore] = tenant_store(SqlMessageStore)
+    early: LazyStore[OutOfOrderEventStore] = tenant_store(SqlOutOfOrderEventStore)
+    sends: LazyStore[SendStore] = LazyStore(lambda unit: SqlSendStore(unit.tx))
+    notices: LazyStore[NotificationTemplateStore] = tenant_store(SqlNotificationTemplateStore)
+    turns: LazyStore[TurnStore] = tenant_store(SqlTurnStore)
+    scenes: LazyStore[TurnSnapshotReader] = tenant_store(SqlTurnSnapshotReader)
+    inbox: LazyStore[Inbox] = LazyStore(lambda unit: SqlInbox(unit.tx))
+    history: LazyStore[ChannelHistory] = tenant_store(SqlChannelHistory)
 
     def __init__(
         self,
@@ -165,7 +177,7 @@ class SqlUnitOfWork:
         tenant_id: TenantId,
         effect: EffectKey | Effect[Any] | None = None,
         *,
-        seen: Seen = EVERYTHING,
+        seen: VisibilityFilter = EVERYTHING,
     ) -> None:
         self.tx = Transaction(database, tenant_id)
         self.seen = seen
@@ -218,7 +230,7 @@ class SqlUnitOfWork:
             raise Fenced
         happened = await self.turns.find_result(effect.turn_id, step=effect.step, call=effect.call)
         if happened is not None and self._tells_more:
-            raise Happened(happened)
+            raise EffectAlreadyApplied(happened)
         self.replayed = happened.result if happened else None
 
     async def now(self) -> datetime:
@@ -236,7 +248,7 @@ class SqlUnitOfWork:
                 theirs.customer_id = kept.id
         await self._keep_older_basket(kept.id, gone.id)
         await self.orders.follow_customer(source=gone.id, target=kept.id)
-        complete(kept, gone)
+        fill_missing_profile(kept, gone)
         await self.customers.move_addresses(source=gone, target=kept)
         await self.flush()
         await self.tickets.follow_customer(source=gone.id, target=kept.id)
@@ -254,7 +266,7 @@ class SqlUnitOfWork:
         if basket is not None:
             basket.cancel(actor="platform", reason="The customer was forgotten", at=at)
         await self.flush()
-        files = await forget(
+        files = await erase_customer_data(
             self.tx.connection,
             self.tx.tenant_id,
             customer.id,
@@ -280,7 +292,7 @@ class SqlUnitOfWork:
         await self.flush()
 
     async def _fold(self, kept: Conversation, gone: Conversation) -> None:
-        await fold(self.tx.connection, self.tx.tenant_id, kept, gone)
+        await merge_conversations(self.tx.connection, self.tx.tenant_id, kept, gone)
         if kept.owner is Owner.AI and kept.first_unanswered_at is not None:
             await self.tx.enqueue(turn_task(kept.id))
         self.tx.record(
@@ -297,7 +309,7 @@ class SqlUnitOfWork:
         used = (self.stores[name] for name in _FLUSHED if name in self.stores)
         events = [event for each in used for event in await each.flush()]
         self.tx.record(*events)
-        for task in (task for event in events for task in notices_after(event)):
+        for task in (task for event in events for task in notification_tasks_for(event)):
             await self.tx.enqueue(task)
         for customer_id in {each.customer_id for each in events if isinstance(each, _ORDER_MOVES)}:
             for locked in await self.conversations.follow_orders(customer_id):
@@ -315,14 +327,14 @@ class SqlUnitOfWork:
             ]
         )
 
-    async def commit(self, effect_done: ToolDone | None = None) -> None:
+    async def commit(self, effect_done: ToolResultStep | None = None) -> None:
         if self._effect is not None and effect_done is not None:
             await self._journal(self._effect, effect_done)
         await self.flush()
         await self.tx.commit()
 
-    async def _journal(self, effect: EffectKey, done: ToolDone) -> None:
-        entry = Entry(step=effect.step, call=effect.call, body=done)
+    async def _journal(self, effect: EffectKey, done: ToolResultStep) -> None:
+        entry = JournalEntry(step=effect.step, call=effect.call, body=done)
         await self.turns.append(effect.turn_id, [entry], lease_epoch=effect.lease_epoch)
         await self.turns.show(effect.conversation_id, done.handles)
         if done.state is not None:

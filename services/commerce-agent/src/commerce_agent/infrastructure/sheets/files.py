@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import AbstractAsyncContextManager
 from typing import BinaryIO
 
-from commerce_agent.application.ports.sheets import Pages, ParsedSheet, Sheet, SheetFormat
+from commerce_agent.application.ports.sheets import ParsedSheet, RowBatches, Sheet, SheetFormat
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.infrastructure.imports.isolated_parser import IsolatedParser
 from commerce_agent.infrastructure.sheets.header import PlainSheet
@@ -26,7 +26,7 @@ class SpreadsheetFiles:
         return PlainSheet(file)
 
     def write(
-        self, form: SheetFormat, columns: Sequence[str], pages: Pages
+        self, form: SheetFormat, columns: Sequence[str], pages: RowBatches
     ) -> AsyncIterator[bytes]:
         write = write_csv if form is SheetFormat.CSV else write_xlsx
         return write(columns, pages)

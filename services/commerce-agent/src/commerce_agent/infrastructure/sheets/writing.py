@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import AsyncIterator, Sequence
 from typing import Any, Final
 
-from commerce_agent.application.ports.sheets import Pages, Value
+from commerce_agent.application.ports.sheets import RowBatches, Value
 from commerce_agent.infrastructure.imports.csv_reader import FORMULA_SIGNS
 
 _CHUNK: Final = 1 << 16
@@ -18,7 +18,7 @@ _LIKE_AN_ESCAPE: Final = re.compile(r"_(?=x[0-9A-Fa-f]{4}_)")
 """Excel would show the text ``_x0041_`` as ``A``."""
 
 
-async def write_csv(columns: Sequence[str], pages: Pages) -> AsyncIterator[bytes]:
+async def write_csv(columns: Sequence[str], pages: RowBatches) -> AsyncIterator[bytes]:
     yield "\ufeff".encode() + _lines([columns])  # without the mark Excel reads no UTF-8
     async for page in pages:
         yield _lines(page)
@@ -38,7 +38,7 @@ def _harmless(value: Value) -> Value:
     return value
 
 
-async def write_xlsx(columns: Sequence[str], pages: Pages) -> AsyncIterator[bytes]:
+async def write_xlsx(columns: Sequence[str], pages: RowBatches) -> AsyncIterator[bytes]:
     from openpyxl import Workbook  # takes a second, and few processes ever need it
 
     book = Workbook(write_only=True)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from sqlalchemy import select
 
-from commerce_agent.application.ports.channel_files import FileGone, WantedFile
+from commerce_agent.application.ports.channel_files import FileGone, FileReference
 from commerce_agent.domain.entities.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
@@ -25,7 +25,7 @@ class StoredChannelFiles:
     servers: WahaChannelServers
     database: Database
 
-    async def fetch(self, tenant: Tenant, channel: Channel, wanted: WantedFile) -> bytes:
+    async def fetch(self, tenant: Tenant, channel: Channel, wanted: FileReference) -> bytes:
         if channel.kind is ChannelKind.SIMULATOR:
             return await self._simulated(channel, wanted)
         async with self.servers.client(tenant, channel) as client:
@@ -34,7 +34,7 @@ class StoredChannelFiles:
             except WahaRefused as refusal:
                 raise FileGone from refusal
 
-    async def _simulated(self, channel: Channel, wanted: WantedFile) -> bytes:
+    async def _simulated(self, channel: Channel, wanted: FileReference) -> bytes:
         data = select(simulator_messages.c.content["data"].as_string()).where(
             simulator_messages.c.tenant_id == channel.tenant_id,
             simulator_messages.c.channel_id == channel.id,
@@ -47,7 +47,7 @@ class StoredChannelFiles:
         return base64.b64decode(found)
 
 
-async def _from_waha(client: WahaClient, wanted: WantedFile) -> bytes:
+async def _from_waha(client: WahaClient, wanted: FileReference) -> bytes:
     """From where it lies, or once more from WhatsApp: WAHA forgets files after three minutes.
 
     Raises:

@@ -11,8 +11,8 @@ from typing import Final
 
 import httpx2
 
-from commerce_agent.application.ports.callbacks import GONE, Answered
-from commerce_agent.domain.services.callback_rules import LONGEST_WAIT
+from commerce_agent.application.ports.callbacks import GONE, CallbackResult
+from commerce_agent.domain.services.callback_rules import MAX_RETRY_DELAY
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.retry_after import read_retry_after
 from shared.security.addresses import AddressRefused
@@ -49,28 +49,32 @@ class HttpCallbackSender:
         if "_client" in self.__dict__:
             await self._client.aclose()
 
-    async def send(self, url: str, headers: Mapping[str, str], body: bytes) -> Answered:
+    async def send(self, url: str, headers: Mapping[str, str], body: bytes) -> CallbackResult:
         began = self._monotonic()
         outcome = await self._outcome(url, headers, body)
         return replace(outcome, milliseconds=round((self._monotonic() - began) * 1000))
 
-    async def _outcome(self, url: str, headers: Mapping[str, str], body: bytes) -> Answered:
+    async def _outcome(self, url: str, headers: Mapping[str, str], body: bytes) -> CallbackResult:
         seconds = self._timeout.total_seconds()
         try:
             async with asyncio.timeout(seconds):
                 status, told = await self._post(url, headers, body)
         except (AddressRefused, httpx2.InvalidURL, httpx2.UnsupportedProtocol):
-            return Answered(error="The address is not public, or not https", final=True)
+            return CallbackResult(error="The address is not public, or not https", final=True)
         except (TimeoutError, httpx2.TimeoutException):
-            return Answered(error=f"No answer came within {seconds:g} seconds")
+            return CallbackResult(error=f"No answer came within {seconds:g} seconds")
         except httpx2.HTTPError as error:
-            return Answered(error=f"The address cannot be reached ({type(error).__name__})")
+            return CallbackResult(error=f"The address cannot be reached ({type(error).__name__})")
         if 200 <= status < 300:
-            return Answered(status=status)
+            return CallbackResult(status=status)
         if status == GONE:
-            return Answered(status=status, error="The receiver wants no more (410)", final=True)
-        wait = read_retry_after(told, now=self._now(), longest=LONGEST_WAIT)
-        return Answered(status=status, error=f"The receiver answered {status}", retry_after=wait)
+            return CallbackResult(
+                status=status, error="The receiver wants no more (410)", final=True
+            )
+        wait = read_retry_after(told, now=self._now(), longest=MAX_RETRY_DELAY)
+        return CallbackResult(
+            status=status, error=f"The receiver answered {status}", retry_after=wait
+        )
 
     async def _post(
         self, url: str, headers: Mapping[str, str], body: bytes

@@ -5,31 +5,31 @@ from datetime import timedelta
 from typing import Final, TypeAlias
 
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
-from commerce_agent.application.ports.webhook_endpoints import EventNews
+from commerce_agent.application.ports.webhook_endpoints import EventFanOut
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
-from commerce_agent.application.services.inbound.attachments import FileIntake
-from commerce_agent.application.services.inbound.history_backfill import GapRepairService
-from commerce_agent.application.services.notifications.orders import OrderNotices
-from commerce_agent.application.services.orders.reservation_expiry import HoldExpiry
+from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
+from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
+from commerce_agent.application.services.notifications.orders import OrderNotifier
+from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
 from commerce_agent.application.services.payments.reconciliation_service import (
     ReconciliationService,
 )
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
-from commerce_agent.application.services.payments.webhooks import PaymentNews
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.turn_service import TurnService
 from commerce_agent.application.services.webhooks.callback_service import CallbackService
 from commerce_agent.application.tasks.attachments import MEDIA_TASK, REMOVAL_TASK
 from commerce_agent.application.tasks.backfill import REPAIR_TASK
 from commerce_agent.application.tasks.conversations import CLOCK_TASK
-from commerce_agent.application.tasks.orders import EXPIRE_TASK, FOLLOW_UP_TASK, NOTICE_TASK
+from commerce_agent.application.tasks.orders import EXPIRE_TASK, FOLLOW_UP_TASK, NOTIFICATION_TASK
 from commerce_agent.application.tasks.payments import CHECK_TASK, RECONCILE_TASK
 from commerce_agent.application.tasks.tickets import TICKET_TASK
 from commerce_agent.application.tasks.turns import TURN_TASK
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
-from shared.jobs import CALLBACK, NEWS
+from shared.jobs import CALLBACK, DISPATCH_EVENTS
 from shared.messaging.port import Claim, GiveUp, Route
 from shared.persistence.unit_of_work import Transaction
 
@@ -47,18 +47,18 @@ _GiveUp: TypeAlias = Callable[[UnitOfWork, Claim, str], Awaitable[None]]
 def task_routes(
     *,
     messages: WAMessageHandler,
-    files: FileIntake,
+    files: AttachmentDownloader,
     turns: TurnService,
-    repair: GapRepairService,
+    repair: HistoryBackfillService,
     callbacks: CallbackService,
-    news: EventNews,
-    holds: HoldExpiry,
-    payments: PaymentChecks,
-    payment_news: PaymentNews,
+    news: EventFanOut,
+    holds: ReservationExpiry,
+    payments: PaymentStatusSync,
+    payment_news: PaymentWebhookHandler,
     reconciliation: ReconciliationService,
     tickets: TicketService,
     inbox: InboxService,
-    notices: OrderNotices,
+    notices: OrderNotifier,
     join: Join,
     follow_up: OrderFollowUp | None = None,
 ) -> Mapping[str, Route]:
@@ -85,9 +85,9 @@ def task_routes(
         },
         TICKET_TASK: Route(handle=tickets.handle),
         CLOCK_TASK: Route(handle=inbox.handle),
-        NOTICE_TASK: Route(handle=notices.handle),
+        NOTIFICATION_TASK: Route(handle=notices.handle),
         FOLLOW_UP_TASK: Route(handle=follow_up.handle),
-        NEWS: Route(handle=news.handle),
+        DISPATCH_EVENTS: Route(handle=news.handle),
         CALLBACK: Route(handle=callbacks.handle, give_up=callbacks.desk.give_up),
     }
 

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from gateway.domain.entities.job import (
     DEFAULT_DEADLINE,
-    Answerer,
+    AgentRole,
     InvalidJob,
     Job,
     Pipeline,
@@ -90,7 +90,7 @@ class JobStatusDTO:
     job_id: JobId
     status: JobStatus
     result: str | None = field(repr=False)
-    agent_type: Answerer | None
+    agent_type: AgentRole | None
     moderation: Mapping[str, Any] | None
     error: str | None
     error_code: str | None

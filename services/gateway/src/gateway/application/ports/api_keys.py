@@ -27,7 +27,7 @@ class StoredKey:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NewKey:
+class NewApiKey:
     id: UUID
     tenant_id: TenantId | None
     name: str
@@ -57,7 +57,7 @@ class ApiKeyStore(Protocol):
         """Look a key up before its tenant is known, and note that it is in use."""
         ...
 
-    async def add(self, key: NewKey) -> None:
+    async def add(self, key: NewApiKey) -> None:
         """Raises NotFound when the tenant does not exist."""
         ...
 

@@ -11,7 +11,7 @@ from shared.kernel.ids import ConversationId, TenantId
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class StreamCursor:
     """Between two events: nothing is ever put before it once it was passed."""
 
     tx: int
@@ -21,7 +21,7 @@ class Place:
         return f"{self.tx}-{self.id}"
 
     @classmethod
-    def read(cls, written: str) -> "Place":
+    def read(cls, written: str) -> "StreamCursor":
         """Raises ValueError."""
         tx, _, event_id = written.partition("-")
         if not (tx.isascii() and tx.isdecimal() and len(tx) < 20):
@@ -30,10 +30,10 @@ class Place:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Told:
+class StreamEvent:
     """One event; ``place`` is the one behind it."""
 
-    place: Place
+    place: StreamCursor
     name: str
     body: Mapping[str, Any]
     occurred_at: datetime
@@ -42,13 +42,13 @@ class Told:
 
 
 class EventStream(Protocol):
-    async def end(self, tenant_id: TenantId) -> Place:
+    async def end(self, tenant_id: TenantId) -> StreamCursor:
         """Where what happens from now on will stand."""
         ...
 
     async def after(
-        self, tenant_id: TenantId, place: Place, viewer: Viewer | None = None
-    ) -> Sequence[Told]:
+        self, tenant_id: TenantId, place: StreamCursor, viewer: Viewer | None = None
+    ) -> Sequence[StreamEvent]:
         """The next events, up to some hundred, in order."""
         ...
 

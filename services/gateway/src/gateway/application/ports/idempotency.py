@@ -9,13 +9,13 @@ from shared.kernel.errors import Conflict, Invalid
 from shared.kernel.ids import TenantId
 
 
-class KeyReused(Invalid):
+class IdempotencyKeyReused(Invalid):
     """This Idempotency-Key was used for another request."""
 
     code = "idempotency_key_reused"
 
 
-class StillRunning(Conflict):
+class RequestInProgress(Conflict):
     """The first request with this Idempotency-Key is still running."""
 
     code = "request_in_progress"
@@ -28,7 +28,7 @@ class OutcomeUnknown(Conflict):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Attempt:
+class IdempotentRequest:
     """One request that carries a key. ``holder`` is who the key belongs to: a tenant, or for an
     operator the API key itself; ``route`` is the method and the path's template."""
 
@@ -40,7 +40,7 @@ class Attempt:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Answer:
+class StoredResponse:
     status: int
     body: bytes = field(repr=False)
     headers: Mapping[str, str] = field(default_factory=dict)
@@ -49,20 +49,20 @@ class Answer:
 class IdempotencyStore(Protocol):
     """Keys live for a day."""
 
-    async def begin(self, attempt: Attempt) -> Answer | None:
+    async def begin(self, attempt: IdempotentRequest) -> StoredResponse | None:
         """Take the key for this attempt; the earlier answer if there was one.
 
         Raises:
-            KeyReused: its first request was another one.
-            StillRunning: its first request has not ended.
+            IdempotencyKeyReused: its first request was another one.
+            RequestInProgress: its first request has not ended.
             OutcomeUnknown: nor will it: it began more than a minute ago.
         """
         ...
 
-    async def finish(self, attempt: Attempt, answer: Answer) -> None:
+    async def finish(self, attempt: IdempotentRequest, answer: StoredResponse) -> None:
         """Keep the answer for whoever asks again."""
         ...
 
-    async def forget(self, attempt: Attempt) -> None:
+    async def forget(self, attempt: IdempotentRequest) -> None:
         """It failed for our own reasons: the same key may try again."""
         ...

@@ -12,7 +12,7 @@ from shared.kernel.ids import TenantId
 from shared.messaging.port import Task
 
 
-class SetupWork(Protocol):
+class LLMSettingsUnitOfWork(Protocol):
     """What a tenant, or the platform for all of them, has jobs answered with. Leaving it without
     `commit` undoes all."""
 
@@ -28,7 +28,7 @@ class SetupWork(Protocol):
     async def commit(self) -> None: ...
 
 
-class LLMWork(SetupWork, Protocol):
+class LLMUnitOfWork(LLMSettingsUnitOfWork, Protocol):
     """The same of a tenant, with its budget."""
 
     @property
@@ -37,6 +37,8 @@ class LLMWork(SetupWork, Protocol):
     async def enqueue(self, task: Task) -> None: ...
 
 
-OpenSetupWork: TypeAlias = Callable[[TenantId | None], AbstractAsyncContextManager[SetupWork]]
+LLMSettingsUnitOfWorkFactory: TypeAlias = Callable[
+    [TenantId | None], AbstractAsyncContextManager[LLMSettingsUnitOfWork]
+]
 """Without a tenant it opens the platform's own."""
-OpenLLMWork: TypeAlias = Callable[[TenantId], AbstractAsyncContextManager[LLMWork]]
+LLMUnitOfWorkFactory: TypeAlias = Callable[[TenantId], AbstractAsyncContextManager[LLMUnitOfWork]]

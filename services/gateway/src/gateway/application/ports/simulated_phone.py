@@ -57,7 +57,7 @@ class Chat:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Bubble:
+class ReplyPart:
     """One message of a reply on its way: ``pending sending unknown sent failed cancelled``."""
 
     id: UUID
@@ -71,13 +71,13 @@ class Bubble:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class AnswerState:
+class ReplyState:
     """What became of one message of a customer."""
 
     state: str
     """``waiting``, or how it ended: ``answered handed_over refused revoked recovered
     nothing_to_answer``."""
-    bubbles: Sequence[Bubble] = ()
+    bubbles: Sequence[ReplyPart] = ()
 
     @property
     def complete(self) -> bool:
@@ -143,7 +143,7 @@ class SimulatedPhones(Protocol):
 
     async def file(self, shop: SimulatedShop, native_id: str) -> SentFile | None: ...
 
-    async def answer(self, shop: SimulatedShop, address: str, native_id: str) -> AnswerState | None:
+    async def answer(self, shop: SimulatedShop, address: str, native_id: str) -> ReplyState | None:
         """``None``: this phone has sent no such message."""
         ...
 

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import Protocol
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Sight
+from commerce_agent.domain.value_objects.role import Role, Visibility
 from shared.kernel.ids import TenantId
 
 
@@ -54,7 +54,7 @@ class Session:
     name: str
     role: Role
     team: str
-    sees: Sight
+    sees: Visibility
     tenant_id: TenantId
     tenant_slug: str
     tenant_name: str

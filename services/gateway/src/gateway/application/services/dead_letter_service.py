@@ -6,21 +6,21 @@ from uuid import UUID
 
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from shared.kernel.ids import TenantId
 from shared.messaging import dead_letters
-from shared.messaging.dead_letters import BeginAnew, DeadLetter
+from shared.messaging.dead_letters import DeadLetter, RedriveHandler
 from shared.persistence.database import Database
 
 
 @dataclass(frozen=True, slots=True)
 class DeadLetterService:
     database: Database
-    anew: Mapping[str, BeginAnew]
+    anew: Mapping[str, RedriveHandler]
 
     async def list(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
@@ -28,7 +28,7 @@ class DeadLetterService:
         """A page, newest first. Raises BadCursor, BadLimit."""
         before = None if cursor is None else decode_cursor(cursor, id=UUID)["id"]
         rows = await dead_letters.list_dead_letters(
-            self.database, tenant_id=tenant_id, before=before, limit=checked_limit(limit) + 1
+            self.database, tenant_id=tenant_id, before=before, limit=validate_limit(limit) + 1
         )
         return page_of(rows, limit, lambda row: encode_cursor(id=row.id))
 

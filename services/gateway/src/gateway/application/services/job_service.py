@@ -9,10 +9,10 @@ from uuid import UUID
 
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
 from gateway.application.ports.cache_client import CacheClient
@@ -21,13 +21,13 @@ from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, Job
 from gateway.domain.repositories.job_repository import JobAttempt, JobFilter, JobRepository
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
-from gateway.domain.value_objects.plain_json import checked_object
+from gateway.domain.value_objects.plain_json import validate_json_object
 from llm_worker.domain.repositories.llm_budget_repository import LLMBudgetRepository
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import TenantId, new_id
 
-LARGEST_BATCH = 1000
+MAX_BATCH_SIZE = 1000
 _METADATA_SIZE = 10_000
 
 
@@ -42,7 +42,7 @@ class InvalidBatch(Invalid):
         return cls(f"job {index}: {error.detail}", index=index, reason=error.code)
 
 
-class InvalidMoment(Invalid):
+class InvalidTimestamp(Invalid):
     """A moment has a zone and lies in the years 1 to 9999. ``data['field']`` names it."""
 
     code = "invalid_moment"
@@ -98,15 +98,15 @@ class JobService:
     async def list_jobs(
         self, which: JobFilter, *, limit: int = 50, cursor: str | None = None
     ) -> Page[JobStatusDTO]:
-        """The newest first. Raises `BadLimit`, `BadCursor`, `InvalidData`, `InvalidMoment`."""
-        limit = checked_limit(limit)
-        checked_object(which.metadata, field="metadata", longest=_METADATA_SIZE)
+        """The newest first. Raises `BadLimit`, `BadCursor`, `InvalidData`, `InvalidTimestamp`."""
+        limit = validate_limit(limit)
+        validate_json_object(which.metadata, field="metadata", longest=_METADATA_SIZE)
         for field, moment in (
             ("created_from", which.created_from),
             ("created_before", which.created_before),
         ):
             if moment is not None and not _is_storable(moment):
-                raise InvalidMoment(field=field)
+                raise InvalidTimestamp(field=field)
         after = None if cursor is None else _place(cursor)
         jobs = await self._job_repository.list(which, limit=limit + 1, after=after)
         return page_of([JobStatusDTO.of(job) for job in jobs], limit, _cursor_of)
@@ -140,7 +140,7 @@ class JobService:
             JobNotFound: there is none.
             BadLimit, BadCursor: there is no such page.
         """
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         after = 0 if cursor is None else decode_cursor(cursor, number=_number)["number"]
         await self._job_repository.get(job_id)
         found = await self._job_repository.list_attempts(job_id, limit=limit + 1, after=after)
@@ -169,9 +169,9 @@ class JobService:
             InvalidData: the batch's metadata are too large or no plain JSON.
             LLMBudgetSpent: as `submit_job`.
         """
-        if not 1 <= len(dtos) <= LARGEST_BATCH:
+        if not 1 <= len(dtos) <= MAX_BATCH_SIZE:
             raise InvalidBatch
-        about = checked_object(metadata or {}, field="metadata", longest=_METADATA_SIZE)
+        about = validate_json_object(metadata or {}, field="metadata", longest=_METADATA_SIZE)
         batch_id = new_id()
         patience = await self._budget.check()
         jobs = [
@@ -226,7 +226,7 @@ class JobService:
         )
 
 
-class JobWork(Protocol):
+class JobUnitOfWork(Protocol):
     """One open unit of work, with the service over it."""
 
     @property
@@ -235,7 +235,7 @@ class JobWork(Protocol):
     async def commit(self) -> None: ...
 
 
-OpenJobWork: TypeAlias = Callable[[TenantId], AbstractAsyncContextManager[JobWork]]
+JobUnitOfWorkFactory: TypeAlias = Callable[[TenantId], AbstractAsyncContextManager[JobUnitOfWork]]
 
 
 def _number(written: str) -> int:

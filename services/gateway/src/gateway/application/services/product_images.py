@@ -10,33 +10,33 @@ from shared.kernel.errors import Invalid, NotFound
 from shared.kernel.ids import TenantId
 from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore
-from shared.media.kinds import ending_of, is_private, picture_type
+from shared.media.kinds import extension_of, image_type, is_private
 
-PICTURE_BYTES = 5_000_000
+MAX_IMAGE_BYTES = 5_000_000
 """WhatsApp shows no larger ones."""
-PICTURE_TYPES = ("image/jpeg", "image/png", "image/webp")
+IMAGE_TYPES = ("image/jpeg", "image/png", "image/webp")
 
 
-class BadPicture(Invalid):
+class InvalidProductImage(Invalid):
     """A picture is JPEG, PNG or WebP, and has at most 5 MB."""
 
     code = "bad_picture"
 
 
-class NoSuchPicture(NotFound):
+class ImageNotFound(NotFound):
     """There is no such picture."""
 
     code = "no_such_picture"
 
 
 @dataclass(frozen=True, slots=True)
-class Picture:
+class ProductImage:
     data: bytes
     mimetype: str
 
 
 @dataclass(frozen=True, slots=True)
-class ProductPictures:
+class ProductImageService:
     """Who knows a picture's address may see it: WhatsApp's servers have no key. Addresses cannot be
     guessed: they are made from the picture itself."""
 
@@ -47,24 +47,24 @@ class ProductPictures:
         """Put a picture behind the product's others; the same again changes nothing.
 
         Raises:
-            ProductNotFound, BadPicture: as they say.
+            ProductNotFound, InvalidProductImage: as they say.
             BadProduct: it has as many as it may.
             Unavailable: there is no place for it.
         """
         await self.products.get(tenant_id, product_id)  # before a word about the picture
-        mimetype = picture_type(data)
-        if mimetype not in PICTURE_TYPES or len(data) > PICTURE_BYTES:
-            raise BadPicture
+        mimetype = image_type(data)
+        if mimetype not in IMAGE_TYPES or len(data) > MAX_IMAGE_BYTES:
+            raise InvalidProductImage
         if reason := oversize_reason(data):
-            raise BadPicture(reason)
-        path = f"{tenant_id}/{hashlib.sha256(data).hexdigest()[:40]}.{ending_of(mimetype)}"
+            raise InvalidProductImage(reason)
+        path = f"{tenant_id}/{hashlib.sha256(data).hexdigest()[:40]}.{extension_of(mimetype)}"
         await self.store.put(path, data)
         return await self.products.add_image(tenant_id, product_id, path)
 
-    async def get(self, path: str) -> Picture:
-        """Raises `NoSuchPicture`, also for what is stored there and is none, or not for all."""
+    async def get(self, path: str) -> ProductImage:
+        """Raises `ImageNotFound`, also for what is stored there and is none, or not for all."""
         data = None if is_private(path) else await self.store.find(path)
-        mimetype = picture_type(data) if data else None
-        if data is None or mimetype not in PICTURE_TYPES:
-            raise NoSuchPicture
-        return Picture(data, mimetype)
+        mimetype = image_type(data) if data else None
+        if data is None or mimetype not in IMAGE_TYPES:
+            raise ImageNotFound
+        return ProductImage(data, mimetype)

@@ -99,7 +99,7 @@ class Caller:
         return self.tenant_id is not None and tenant in (str(self.tenant_id), self.tenant_slug)
 
 
-def checked_scopes(wanted: Iterable[str], *, operator: bool) -> Collection[Scope]:
+def validate_scopes(wanted: Iterable[str], *, operator: bool) -> Collection[Scope]:
     """The scopes of a new key, sorted.
 
     Raises:

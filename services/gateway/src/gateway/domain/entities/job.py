@@ -17,7 +17,7 @@ from gateway.domain.events.job_events import (
 )
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
-from gateway.domain.value_objects.plain_json import checked_object
+from gateway.domain.value_objects.plain_json import validate_json_object
 from gateway.domain.value_objects.prompt import Prompt
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
@@ -42,7 +42,7 @@ class IllegalJobTransition(Conflict):
     code = "illegal_job_transition"
 
 
-class RetriesSpent(Conflict):
+class RetriesExhausted(Conflict):
     """The job was tried again as often as it may be."""
 
     code = "job_retries_spent"
@@ -61,13 +61,13 @@ class Pipeline(StrEnum):
     """Moderation, router, and the agent that the router chose."""
 
 
-Answerer: TypeAlias = Literal["main", "fallback", "followup"]
+AgentRole: TypeAlias = Literal["main", "fallback", "followup"]
 """The agent whose answer a job carries."""
 
 DEFAULT_DEADLINE = timedelta(hours=1)
 DEFAULT_MAX_RETRIES = 3
-MOST_RETRIES = 20
-LONGEST_DEADLINE = timedelta(days=7)
+MAX_RETRIES_LIMIT = 20
+MAX_DEADLINE = timedelta(days=7)
 _HIGHEST_PRIORITY = 10
 _LONGEST_NAME = 100
 _LONGEST_URL = 2000
@@ -108,7 +108,7 @@ class Job(Aggregate):
     run: int = 0
     """Rises with each start: what an earlier run still wants to write is void."""
     result: str | None = None
-    agent_type: Answerer | None = None
+    agent_type: AgentRole | None = None
     moderation: Mapping[str, Any] | None = None
     template_version: int | None = None
     error: str | None = None
@@ -156,8 +156,8 @@ class Job(Aggregate):
             InvalidData: context, variables or metadata are too large or no plain JSON.
         """
         _check_range("priority", priority, -_HIGHEST_PRIORITY, _HIGHEST_PRIORITY)
-        _check_range("max_retries", max_retries, 0, MOST_RETRIES)
-        if not timedelta(seconds=1) <= deadline <= LONGEST_DEADLINE:
+        _check_range("max_retries", max_retries, 0, MAX_RETRIES_LIMIT)
+        if not timedelta(seconds=1) <= deadline <= MAX_DEADLINE:
             raise InvalidJob("deadline_seconds lies in 1 to 604800", field="deadline_seconds")
         if needs_moderation and pipeline is Pipeline.SINGLE:
             raise InvalidJob(
@@ -173,11 +173,13 @@ class Job(Aggregate):
             updated_at=at,
             deadline_at=at + deadline,
             pipeline=pipeline,
-            context=checked_object(context or {}, field="context", longest=_CONTEXT_SIZE),
-            variables=checked_object(variables or {}, field="variables", longest=_VARIABLES_SIZE),
+            context=validate_json_object(context or {}, field="context", longest=_CONTEXT_SIZE),
+            variables=validate_json_object(
+                variables or {}, field="variables", longest=_VARIABLES_SIZE
+            ),
             needs_moderation=needs_moderation,
             priority=priority,
-            metadata=checked_object(metadata or {}, field="metadata", longest=_METADATA_SIZE),
+            metadata=validate_json_object(metadata or {}, field="metadata", longest=_METADATA_SIZE),
             callback_url=None if callback_url is None else _http_address(callback_url),
             stream=stream,
             retry_of=retry_of,
@@ -234,7 +236,7 @@ class Job(Aggregate):
         self.started_at = self.started_at or at
         return self.run
 
-    def complete(self, result: str, agent_type: Answerer = "main", *, at: datetime) -> None:
+    def complete(self, result: str, agent_type: AgentRole = "main", *, at: datetime) -> None:
         """The agents answered; ``agent_type`` is the one that really did."""
         self._become(JobStatus.COMPLETED, at)
         self.result, self.agent_type, self.error = result, agent_type, None
@@ -261,10 +263,10 @@ class Job(Aggregate):
         provider had named the time.
 
         Raises:
-            RetriesSpent: it was tried again as often as it may be; nothing has changed.
+            RetriesExhausted: it was tried again as often as it may be; nothing has changed.
         """
         if counts and not self.can_retry and self.status is JobStatus.PROCESSING:
-            raise RetriesSpent(retry_count=self.retry_count)
+            raise RetriesExhausted(retry_count=self.retry_count)
         self._become(JobStatus.RETRYING, at)
         self.next_retry_at = min(at + timedelta(seconds=delay_seconds), self.deadline_at)
         self.retry_count += counts

@@ -6,9 +6,9 @@ from commerce_agent.domain.value_objects.role import Role
 from gateway.domain.entities.api_key import Scope
 from shared.kernel.errors import Forbidden, Invalid, TooMany, Unauthorized
 
-SHORTEST_PASSWORD = 10
+MIN_PASSWORD_LENGTH = 10
 """Characters. Length is what counts (NIST SP 800-63B); nobody is made to use a digit."""
-LONGEST_PASSWORD = 200
+MAX_PASSWORD_LENGTH = 200
 
 
 class BadPassword(Invalid):
@@ -65,13 +65,13 @@ class MembersOnly(Forbidden):
     code = "members_only"
 
 
-class TlsNeeded(Forbidden):
+class TlsRequired(Forbidden):
     """A password would travel readably: sign in over https."""
 
     code = "tls_needed"
 
 
-SCOPES_OF: Final = {
+ROLE_SCOPES: Final = {
     Role.OWNER: frozenset({Scope.ALL}),
     Role.ADMIN: frozenset(set(Scope) - {Scope.PLATFORM, Scope.ALL}),
     Role.AGENT: frozenset(
@@ -94,6 +94,6 @@ talk with customers and see to their orders, and change neither settings nor pri
 
 def check_password(password: str) -> str:
     """A password that somebody may choose. Raises `BadPassword`."""
-    if not SHORTEST_PASSWORD <= len(password) <= LONGEST_PASSWORD or "\x00" in password:
+    if not MIN_PASSWORD_LENGTH <= len(password) <= MAX_PASSWORD_LENGTH or "\x00" in password:
         raise BadPassword
     return password

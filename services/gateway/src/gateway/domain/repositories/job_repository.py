@@ -13,7 +13,7 @@ from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.ids import TenantId
 
 
-class JobChangedMeanwhile(Conflict):
+class JobVersionConflict(Conflict):
     """The job has moved on in the meantime: read it again."""
 
     code = "job_changed_meanwhile"
@@ -124,7 +124,7 @@ class JobRepository(Protocol):
         """Write where a job that was read here stands now, with its events.
 
         Raises:
-            JobChangedMeanwhile: its row is in another state or run than when it was read; nothing
+            JobVersionConflict: its row is in another state or run than when it was read; nothing
                 was written.
         """
         ...

@@ -16,16 +16,16 @@ class JobStatus(StrEnum):
     CANCELLED = "CANCELLED"
 
     def can_transition_to(self, target: "JobStatus") -> bool:
-        return target in EDGES[self]
+        return target in TRANSITIONS[self]
 
     @property
     def is_final(self) -> bool:
-        return not EDGES[self]
+        return not TRANSITIONS[self]
 
 
 _S = JobStatus
 
-EDGES: Mapping[JobStatus, frozenset[JobStatus]] = {
+TRANSITIONS: Mapping[JobStatus, frozenset[JobStatus]] = {
     # FAILED from here: its deadline passed before anybody had time for it
     _S.QUEUED: frozenset({_S.PROCESSING, _S.FAILED, _S.CANCELLED}),
     # back to QUEUED: its worker stopped or died, which is no failure of the job's

@@ -23,7 +23,7 @@ def is_storable(text: str) -> bool:
     return _UNSTORABLE.search(text) is None
 
 
-def checked_object(value: Mapping[str, Any], *, field: str, longest: int) -> dict[str, Any]:
+def validate_json_object(value: Mapping[str, Any], *, field: str, longest: int) -> dict[str, Any]:
     """A copy of the object, if its texts and names have ``longest`` characters altogether; every
     other value, and every object and list, counts as one.
 

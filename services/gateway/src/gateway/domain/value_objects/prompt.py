@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from gateway.domain.value_objects.plain_json import is_storable
 from shared.kernel.errors import Invalid
 
-LONGEST_PROMPT = 100_000
+MAX_PROMPT_LENGTH = 100_000
 
 
 class InvalidPrompt(Invalid, ValueError):
@@ -21,7 +21,7 @@ class Prompt:
     content: str
 
     def __post_init__(self) -> None:
-        if len(self.content) > LONGEST_PROMPT or not self.content.strip():
+        if len(self.content) > MAX_PROMPT_LENGTH or not self.content.strip():
             raise InvalidPrompt
         if not is_storable(self.content):
             raise InvalidPrompt("a prompt holds no NUL and no half characters")

@@ -9,7 +9,7 @@ from uuid import UUID
 import structlog
 
 from shared.jobs import run_task
-from shared.messaging.delays import rung
+from shared.messaging.delays import delay_tier
 from shared.persistence.unit_of_work import Transaction
 
 log = structlog.get_logger()
@@ -30,7 +30,7 @@ class DelayedTaskPublisher:
         Returns:
             The delay that was taken.
         """
-        delay = rung(timedelta(seconds=delay_seconds))
+        delay = delay_tier(timedelta(seconds=delay_seconds))
         await self.tx.enqueue(run_task(UUID(str(job_id)), delay=delay, payload=dict(message)))
         log.info("scheduling_retry", job_id=str(job_id), delay_seconds=delay.total_seconds())
         return delay

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from sqlalchemy import insert, or_, select, text, update
 
-from gateway.application.ports.api_keys import KeyRow, NewKey, StoredKey
+from gateway.application.ports.api_keys import KeyRow, NewApiKey, StoredKey
 from gateway.infrastructure.persistence.tables import api_keys
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
@@ -55,7 +55,7 @@ class SqlApiKeyStore:
             usable=row.usable,
         )
 
-    async def add(self, key: NewKey) -> None:
+    async def add(self, key: NewApiKey) -> None:
         row = {
             "id": key.id,
             "tenant_id": key.tenant_id,

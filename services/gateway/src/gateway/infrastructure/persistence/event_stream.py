@@ -10,8 +10,8 @@ from uuid import UUID
 from sqlalchemy import text
 
 from commerce_agent.domain.value_objects.role import Viewer
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
-from gateway.application.ports.event_stream import Place, Told
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from gateway.application.ports.event_stream import StreamCursor, StreamEvent
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -39,14 +39,14 @@ class SqlEventStream:
     def __init__(self, database: Database) -> None:
         self._database = database
 
-    async def end(self, tenant_id: TenantId) -> Place:
+    async def end(self, tenant_id: TenantId) -> StreamCursor:
         async with Transaction(self._database, tenant_id) as tx:
-            return Place((await tx.connection.execute(_END)).scalar_one(), UUID(int=0))
+            return StreamCursor((await tx.connection.execute(_END)).scalar_one(), UUID(int=0))
 
     async def after(
-        self, tenant_id: TenantId, place: Place, viewer: Viewer | None = None
-    ) -> Sequence[Told]:
-        seen = Seen.by(viewer)
+        self, tenant_id: TenantId, place: StreamCursor, viewer: Viewer | None = None
+    ) -> Sequence[StreamEvent]:
+        seen = VisibilityFilter.by(viewer)
         conversation = seen.beside("domain_events", _CONVERSATION)
         ticket = seen.beside("domain_events", _TICKET)
         statement = seen.text(_AFTER.format(conversation=conversation, ticket=ticket))
@@ -54,8 +54,8 @@ class SqlEventStream:
         async with Transaction(self._database, tenant_id) as tx:
             rows = (await tx.connection.execute(statement, names)).all()
         return [
-            Told(
-                place=Place(row.tx, row.id),
+            StreamEvent(
+                place=StreamCursor(row.tx, row.id),
                 name=row.name,
                 body=row.body,
                 occurred_at=row.occurred_at,
@@ -67,7 +67,7 @@ class SqlEventStream:
     async def is_seen(
         self, tenant_id: TenantId, conversation_id: ConversationId, viewer: Viewer | None
     ) -> bool:
-        seen = Seen.by(viewer)
+        seen = VisibilityFilter.by(viewer)
         if seen is EVERYTHING:
             return True
         names = {"tenant": tenant_id, "conversation": conversation_id}

@@ -11,14 +11,14 @@ import orjson
 from sqlalchemy import Row, TextClause, text
 
 from gateway.application.ports.idempotency import (
-    Answer,
-    Attempt,
-    KeyReused,
+    IdempotencyKeyReused,
+    IdempotentRequest,
     OutcomeUnknown,
-    StillRunning,
+    RequestInProgress,
+    StoredResponse,
 )
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
-from shared.kernel.batcher import Gathered
+from shared.kernel.batcher import Batcher
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, DatabaseUnavailable
 from shared.persistence.unit_of_work import Transaction
@@ -61,7 +61,7 @@ _PAUSE = timedelta(milliseconds=50)
 
 
 class _Ended(NamedTuple):
-    attempt: Attempt
+    attempt: IdempotentRequest
     status: int
     body: bytes
 
@@ -72,15 +72,15 @@ class SqlIdempotencyStore:
     def __init__(self, database: Database, ciphers: TenantCiphers) -> None:
         self._database = database
         self._ciphers = ciphers
-        self._begins: Gathered[UUID, Attempt, Row[Any] | None] = Gathered(self._take)
-        self._ends: Gathered[UUID, _Ended, None] = Gathered(self._keep)
+        self._begins: Batcher[UUID, IdempotentRequest, Row[Any] | None] = Batcher(self._take)
+        self._ends: Batcher[UUID, _Ended, None] = Batcher(self._keep)
 
-    async def begin(self, attempt: Attempt) -> Answer | None:
-        earlier = await self._begins.one(attempt.holder, attempt)
+    async def begin(self, attempt: IdempotentRequest) -> StoredResponse | None:
+        earlier = await self._begins.submit(attempt.holder, attempt)
         return None if earlier is None else await self._answer(attempt, earlier)
 
     async def _take(
-        self, holder: UUID, attempts: Sequence[Attempt]
+        self, holder: UUID, attempts: Sequence[IdempotentRequest]
     ) -> Sequence[Row[Any] | Exception | None]:
         # in the order of their names: two gateways that take the same ones must not lock each other
         ordered = sorted(attempts, key=_name)
@@ -102,10 +102,10 @@ class SqlIdempotencyStore:
                 taken.remove(_name(each))  # of the same ones among these the first has it
                 outcomes.append(None)
             else:  # without a row its holder forgot it between our two statements
-                outcomes.append(earlier.get(_name(each), StillRunning()))
+                outcomes.append(earlier.get(_name(each), RequestInProgress()))
         return outcomes
 
-    async def finish(self, attempt: Attempt, answer: Answer) -> None:
+    async def finish(self, attempt: IdempotentRequest, answer: StoredResponse) -> None:
         document = orjson.dumps(
             {"headers": dict(answer.headers), "body": base64.b64encode(answer.body).decode()}
         )
@@ -114,7 +114,7 @@ class SqlIdempotencyStore:
             document = cipher.seal(
                 document.decode(), table="idempotency_keys", column="body", row=_row(attempt)
             )
-        await self._ends.one(attempt.holder, _Ended(attempt, answer.status, document))
+        await self._ends.submit(attempt.holder, _Ended(attempt, answer.status, document))
 
     async def _keep(self, holder: UUID, ended: Sequence[_Ended]) -> Sequence[None]:
         what = {
@@ -124,7 +124,7 @@ class SqlIdempotencyStore:
         await self._settle(holder, _KEEP, _names([each.attempt for each in ended]) | what)
         return [None] * len(ended)
 
-    async def forget(self, attempt: Attempt) -> None:
+    async def forget(self, attempt: IdempotentRequest) -> None:
         await self._settle(attempt.holder, _FORGET, {"route": attempt.route, "key": attempt.key})
 
     async def _settle(
@@ -143,11 +143,11 @@ class SqlIdempotencyStore:
                     raise
             await asyncio.sleep(_PAUSE.total_seconds())
 
-    async def _answer(self, attempt: Attempt, earlier: Row[Any]) -> Answer:
+    async def _answer(self, attempt: IdempotentRequest, earlier: Row[Any]) -> StoredResponse:
         if earlier.fingerprint != attempt.fingerprint:
-            raise KeyReused
+            raise IdempotencyKeyReused
         if earlier.status is None:
-            raise OutcomeUnknown if earlier.stale else StillRunning
+            raise OutcomeUnknown if earlier.stale else RequestInProgress
         document = earlier.body
         if attempt.tenant_id is not None:
             cipher = await self._ciphers.of(attempt.tenant_id)
@@ -155,7 +155,7 @@ class SqlIdempotencyStore:
                 document, table="idempotency_keys", column="body", row=_row(attempt)
             )
         kept = orjson.loads(document)
-        return Answer(
+        return StoredResponse(
             status=earlier.status, body=base64.b64decode(kept["body"]), headers=kept["headers"]
         )
 
@@ -164,14 +164,14 @@ class SqlIdempotencyStore:
         return Transaction(self._database, TenantId(holder))
 
 
-def _name(attempt: Attempt) -> tuple[str, str]:
+def _name(attempt: IdempotentRequest) -> tuple[str, str]:
     return attempt.route, attempt.key
 
 
-def _names(attempts: Sequence[Attempt]) -> dict[str, object]:
+def _names(attempts: Sequence[IdempotentRequest]) -> dict[str, object]:
     return {"routes": [each.route for each in attempts], "keys": [each.key for each in attempts]}
 
 
-def _row(attempt: Attempt) -> UUID:
+def _row(attempt: IdempotentRequest) -> UUID:
     """The cipher binds to a row's id; this table's rows have a name instead."""
     return uuid5(NAMESPACE_URL, f"{attempt.route} {attempt.key}")

@@ -25,22 +25,22 @@ from gateway.domain.repositories.job_repository import (
     BatchNotFound,
     JobAttempt,
     JobBatch,
-    JobChangedMeanwhile,
     JobFilter,
+    JobVersionConflict,
 )
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import Prompt
-from llm_worker.infrastructure.persistence.llm_budget_repository import IN_THE_WAY
+from llm_worker.infrastructure.persistence.llm_budget_repository import BLOCKING_BUDGET_SQL
 from shared.jobs import run_task
 from shared.kernel.ids import TenantId
 from shared.messaging.fair_pick import CLOCK
 from shared.messaging.port import Queue
 from shared.persistence.database import Database
 from shared.persistence.driver.prepared import Prepared
-from shared.persistence.driver.single_statement import OneStatement
+from shared.persistence.driver.single_statement import SingleStatement
 from shared.persistence.metadata import NOW
-from shared.persistence.outbox import enqueuing, event_rows, task_rows, telling
+from shared.persistence.outbox import enqueue_tasks_sql, event_rows, insert_events_sql, task_rows
 from shared.persistence.tables import job_attempts, job_batches, jobs
 from shared.persistence.unit_of_work import Transaction
 
@@ -62,10 +62,10 @@ _INSERT = """
 """
 _CREATE = Prepared(f"WITH {CLOCK} {_INSERT}", jobs=JSONB, tenant=PG_UUID)
 _IF_MADE = "EXISTS (SELECT FROM made)"
-_ACCEPT = OneStatement(
+_ACCEPT = SingleStatement(
     f"""
-    clock AS MATERIALIZED (SELECT platform_now() AS now WHERE NOT EXISTS ({IN_THE_WAY})),
-    made AS ({_INSERT}), {telling(_IF_MADE)}, {enqueuing(_IF_MADE)}
+    clock AS MATERIALIZED (SELECT platform_now() AS now WHERE NOT EXISTS ({BLOCKING_BUDGET_SQL})),
+    made AS ({_INSERT}), {insert_events_sql(_IF_MADE)}, {enqueue_tasks_sql(_IF_MADE)}
     """,
     "SELECT created_at, (SELECT count(id) FROM renewed) FROM made LIMIT 1",
     jobs=JSONB,
@@ -166,7 +166,7 @@ class SqlJobRepository:
         )
         moments = written.one_or_none()
         if moments is None:
-            raise JobChangedMeanwhile
+            raise JobVersionConflict
         job.updated_at, job.finished_at = moments
         self._keep(job)
         self._tx.record(*job.pull_events())
@@ -206,8 +206,8 @@ class SqlJobRepository:
         self._stood[job.id] = (job.status, job.run)
 
 
-async def accept_freely(database: Database, tenant_id: TenantId, new: Sequence[Job]) -> bool:
-    """Keeps the promise of `AcceptFreely`."""
+async def insert_jobs_directly(database: Database, tenant_id: TenantId, new: Sequence[Job]) -> bool:
+    """Keeps the promise of `JobInserter`."""
     values = {
         "jobs": [_inserted(job) for job in new],
         "events": event_rows([event for job in new for event in job.pull_events()]),

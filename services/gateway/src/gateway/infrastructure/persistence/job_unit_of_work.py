@@ -16,15 +16,15 @@ from shared.cache.memory import MemoryCache
 from shared.cache.port import Cache
 from shared.jobs import RUN
 from shared.kernel.ids import TenantId
-from shared.messaging.dead_letters import BeginAnew
+from shared.messaging.dead_letters import RedriveHandler
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 
-class JobWork:
+class SqlJobUnitOfWork:
     """Jobs, their events and their work in one transaction; leaving without `commit` undoes all.
 
-    async with JobWork(database, cache, tenant_id, ttl=...) as work:
+    async with SqlJobUnitOfWork(database, cache, tenant_id, ttl=...) as work:
         accepted = await work.jobs.submit_job(dto)
         await work.commit()
     """
@@ -84,5 +84,5 @@ async def _do_again(tx: Transaction, key: str) -> None:
         await RabbitMQPublisher(tx).publish_task(job_id)
 
 
-BEGUN_ANEW: Final[Mapping[str, BeginAnew]] = {RUN: _do_again}
+REDRIVE_HANDLERS: Final[Mapping[str, RedriveHandler]] = {RUN: _do_again}
 """A job whose work was given up has failed, which is final: redriving it makes a new job."""

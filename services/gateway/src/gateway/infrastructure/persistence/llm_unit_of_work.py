@@ -8,7 +8,7 @@ from typing import Self
 
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from gateway.application.ports.llm_work import SetupWork
+from gateway.application.ports.llm_work import LLMSettingsUnitOfWork
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from llm_worker.infrastructure.persistence.agent_config_repository import SqlAgentConfigRepository
 from llm_worker.infrastructure.persistence.llm_budget_repository import SqlLLMBudgetRepository
@@ -22,7 +22,7 @@ from shared.persistence.database import Database, SystemRole, commit, connection
 from shared.persistence.unit_of_work import Transaction
 
 
-class SqlLLMWork:
+class SqlLLMUnitOfWork:
     """Keeps the promises of `LLMWork`."""
 
     models: SqlLLMConfigRepository
@@ -61,8 +61,8 @@ class SqlLLMWork:
 
 
 @dataclass(frozen=True, slots=True)
-class PlatformSetupWork:
-    """Keeps the promises of `SetupWork` for the platform's own rows, in the operator's role: no
+class PlatformLLMSettingsUnitOfWork:
+    """Keeps the promises of `LLMSettingsUnitOfWork` for the platform's own rows, in the operator's role: no
     tenant's are seen in it, and no tenant's role may write these."""
 
     connection: AsyncConnection
@@ -74,17 +74,21 @@ class PlatformSetupWork:
         await commit(self.connection)
 
 
-def open_setup_work(
+def open_llm_settings_unit_of_work(
     database: Database, ciphers: TenantCiphers, tenant_id: TenantId | None
-) -> AbstractAsyncContextManager[SetupWork]:
+) -> AbstractAsyncContextManager[LLMSettingsUnitOfWork]:
     """The tenant's, or without one the platform's."""
-    return _of_platform(database) if tenant_id is None else SqlLLMWork(database, ciphers, tenant_id)
+    return (
+        _of_platform(database)
+        if tenant_id is None
+        else SqlLLMUnitOfWork(database, ciphers, tenant_id)
+    )
 
 
 @asynccontextmanager
-async def _of_platform(database: Database) -> AsyncIterator[SetupWork]:
+async def _of_platform(database: Database) -> AsyncIterator[LLMSettingsUnitOfWork]:
     async with connection(database.engine, f"SET LOCAL ROLE {SystemRole.OPERATOR.value}") as opened:
-        yield PlatformSetupWork(
+        yield PlatformLLMSettingsUnitOfWork(
             opened,
             SqlLLMConfigRepository(opened, None, None),
             SqlPromptTemplateRepository(opened, None),

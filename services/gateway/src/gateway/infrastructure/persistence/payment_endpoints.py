@@ -12,7 +12,7 @@ from commerce_agent.domain.entities.tenant import TenantNotFound
 from commerce_agent.infrastructure.payment.payment_gateways import PaymentProviders
 from gateway.application.ports.payment_endpoints import PaymentEndpoint
 from shared.kernel.ids import TenantId
-from shared.security.crypto import KeyRing, Undecipherable
+from shared.security.crypto import DecryptionFailed, KeyRing
 
 log = structlog.get_logger()
 
@@ -40,7 +40,7 @@ class StoredPaymentEndpoints:
     ) -> Sequence[PaymentEndpoint]:
         try:
             gateway = self.providers.connect(secrets.opened(account))
-        except Undecipherable:  # this account's webhook stays shut; the tenant's others work
+        except DecryptionFailed:  # this account's webhook stays shut; the tenant's others work
             log.error("payment_account_undecipherable", account_id=str(account.id))
             return ()
         return (PaymentEndpoint(account.id, account.provider, gateway),)

@@ -11,7 +11,7 @@ from shared.persistence.tables import sends
 from shared.persistence.unit_of_work import Transaction
 
 
-class SqlReplies:
+class SqlReplyTraceReader:
     def __init__(self, database: Database) -> None:
         self._database = database
 

@@ -14,10 +14,10 @@ from sqlalchemy import Row
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from gateway.application.ports.simulated_phone import (
-    AnswerState,
-    Bubble,
     Chat,
     PhoneMessage,
+    ReplyPart,
+    ReplyState,
     SentFile,
     SimulatedCustomer,
     SimulatedShop,
@@ -42,7 +42,7 @@ class SqlSimulatedPhones:
     async def find_shop(self, tenant: str) -> SimulatedShop | None:
         # what reads as an id is one: a slug may look like another tenant's id
         tenant_id = _uuid(tenant)
-        statement = sql.SHOP_OF_SLUG if tenant_id is None else sql.SHOP_OF_ID
+        statement = sql.SHOP_BY_SLUG if tenant_id is None else sql.SHOP_BY_ID
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
             found = await connection.execute(statement, {"tenant": tenant_id or tenant})
             row = found.one_or_none()
@@ -103,15 +103,15 @@ class SqlSimulatedPhones:
     ) -> None:
         values = _at(shop, address=address, native_id=native_id, body=text, content=dict(content))
         async with self._within(shop) as connection:
-            await connection.execute(sql.PUT, values)
+            await connection.execute(sql.INSERT_MESSAGE, values)
 
     async def take_back(self, shop: SimulatedShop, native_id: str) -> None:
         async with self._within(shop) as connection:
-            await connection.execute(sql.TAKE_BACK, _at(shop, native_id=native_id))
+            await connection.execute(sql.DELETE_MESSAGE, _at(shop, native_id=native_id))
 
     async def see(self, shop: SimulatedShop, address: str) -> Sequence[str]:
         async with self._within(shop) as connection:
-            rows = (await connection.execute(sql.SEE, _at(shop, address=address))).all()
+            rows = (await connection.execute(sql.MARK_READ, _at(shop, address=address))).all()
         return [row.native_id for row in sorted(rows, key=lambda row: row.created_at)]
 
     async def file(self, shop: SimulatedShop, native_id: str) -> SentFile | None:
@@ -122,28 +122,30 @@ class SqlSimulatedPhones:
         data = base64.b64decode(row.data) if row.data else None
         return SentFile(filename=row.filename, path=row.path, data=data)
 
-    async def answer(self, shop: SimulatedShop, address: str, native_id: str) -> AnswerState | None:
+    async def answer(self, shop: SimulatedShop, address: str, native_id: str) -> ReplyState | None:
         async with self._within(shop) as connection:
             sent = (
-                await connection.execute(sql.SENT, _at(shop, address=address, native_id=native_id))
+                await connection.execute(
+                    sql.CUSTOMER_MESSAGE_STATE, _at(shop, address=address, native_id=native_id)
+                )
             ).one_or_none()
             if sent is None:
                 return None
             if sent.answered_how is None:
-                return AnswerState(state="waiting")
+                return ReplyState(state="waiting")
             bubbles = (
                 await connection.execute(
-                    sql.BUBBLES, {"tenant": shop.tenant_id, "reply": sent.answered_by}
+                    sql.REPLY_PARTS, {"tenant": shop.tenant_id, "reply": sent.answered_by}
                 )
             ).all()
-        return AnswerState(
+        return ReplyState(
             state="answered" if sent.answered_how in _ANSWERED else sent.answered_how,
-            bubbles=[Bubble(id=b.id, text=b.body, state=b.state, kind=b.kind) for b in bubbles],
+            bubbles=[ReplyPart(id=b.id, text=b.body, state=b.state, kind=b.kind) for b in bubbles],
         )
 
     async def stamp(self, shop: SimulatedShop, address: str) -> str:
         async with self._within(shop) as connection:
-            return str(await connection.scalar(sql.STAMP, _at(shop, address=address)))
+            return str(await connection.scalar(sql.CHAT_VERSION, _at(shop, address=address)))
 
     async def _shop(self, row: Row[Any]) -> SimulatedShop:
         async with Transaction(self._database, TenantId(row.tenant_id)) as tx:

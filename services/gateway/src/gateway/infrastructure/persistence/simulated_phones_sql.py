@@ -9,8 +9,8 @@ _SHOPS = """
     WHERE t.status = 'active' {which} ORDER BY t.id, c.id
 """
 ALL_SHOPS = text(_SHOPS.format(which=""))
-SHOP_OF_ID = text(_SHOPS.format(which="AND t.id = :tenant"))
-SHOP_OF_SLUG = text(_SHOPS.format(which="AND t.slug = :tenant"))
+SHOP_BY_ID = text(_SHOPS.format(which="AND t.id = :tenant"))
+SHOP_BY_SLUG = text(_SHOPS.format(which="AND t.slug = :tenant"))
 LANGUAGE_AND_MODEL = text(
     """
     SELECT t.language, m.model, m.provider
@@ -68,18 +68,18 @@ OWNER = text(
     "SELECT owner FROM conversations"
     " WHERE tenant_id = :tenant AND channel_id = :channel AND address = :address"
 )
-PUT = text(
+INSERT_MESSAGE = text(
     """
     INSERT INTO simulator_messages
         (tenant_id, channel_id, native_id, address, from_customer, body, content)
     VALUES (:tenant, :channel, :native_id, :address, true, :body, :content)
     """
 ).bindparams(bindparam("content", type_=JSONB))
-TAKE_BACK = text(
+DELETE_MESSAGE = text(
     "DELETE FROM simulator_messages"
     " WHERE tenant_id = :tenant AND channel_id = :channel AND native_id = :native_id"
 )
-SEE = text(
+MARK_READ = text(
     """
     UPDATE simulator_messages SET seen_at = platform_now()
     WHERE tenant_id = :tenant AND channel_id = :channel AND address = :address
@@ -94,7 +94,7 @@ FILE = text(
       AND content ?| ARRAY['data', 'path']
     """
 )
-SENT = text(
+CUSTOMER_MESSAGE_STATE = text(
     """
     SELECT m.answered_how, m.answered_by FROM simulator_messages s
     LEFT JOIN messages m ON m.tenant_id = s.tenant_id AND m.channel_id = s.channel_id
@@ -103,11 +103,11 @@ SENT = text(
       AND s.address = :address AND s.from_customer
     """
 )
-BUBBLES = text(
+REPLY_PARTS = text(
     "SELECT id, body, state, kind FROM sends"
     " WHERE tenant_id = :tenant AND reply_id = :reply ORDER BY seq"
 )
-STAMP = text(
+CHAT_VERSION = text(
     """
     SELECT concat_ws('.', count(*), count(s.seen_at), count(m.id), max(s.created_at),
            (SELECT owner FROM conversations WHERE tenant_id = :tenant

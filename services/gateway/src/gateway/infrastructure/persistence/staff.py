@@ -8,7 +8,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Sight
+from commerce_agent.domain.value_objects.role import Role, Visibility
 from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session
 from gateway.domain.entities.staff import TooManyLogins
 from gateway.infrastructure.persistence.login_throttle import SqlLoginThrottle
@@ -206,7 +206,7 @@ async def _session(connection: AsyncConnection, digest: bytes) -> Session | None
         name=row.name,
         role=Role(row.role),
         team=row.team,
-        sees=Sight(row.sees),
+        sees=Visibility(row.sees),
         tenant_id=TenantId(row.tenant_id),
         tenant_slug=row.slug,
         tenant_name=row.tenant_name,

@@ -14,7 +14,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 
-from shared.persistence.metadata import metadata, moment, tenant_id
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 api_keys = Table(
     "api_keys",
@@ -25,10 +25,10 @@ api_keys = Table(
     Column("prefix", Text, nullable=False, unique=True),
     Column("digest", LargeBinary, nullable=False),
     Column("scopes", ARRAY(Text), nullable=False),
-    moment("created_at", now=True),
-    moment("expires_at"),
-    moment("revoked_at"),
-    moment("last_used_at"),
+    timestamp_column("created_at", now=True),
+    timestamp_column("expires_at"),
+    timestamp_column("revoked_at"),
+    timestamp_column("last_used_at"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     CheckConstraint(
         "tenant_id is not null or scopes = array['platform']", name="only_operators_span_tenants"
@@ -45,7 +45,7 @@ idempotency_keys = Table(
     Column("fingerprint", LargeBinary, nullable=False),
     Column("status", Integer),
     Column("body", LargeBinary),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "route", "key"),
     Index("ix_idempotency_keys_created_at", "created_at"),
 )
@@ -60,7 +60,7 @@ audit_log = Table(
     Column("action", Text, nullable=False),
     Column("subject", Text, nullable=False),
     Column("data", JSONB, nullable=False, server_default="{}"),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
 )
 """Append-only: the runtime role may insert and read."""
@@ -73,9 +73,9 @@ users = Table(
     Column("password_hash", Text, nullable=False),
     Column("active", Boolean, nullable=False, server_default="true"),
     Column("failures", Integer, nullable=False, server_default="0"),
-    moment("locked_until"),
-    moment("failures_expire_at"),
-    moment("created_at", now=True),
+    timestamp_column("locked_until"),
+    timestamp_column("failures_expire_at"),
+    timestamp_column("created_at", now=True),
     CheckConstraint("email = lower(email)", name="email"),
 )
 """One row per e-mail address, whichever shops the person works in. ``password_hash`` opens no shop:
@@ -86,8 +86,8 @@ login_failures = Table(
     metadata,
     Column("key", LargeBinary, primary_key=True),
     Column("failures", Integer, nullable=False, server_default="0"),
-    moment("locked_until"),
-    moment("failures_expire_at"),
+    timestamp_column("locked_until"),
+    timestamp_column("failures_expire_at"),
     Index("ix_login_failures_failures_expire_at", "failures_expire_at"),
 )
 """``key``: HMAC of a client's address, or of an e-mail address that has no account."""
@@ -98,9 +98,9 @@ login_sessions = Table(
     Column("digest", LargeBinary, primary_key=True),
     Column("user_id", UUID, nullable=False),
     tenant_id(),
-    moment("created_at", now=True),
-    moment("seen_at", now=True),
-    moment("ends_at", required=True),
+    timestamp_column("created_at", now=True),
+    timestamp_column("seen_at", now=True),
+    timestamp_column("ends_at", required=True),
     ForeignKeyConstraint(["tenant_id", "user_id"], ["memberships.tenant_id", "memberships.id"]),
     Index("ix_login_sessions_user_id", "user_id"),
 )

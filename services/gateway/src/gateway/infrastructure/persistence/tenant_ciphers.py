@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from sqlalchemy import text
 
-from gateway.application.ttl_cache import Recent
+from gateway.application.ttl_cache import TtlCache
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -20,7 +20,7 @@ class TenantCiphers:
     def __init__(self, database: Database, keys: KeyRing) -> None:
         self._database = database
         self._keys = keys
-        self._known: Recent[TenantId, TenantCipher | None] = Recent(self._read, ttl=_STAYS)
+        self._known: TtlCache[TenantId, TenantCipher | None] = TtlCache(self._read, ttl=_STAYS)
 
     async def of(self, tenant_id: TenantId) -> TenantCipher:
         """Raises NotFound when there is no such tenant."""

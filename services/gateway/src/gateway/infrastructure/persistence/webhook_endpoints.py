@@ -8,7 +8,7 @@ from sqlalchemy import text
 from gateway.application.ports.webhook_endpoints import Endpoint
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
-from shared.security.crypto import KeyRing, TenantCipher, Undecipherable
+from shared.security.crypto import DecryptionFailed, KeyRing, TenantCipher
 
 log = structlog.get_logger()
 
@@ -53,6 +53,6 @@ def _secrets(
             continue
         try:
             secrets.append(cipher.open(sealed, table="channels", column=column, row=channel_id))
-        except Undecipherable:  # this channel's webhook stays shut; the tenant's others work
+        except DecryptionFailed:  # this channel's webhook stays shut; the tenant's others work
             log.error("webhook_secret_undecipherable", channel_id=str(channel_id), column=column)
     return tuple(secrets)

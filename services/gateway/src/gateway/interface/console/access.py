@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.application.ports.staff import Session
 from gateway.application.services.auth.login import caller_of
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.http.origin import client_address, host_of, is_loopback
 from gateway.interface.http.route_access import controls_access
@@ -24,7 +24,7 @@ LOGIN = "/console/login"
 _FORM_TOKEN = "x-form-token"  # noqa: S105 - a header's name
 
 
-class ForeignForm(Forbidden):
+class CsrfCheckFailed(Forbidden):
     """This did not come from the console's own page. Load it again."""
 
     code = "foreign_form"
@@ -38,7 +38,7 @@ class SignedOut(Exception):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Desk:
+class ConsoleSession:
     """A member of staff at the console of one shop."""
 
     session: Session
@@ -56,7 +56,7 @@ class Desk:
 
 def is_secure(request: Request) -> bool:
     """Whether the browser reaches us by TLS, which a proxy in front may have ended."""
-    public = container_of(request).settings.http.public_base_url or ""
+    public = get_container(request).settings.http.public_base_url or ""
     return request.url.scheme == "https" or public.startswith("https://")
 
 
@@ -65,9 +65,9 @@ def may_sign_in(request: Request) -> bool:
     return is_secure(request) or is_loopback(host_of(request.headers.get("host", "")))
 
 
-def client_of(request: Request) -> str | None:
+def client_address_of(request: Request) -> str | None:
     """Return the client address that failed sign-ins are counted against."""
-    return client_address(request, container_of(request).settings.http.trusted_proxies)
+    return client_address(request, get_container(request).settings.http.trusted_proxies)
 
 
 def cookie_name(request: Request) -> str:
@@ -75,7 +75,7 @@ def cookie_name(request: Request) -> str:
     return "__Host-session" if is_secure(request) else "session"
 
 
-def keep_session(request: Request, response: Response, token: str, seconds: int) -> None:
+def set_session_cookie(request: Request, response: Response, token: str, seconds: int) -> None:
     response.set_cookie(
         cookie_name(request),
         token,
@@ -87,17 +87,17 @@ def keep_session(request: Request, response: Response, token: str, seconds: int)
     )
 
 
-def forget_session(request: Request, response: Response) -> None:
+def delete_session_cookie(request: Request, response: Response) -> None:
     response.delete_cookie(
         cookie_name(request), path="/", secure=is_secure(request), httponly=True, samesite="lax"
     )
 
 
 @controls_access
-async def at_desk(request: Request) -> Desk:
-    """Raises `SignedOut`; and `ForeignForm` when something is to change and the page's own token
+async def require_console_session(request: Request) -> ConsoleSession:
+    """Raises `SignedOut`; and `CsrfCheckFailed` when something is to change and the page's own token
     is missing."""
-    login = container_of(request).login
+    login = get_container(request).login
     token = request.cookies.get(cookie_name(request))
     session = await login.session(token)
     if token is None or session is None:
@@ -105,7 +105,7 @@ async def at_desk(request: Request) -> Desk:
     if request.method not in ("GET", "HEAD") and not login.is_own_form(
         token, request.headers.get(_FORM_TOKEN)
     ):
-        raise ForeignForm
+        raise CsrfCheckFailed
 
     async def reauthenticate(max_age: timedelta) -> Caller | None:
         current = await login.session(token, max_age)
@@ -113,13 +113,13 @@ async def at_desk(request: Request) -> Desk:
 
     caller = caller_of(session)
     set_caller(request, caller, reauthenticate)
-    return Desk(session=session, caller=caller, form_token=login.form_token(token))
+    return ConsoleSession(session=session, caller=caller, form_token=login.form_token(token))
 
 
-AtDesk = Annotated[Desk, Depends(at_desk)]
+CurrentSession = Annotated[ConsoleSession, Depends(require_console_session)]
 
 
-async def send_to_login(_: Request, error: Exception) -> Response:
+async def redirect_to_login(_: Request, error: Exception) -> Response:
     """A page is redirected; a part of one tells htmx to load the login page whole."""
     assert isinstance(error, SignedOut)
     if "hx-request" in error.request.headers:

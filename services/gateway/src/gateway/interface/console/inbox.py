@@ -21,24 +21,24 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.ids import LabelId, UserId
 from gateway.crm.dependencies import (
     ChannelList,
+    ChatFilesDep,
     ConversationList,
     Conversations,
     CustomerList,
-    DeskReads,
-    Explained,
-    FilesInChats,
+    HelpdeskReader,
     Inbox,
     Labels,
     OrderList,
+    ReplyTraces,
     Staff,
     TenantList,
     TicketList,
 )
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.access import AtDesk, Desk
-from gateway.interface.console.login import HOME, form_of
-from gateway.interface.console.thread import woven
-from gateway.interface.http.files import file_answer
+from gateway.interface.console.access import ConsoleSession, CurrentSession
+from gateway.interface.console.login import HOME, read_form
+from gateway.interface.console.thread import merge_timeline
+from gateway.interface.http.files import file_response
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from shared.kernel.clock import utc_now
@@ -53,7 +53,7 @@ _BESIDE = 5
 
 
 @dataclass(frozen=True, slots=True)
-class Filter:
+class InboxFilter:
     """Which conversations the list shows, as its address says it."""
 
     owner: Owner | None = None
@@ -85,27 +85,27 @@ async def _filter(
     mine: bool = False,
     text: Annotated[str, Query(max_length=100)] = "",
     count: Annotated[int, Query(ge=1, le=_MOST)] = _PAGE,
-) -> Filter:
-    return Filter(owner, status, mine, text.strip(), count)
+) -> InboxFilter:
+    return InboxFilter(owner, status, mine, text.strip(), count)
 
 
-Values: TypeAlias = dict[str, Any]
-Wanted = Annotated[Filter, Depends(_filter)]
-Shown = Annotated[int, Query(ge=1, le=_MOST)]
+TemplateContext: TypeAlias = dict[str, Any]
+CurrentFilter = Annotated[InboxFilter, Depends(_filter)]
+PageSize = Annotated[int, Query(ge=1, le=_MOST)]
 
 
-class Reading:
+class InboxView:
     """What the pages are made of, read as the member of staff may."""
 
     def __init__(
         self,
-        desk: AtDesk,
-        wanted: Wanted,
+        desk: CurrentSession,
+        wanted: CurrentFilter,
         conversations: ConversationList,
         customers: CustomerList,
         orders: OrderList,
         tickets: TicketList,
-        desks: DeskReads,
+        desks: HelpdeskReader,
         channels: ChannelList,
         tenants: TenantList,
         staff: Staff,
@@ -160,7 +160,9 @@ class Reading:
         conversation = await self.conversations.get(self.desk.tenant_id, conversation_id)
         return await self._part("about", conversation, await self._about(conversation))
 
-    async def _part(self, name: str, conversation: ConversationRow, values: Values) -> Response:
+    async def _part(
+        self, name: str, conversation: ConversationRow, values: TemplateContext
+    ) -> Response:
         shop = await self.tenants.get(self.desk.tenant_id)
         return page(
             f"console/parts/{name}.html",
@@ -170,7 +172,7 @@ class Reading:
             **values,
         )
 
-    async def _open(self, conversation_id: ConversationId) -> Values:
+    async def _open(self, conversation_id: ConversationId) -> TemplateContext:
         # one after the other: a page must not hold half of the pool's connections
         conversation = await self.conversations.get(self.desk.tenant_id, conversation_id)
         quick_replies = await self.desks.quick_replies(self.desk.tenant_id)
@@ -186,7 +188,7 @@ class Reading:
             **await self._about(conversation),
         }
 
-    async def _thread(self, conversation: ConversationRow, count: int) -> Values:
+    async def _thread(self, conversation: ConversationRow, count: int) -> TemplateContext:
         tenant_id, which = self.desk.tenant_id, conversation.id
         messages = await self.conversations.messages(tenant_id, which, limit=count)
         notes = await self.conversations.notes(tenant_id, which, limit=count)
@@ -197,7 +199,7 @@ class Reading:
             names |= {str(member.id): member.name for member in await self.staff.list(tenant_id)}
         longer = min(count + _PAGE, _MOST)
         return {
-            "thread": woven(
+            "thread": merge_timeline(
                 messages.data[::-1],
                 notes.data,
                 activity.data,
@@ -208,7 +210,7 @@ class Reading:
             "earlier": longer if messages.next_cursor and longer > count else None,
         }
 
-    async def _about(self, conversation: ConversationRow) -> Values:
+    async def _about(self, conversation: ConversationRow) -> TemplateContext:
         tenant_id, customer_id = self.desk.tenant_id, conversation.customer_id
         customer = await self.customers.get(tenant_id, customer_id)
         orders = await self.orders.list(tenant_id, customer_id=customer_id, limit=_BESIDE)
@@ -231,41 +233,46 @@ class Reading:
         }
 
 
-Read = Annotated[Reading, Depends()]
+CurrentInboxView = Annotated[InboxView, Depends()]
 
 
 @router.get("/console", dependencies=PUBLIC)
-async def console() -> Response:
+async def console_home() -> Response:
     return RedirectResponse(HOME, status_code=303)
 
 
 @router.get(HOME)
-async def inbox(read: Read) -> Response:
+async def inbox_page(read: CurrentInboxView) -> Response:
     """The list, and nothing open."""
     return await read.page()
 
 
 @router.get(HOME + "/{conversation_id}")
-async def conversation(conversation_id: ConversationId, read: Read) -> Response:
+async def conversation_page(conversation_id: ConversationId, read: CurrentInboxView) -> Response:
     """The list with one conversation open."""
     return await read.page(conversation_id)
 
 
 @router.get(HOME + "/{conversation_id}/messages")
-async def messages(conversation_id: ConversationId, read: Read, shown: Shown = _PAGE) -> Response:
+async def messages_fragment(
+    conversation_id: ConversationId, read: CurrentInboxView, shown: PageSize = _PAGE
+) -> Response:
     """The thread alone."""
     return await read.thread(conversation_id, count=shown)
 
 
 @router.get(HOME + "/{conversation_id}/about")
-async def about(conversation_id: ConversationId, read: Read) -> Response:
+async def details_fragment(conversation_id: ConversationId, read: CurrentInboxView) -> Response:
     """The customer and their orders."""
     return await read.about(conversation_id)
 
 
 @router.get(HOME + "/{conversation_id}/messages/{message_id}/why")
-async def why(
-    conversation_id: ConversationId, message_id: UUID, desk: AtDesk, explanations: Explained
+async def reply_trace_fragment(
+    conversation_id: ConversationId,
+    message_id: UUID,
+    desk: CurrentSession,
+    explanations: ReplyTraces,
 ) -> Response:
     """What the AI read, asked and was told before it wrote this."""
     desk.require(Scope.CONVERSATIONS_READ)
@@ -274,16 +281,16 @@ async def why(
 
 
 @router.post(HOME + "/{conversation_id}/messages")
-async def write(
+async def send_message_or_note(
     request: Request,
     conversation_id: ConversationId,
-    read: Read,
+    read: CurrentInboxView,
     conversations: Conversations,
     inbox: Inbox,
 ) -> Response:
     """Answer as a person, and the AI is silent from now on; or ``as`` a ``note`` write to
     colleagues, and the customer never sees it."""
-    desk, form = _writer(read.desk), await form_of(request)
+    desk, form = _writer(read.desk), await read_form(request)
     tenant_id, text, actor = desk.tenant_id, form.get("text", ""), desk.caller.name
     if form.get("as") == "note":
         await inbox.write_note(tenant_id, conversation_id, text, actor=actor)
@@ -295,15 +302,15 @@ async def write(
 
 
 @router.post(HOME + "/{conversation_id}/messages/{message_id}/again")
-async def send_again(
+async def resend_message(
     request: Request,
     conversation_id: ConversationId,
     message_id: UUID,
-    read: Read,
-    files: FilesInChats,
+    read: CurrentInboxView,
+    files: ChatFilesDep,
 ) -> Response:
     """Say once more what did not arrive."""
-    desk, text = _writer(read.desk), (await form_of(request)).get("text", "")
+    desk, text = _writer(read.desk), (await read_form(request)).get("text", "")
     await files.send_again(
         desk.tenant_id, conversation_id, message_id, text, actor=desk.caller.name
     )
@@ -311,11 +318,11 @@ async def send_again(
 
 
 @router.post(HOME + "/{conversation_id}/files")
-async def attach(
+async def send_file(
     request: Request,
     conversation_id: ConversationId,
-    read: Read,
-    files: FilesInChats,
+    read: CurrentInboxView,
+    files: ChatFilesDep,
     x_file_name: Annotated[str, Header(max_length=2000)] = "",
     x_caption: Annotated[str, Header(max_length=10_000)] = "",
 ) -> Response:
@@ -335,22 +342,22 @@ async def attach(
 
 
 @router.get(HOME + "/{conversation_id}/messages/{message_id}/file")
-async def file(
+async def download_file(
     conversation_id: ConversationId,
     message_id: UUID,
-    desk: AtDesk,
-    files: FilesInChats,
+    desk: CurrentSession,
+    files: ChatFilesDep,
     range: Annotated[str | None, Header(max_length=100)] = None,
 ) -> Response:
     """What came or went with a message."""
     desk.require(Scope.CONVERSATIONS_READ)
     found = await files.get(desk.tenant_id, conversation_id, message_id)
-    return file_answer(found.data, found.mimetype, found.filename, wanted=range)
+    return file_response(found.data, found.mimetype, found.filename, wanted=range)
 
 
 @router.post(HOME + "/{conversation_id}/take-over")
 async def take_over(
-    conversation_id: ConversationId, read: Read, conversations: Conversations
+    conversation_id: ConversationId, read: CurrentInboxView, conversations: Conversations
 ) -> Response:
     desk = _writer(read.desk)
     await conversations.take_over(
@@ -361,7 +368,7 @@ async def take_over(
 
 @router.post(HOME + "/{conversation_id}/return-to-ai")
 async def return_to_ai(
-    conversation_id: ConversationId, read: Read, conversations: Conversations
+    conversation_id: ConversationId, read: CurrentInboxView, conversations: Conversations
 ) -> Response:
     desk = _writer(read.desk)
     await conversations.return_to_ai(desk.tenant_id, conversation_id, actor=desk.caller.name)
@@ -369,7 +376,9 @@ async def return_to_ai(
 
 
 @router.post(HOME + "/{conversation_id}/resolve")
-async def resolve(conversation_id: ConversationId, read: Read, inbox: Inbox) -> Response:
+async def resolve(
+    conversation_id: ConversationId, read: CurrentInboxView, inbox: Inbox
+) -> Response:
     """Nothing is left to do; the AI has the conversation again."""
     desk = _writer(read.desk)
     done = InboxChanges(status=ConversationStatus.RESOLVED)
@@ -378,7 +387,7 @@ async def resolve(conversation_id: ConversationId, read: Read, inbox: Inbox) -> 
 
 
 @router.post(HOME + "/{conversation_id}/snooze")
-async def snooze(conversation_id: ConversationId, read: Read, inbox: Inbox) -> Response:
+async def snooze(conversation_id: ConversationId, read: CurrentInboxView, inbox: Inbox) -> Response:
     """Nothing is to be done until the customer writes."""
     desk = _writer(read.desk)
     later = InboxChanges(status=ConversationStatus.SNOOZED)
@@ -388,18 +397,20 @@ async def snooze(conversation_id: ConversationId, read: Read, inbox: Inbox) -> R
 
 @router.post(HOME + "/{conversation_id}/assignee")
 async def assign(
-    request: Request, conversation_id: ConversationId, read: Read, inbox: Inbox
+    request: Request, conversation_id: ConversationId, read: CurrentInboxView, inbox: Inbox
 ) -> Response:
     """Give it to a member, who answers from then on, or to nobody."""
     desk = _writer(read.desk)
-    member = (await form_of(request)).get("member")
+    member = (await read_form(request)).get("member")
     given = InboxChanges(assignee=_member(member)) if member else InboxChanges(unassign=True)
     await inbox.change(desk.tenant_id, conversation_id, given, actor=desk.caller.name)
     return await read.about(conversation_id)
 
 
 @router.post(HOME + "/{conversation_id}/seen")
-async def seen(conversation_id: ConversationId, read: Read, inbox: Inbox) -> Response:
+async def mark_read(
+    conversation_id: ConversationId, read: CurrentInboxView, inbox: Inbox
+) -> Response:
     """Staff have looked at what the customer wrote."""
     desk = _writer(read.desk)
     looked = InboxChanges(read=True)
@@ -408,8 +419,8 @@ async def seen(conversation_id: ConversationId, read: Read, inbox: Inbox) -> Res
 
 
 @router.post(HOME + "/{conversation_id}/labels/{label_id}")
-async def label(
-    conversation_id: ConversationId, label_id: LabelId, read: Read, labels: Labels
+async def add_label(
+    conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxView, labels: Labels
 ) -> Response:
     desk = _writer(read.desk)
     await labels.apply(desk.tenant_id, [conversation_id], [label_id], actor=desk.caller.name)
@@ -417,8 +428,8 @@ async def label(
 
 
 @router.delete(HOME + "/{conversation_id}/labels/{label_id}")
-async def unlabel(
-    conversation_id: ConversationId, label_id: LabelId, read: Read, labels: Labels
+async def remove_label(
+    conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxView, labels: Labels
 ) -> Response:
     desk = _writer(read.desk)
     await labels.remove(desk.tenant_id, conversation_id, label_id, actor=desk.caller.name)
@@ -433,6 +444,6 @@ def _member(written: str) -> UserId:
         raise MemberNotFound from error
 
 
-def _writer(desk: Desk) -> Desk:
+def _writer(desk: ConsoleSession) -> ConsoleSession:
     desk.require(Scope.CONVERSATIONS_WRITE)
     return desk

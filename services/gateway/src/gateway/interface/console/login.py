@@ -5,17 +5,17 @@ from urllib.parse import parse_qs, quote
 from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.domain.entities.staff import NoShop, PasswordNotSet, TooManyLogins, WrongLogin
 from gateway.interface.console.access import (
     LOGIN,
-    AtDesk,
-    ForeignForm,
-    client_of,
+    CsrfCheckFailed,
+    CurrentSession,
+    client_address_of,
     cookie_name,
-    forget_session,
-    keep_session,
+    delete_session_cookie,
     may_sign_in,
+    set_session_cookie,
 )
 from gateway.interface.http.origin import origin_of
 from gateway.interface.http.route_access import PUBLIC
@@ -40,12 +40,12 @@ async def sign_in(request: Request) -> Response:
     if not may_sign_in(request):
         return _card(request)
     _refuse_other_sites(request)
-    given = await form_of(request)
+    given = await read_form(request)
     email, shop = given.get("email", ""), given.get("shop", "")
-    login = container_of(request).login
+    login = get_container(request).login
     try:
         signed_in = await login.sign_in(
-            email, given.get("password", ""), tenant=shop or None, client=client_of(request)
+            email, given.get("password", ""), tenant=shop or None, client=client_address_of(request)
         )
     except (WrongLogin, TooManyLogins, NoShop, PasswordNotSet) as error:
         answer = _card(request, email=email, shop=shop, refusal=error.detail)
@@ -53,21 +53,21 @@ async def sign_in(request: Request) -> Response:
         return answer
     answer = RedirectResponse(HOME, status_code=303)
     seconds = (signed_in.session.ends_at - utc_now()).total_seconds()
-    keep_session(request, answer, signed_in.token, int(seconds))
+    set_session_cookie(request, answer, signed_in.token, int(seconds))
     return answer
 
 
 @router.post("/console/logout")
-async def sign_out(request: Request, desk: AtDesk) -> Response:
+async def sign_out(request: Request, desk: CurrentSession) -> Response:
     """End the session everywhere."""
-    await container_of(request).login.sign_out(request.cookies[cookie_name(request)])
+    await get_container(request).login.sign_out(request.cookies[cookie_name(request)])
     slug = quote(desk.session.tenant_slug)
     answer = Response(status_code=204, headers={"hx-redirect": f"{LOGIN}?shop={slug}"})
-    forget_session(request, answer)
+    delete_session_cookie(request, answer)
     return answer
 
 
-async def form_of(request: Request) -> dict[str, str]:
+async def read_form(request: Request) -> dict[str, str]:
     """The fields of a submitted form, the first of each name."""
     body = (await request.body()).decode(errors="replace")
     fields = parse_qs(body, keep_blank_values=True, max_num_fields=50)
@@ -82,7 +82,7 @@ def _card(
     refusal: str | None = None,
     password_changed: bool = False,
 ) -> Response:
-    settings = container_of(request).settings.http
+    settings = get_container(request).settings.http
     has_demo = settings.demo_enabled and not settings.is_public
     return page(
         "console/login.html",
@@ -99,6 +99,6 @@ def _refuse_other_sites(request: Request) -> None:
     """Another site must not sign a browser in to an account of its own."""
     asked = request.headers.get("host", "")
     # behind a proxy that does not pass the Host header on, only PUBLIC_BASE_URL names the origin
-    public = origin_of(container_of(request).settings.http.base_url)
+    public = origin_of(get_container(request).settings.http.base_url)
     if request.headers.get("origin") not in (None, public, f"http://{asked}", f"https://{asked}"):
-        raise ForeignForm
+        raise CsrfCheckFailed

@@ -3,12 +3,12 @@
 from fastapi import APIRouter, Request, Response
 
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.services.conversations.presence import Doing
-from gateway.crm.dependencies import AtHand, ConversationList, Inbox
+from gateway.application.services.conversations.presence import PresenceActivity
+from gateway.crm.dependencies import ConversationList, Inbox, PresenceDep
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.access import AtDesk
-from gateway.interface.console.inbox import Read
-from gateway.interface.console.login import HOME, form_of
+from gateway.interface.console.access import CurrentSession
+from gateway.interface.console.inbox import CurrentInboxView
+from gateway.interface.console.login import HOME, read_form
 from gateway.interface.pages import page
 from shared.kernel.ids import ConversationId
 
@@ -16,8 +16,11 @@ router = APIRouter(include_in_schema=False)
 
 
 @router.get(HOME + "/{conversation_id}/presence")
-async def present(
-    conversation_id: ConversationId, desk: AtDesk, rows: ConversationList, presence: AtHand
+async def presence_fragment(
+    conversation_id: ConversationId,
+    desk: CurrentSession,
+    rows: ConversationList,
+    presence: PresenceDep,
 ) -> Response:
     """Who else is here."""
     desk.require(Scope.CONVERSATIONS_READ)
@@ -28,12 +31,12 @@ async def present(
 
 
 @router.post(HOME + "/{conversation_id}/presence/{doing}")
-async def be_present(
+async def update_presence(
     conversation_id: ConversationId,
-    doing: Doing,
-    desk: AtDesk,
+    doing: PresenceActivity,
+    desk: CurrentSession,
     rows: ConversationList,
-    presence: AtHand,
+    presence: PresenceDep,
 ) -> Response:
     """Say that one looks or writes, or has gone."""
     desk.require(Scope.CONVERSATIONS_READ)
@@ -44,24 +47,24 @@ async def be_present(
 
 
 @router.put(HOME + "/{conversation_id}/draft")
-async def keep_draft(
+async def save_draft(
     request: Request,
     conversation_id: ConversationId,
-    desk: AtDesk,
+    desk: CurrentSession,
     inbox: Inbox,
-    presence: AtHand,
+    presence: PresenceDep,
 ) -> Response:
     """Keep what one has begun to write."""
     desk.require(Scope.CONVERSATIONS_WRITE)
-    text, me = (await form_of(request)).get("text", ""), desk.session.user_id
+    text, me = (await read_form(request)).get("text", ""), desk.session.user_id
     await inbox.keep_draft(desk.tenant_id, conversation_id, me, text)
     await presence.draft_kept(desk.tenant_id, conversation_id, me)
     return Response(status_code=204)
 
 
 @router.post(HOME + "/{conversation_id}/participants/{member_id}")
-async def join(
-    conversation_id: ConversationId, member_id: UserId, read: Read, inbox: Inbox
+async def add_participant(
+    conversation_id: ConversationId, member_id: UserId, read: CurrentInboxView, inbox: Inbox
 ) -> Response:
     """Let a member take part."""
     desk = read.desk
@@ -71,8 +74,8 @@ async def join(
 
 
 @router.delete(HOME + "/{conversation_id}/participants/{member_id}")
-async def leave(
-    conversation_id: ConversationId, member_id: UserId, read: Read, inbox: Inbox
+async def remove_participant(
+    conversation_id: ConversationId, member_id: UserId, read: CurrentInboxView, inbox: Inbox
 ) -> Response:
     """They take part no longer."""
     desk = read.desk

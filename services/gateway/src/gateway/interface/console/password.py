@@ -3,10 +3,16 @@
 from fastapi import APIRouter, Request
 from starlette.responses import Response
 
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.domain.entities.staff import BadPassword, TooManyLogins, WrongPassword
-from gateway.interface.console.access import LOGIN, AtDesk, Desk, client_of, forget_session
-from gateway.interface.console.login import form_of
+from gateway.interface.console.access import (
+    LOGIN,
+    ConsoleSession,
+    CurrentSession,
+    client_address_of,
+    delete_session_cookie,
+)
+from gateway.interface.console.login import read_form
 from gateway.interface.pages import page
 
 router = APIRouter(include_in_schema=False)
@@ -15,30 +21,30 @@ PATH = "/console/password"
 
 
 @router.get(PATH)
-async def password_page(desk: AtDesk) -> Response:
+async def password_page(desk: CurrentSession) -> Response:
     """Show the form."""
     return _form(desk)
 
 
 @router.post(PATH)
-async def change_password(request: Request, desk: AtDesk) -> Response:
+async def change_password(request: Request, desk: CurrentSession) -> Response:
     """Change the password and send the browser to the login page: all its sessions have ended."""
-    form = await form_of(request)
+    form = await read_form(request)
     current, new = form.get("current_password", ""), form.get("new_password", "")
     if new != form.get("repeated_password"):
         return _form(desk, error="The two new passwords differ.")
-    login = container_of(request).login
+    login = get_container(request).login
     try:
-        await login.change_password(desk.session, current, new, client=client_of(request))
+        await login.change_password(desk.session, current, new, client=client_address_of(request))
     except (BadPassword, TooManyLogins, WrongPassword) as error:
         return _form(desk, error=error.detail)
     login_page = f"{LOGIN}?shop={desk.session.tenant_slug}&password_changed=true"
     response = Response(status_code=204, headers={"hx-redirect": login_page})
-    forget_session(request, response)
+    delete_session_cookie(request, response)
     return response
 
 
-def _form(desk: Desk, *, error: str | None = None) -> Response:
+def _form(desk: ConsoleSession, *, error: str | None = None) -> Response:
     """Render the form; with an error too the status is 200, because htmx shows no other."""
     return page(
         "console/password.html", session=desk.session, form_token=desk.form_token, error=error

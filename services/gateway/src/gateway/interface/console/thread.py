@@ -10,7 +10,7 @@ from commerce_agent.domain.entities.note import Note
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class TimelineEntry:
     """One of the three."""
 
     id: UUID
@@ -20,27 +20,27 @@ class Line:
     event: ActivityRow | None = None
 
 
-def woven(
+def merge_timeline(
     messages: Sequence[MessageRow],
     notes: Sequence[Note],
     events: Sequence[ActivityRow],
     *,
     complete: bool,
-) -> list[Line]:
+) -> list[TimelineEntry]:
     """All of it, oldest first. The messages stand in the order that they came in; where there are
     earlier ones than these (not ``complete``), what happened among those is left out too."""
     beside = sorted(
         [
-            *(Line(note.id, note.created_at, note=note) for note in notes),
-            *(Line(event.id, event.at, event=event) for event in events),
+            *(TimelineEntry(note.id, note.created_at, note=note) for note in notes),
+            *(TimelineEntry(event.id, event.at, event=event) for event in events),
         ],
         key=lambda line: line.at,
     )
     if messages and not complete:
         beside = [line for line in beside if line.at >= messages[0].at]
-    lines: list[Line] = []
+    lines: list[TimelineEntry] = []
     for message in messages:
         while beside and beside[0].at < message.at:
             lines.append(beside.pop(0))
-        lines.append(Line(message.id, message.at, message=message))
+        lines.append(TimelineEntry(message.id, message.at, message=message))
     return [*lines, *beside]

@@ -17,9 +17,9 @@ from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 from gateway.crm.dependencies import ChannelList, Staff, TenantList, TicketList, Tickets
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.access import AtDesk, Desk
-from gateway.interface.console.inbox import Read
-from gateway.interface.console.login import HOME, form_of
+from gateway.interface.console.access import ConsoleSession, CurrentSession
+from gateway.interface.console.inbox import CurrentInboxView
+from gateway.interface.console.login import HOME, read_form
 from gateway.interface.pages import page
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import ConversationId
@@ -32,12 +32,12 @@ _SHOWN: Final = 100
 LIST: Final = "/console/tickets"
 
 
-class Reading:
+class TicketListView:
     """The page of all tickets, as the member of staff may read them."""
 
     def __init__(
         self,
-        desk: AtDesk,
+        desk: CurrentSession,
         tickets: TicketList,
         channels: ChannelList,
         tenants: TenantList,
@@ -71,18 +71,18 @@ class Reading:
         )
 
 
-ReadAll = Annotated[Reading, Depends()]
+CurrentTicketListView = Annotated[TicketListView, Depends()]
 
 
 @router.get(LIST)
-async def every_ticket(read: ReadAll) -> Response:
+async def ticket_list_page(read: CurrentTicketListView) -> Response:
     """All that wait for somebody, also those of no conversation."""
     return await read.page()
 
 
 @router.post(LIST + "/{ticket_id}/status")
-async def move_any_ticket(
-    request: Request, ticket_id: TicketId, read: ReadAll, tickets: Tickets
+async def move_ticket_from_list(
+    request: Request, ticket_id: TicketId, read: CurrentTicketListView, tickets: Tickets
 ) -> Response:
     """Give a ticket another status."""
     await _move(request, ticket_id, read.desk, tickets)
@@ -94,11 +94,11 @@ async def open_ticket(
     request: Request,
     conversation_id: ConversationId,
     message_id: UUID,
-    read: Read,
+    read: CurrentInboxView,
     tickets: Tickets,
 ) -> Response:
     """See to what the customer wrote. Of one message there is one ticket, however often asked."""
-    desk, text = read.desk, (await form_of(request)).get("text", "")
+    desk, text = read.desk, (await read_form(request)).get("text", "")
     desk.require(Scope.TICKETS_WRITE)
     draft = TicketDraft(
         subject=tidy_line(text.strip().partition("\n")[0], longest=_SUBJECT),
@@ -115,7 +115,7 @@ async def move_ticket(
     request: Request,
     conversation_id: ConversationId,
     ticket_id: TicketId,
-    read: Read,
+    read: CurrentInboxView,
     tickets: Tickets,
 ) -> Response:
     """Give one of the customer's tickets another status."""
@@ -123,9 +123,11 @@ async def move_ticket(
     return await read.about(conversation_id)
 
 
-async def _move(request: Request, ticket_id: TicketId, desk: Desk, tickets: Tickets) -> None:
+async def _move(
+    request: Request, ticket_id: TicketId, desk: ConsoleSession, tickets: Tickets
+) -> None:
     desk.require(Scope.TICKETS_WRITE)
-    wanted = (await form_of(request)).get("status", "")
+    wanted = (await read_form(request)).get("status", "")
     if wanted not in tuple(TicketStatus):
         raise IllegalTicketTransition
     await tickets.move(desk.tenant_id, ticket_id, TicketStatus(wanted), actor=desk.caller.name)

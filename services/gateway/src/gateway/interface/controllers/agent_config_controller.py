@@ -4,7 +4,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
 
-from gateway.crm.dependencies import Agents, OwnerFor
+from gateway.crm.dependencies import Agents, CallerTenantOrPlatform
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -14,11 +14,11 @@ from gateway.interface.schemas.common import (
     PageOf,
     expected_version,
     page_of,
-    tagged,
+    set_etag,
 )
 from gateway.interface.schemas.models import (
-    AgentConfigAnswer,
     AgentConfigBody,
+    AgentConfigResponse,
     NewName,
     PublishBody,
 )
@@ -27,25 +27,25 @@ from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/agent-configs", tags=["models"], route_class=ApiRoute)
 
-Reader = Annotated[TenantId | None, Depends(OwnerFor(Scope.MODELS_READ))]
-Writer = Annotated[TenantId | None, Depends(OwnerFor(Scope.MODELS_WRITE))]
-Expected = Annotated[int | None, Depends(expected_version)]
+Reader = Annotated[TenantId | None, Depends(CallerTenantOrPlatform(Scope.MODELS_READ))]
+Writer = Annotated[TenantId | None, Depends(CallerTenantOrPlatform(Scope.MODELS_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.get("")
 async def list_agent_configs(
     tenant: Reader, agents: Agents, limit: Limit = 50, cursor: Cursor = None
-) -> PageOf[AgentConfigAnswer]:
+) -> PageOf[AgentConfigResponse]:
     """The published agents, yours before the platform's. `name` is the configuration whose jobs an
     agent answers; `default` stands for all that have none of their own."""
     page = await agents.list(tenant, limit=limit, cursor=cursor)
-    return page_of(page, AgentConfigAnswer.of)
+    return page_of(page, AgentConfigResponse.of)
 
 
 @router.get("/{name}/{type}")
 async def get_agent_config(
     name: str, type: AgentType, tenant: Reader, agents: Agents, response: Response
-) -> AgentConfigAnswer:
+) -> AgentConfigResponse:
     """The published version."""
     return _answer(await agents.get(tenant, name, type), response)
 
@@ -57,9 +57,9 @@ async def save_agent_config(
     body: AgentConfigBody,
     tenant: Writer,
     agents: Agents,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
-) -> AgentConfigAnswer:
+) -> AgentConfigResponse:
     """Save the next version of your agent, the first one if there is none. Once published, workers
     use it within five seconds."""
     agent = await agents.save(
@@ -82,10 +82,10 @@ async def list_agent_config_versions(
     agents: Agents,
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[AgentConfigAnswer]:
+) -> PageOf[AgentConfigResponse]:
     """What was saved of this agent, the newest first."""
     page = await agents.versions(tenant, name, type, limit=limit, cursor=cursor)
-    return page_of(page, AgentConfigAnswer.of)
+    return page_of(page, AgentConfigResponse.of)
 
 
 @router.post("/{name}/{type}/publish", responses=errors(409))
@@ -96,7 +96,7 @@ async def publish_agent_config(
     tenant: Writer,
     agents: Agents,
     response: Response,
-) -> AgentConfigAnswer:
+) -> AgentConfigResponse:
     """Let that version of yours answer from now on."""
     return _answer(await agents.publish(tenant, name, type, body.version), response)
 
@@ -104,11 +104,11 @@ async def publish_agent_config(
 @router.post("/{name}/{type}/rollback", responses=errors(409))
 async def roll_back_agent_config(
     name: str, type: AgentType, tenant: Writer, agents: Agents, response: Response
-) -> AgentConfigAnswer:
+) -> AgentConfigResponse:
     """Let the version before the published one answer again."""
     return _answer(await agents.roll_back(tenant, name, type), response)
 
 
-def _answer(agent: AgentConfig, response: Response) -> AgentConfigAnswer:
-    tagged(response, agent.version)
-    return AgentConfigAnswer.of(agent)
+def _answer(agent: AgentConfig, response: Response) -> AgentConfigResponse:
+    set_etag(response, agent.version)
+    return AgentConfigResponse.of(agent)

@@ -5,7 +5,7 @@ from prometheus_client import CONTENT_TYPE_LATEST
 from pydantic import BaseModel
 from starlette.responses import Response
 
-from gateway.crm.dependencies import Readiness, container_of
+from gateway.crm.dependencies import Readiness, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
 from gateway.interface.http.api_route import authenticate
@@ -16,11 +16,11 @@ from shared.observability import merged_metrics
 router = APIRouter(tags=["operations"])
 
 
-class Alive(BaseModel):
+class HealthResponse(BaseModel):
     status: str
 
 
-class Ready(BaseModel):
+class ReadinessResponse(BaseModel):
     """``cache: degraded`` is still ready: without it everything is slower and nothing wrong."""
 
     status: str
@@ -28,18 +28,20 @@ class Ready(BaseModel):
 
 
 @router.get("/health", dependencies=PUBLIC)
-async def health() -> Alive:
+async def health() -> HealthResponse:
     """This process answers. Nothing else is asked."""
-    return Alive(status="ok")
+    return HealthResponse(status="ok")
 
 
-@router.get("/ready", response_model=Ready, responses=errors.errors(503), dependencies=PUBLIC)
-async def ready(request: Request, readiness: Readiness) -> Ready | Response:
+@router.get(
+    "/ready", response_model=ReadinessResponse, responses=errors.errors(503), dependencies=PUBLIC
+)
+async def ready(request: Request, readiness: Readiness) -> ReadinessResponse | Response:
     """The database answers and every service that was asked for is at work."""
     checks = await readiness.checks()
     missing = [name for name, state in checks.items() if state == "missing"]
     if not missing:
-        return Ready(status="ready", checks=checks)
+        return ReadinessResponse(status="ready", checks=checks)
     problem = errors.Problem(
         status=503,
         code="not_ready",
@@ -53,13 +55,13 @@ async def ready(request: Request, readiness: Readiness) -> Ready | Response:
 @controls_access
 async def operator_unless_local(request: Request) -> None:
     """Require an operator's key, except from this machine while it has no public address."""
-    if container_of(request).settings.http.is_public or not is_local(request):
+    if get_container(request).settings.http.is_public or not is_local(request):
         (await authenticate(request)).require(Scope.PLATFORM)
 
 
 @router.get("/metrics", include_in_schema=False, dependencies=[Depends(operator_unless_local)])
 async def metrics(request: Request) -> Response:
     """The metrics of this process and of those beside it, in Prometheus' text format."""
-    run_dir = container_of(request).settings.observability.run_dir
+    run_dir = get_container(request).settings.observability.run_dir
     body = await merged_metrics.read_all("gateway", run_dir)
     return Response(body, headers={"content-type": CONTENT_TYPE_LATEST})

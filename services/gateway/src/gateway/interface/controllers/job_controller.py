@@ -11,55 +11,57 @@ from fastapi.sse import EventSourceResponse, ServerSentEvent
 from pydantic import BeforeValidator
 
 from gateway.application.dto.job_dto import BatchDTO, JobStatusDTO
-from gateway.application.ports.idempotency import Answer
-from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.ports.idempotency import StoredResponse
+from gateway.application.services.jobs.status_reader import JobStatusReader
 from gateway.application.services.jobs.watcher import (
-    JobWatch,
-    News,
-    StatusNews,
+    JobUpdate,
+    JobWatcher,
+    StatusUpdate,
     TextReset,
 )
 from gateway.container import Container
 from gateway.crm.dependencies import (
-    KeyFor,
-    Looks,
-    OpenJobs,
+    CallerTenant,
+    JobStatuses,
+    JobUnitOfWorkDep,
+    JobWatcherDep,
     Submissions,
-    Watching,
-    container_of,
+    get_container,
 )
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.repositories.job_repository import JobFilter
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute, EarlierAnswer
+from gateway.interface.http.api_route import ApiRoute, PreviousResponse
 from gateway.interface.http.disconnect import while_connected
-from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, written_plainly
+from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, require_digits
 from gateway.interface.schemas.jobs import (
-    AttemptAnswer,
+    AttemptResponse,
     BatchAccepted,
-    BatchAnswer,
     BatchCreate,
-    JobAnswer,
+    BatchResponse,
     JobCreate,
+    JobResponse,
 )
 from shared.kernel.ids import TenantId
 
 router = APIRouter(tags=["jobs"], route_class=ApiRoute)
 
-LONGEST_WAIT = 60
+MAX_WAIT_SECONDS = 60
 """Seconds."""
 
-Reader = Annotated[TenantId, Depends(KeyFor(Scope.JOBS_READ))]
-Writer = Annotated[TenantId, Depends(KeyFor(Scope.JOBS_WRITE))]
+Reader = Annotated[TenantId, Depends(CallerTenant(Scope.JOBS_READ))]
+Writer = Annotated[TenantId, Depends(CallerTenant(Scope.JOBS_WRITE))]
 Wait = Annotated[
     int,
-    BeforeValidator(written_plainly),
-    Query(ge=0, le=LONGEST_WAIT, description="Seconds to wait for the job's end before answering."),
+    BeforeValidator(require_digits),
+    Query(
+        ge=0, le=MAX_WAIT_SECONDS, description="Seconds to wait for the job's end before answering."
+    ),
 ]
 
-LONGEST_STREAM = timedelta(minutes=10)
+MAX_STREAM_DURATION = timedelta(minutes=10)
 _METADATA = "metadata."
 
 
@@ -83,39 +85,39 @@ class _MetadataFilter:
         }
 
 
-async def _seen_job(job_id: PathJobId, tenant: Reader, looks: Looks) -> JobStatusDTO:
+async def _seen_job(job_id: PathJobId, tenant: Reader, looks: JobStatuses) -> JobStatusDTO:
     return await looks.get(tenant, job_id)
 
 
-SeenJob = Annotated[JobStatusDTO, Depends(_seen_job)]
+PathJob = Annotated[JobStatusDTO, Depends(_seen_job)]
 
 
 @router.post("/v1/jobs", status_code=202, responses=errors(429))
 async def submit_job(
     body: JobCreate,
     tenant: Writer,
-    earlier: EarlierAnswer,
+    earlier: PreviousResponse,
     request: Request,
     response: Response,
     wait: Wait = 0,
-) -> JobAnswer:
+) -> JobResponse:
     """Accept a prompt for the workers. With `wait` the answer comes when the job has ended, or
     after so many seconds with how it stands then; either way the job goes on. The same request
     again, by its `Idempotency-Key`, tells how its job stands by then."""
-    container = container_of(request)
+    container = get_container(request)
     if earlier is None:
-        job = await submitted(container, tenant, body, wait, request)
+        job = await wait_for_submitted_job(container, tenant, body, wait, request)
     else:
         job = await _made(container.job_looks, tenant, earlier)
         job = await _until_ended(request, container.job_watch, tenant, job, wait)
     response.headers["location"] = location(job)
-    return JobAnswer.of(job)
+    return JobResponse.of(job)
 
 
 @router.get("/v1/jobs")
 async def list_jobs(
     tenant: Reader,
-    open_jobs: OpenJobs,
+    open_jobs: JobUnitOfWorkDep,
     metadata: Annotated[dict[str, Any], Depends(_MetadataFilter())],
     limit: Limit = 50,
     cursor: Cursor = None,
@@ -124,7 +126,7 @@ async def list_jobs(
     created_from: Annotated[datetime | None, Query(description="This moment or later.")] = None,
     created_before: datetime | None = None,
     batch_id: UUID | None = None,
-) -> PageOf[JobAnswer]:
+) -> PageOf[JobResponse]:
     """The jobs, newest first. `metadata.<key>=<value>` keeps those whose metadata have it; a value
     that is written as JSON (`7`, `true`, `"7"`) is that value, anything else a text."""
     which = JobFilter(
@@ -137,7 +139,7 @@ async def list_jobs(
     )
     async with open_jobs(tenant) as work:
         page = await work.jobs.list_jobs(which, limit=limit, cursor=cursor)
-    return page_of(page, JobAnswer.of)
+    return page_of(page, JobResponse.of)
 
 
 @router.post("/v1/jobs/batch", status_code=202, responses=errors(429))
@@ -151,8 +153,8 @@ async def submit_batch(
     return BatchAccepted.model_validate(batch)
 
 
-@router.get("/v1/batches/{batch_id}", response_model=BatchAnswer)
-async def get_batch(batch_id: UUID, tenant: Reader, open_jobs: OpenJobs) -> BatchDTO:
+@router.get("/v1/batches/{batch_id}", response_model=BatchResponse)
+async def get_batch(batch_id: UUID, tenant: Reader, open_jobs: JobUnitOfWorkDep) -> BatchDTO:
     """How far a batch is. `/v1/jobs?batch_id=` lists its jobs."""
     async with open_jobs(tenant) as work:
         return await work.jobs.get_batch(batch_id)
@@ -160,31 +162,31 @@ async def get_batch(batch_id: UUID, tenant: Reader, open_jobs: OpenJobs) -> Batc
 
 @router.get("/v1/jobs/{job_id}")
 async def get_job(
-    job: SeenJob, tenant: Reader, watch: Watching, request: Request, wait: Wait = 0
-) -> JobAnswer:
+    job: PathJob, tenant: Reader, watch: JobWatcherDep, request: Request, wait: Wait = 0
+) -> JobResponse:
     """How a job stands, at once or when it has ended."""
-    return JobAnswer.of(await _until_ended(request, watch, tenant, job, wait))
+    return JobResponse.of(await _until_ended(request, watch, tenant, job, wait))
 
 
 @router.post("/v1/jobs/{job_id}/cancel", responses=errors(409))
-async def cancel_job(job_id: PathJobId, tenant: Writer, open_jobs: OpenJobs) -> JobAnswer:
+async def cancel_job(job_id: PathJobId, tenant: Writer, open_jobs: JobUnitOfWorkDep) -> JobResponse:
     """Stop a job that has not ended; the call of a model under way is aborted. Again changes
     nothing."""
     async with open_jobs(tenant) as work:
         job = await work.jobs.cancel_job(job_id)
         await work.commit()
-    return JobAnswer.of(job)
+    return JobResponse.of(job)
 
 
 @router.post("/v1/jobs/{job_id}/retry", status_code=202, responses=errors(409, 429))
 async def retry_job(
     job_id: PathJobId,
     tenant: Writer,
-    open_jobs: OpenJobs,
-    looks: Looks,
-    earlier: EarlierAnswer,
+    open_jobs: JobUnitOfWorkDep,
+    looks: JobStatuses,
+    earlier: PreviousResponse,
     response: Response,
-) -> JobAnswer:
+) -> JobResponse:
     """Do a job that has ended again, as a new job that names it in `retry_of`."""
     if earlier is not None:
         job = await _made(looks, tenant, earlier)
@@ -193,39 +195,39 @@ async def retry_job(
             job = await work.jobs.retry_job(job_id)
             await work.commit()
     response.headers["location"] = location(job)
-    return JobAnswer.of(job)
+    return JobResponse.of(job)
 
 
 @router.get("/v1/jobs/{job_id}/attempts")
-async def list_attempts(
+async def list_job_attempts(
     job_id: PathJobId,
     tenant: Reader,
-    open_jobs: OpenJobs,
+    open_jobs: JobUnitOfWorkDep,
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[AttemptAnswer]:
+) -> PageOf[AttemptResponse]:
     """Every call of a model that was made for the job, in order."""
     async with open_jobs(tenant) as work:
         page = await work.jobs.list_attempts(job_id, limit=limit, cursor=cursor)
-    return page_of(page, AttemptAnswer.of)
+    return page_of(page, AttemptResponse.of)
 
 
 @router.get("/v1/jobs/{job_id}/events", response_class=EventSourceResponse)
 async def job_events(
-    job: SeenJob,
+    job: PathJob,
     tenant: Reader,
-    watch: Watching,
+    watch: JobWatcherDep,
     last_event_id: Annotated[str | None, Header(max_length=100)] = None,
 ) -> AsyncIterator[ServerSentEvent]:
     """`status`: the job as it stands, at once and with each change, the last time when it has
     ended; its id may come back as `Last-Event-ID`. With `stream`, between them `delta`: more text;
     and `reset`: what was told is void. Ends with the job, or after ten minutes."""
-    news = watch.news(tenant, job, seen=last_event_id, lasting=LONGEST_STREAM)
+    news = watch.news(tenant, job, seen=last_event_id, lasting=MAX_STREAM_DURATION)
     async for each in news:
         yield _event(each)
 
 
-async def submitted(
+async def wait_for_submitted_job(
     container: Container,
     tenant: TenantId,
     body: JobCreate,
@@ -244,13 +246,13 @@ async def submitted(
         return await (end if request is None else while_connected(request, end, otherwise=job))
 
 
-async def _made(looks: JobLooks, tenant: TenantId, earlier: Answer) -> JobStatusDTO:
+async def _made(looks: JobStatusReader, tenant: TenantId, earlier: StoredResponse) -> JobStatusDTO:
     """The job that was made when the request came for the first time."""
     return await looks.get(tenant, JobId.parse(orjson.loads(earlier.body)["job_id"]))
 
 
 async def _until_ended(
-    request: Request, watch: JobWatch, tenant: TenantId, job: JobStatusDTO, wait: int
+    request: Request, watch: JobWatcher, tenant: TenantId, job: JobStatusDTO, wait: int
 ) -> JobStatusDTO:
     if wait == 0 or job.status.is_final:
         return job
@@ -258,9 +260,9 @@ async def _until_ended(
     return await while_connected(request, end, otherwise=job)
 
 
-def _event(news: News) -> ServerSentEvent:
-    if isinstance(news, StatusNews):
-        return ServerSentEvent(event="status", id=news.stamp, data=JobAnswer.of(news.job))
+def _event(news: JobUpdate) -> ServerSentEvent:
+    if isinstance(news, StatusUpdate):
+        return ServerSentEvent(event="status", id=news.stamp, data=JobResponse.of(news.job))
     told = {"run": news.run, "attempt": news.attempt}
     if isinstance(news, TextReset):
         return ServerSentEvent(event="reset", data=told)

@@ -2,17 +2,17 @@
 
 from fastapi import APIRouter, Depends
 
-from gateway.crm.dependencies import OwnerFor
+from gateway.crm.dependencies import CallerTenantOrPlatform
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import PageOf
-from gateway.interface.schemas.models import PresetAnswer
+from gateway.interface.schemas.models import PresetResponse
 from llm_worker.domain.value_objects.preset import Preset
 
 router = APIRouter(prefix="/v1/llm-presets", tags=["models"], route_class=ApiRoute)
 
 
-@router.get("", dependencies=[Depends(OwnerFor(Scope.MODELS_READ))])
-async def list_llm_presets() -> PageOf[PresetAnswer]:
+@router.get("", dependencies=[Depends(CallerTenantOrPlatform(Scope.MODELS_READ))])
+async def list_llm_presets() -> PageOf[PresetResponse]:
     """List the presets, with the provider and address that each one sets."""
-    return PageOf(data=[PresetAnswer.of(preset) for preset in Preset])
+    return PageOf(data=[PresetResponse.of(preset) for preset in Preset])

@@ -2,7 +2,7 @@
 
 from fastapi import APIRouter, Response
 
-from gateway.crm.dependencies import Pictures
+from gateway.crm.dependencies import ProductImages
 from gateway.interface.http.route_access import PUBLIC
 from shared.media.kinds import MEDIA_PREFIX
 
@@ -10,7 +10,7 @@ router = APIRouter(include_in_schema=False)
 
 
 @router.get(MEDIA_PREFIX + "{path:path}", dependencies=PUBLIC)
-async def get_product_picture(path: str, pictures: Pictures) -> Response:
+async def get_product_image(path: str, pictures: ProductImages) -> Response:
     """Never anything but a picture, whatever its bytes would say to a browser that guesses."""
     picture = await pictures.get(path)
     return Response(

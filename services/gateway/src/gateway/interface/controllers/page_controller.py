@@ -3,7 +3,7 @@
 from fastapi import APIRouter, Request
 from starlette.responses import FileResponse, HTMLResponse, Response
 
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import STATIC, page
 
@@ -13,7 +13,7 @@ router = APIRouter(include_in_schema=False)
 @router.get("/", dependencies=PUBLIC)
 async def landing(request: Request) -> HTMLResponse:
     """Links to what this server has."""
-    return page("landing.html", simulator=container_of(request).settings.http.simulator_enabled)
+    return page("landing.html", simulator=get_container(request).settings.http.simulator_enabled)
 
 
 @router.get("/docs", dependencies=PUBLIC)

@@ -4,7 +4,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
 
-from gateway.crm.dependencies import OwnerFor, Templates
+from gateway.crm.dependencies import CallerTenantOrPlatform, Templates
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -14,31 +14,31 @@ from gateway.interface.schemas.common import (
     PageOf,
     expected_version,
     page_of,
-    tagged,
+    set_etag,
 )
 from gateway.interface.schemas.models import (
     NewName,
-    PromptTemplateAnswer,
     PromptTemplateBody,
     PromptTemplateCreate,
+    PromptTemplateResponse,
     PublishBody,
     RenderBody,
-    RenderedAnswer,
+    RenderedTemplateResponse,
 )
 from llm_worker.domain.entities.prompt_template import PromptTemplate
 from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/prompt-templates", tags=["models"], route_class=ApiRoute)
 
-Reader = Annotated[TenantId | None, Depends(OwnerFor(Scope.MODELS_READ))]
-Writer = Annotated[TenantId | None, Depends(OwnerFor(Scope.MODELS_WRITE))]
-Expected = Annotated[int | None, Depends(expected_version)]
+Reader = Annotated[TenantId | None, Depends(CallerTenantOrPlatform(Scope.MODELS_READ))]
+Writer = Annotated[TenantId | None, Depends(CallerTenantOrPlatform(Scope.MODELS_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_prompt_template(
     body: PromptTemplateCreate, tenant: Writer, templates: Templates, response: Response
-) -> PromptTemplateAnswer:
+) -> PromptTemplateResponse:
     """Add a template of your own. One with the name of a platform's stands in front of it."""
     template = await templates.create(
         tenant, body.name, body=body.body, description=body.description, publish=body.publish
@@ -50,16 +50,16 @@ async def create_prompt_template(
 @router.get("")
 async def list_prompt_templates(
     tenant: Reader, templates: Templates, limit: Limit = 50, cursor: Cursor = None
-) -> PageOf[PromptTemplateAnswer]:
+) -> PageOf[PromptTemplateResponse]:
     """The published templates, yours before the platform's, by name."""
     page = await templates.list(tenant, limit=limit, cursor=cursor)
-    return page_of(page, PromptTemplateAnswer.of)
+    return page_of(page, PromptTemplateResponse.of)
 
 
 @router.get("/{name}")
 async def get_prompt_template(
     name: str, tenant: Reader, templates: Templates, response: Response
-) -> PromptTemplateAnswer:
+) -> PromptTemplateResponse:
     """The published version."""
     return _answer(await templates.get(tenant, name), response)
 
@@ -70,9 +70,9 @@ async def save_prompt_template(
     body: PromptTemplateBody,
     tenant: Writer,
     templates: Templates,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
-) -> PromptTemplateAnswer:
+) -> PromptTemplateResponse:
     """Save the next version of your template, the first one if there is none. Once published,
     workers use it within five seconds."""
     template = await templates.update(
@@ -95,16 +95,16 @@ async def withdraw_prompt_template(name: str, tenant: Writer, templates: Templat
 @router.get("/{name}/versions")
 async def list_prompt_template_versions(
     name: str, tenant: Reader, templates: Templates, limit: Limit = 50, cursor: Cursor = None
-) -> PageOf[PromptTemplateAnswer]:
+) -> PageOf[PromptTemplateResponse]:
     """What was saved under this name, the newest first."""
     page = await templates.versions(tenant, name, limit=limit, cursor=cursor)
-    return page_of(page, PromptTemplateAnswer.of)
+    return page_of(page, PromptTemplateResponse.of)
 
 
 @router.post("/{name}/publish", responses=errors(409))
 async def publish_prompt_template(
     name: str, body: PublishBody, tenant: Writer, templates: Templates, response: Response
-) -> PromptTemplateAnswer:
+) -> PromptTemplateResponse:
     """Let that version of yours answer from now on."""
     return _answer(await templates.publish(tenant, name, body.version), response)
 
@@ -112,7 +112,7 @@ async def publish_prompt_template(
 @router.post("/{name}/rollback", responses=errors(409))
 async def roll_back_prompt_template(
     name: str, tenant: Writer, templates: Templates, response: Response
-) -> PromptTemplateAnswer:
+) -> PromptTemplateResponse:
     """Let the version before the published one answer again."""
     return _answer(await templates.roll_back(tenant, name), response)
 
@@ -120,12 +120,12 @@ async def roll_back_prompt_template(
 @router.post("/{name}/render")
 async def render_prompt_template(
     name: str, body: RenderBody, tenant: Reader, templates: Templates
-) -> RenderedAnswer:
+) -> RenderedTemplateResponse:
     """The prompt as a job with these variables would get it."""
     text = await templates.render(tenant, name, body.variables, version=body.version)
-    return RenderedAnswer(text=text)
+    return RenderedTemplateResponse(text=text)
 
 
-def _answer(template: PromptTemplate, response: Response) -> PromptTemplateAnswer:
-    tagged(response, template.version)
-    return PromptTemplateAnswer.of(template)
+def _answer(template: PromptTemplate, response: Response) -> PromptTemplateResponse:
+    set_etag(response, template.version)
+    return PromptTemplateResponse.of(template)

@@ -4,17 +4,17 @@ member's role may, and see what the member sees."""
 from fastapi import APIRouter, Request, Response
 
 from gateway.application.ports.staff import Session
-from gateway.crm.dependencies import CurrentCaller, container_of
-from gateway.domain.entities.staff import MembersOnly, TlsNeeded
-from gateway.interface.console.access import client_of, may_sign_in
+from gateway.crm.dependencies import CurrentCaller, get_container
+from gateway.domain.entities.staff import MembersOnly, TlsRequired
+from gateway.interface.console.access import client_address_of, may_sign_in
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import bearer
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.schemas.sessions import (
-    NewSessionAnswer,
+    NewSessionResponse,
     PasswordChange,
     SessionCreate,
-    StaffSessionAnswer,
+    StaffSessionResponse,
 )
 
 router = APIRouter(tags=["members"])
@@ -22,21 +22,21 @@ own = APIRouter(tags=["members"])
 
 
 @router.post("/v1/sessions", status_code=201, responses=errors(401, 403, 429), dependencies=PUBLIC)
-async def sign_in(body: SessionCreate, request: Request) -> NewSessionAnswer:
+async def sign_in(body: SessionCreate, request: Request) -> NewSessionResponse:
     """Sign in with e-mail and password. Beyond this machine that needs TLS."""
     if not may_sign_in(request):
-        raise TlsNeeded
-    login = container_of(request).login
+        raise TlsRequired
+    login = get_container(request).login
     signed_in = await login.sign_in(
-        body.email, body.password, tenant=body.tenant, client=client_of(request)
+        body.email, body.password, tenant=body.tenant, client=client_address_of(request)
     )
-    return NewSessionAnswer.of(signed_in.session, signed_in.token)
+    return NewSessionResponse.of(signed_in.session, signed_in.token)
 
 
-@own.get("/v1/sessions/current", response_model=StaffSessionAnswer, name="get_current_session")
+@own.get("/v1/sessions/current", response_model=StaffSessionResponse, name="get_current_session")
 async def get_session(request: Request, caller: CurrentCaller) -> Session:
     """Who has signed in, in which shop."""
-    login = container_of(request).login
+    login = get_container(request).login
     session = await login.session(bearer(request))
     if caller.member_id is None or session is None:
         raise MembersOnly
@@ -49,7 +49,7 @@ async def sign_out(request: Request, caller: CurrentCaller) -> Response:
     token = bearer(request)
     if caller.member_id is None or token is None:
         raise MembersOnly
-    await container_of(request).login.sign_out(token)
+    await get_container(request).login.sign_out(token)
     return Response(status_code=204)
 
 
@@ -60,8 +60,8 @@ async def change_password(
     """Change your own password for this shop. Ends all your sessions there, this one too."""
     session = await get_session(request, caller)
     if not may_sign_in(request):
-        raise TlsNeeded
-    await container_of(request).login.change_password(
-        session, body.current_password, body.new_password, client=client_of(request)
+        raise TlsRequired
+    await get_container(request).login.change_password(
+        session, body.current_password, body.new_password, client=client_address_of(request)
     )
     return Response(status_code=204)

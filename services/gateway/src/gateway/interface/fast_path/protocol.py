@@ -9,32 +9,36 @@ from typing import Any, Protocol
 
 import httptools
 
-from gateway.interface.http.protocol import OTHER_BYTES, BoundedHttp
+from gateway.interface.http.protocol import MAX_HEADER_BYTES, BoundedHttp
 
 _OK = b"HTTP/1.1 200 OK\r\n"
 _ANSWER = b"%b%bcontent-type: application/json\r\ncontent-length: %d\r\n%b\r\n%b"
 
 
-class Reply(Protocol):
+class FastPathReply(Protocol):
     """Is given JSON, or an error, which the route finds as ``state["refusal"]``. ``head`` is the
     answer's first line, and any lines of headers."""
 
     def __call__(self, answer: bytes | BaseException, head: bytes = _OK) -> None: ...
 
 
-class Shortcut(Protocol):
+class FastPath(Protocol):
     """What the application's state holds as ``shortcuts``."""
 
     begins: bytes
     """The first bytes of the requests that it is offered: the method and a part of the path."""
 
     def take(
-        self, target: bytes, headers: Reversible[tuple[bytes, bytes]], body: bytes, reply: Reply
+        self,
+        target: bytes,
+        headers: Reversible[tuple[bytes, bytes]],
+        body: bytes,
+        reply: FastPathReply,
     ) -> bool:
         """Take a request and ``reply`` later, once; or do nothing. Names are as they were sent."""
         ...
 
-    def abandon(self, reply: Reply) -> None:
+    def abandon(self, reply: FastPathReply) -> None:
         """Whoever sent the request that was taken with this ``reply`` has hung up."""
         ...
 
@@ -72,13 +76,13 @@ class _Request:
         self.keep_alive = parser.should_keep_alive() and parser.get_http_version() != "1.0"
 
 
-class ShortcutHttp(BoundedHttp):
+class FastPathHttp(BoundedHttp):
     """Leans on uvicorn's internals, like `BoundedHttp`."""
 
     def __init__(self, *args: Any, **more: Any) -> None:
         super().__init__(*args, **more)
-        self._shortcuts: Sequence[Shortcut] = self.app_state["shortcuts"]
-        self._shortcut: Shortcut = self._shortcuts[0]
+        self._shortcuts: Sequence[FastPath] = self.app_state["shortcuts"]
+        self._shortcut: FastPath = self._shortcuts[0]
         """The one that was offered the latest request."""
         self._request = _Request()
         self._amid = False
@@ -137,7 +141,7 @@ class ShortcutHttp(BoundedHttp):
         else:
             return False
         return (
-            len(data) <= OTHER_BYTES  # and so within every limit
+            len(data) <= MAX_HEADER_BYTES  # and so within every limit
             and not (self._amid or self.flow.write_paused)
             and (self.cycle is None or self.cycle.response_complete)
         )

@@ -12,16 +12,16 @@ from gateway.interface.controllers.crm.webhook_controller import (
     WhatsAppWebhook,
     channel_of,
 )
-from gateway.interface.fast_path.protocol import Reply
+from gateway.interface.fast_path.protocol import FastPathReply
 from gateway.interface.http.webhook_endpoint import (
-    LENGTH,
-    Address,
+    CONTENT_LENGTH,
     TooBusy,
+    WebhookTarget,
 )
 from shared.inbox import InboxEvent
 
 
-class WhatsAppShortcut:
+class WhatsAppFastPath:
     """A `Shortcut` for events that a secret in memory has signed and that find a place."""
 
     begins = f"POST {PREFIX}".encode()
@@ -32,11 +32,15 @@ class WhatsAppShortcut:
         self._inbox = container.inbox
 
     def take(
-        self, target: bytes, headers: Reversible[tuple[bytes, bytes]], body: bytes, reply: Reply
+        self,
+        target: bytes,
+        headers: Reversible[tuple[bytes, bytes]],
+        body: bytes,
+        reply: FastPathReply,
     ) -> bool:
         began, kept = perf_counter(), self._door.headers(headers)
         signature = kept.pop(SIGNATURE_HEADER, None)
-        if kept.pop(LENGTH, None) is None:  # in chunks, behind which more headers may stand
+        if kept.pop(CONTENT_LENGTH, None) is None:  # in chunks, behind which more headers may stand
             return False
         try:
             to = self._door.address(target.decode("latin-1"))
@@ -50,10 +54,12 @@ class WhatsAppShortcut:
         self._inbox.submit(event, partial(self._answer, to, began, reply))
         return True
 
-    def abandon(self, reply: Reply) -> None:
+    def abandon(self, reply: FastPathReply) -> None:
         """The event is stored all the same."""
 
-    def _answer(self, to: Address, began: float, reply: Reply, error: Exception | None) -> None:
+    def _answer(
+        self, to: WebhookTarget, began: float, reply: FastPathReply, error: Exception | None
+    ) -> None:
         self._door.room.leave(to.tenant_id)
         if error is not None:
             reply(error)

@@ -13,9 +13,14 @@ from fastapi.routing import APIRoute
 from starlette.exceptions import HTTPException
 from starlette.responses import Response
 
-from gateway.application.ports.idempotency import Answer, Attempt, IdempotencyStore, OutcomeUnknown
+from gateway.application.ports.idempotency import (
+    IdempotencyStore,
+    IdempotentRequest,
+    OutcomeUnknown,
+    StoredResponse,
+)
 from gateway.application.services.auth import bearer as authentication
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller
 from gateway.interface import errors
 from gateway.interface.http.query_parameters import QueryParameters
@@ -34,12 +39,12 @@ _PATIENCE: Final = "wait="
 """The parameter that says how long the sender waits for the answer, not what is to be done."""
 
 
-async def earlier_answer(request: Request) -> Answer | None:
-    earlier: Answer | None = getattr(request.state, "earlier_answer", None)
+async def stored_response(request: Request) -> StoredResponse | None:
+    earlier: StoredResponse | None = getattr(request.state, "earlier_answer", None)
     return earlier
 
 
-EarlierAnswer = Annotated[Answer | None, Depends(earlier_answer)]
+PreviousResponse = Annotated[StoredResponse | None, Depends(stored_response)]
 """What was answered when this request came for the first time. A route that asks for it is entered
 again, to tell how the thing that it made stands now; all others repeat the answer."""
 
@@ -51,14 +56,14 @@ class ApiRoute(APIRoute):
         answer = super().get_route_handler()
         template = self.path
         parameters = QueryParameters.of(self.dependant)
-        tells_anew = any(each.call is earlier_answer for each in self.dependant.dependencies)
+        tells_anew = any(each.call is stored_response for each in self.dependant.dependencies)
 
         async def handle(request: Request) -> Response:
             parameters.check(request)
             return await answer(request)
 
         async def enter(request: Request) -> Response:
-            container = container_of(request)
+            container = get_container(request)
             caller = await authenticate(request)
             if "refusal" in request.scope["state"]:  # a shortcut has tried
                 raise request.scope["state"]["refusal"]
@@ -85,7 +90,7 @@ async def authenticate(request: Request) -> Caller:
     Raises: as `Authentication.caller`.
     """
     authorization = request.headers.get("authorization")
-    identify = partial(container_of(request).authentication.caller, authorization)
+    identify = partial(get_container(request).authentication.caller, authorization)
     caller = await identify()
     set_caller(request, caller, identify)
     if caller.tenant_id is not None:
@@ -93,7 +98,7 @@ async def authenticate(request: Request) -> Caller:
     return caller
 
 
-async def _attempt(request: Request, caller: Caller, route: str, key: str) -> Attempt:
+async def _attempt(request: Request, caller: Caller, route: str, key: str) -> IdempotentRequest:
     seen = hashlib.sha256()
     asked = "&".join(
         part for part in request.url.query.split("&") if not part.startswith(_PATIENCE)
@@ -101,7 +106,7 @@ async def _attempt(request: Request, caller: Caller, route: str, key: str) -> At
     for part in (request.url.path, asked, str(caller.member_id or "")):
         seen.update(part.encode() + b"\n")
     seen.update(await request.body())
-    return Attempt(
+    return IdempotentRequest(
         holder=caller.tenant_id or caller.key_id,
         tenant_id=caller.tenant_id,
         route=route,
@@ -111,7 +116,7 @@ async def _attempt(request: Request, caller: Caller, route: str, key: str) -> At
 
 
 async def _once(
-    store: IdempotencyStore, attempt: Attempt, request: Request, handle: Handler
+    store: IdempotencyStore, attempt: IdempotentRequest, request: Request, handle: Handler
 ) -> Response:
     """Handle a request whose key was just taken, and keep what is answered."""
     try:
@@ -132,7 +137,7 @@ async def _once(
     return response
 
 
-def _replayed(earlier: Answer) -> Response:
+def _replayed(earlier: StoredResponse) -> Response:
     headers = {**earlier.headers, _REPLAYED: "true"}
     return Response(earlier.body, status_code=earlier.status, headers=headers)
 
@@ -144,12 +149,12 @@ async def _settled(request: Request, handle: Handler) -> Response:
     except CommitUnclear:
         raise
     except (DomainError, HTTPException, RequestValidationError) as error:
-        return errors.response(errors.of_any(error, request.scope), request.scope)
+        return errors.response(errors.error_response(error, request.scope), request.scope)
 
 
-def _answer(response: Response) -> Answer:
+def _answer(response: Response) -> StoredResponse:
     headers = {name: response.headers[name] for name in _KEPT_HEADERS if name in response.headers}
-    return Answer(status=response.status_code, body=bytes(response.body), headers=headers)
+    return StoredResponse(status=response.status_code, body=bytes(response.body), headers=headers)
 
 
 def bearer(request: Request) -> str | None:

@@ -57,7 +57,7 @@ class RequestContext:
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
-        request_id = id_of(scope["headers"])
+        request_id = resolve_request_id(scope["headers"])
         # a copy of its own: what one request learns (its caller, say) is no other's to see
         scope["state"] = {**scope.get("state", {}), "request_id": request_id}
         began = self._now()
@@ -81,14 +81,16 @@ class RequestContext:
             if status and not complete:
                 raise  # half an answer has left: only closing the connection is honest
             if not status:
-                await errors.response(errors.internal(), scope)(scope, receive, send_dressed)
+                await errors.response(errors.internal_error(), scope)(scope, receive, send_dressed)
         finally:
             caller = scope["state"].get("caller")
-            note(scope["method"], _route(scope), status, self._now() - began, caller)
+            record_request(scope["method"], _route(scope), status, self._now() - began, caller)
             REQUEST_ID.reset(named)
 
 
-def note(method: str, route: str, status: int, seconds: float, caller: Caller | None) -> None:
+def record_request(
+    method: str, route: str, status: int, seconds: float, caller: Caller | None
+) -> None:
     """Count a request and write its log line; status 0: nothing was answered."""
     meters = _meters(method if method in _METHODS else "OTHER", route, status)
     meters.requests.inc()
@@ -135,7 +137,7 @@ def _safe_headers(given: Iterable[Header]) -> Iterable[Header]:
     return [header for header in SAFE_HEADERS.items() if header[0] not in said]
 
 
-def id_of(headers: Iterable[Header]) -> str:
+def resolve_request_id(headers: Iterable[Header]) -> str:
     """The id that a request's sender gave it, if that can be repeated; else a new one."""
     for name, value in headers:
         if name == b"x-request-id" and _SANE_ID.match(given := str(value, "latin-1")):

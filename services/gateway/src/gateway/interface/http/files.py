@@ -6,17 +6,17 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
-from shared.media.kinds import ending_of, kind_of
+from shared.media.kinds import extension_of, kind_of
 
 _SHOWN: Final = frozenset({"image", "voice", "video"})
 _RANGE: Final = re.compile(r"bytes=(\d*)-(\d*)")
 
 
-def file_answer(data: bytes, mimetype: str, name: str | None, *, wanted: str | None) -> Response:
+def file_response(data: bytes, mimetype: str, name: str | None, *, wanted: str | None) -> Response:
     """Pictures, sound and films to look at, everything else to keep. ``wanted`` is the request's
     ``Range``: players ask for a part to jump there."""
     kind = kind_of(mimetype)
-    called = quote(name or f"{kind}.{ending_of(mimetype)}", safe="")
+    called = quote(name or f"{kind}.{extension_of(mimetype)}", safe="")
     headers = {
         "accept-ranges": "bytes",
         "cache-control": "private, max-age=86400, immutable",

@@ -9,15 +9,15 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from gateway.interface import errors
 
-BODY_BYTES = 1_000_000
-BATCH_BODY_BYTES = 5_000_000
+MAX_BODY_BYTES = 1_000_000
+MAX_BATCH_BODY_BYTES = 5_000_000
 """A thousand jobs of five kilobytes each."""
-BATCHES = "/v1/jobs/batch"
-PRODUCT_PICTURE_BYTES = 5_000_000
-SHEET_BYTES = 25_000_000
+BATCH_PATH = "/v1/jobs/batch"
+MAX_PRODUCT_IMAGE_BYTES = 5_000_000
+MAX_SHEET_BYTES = 25_000_000
 """A catalogue of two hundred thousand rows."""
-CHAT_FILE_BYTES = 16_000_000
-CHAT_FILE_BODY_BYTES = 22_000_000
+MAX_CHAT_FILE_BYTES = 16_000_000
+MAX_CHAT_FILE_BODY_BYTES = 22_000_000
 """One of those in base64, with room for its text."""
 _CHAT = re.compile(
     r"/(?:v1/crm/tenants/[^/]+/conversations|simulator/api/tenants/[^/]+/customers)/[^/]+/messages"
@@ -52,9 +52,9 @@ class RequestLimits:
         limit = _limit(scope)
         refused = _refuse(scope, limit)
         if refused is not None:
-            await errors.response(errors.of_http(refused), scope)(scope, receive, send)
+            await errors.response(errors.from_http_error(refused), scope)(scope, receive, send)
             return
-        patience = self._patience if limit < CHAT_FILE_BYTES else _LONG_PATIENCE
+        patience = self._patience if limit < MAX_CHAT_FILE_BYTES else _LONG_PATIENCE
         await self._app(scope, _Bounded(receive, limit, patience), send)
 
 
@@ -85,17 +85,17 @@ class _Bounded:
 
 
 def _limit(scope: Scope) -> int:
-    if scope["path"] == BATCHES:
-        return BATCH_BODY_BYTES
+    if scope["path"] == BATCH_PATH:
+        return MAX_BATCH_BODY_BYTES
     if _CHAT.fullmatch(scope["path"]):
-        return CHAT_FILE_BODY_BYTES
+        return MAX_CHAT_FILE_BODY_BYTES
     if _CONSOLE_FILES.fullmatch(scope["path"]):
-        return CHAT_FILE_BYTES
+        return MAX_CHAT_FILE_BYTES
     if _is_sheet(scope):
-        return SHEET_BYTES
+        return MAX_SHEET_BYTES
     if scope["path"].startswith("/v1/crm/tenants/") and scope["path"].endswith("/images"):
-        return PRODUCT_PICTURE_BYTES
-    return BODY_BYTES
+        return MAX_PRODUCT_IMAGE_BYTES
+    return MAX_BODY_BYTES
 
 
 def _is_sheet(scope: Scope) -> bool:

@@ -10,7 +10,7 @@ from typing import Any, ClassVar
 
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
-OTHER_BYTES = 65_536
+MAX_HEADER_BYTES = 65_536
 """Of one request: its first line, headers, the frames of its chunks, trailers."""
 _PATIENCE = timedelta(seconds=20)
 """For the first line and the headers."""
@@ -23,7 +23,7 @@ _OTHER_FILES = 128
 _MOST_CONNECTIONS = 65_536
 
 
-def most_connections() -> int:
+def max_connections() -> int:
     """How many connections this process may have open; first takes all the files it may have.
 
     At the limit nobody could be let in any more, not even who asks whether we are well.
@@ -41,7 +41,7 @@ class BoundedHttp(HttpToolsProtocol):
 
     patience = _PATIENCE
     most = _MOST_CONNECTIONS
-    """Connections; `most_connections` in a process of our own."""
+    """Connections; `max_connections` in a process of our own."""
     _waiting: ClassVar["dict[BoundedHttp, None]"] = {}
     """Connections of the process without a request in hand, the longest waiting first."""
 
@@ -67,7 +67,7 @@ class BoundedHttp(HttpToolsProtocol):
     def data_received(self, data: bytes) -> None:
         self._other += len(data)
         super().data_received(data)
-        if self._other > OTHER_BYTES:
+        if self._other > MAX_HEADER_BYTES:
             self._hang_up()
         elif self._begins and self._timer is None:  # most requests are here at once and need none
             self._be_patient()

@@ -29,15 +29,15 @@ def controls_access(dependency: F) -> F:
 
 
 @controls_access
-async def allow_everybody() -> None:
+async def allow_anonymous() -> None:
     """Accept every request."""
 
 
-PUBLIC: Final = (Depends(allow_everybody),)
+PUBLIC: Final = (Depends(allow_anonymous),)
 """Declares a route public: ``@router.get("/health", dependencies=PUBLIC)``."""
 
 
-def close_routes(app: FastAPI, *, public_paths: Collection[str]) -> None:
+def require_key_by_default(app: FastAPI, *, public_paths: Collection[str]) -> None:
     """Require a key on every route of the application that does not control its own access.
 
     ``public_paths`` names the public mounts and Starlette routes, which have no dependencies.

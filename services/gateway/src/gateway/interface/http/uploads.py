@@ -11,7 +11,7 @@ _IN_MEMORY: Final = 1 << 20
 
 
 @asynccontextmanager
-async def received(request: Request) -> AsyncIterator[BinaryIO]:
+async def spooled_body(request: Request) -> AsyncIterator[BinaryIO]:
     """The whole body as a file that can be sought in. `RequestLimits` bounds it."""
     with SpooledTemporaryFile(_IN_MEMORY) as file:
         async for part in request.stream():

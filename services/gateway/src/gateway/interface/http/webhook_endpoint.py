@@ -18,7 +18,7 @@ from gateway.container import Container
 from gateway.crm.publishers import CRMTaskPublisher
 from gateway.interface import errors
 from gateway.interface.http.context import REQUESTS, SECONDS, RequestContext
-from gateway.interface.http.limits import BODY_BYTES, BodyTooSlow, ContentTooLarge
+from gateway.interface.http.limits import MAX_BODY_BYTES, BodyTooSlow, ContentTooLarge
 from shared.inbox import InboxEvent
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId
@@ -29,8 +29,8 @@ _SHARE = 3
 """A tenant may hold so many times the places that are free: alone three quarters of all."""
 _PATIENCE = timedelta(seconds=10)
 """For the body to arrive and to be stored."""
-LENGTH = "content-length"
-HEADER_LENGTH = 256
+CONTENT_LENGTH = "content-length"
+MAX_HEADER_LENGTH = 256
 
 
 class TooBusy(Unavailable):
@@ -43,7 +43,7 @@ class ClientGone(Exception):
     """The sender hung up; there is nobody to answer."""
 
 
-class Room:
+class TenantBulkhead:
     """Bounds how many webhooks are in the house at once, and so the memory they take. Whoever has
     many is refused before whoever has few: a tenant's flood always leaves places to others."""
 
@@ -71,7 +71,7 @@ class Room:
         self._free += 1
 
 
-class Address(NamedTuple):
+class WebhookTarget(NamedTuple):
     """What a path says, and what it is answered once the event is stored."""
 
     tenant_id: TenantId
@@ -82,7 +82,7 @@ class Address(NamedTuple):
     body: Message
 
     @classmethod
-    def of(cls, tenant_id: str, source: str, endpoint_id: str | None) -> "Address":
+    def of(cls, tenant_id: str, source: str, endpoint_id: str | None) -> "WebhookTarget":
         body = orjson.dumps({"status": "queued", "tenant_id": str(UUID(tenant_id))})
         headers = [(b"content-type", b"application/json"), (b"content-length", b"%d" % len(body))]
         return cls(
@@ -94,7 +94,7 @@ class Address(NamedTuple):
         )
 
 
-class WebhookDoor(ABC):
+class WebhookEndpoint(ABC):
     """Verify, store, answer. What differs between senders is how they prove who they are.
 
     A stored event is answered right here. Everything else goes through `RequestContext`, like every
@@ -103,15 +103,17 @@ class WebhookDoor(ABC):
 
     route: ClassVar[str]
 
-    def __init__(self, room: Room | None = None, *, patience: timedelta = _PATIENCE) -> None:
-        self.room = room or Room()
+    def __init__(
+        self, room: TenantBulkhead | None = None, *, patience: timedelta = _PATIENCE
+    ) -> None:
+        self.room = room or TenantBulkhead()
         self._patience = patience.total_seconds()
         self._refuse = RequestContext(_refuse)
         self._stored = REQUESTS.labels("POST", self.route, 200)
         self._seconds = SECONDS.labels(self.route)
 
     @abstractmethod
-    def address(self, path: str) -> Address:
+    def address(self, path: str) -> WebhookTarget:
         """Raises `UnknownEndpoint`."""
 
     @abstractmethod
@@ -120,13 +122,13 @@ class WebhookDoor(ABC):
 
     @abstractmethod
     def admit(
-        self, container: Container, to: Address, headers: Mapping[str, str]
+        self, container: Container, to: WebhookTarget, headers: Mapping[str, str]
     ) -> Awaitable[None]:
         """Refuse what cannot be right, before anybody reads a body of a megabyte."""
 
     @abstractmethod
     async def event(
-        self, container: Container, to: Address, headers: dict[str, str], body: bytes
+        self, container: Container, to: WebhookTarget, headers: dict[str, str], body: bytes
     ) -> InboxEvent:
         """What is stored. Raises `BadSignature`."""
 
@@ -156,10 +158,10 @@ class WebhookDoor(ABC):
         self._stored.inc()
         self._seconds.observe(perf_counter() - began)
 
-    async def _accept(self, scope: Scope, receive: Receive, address: Address) -> None:
+    async def _accept(self, scope: Scope, receive: Receive, address: WebhookTarget) -> None:
         container: Container = scope["state"]["container"]
         headers = self.headers(scope["headers"])
-        announced = headers.pop(LENGTH, "")
+        announced = headers.pop(CONTENT_LENGTH, "")
         await self.admit(container, address, headers)
         body: bytes | None = None
         try:
@@ -180,12 +182,12 @@ async def _refuse(scope: Scope, receive: Receive, send: Send) -> None:
         return
     if not isinstance(error, DomainError | HTTPException):
         raise error
-    await errors.response(errors.of_any(error, scope), scope)(scope, receive, send)
+    await errors.response(errors.error_response(error, scope), scope)(scope, receive, send)
 
 
 async def _body(announced: str, receive: Receive) -> bytes:
-    if announced.isdecimal() and int(announced) > BODY_BYTES:
-        raise ContentTooLarge(BODY_BYTES)
+    if announced.isdecimal() and int(announced) > MAX_BODY_BYTES:
+        raise ContentTooLarge(MAX_BODY_BYTES)
     chunks: list[bytes] = []
     size = 0
     while True:
@@ -194,8 +196,8 @@ async def _body(announced: str, receive: Receive) -> bytes:
             raise ClientGone
         chunk: bytes = message.get("body", b"")
         size += len(chunk)
-        if size > BODY_BYTES:
-            raise ContentTooLarge(BODY_BYTES)
+        if size > MAX_BODY_BYTES:
+            raise ContentTooLarge(MAX_BODY_BYTES)
         chunks.append(chunk)
         if not message.get("more_body", False):
             return b"".join(chunks)

@@ -13,12 +13,12 @@ from starlette.responses import HTMLResponse, RedirectResponse, Response
 from commerce_agent.application.ports.sandbox_payments import SandboxPayment, SandboxPaymentEnded
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction, SandboxPage
 from commerce_agent.domain.services.text.money_format import format_money
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.interface.controllers.crm.payment_webhook_controller import PREFIX
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from gateway.interface.sandbox.texts import OUTCOMES, TEXTS, language_of
-from gateway.interface.simulator.delivery import post_inside
+from gateway.interface.simulator.delivery import post_in_process
 from shared.kernel.errors import Invalid
 
 log = structlog.get_logger()
@@ -35,14 +35,14 @@ class BadForm(Invalid):
 
 
 async def sandbox_page(request: Request) -> SandboxPage:
-    return container_of(request).sandbox_page
+    return get_container(request).sandbox_page
 
 
 Sandbox = Annotated[SandboxPage, Depends(sandbox_page)]
 
 
 @router.get("/{code}", dependencies=PUBLIC)
-async def show(code: str, request: Request, sandbox: Sandbox) -> HTMLResponse:
+async def show_payment_page(code: str, request: Request, sandbox: Sandbox) -> HTMLResponse:
     """The page as it stands. `404` unless a shop's sandbox made it."""
     payment = await sandbox.payments.of_code(code)
     accepted = request.headers.get("accept-language", "")
@@ -61,7 +61,7 @@ async def show(code: str, request: Request, sandbox: Sandbox) -> HTMLResponse:
 
 
 @router.post("/{code}", dependencies=PUBLIC)
-async def act(code: str, request: Request, sandbox: Sandbox) -> Response:
+async def submit_payment_form(code: str, request: Request, sandbox: Sandbox) -> Response:
     """What the customer clicked; then the page again."""
     form = parse_qs((await request.body()).decode("latin-1"))
     action, amount = _read(form)
@@ -96,7 +96,7 @@ async def _tell(request: Request, payment: SandboxPayment, body: bytes) -> int:
     path = f"{PREFIX}sandbox/{payment.tenant_id}/{payment.account_id}"
     headers = {"content-type": "application/json", "user-agent": "AI Platform sandbox"}
     webhook, state = request.state.payment_webhook, request.scope["state"]
-    status = await post_inside(webhook, path, headers, body, state)
+    status = await post_in_process(webhook, path, headers, body, state)
     if status != 200:
         log.warning("sandbox_notification_refused", payment_id=str(payment.id), status=status)
     return status

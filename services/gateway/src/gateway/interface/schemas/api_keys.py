@@ -5,10 +5,10 @@ from uuid import UUID
 
 from pydantic import Field
 
-from gateway.interface.schemas.common import Answer
+from gateway.interface.schemas.common import ResponseBody
 
 
-class ApiKeyAnswer(Answer):
+class ApiKeyResponse(ResponseBody):
     id: UUID
     name: str
     prefix: str = Field(description="The part of the key after `aip_`. The rest is not stored.")

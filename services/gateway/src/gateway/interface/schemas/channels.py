@@ -4,7 +4,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel.ids import ChannelId
 
 
@@ -26,7 +26,7 @@ class ChannelUpdate(RequestBody):
     active: bool | None = None
 
 
-class ChannelAnswer(Answer):
+class ChannelResponse(ResponseBody):
     id: ChannelId
     kind: str
     name: str
@@ -42,10 +42,10 @@ class ChannelAnswer(Answer):
     webhook_url: str = ""
 
 
-class ChannelCreated(ChannelAnswer):
+class ChannelCreated(ChannelResponse):
     webhook_secret: str = Field(description="Shown this once: the HMAC key for WAHA.")
 
 
-class NewSecret(Answer):
+class NewSecret(ResponseBody):
     webhook_url: str
     webhook_secret: str = Field(description="Shown this once; the one before is still accepted.")

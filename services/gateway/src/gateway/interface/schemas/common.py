@@ -8,14 +8,14 @@ from fastapi import Header, Query, Response
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_validator
 
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from shared.kernel.money import Money
 
 T = TypeVar("T")
 
 _ETAG = re.compile(r'"(\d{1,9})"\Z', re.ASCII)
 _NOT_TEXT = re.compile("[\0\ud800-\udfff]")
-MOST_VALUES = 10_000
+MAX_BODY_VALUES = 10_000
 """In one body; a product with a hundred variants has a third of that. Every value too much would
 get its own line in the refusal."""
 
@@ -25,7 +25,7 @@ class RequestBody(BaseModel):
 
     model_config = ConfigDict(extra="forbid")
 
-    most_values: ClassVar[int] = MOST_VALUES
+    most_values: ClassVar[int] = MAX_BODY_VALUES
 
     @model_validator(mode="before")
     @classmethod
@@ -46,13 +46,15 @@ class RequestBody(BaseModel):
         return {name: getattr(self, name) for name in self.model_fields_set}
 
 
-class Answer(BaseModel):
+class ResponseBody(BaseModel):
     """What goes out, read from entities and rows by the names of their fields."""
 
     model_config = ConfigDict(from_attributes=True)
 
 
-def read(source: object, schema: type[BaseModel], *, but: Container[str] = ()) -> dict[str, Any]:
+def read_fields(
+    source: object, schema: type[BaseModel], *, but: Container[str] = ()
+) -> dict[str, Any]:
     """What has the names of the schema's fields, but for some that are made otherwise."""
     return {name: getattr(source, name) for name in schema.model_fields if name not in but}
 
@@ -69,7 +71,7 @@ class MoneyAmount(BaseModel):
         return Money(self.amount, self.currency)
 
 
-class Cost(Answer):
+class Cost(ResponseBody):
     """Exact, in whole units of the currency."""
 
     amount: str = Field(pattern=r"^[0-9]+(\.[0-9]+)?$", examples=["0.000123"])
@@ -98,7 +100,7 @@ def page_of(page: Page[Any], schema: Callable[[Any], T]) -> PageOf[T]:
     return PageOf(data=[schema(row) for row in page.data], next_cursor=page.next_cursor)
 
 
-def written_plainly(value: Any) -> Any:
+def require_digits(value: Any) -> Any:
     """Python reads more as a whole number than anybody means: ``1_0``, ``5.0``, and with spaces."""
     if isinstance(value, str) and not re.fullmatch(r"-?[0-9]+", value):
         raise ValueError("a whole number is written in digits")
@@ -107,7 +109,7 @@ def written_plainly(value: Any) -> Any:
 
 Limit = Annotated[
     int,
-    BeforeValidator(written_plainly),
+    BeforeValidator(require_digits),
     Query(ge=1, le=200, description="Entries on a page."),
 ]
 Cursor = Annotated[
@@ -115,7 +117,7 @@ Cursor = Annotated[
 ]
 
 
-def tagged(response: Response, version: int) -> None:
+def set_etag(response: Response, version: int) -> None:
     """Give an answer the ETag that an update may ask for."""
     response.headers["etag"] = f'"{version}"'
 
@@ -128,11 +130,11 @@ def expected_version(
     """The version an update insists on; ``None``: it takes any.
 
     Raises:
-        ChangedMeanwhile: the tag is none that this server made.
+        VersionConflict: the tag is none that this server made.
     """
     if if_match is None or if_match.strip() == "*":
         return None
     match = _ETAG.match(if_match.strip())
     if match is None:
-        raise ChangedMeanwhile
+        raise VersionConflict
     return int(match[1])

@@ -13,17 +13,17 @@ from commerce_agent.application.services.inbound.attachments import BadFile
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, LabelId, NoteId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel.ids import ChannelId, ConversationId
 
 
-class LabelMarkAnswer(Answer):
+class ConversationLabelResponse(ResponseBody):
     id: LabelId
     name: str
     color: str
 
 
-class ConversationAnswer(Answer):
+class ConversationResponse(ResponseBody):
     id: ConversationId
     channel_id: ChannelId
     customer_id: CustomerId
@@ -50,7 +50,7 @@ class ConversationAnswer(Answer):
     team: str
     snoozed_until: datetime | None
     ai_returns_at: datetime | None = Field(description="If staff say nothing more.")
-    labels: list[LabelMarkAnswer]
+    labels: list[ConversationLabelResponse]
 
 
 class ConversationUpdate(RequestBody):
@@ -82,7 +82,7 @@ class BulkUpdate(ConversationUpdate):
     conversation_ids: list[ConversationId] = Field(min_length=1, max_length=100)
 
 
-class BulkAnswer(Answer):
+class BulkUpdateResponse(ResponseBody):
     changed: list[ConversationId] = Field(description="Those that exist.")
 
 
@@ -92,7 +92,7 @@ class NoteCreate(RequestBody):
     )
 
 
-class NoteAnswer(Answer):
+class NoteResponse(ResponseBody):
     id: NoteId
     author: str
     text: str
@@ -100,7 +100,7 @@ class NoteAnswer(Answer):
     created_at: datetime
 
 
-class ActivityAnswer(Answer):
+class ActivityResponse(ResponseBody):
     id: UUID
     name: str = Field(examples=["conversation.taken_over"])
     body: Mapping[str, Any]
@@ -135,7 +135,7 @@ class StaffMessage(RequestBody):
         return self
 
 
-class MessageAnswer(Answer):
+class MessageResponse(ResponseBody):
     id: UUID
     direction: str
     by: str = Field(description="customer, ai, staff, phone or platform.")
@@ -160,7 +160,7 @@ class MessageAnswer(Answer):
     revoked_at: datetime | None
 
 
-class StepAnswer(Answer):
+class TraceStepResponse(ResponseBody):
     step: int
     call: int
     kind: str
@@ -171,7 +171,7 @@ class StepAnswer(Answer):
     at: datetime
 
 
-class WhyAnswer(Answer):
+class ReplyTraceResponse(ResponseBody):
     id: UUID
     conversation_id: ConversationId
     state: str
@@ -185,4 +185,4 @@ class WhyAnswer(Answer):
     tokens_out: int
     started_at: datetime
     ended_at: datetime | None
-    steps: list[StepAnswer]
+    steps: list[TraceStepResponse]

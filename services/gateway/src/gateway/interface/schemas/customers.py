@@ -3,7 +3,7 @@
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import CustomerId
-from gateway.interface.schemas.common import Answer, MoneyAmount, RequestBody
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 
 
 class CustomerCreate(RequestBody):
@@ -29,7 +29,7 @@ class CustomerMerge(RequestBody):
     customer_id: CustomerId
 
 
-class CustomerAnswer(Answer):
+class CustomerResponse(ResponseBody):
     id: CustomerId
     name: str | None
     phone: str | None

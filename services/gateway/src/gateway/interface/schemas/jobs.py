@@ -9,13 +9,13 @@ import orjson
 from pydantic import Field
 
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
-from gateway.application.services.job_service import LARGEST_BATCH
-from gateway.domain.entities.job import LONGEST_DEADLINE, MOST_RETRIES, Answerer, Pipeline
+from gateway.application.services.job_service import MAX_BATCH_SIZE
+from gateway.domain.entities.job import MAX_DEADLINE, MAX_RETRIES_LIMIT, AgentRole, Pipeline
 from gateway.domain.repositories.job_repository import JobAttempt
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
-from gateway.domain.value_objects.prompt import LONGEST_PROMPT
-from gateway.interface.schemas.common import Answer, Cost, RequestBody, read
+from gateway.domain.value_objects.prompt import MAX_PROMPT_LENGTH
+from gateway.interface.schemas.common import Cost, RequestBody, ResponseBody, read_fields
 
 Name = Annotated[str, Field(min_length=1, max_length=100)]
 JsonObject = dict[str, Any]
@@ -25,7 +25,7 @@ class JobCreate(RequestBody):
     prompt: str = Field(
         description="What is asked, 1 to 100000 characters.",
         # said here, judged by the prompt itself, whose refusal has its own code
-        json_schema_extra={"minLength": 1, "maxLength": LONGEST_PROMPT},
+        json_schema_extra={"minLength": 1, "maxLength": MAX_PROMPT_LENGTH},
     )
     config_name: Name = Field(default="default-smart", description="The model that answers.")
     template_name: Name = Field(
@@ -50,7 +50,7 @@ class JobCreate(RequestBody):
         default=None,
         strict=True,
         ge=0,
-        le=MOST_RETRIES,
+        le=MAX_RETRIES_LIMIT,
         description="Retries after calls that failed; normally JOB_DEFAULT_MAX_RETRIES.",
     )
     priority: int = Field(
@@ -59,7 +59,7 @@ class JobCreate(RequestBody):
     deadline_seconds: float | None = Field(
         default=None,
         ge=1,
-        le=LONGEST_DEADLINE.total_seconds(),
+        le=MAX_DEADLINE.total_seconds(),
         allow_inf_nan=False,
         description="A job that has not ended by then fails; normally 3600, and an hour after the "
         "day has turned where jobs wait for its budget.",
@@ -83,23 +83,23 @@ class JobCreate(RequestBody):
 class BatchCreate(RequestBody):
     most_values: ClassVar[int] = 200_000
 
-    jobs: list[JobCreate] = Field(min_length=1, max_length=LARGEST_BATCH)
+    jobs: list[JobCreate] = Field(min_length=1, max_length=MAX_BATCH_SIZE)
     metadata: JsonObject = {}
 
     def dtos(self) -> list[JobDTO]:
         return [job.dto() for job in self.jobs]
 
 
-class JobError(Answer):
+class JobError(ResponseBody):
     code: str | None = Field(description="Of a job that failed; null while it waits for a retry.")
     detail: str | None
 
 
-class JobAnswer(Answer):
+class JobResponse(ResponseBody):
     job_id: UUID
     status: JobStatus
     result: str | None = Field(description="The answer, once the job has completed.")
-    agent_type: Answerer | None = Field(description="The agent that really answered.")
+    agent_type: AgentRole | None = Field(description="The agent that really answered.")
     error: JobError | None
     retry_count: int = Field(description="Retries after calls that were made.")
     max_retries: int
@@ -127,7 +127,7 @@ class JobAnswer(Answer):
     deadline_at: datetime
 
     @classmethod
-    def of(cls, job: JobStatusDTO) -> "JobAnswer":
+    def of(cls, job: JobStatusDTO) -> "JobResponse":
         return cls.model_validate(cls._fields_of(job))
 
     @classmethod
@@ -146,10 +146,10 @@ class JobAnswer(Answer):
         return dict(zip(_JOB_FIELDS, map(known.__getitem__, _JOB_FIELDS), strict=True))
 
 
-_JOB_FIELDS = tuple(JobAnswer.model_fields)
+_JOB_FIELDS = tuple(JobResponse.model_fields)
 
 
-class AttemptAnswer(Answer):
+class AttemptResponse(ResponseBody):
     number: int = Field(description="Counts from 1 within the job.")
     run: int = Field(description="Rises each time a worker takes the job.")
     agent: str
@@ -164,11 +164,11 @@ class AttemptAnswer(Answer):
     error: str | None
 
     @classmethod
-    def of(cls, attempt: JobAttempt) -> "AttemptAnswer":
-        return cls(**read(attempt, cls, but=("cost",)), cost=Cost.of(attempt.cost_nanos))
+    def of(cls, attempt: JobAttempt) -> "AttemptResponse":
+        return cls(**read_fields(attempt, cls, but=("cost",)), cost=Cost.of(attempt.cost_nanos))
 
 
-class BatchAnswer(Answer):
+class BatchResponse(ResponseBody):
     batch_id: UUID
     total: int
     finished: int = Field(description="Jobs that have ended, however.")
@@ -177,5 +177,5 @@ class BatchAnswer(Answer):
     created_at: datetime
 
 
-class BatchAccepted(BatchAnswer):
+class BatchAccepted(BatchResponse):
     job_ids: list[UUID] = Field(description="In the order of `jobs`.")

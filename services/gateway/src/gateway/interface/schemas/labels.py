@@ -6,10 +6,10 @@ from uuid import UUID
 
 from pydantic import Field
 
-from commerce_agent.application.services.label_service import Applied
+from commerce_agent.application.services.label_service import AppliedLabels
 from commerce_agent.domain.entities.label import AppliedBy
 from commerce_agent.domain.value_objects.ids import LabelId
-from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel.ids import ConversationId
 
 Name = Annotated[str, Field(min_length=1, max_length=60)]
@@ -31,7 +31,7 @@ class LabelUpdate(RequestBody):
     active: bool | None = Field(default=None, description="False: it is not applied any more.")
 
 
-class LabelAnswer(Answer):
+class LabelResponse(ResponseBody):
     id: LabelId
     name: str
     color: str
@@ -40,11 +40,11 @@ class LabelAnswer(Answer):
     version: int
 
 
-class CountedLabelAnswer(LabelAnswer):
+class LabelWithCountResponse(LabelResponse):
     conversations: int = Field(description="On how many it stands.")
 
 
-class StandingLabelAnswer(Answer):
+class AppliedLabelResponse(ResponseBody):
     """Who put it there, and why."""
 
     label_id: LabelId
@@ -70,22 +70,22 @@ class BatchUndo(RequestBody):
     batch_id: UUID
 
 
-class StandingAnswer(Answer):
+class LabelLinkResponse(ResponseBody):
     conversation_id: ConversationId
     label_id: LabelId
 
 
-class AppliedAnswer(Answer):
+class LabelsAppliedResponse(ResponseBody):
     """What is new; where a label stood already nothing has changed."""
 
     batch_id: UUID = Field(description="To be given to `undo`.")
-    applied: list[StandingAnswer]
+    applied: list[LabelLinkResponse]
 
     @classmethod
-    def of(cls, applied: Applied) -> "AppliedAnswer":
-        standing = [StandingAnswer.model_validate(each) for each in applied.standing]
+    def of(cls, applied: AppliedLabels) -> "LabelsAppliedResponse":
+        standing = [LabelLinkResponse.model_validate(each) for each in applied.standing]
         return cls(batch_id=applied.batch_id, applied=standing)
 
 
-class UndoneAnswer(Answer):
-    removed: list[StandingAnswer]
+class LabelsUndoneResponse(ResponseBody):
+    removed: list[LabelLinkResponse]

@@ -6,22 +6,22 @@ from typing import Annotated
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Sight
-from gateway.domain.entities.staff import LONGEST_PASSWORD, SHORTEST_PASSWORD
-from gateway.interface.schemas.common import Answer, RequestBody
+from commerce_agent.domain.value_objects.role import Role, Visibility
+from gateway.domain.entities.staff import MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 
 Name = Annotated[str, Field(min_length=1, max_length=80)]
-Password = Annotated[str, Field(min_length=SHORTEST_PASSWORD, max_length=LONGEST_PASSWORD)]
+Password = Annotated[str, Field(min_length=MIN_PASSWORD_LENGTH, max_length=MAX_PASSWORD_LENGTH)]
 Team = Annotated[str, Field(max_length=80)]
 
 
-class MemberAnswer(Answer):
+class MemberResponse(ResponseBody):
     id: UserId
     name: str
     email: str
     role: Role
     team: str
-    sees: Sight
+    sees: Visibility
     available: bool
     active: bool
     has_password: bool = Field(
@@ -37,14 +37,14 @@ class MemberCreate(RequestBody):
     password: Password = Field(description="Opens this shop only.")
     role: Role = Role.AGENT
     team: Team = ""
-    sees: Sight = Sight.ALL
+    sees: Visibility = Visibility.ALL
 
 
 class MemberUpdate(RequestBody):
     name: Name | None = None
     role: Role | None = None
     team: Team | None = None
-    sees: Sight | None = None
+    sees: Visibility | None = None
     available: bool | None = None
     active: bool | None = Field(default=None, description="Who is not is shut out.")
     password: Password | None = Field(

@@ -6,12 +6,12 @@ from typing import Annotated, Any, Literal
 
 from pydantic import AfterValidator, ConfigDict, Field, SecretStr, WithJsonSchema, model_validator
 
-from gateway.interface.schemas.common import Answer, Cost, RequestBody, read
+from gateway.interface.schemas.common import Cost, RequestBody, ResponseBody, read_fields
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_budget import LLMBudget, LLMUsage, OverBudget
 from llm_worker.domain.entities.llm_config import DEFAULT_MAX_TOKENS, LLMConfig
-from llm_worker.domain.entities.prompt_template import LONGEST_BODY, PromptTemplate
+from llm_worker.domain.entities.prompt_template import MAX_BODY_LENGTH, PromptTemplate
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigVersion
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
@@ -32,7 +32,7 @@ NewName = Annotated[
         examples=["cashier"],
     ),
 ]
-Degree = Annotated[float, Field(ge=0, le=2, allow_inf_nan=False)]
+TemperatureValue = Annotated[float, Field(ge=0, le=2, allow_inf_nan=False)]
 Tokens = Annotated[int, Field(strict=True, ge=1, le=10_000_000)]
 Version = Annotated[int, Field(strict=True, ge=1, le=2**31 - 1)]
 Price = Annotated[
@@ -83,7 +83,7 @@ class LLMConfigBody(RequestBody):
         pattern=r"^[A-Z][A-Z0-9_]{0,99}$",
         description="Of the platform's models: the variable of the workers that holds the key.",
     )
-    temperature: Degree | None = Field(
+    temperature: TemperatureValue | None = Field(
         default=None, description="Null leaves it to the model. Not sent to models that refuse it."
     )
     reasoning_effort: ReasoningEffort | None = Field(
@@ -167,7 +167,7 @@ class LLMConfigCreate(LLMConfigBody):
     name: NewName
 
 
-class EffectivePrices(Answer):
+class EffectivePrices(ResponseBody):
     """The prices that calls are counted with now, in US dollars per million tokens."""
 
     known: bool = Field(description="False: costs and budgets count the missing price as 0.")
@@ -187,7 +187,7 @@ class EffectivePrices(Answer):
         )
 
 
-class LLMConfigAnswer(Answer):
+class LLMConfigResponse(ResponseBody):
     name: str
     version: int
     platform: bool = Field(description="It is everybody's; save one of your own to differ.")
@@ -216,7 +216,7 @@ class LLMConfigAnswer(Answer):
     active: bool
 
     @classmethod
-    def of(cls, config: LLMConfig) -> "LLMConfigAnswer":
+    def of(cls, config: LLMConfig) -> "LLMConfigResponse":
         return cls(
             name=config.name,
             version=config.version,
@@ -245,15 +245,15 @@ class LLMConfigAnswer(Answer):
         )
 
 
-class LLMConfigVersionAnswer(LLMConfigAnswer):
+class LLMConfigVersionResponse(LLMConfigResponse):
     created_at: datetime
 
     @classmethod
-    def of_version(cls, saved: LLMConfigVersion) -> "LLMConfigVersionAnswer":
-        return cls(**vars(LLMConfigAnswer.of(saved.config)), created_at=saved.created_at)
+    def of_version(cls, saved: LLMConfigVersion) -> "LLMConfigVersionResponse":
+        return cls(**vars(LLMConfigResponse.of(saved.config)), created_at=saved.created_at)
 
 
-class PresetAnswer(Answer):
+class PresetResponse(ResponseBody):
     name: Preset
     title: str
     provider: str
@@ -261,7 +261,7 @@ class PresetAnswer(Answer):
     needs_key: bool
 
     @classmethod
-    def of(cls, preset: Preset) -> "PresetAnswer":
+    def of(cls, preset: Preset) -> "PresetResponse":
         service = preset.service
         return cls(
             name=preset,
@@ -272,12 +272,12 @@ class PresetAnswer(Answer):
         )
 
 
-class ProbeError(Answer):
+class ProbeError(ResponseBody):
     code: str
     detail: str
 
 
-class ProbeAnswer(Answer):
+class ProbeResponse(ResponseBody):
     config: str
     ok: bool = Field(description="The model answered.")
     model: str = Field(description="As its provider names it.")
@@ -287,16 +287,16 @@ class ProbeAnswer(Answer):
     error: ProbeError | None
 
     @classmethod
-    def of(cls, outcome: ProbeOutcome) -> "ProbeAnswer":
+    def of(cls, outcome: ProbeOutcome) -> "ProbeResponse":
         error = None
         if outcome.code is not None:
             error = ProbeError(code=outcome.code, detail=outcome.detail or "")
-        return cls(**read(outcome, cls, but=("error",)), error=error)
+        return cls(**read_fields(outcome, cls, but=("error",)), error=error)
 
 
 class PromptTemplateBody(RequestBody):
     body: str = Field(
-        max_length=LONGEST_BODY,
+        max_length=MAX_BODY_LENGTH,
         description="`{{ name }}` and `{{ order.total }}` are places for values, `{{ note? }}` "
         "one that may be missing.",
     )
@@ -317,11 +317,11 @@ class RenderBody(RequestBody):
     version: Version | None = Field(default=None, description="Normally the published one.")
 
 
-class RenderedAnswer(Answer):
+class RenderedTemplateResponse(ResponseBody):
     text: str
 
 
-class PromptTemplateAnswer(Answer):
+class PromptTemplateResponse(ResponseBody):
     name: str
     version: int
     platform: bool = Field(description="It is everybody's; save one of your own to differ.")
@@ -331,7 +331,7 @@ class PromptTemplateAnswer(Answer):
     published: bool
 
     @classmethod
-    def of(cls, template: PromptTemplate) -> "PromptTemplateAnswer":
+    def of(cls, template: PromptTemplate) -> "PromptTemplateResponse":
         return cls(
             name=template.name,
             version=template.version,
@@ -350,7 +350,7 @@ class AgentConfigBody(RequestBody):
     llm_config_name: str | None = Field(
         default=None, min_length=1, max_length=100, description="The model; normally the job's own."
     )
-    temperature: Degree | None = None
+    temperature: TemperatureValue | None = None
     max_tokens: Tokens | None = None
     max_retries: int | None = Field(default=None, strict=True, ge=0, le=20)
     publish: bool = Field(default=True, description="Let this version answer from now on.")
@@ -369,7 +369,7 @@ class AgentConfigBody(RequestBody):
         )
 
 
-class AgentConfigAnswer(Answer):
+class AgentConfigResponse(ResponseBody):
     name: str
     type: AgentType
     version: int
@@ -382,7 +382,7 @@ class AgentConfigAnswer(Answer):
     published: bool
 
     @classmethod
-    def of(cls, agent: AgentConfig) -> "AgentConfigAnswer":
+    def of(cls, agent: AgentConfig) -> "AgentConfigResponse":
         return cls(
             name=agent.name,
             type=agent.type,
@@ -430,7 +430,7 @@ class BudgetBody(RequestBody):
         )
 
 
-class UsageAnswer(Answer):
+class UsageResponse(ResponseBody):
     day: date = Field(description="Of the shop's time zone.")
     tokens: int
     cost: Cost
@@ -438,22 +438,22 @@ class UsageAnswer(Answer):
     ends_at: datetime
 
 
-class BudgetAnswer(Answer):
+class BudgetResponse(ResponseBody):
     tokens_per_day: int | None
     cost_per_day: Cost | None
     concurrency: int | None
     over_budget: OverBudget
-    today: UsageAnswer
+    today: UsageResponse
 
     @classmethod
-    def of(cls, budget: LLMBudget, used: LLMUsage) -> "BudgetAnswer":
+    def of(cls, budget: LLMBudget, used: LLMUsage) -> "BudgetResponse":
         nanos = budget.cost_nanos_per_day
         return cls(
             tokens_per_day=budget.tokens_per_day,
             cost_per_day=None if nanos is None else Cost.of(nanos),
             concurrency=budget.concurrency,
             over_budget=budget.over_budget,
-            today=UsageAnswer(
+            today=UsageResponse(
                 day=used.day,
                 tokens=used.tokens,
                 cost=Cost.of(used.cost_nanos),

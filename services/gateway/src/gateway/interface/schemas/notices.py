@@ -2,14 +2,17 @@
 
 from pydantic import Field
 
-from commerce_agent.domain.services.customer_texts.order_notifications import PLACES, Occasion
+from commerce_agent.domain.services.customer_texts.order_notifications import (
+    PLACEHOLDERS,
+    NotificationKind,
+)
 from commerce_agent.domain.value_objects.language import Language
-from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 
-_PLACES = ", ".join(PLACES)
+_PLACES = ", ".join(PLACEHOLDERS)
 
 
-class NoticeBody(RequestBody):
+class NotificationTemplateBody(RequestBody):
     text: str | None = Field(
         default=None,
         max_length=2000,
@@ -19,16 +22,16 @@ class NoticeBody(RequestBody):
     is_sent: bool = Field(default=True, description="False: customers are not told of this.")
 
 
-class NoticeAnswer(Answer):
-    occasion: Occasion
+class NotificationTemplateResponse(ResponseBody):
+    occasion: NotificationKind
     language: Language
     text: str
     is_sent: bool
     is_usual: bool = Field(description="The platform's words; the shop has none of its own.")
 
 
-class NoticesAnswer(Answer):
-    data: list[NoticeAnswer]
+class NotificationTemplatesResponse(ResponseBody):
+    data: list[NotificationTemplateResponse]
 
 
 class PreviewBody(RequestBody):
@@ -39,5 +42,5 @@ class PreviewBody(RequestBody):
     )
 
 
-class PreviewAnswer(Answer):
+class PreviewResponse(ResponseBody):
     text: str

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from commerce_agent.application.services.orders.order_service import Shown
+from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
@@ -13,7 +13,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, Product
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.domain.value_objects.selling import SellingRules
-from gateway.interface.schemas.common import Answer, MoneyAmount, RequestBody
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 
 Fee = Annotated[int, Field(strict=True, ge=0, le=10**9)]
 ClockTime = Annotated[str, Field(pattern=r"^([01][0-9]|2[0-3]):[0-5][0-9]$")]
@@ -70,7 +70,7 @@ class ShippingBody(RequestBody):
         )
 
 
-class QuietBody(RequestBody):
+class QuietHoursBody(RequestBody):
     """When nobody is reminded, by the shop's clock; none where both are the same."""
 
     begins: ClockTime = "21:00"
@@ -80,7 +80,7 @@ class QuietBody(RequestBody):
         return QuietHours(time.fromisoformat(self.begins), time.fromisoformat(self.ends))
 
     @classmethod
-    def of(cls, hours: QuietHours) -> "QuietBody":
+    def of(cls, hours: QuietHours) -> "QuietHoursBody":
         return cls(begins=f"{hours.begins:%H:%M}", ends=f"{hours.ends:%H:%M}")
 
 
@@ -118,7 +118,7 @@ class SellingBody(RequestBody):
         le=1440,
         description="So long before its hold ends an unpaid order is recalled; 0: never.",
     )
-    quiet_hours: QuietBody = QuietBody()
+    quiet_hours: QuietHoursBody = QuietHoursBody()
     vip: VipBody = VipBody()
 
     def rules(self) -> SellingRules:
@@ -143,7 +143,7 @@ class SellingBody(RequestBody):
             most_holds=rules.most_holds,
             shipping=ShippingBody.of(rules.shipping),
             remind_minutes=rules.remind_before // timedelta(minutes=1),
-            quiet_hours=QuietBody.of(rules.quiet_hours),
+            quiet_hours=QuietHoursBody.of(rules.quiet_hours),
             vip=VipBody(orders=rules.vip.orders, spent=rules.vip.spent),
         )
 
@@ -194,7 +194,7 @@ class Shipment(RequestBody):
     tracking: str = Field(default="", max_length=100)
 
 
-class LineAnswer(Answer):
+class OrderLineResponse(ResponseBody):
     variant_id: VariantId
     product_id: ProductId
     sku: str
@@ -204,50 +204,50 @@ class LineAnswer(Answer):
     amount: MoneyAmount
 
 
-class SignedAmount(Answer):
+class SignedAmount(ResponseBody):
     """Minor units; a discount is negative."""
 
     amount: int
     currency: str
 
 
-class ChargeAnswer(Answer):
+class ChargeResponse(ResponseBody):
     kind: str
     amount: SignedAmount
     label: str
 
 
-class LocationAnswer(Answer):
+class LocationResponse(ResponseBody):
     latitude: float
     longitude: float
 
 
-class OrderDeliveryAnswer(Answer):
+class OrderDeliveryResponse(ResponseBody):
     method: str
     address: str
-    location: LocationAnswer | None
+    location: LocationResponse | None
 
 
-class CallOffAnswer(Answer):
+class CancellationResponse(ResponseBody):
     actor: str
     reason: str
     at: datetime
 
 
-class OrderAnswer(Answer):
+class OrderResponse(ResponseBody):
     id: OrderId
     number: str | None = Field(description="For people; given at the confirmation.")
     customer_id: CustomerId
     status: OrderStatus
-    lines: list[LineAnswer]
-    charges: list[ChargeAnswer]
+    lines: list[OrderLineResponse]
+    charges: list[ChargeResponse]
     subtotal: MoneyAmount
     total: MoneyAmount
-    delivery: OrderDeliveryAnswer | None
+    delivery: OrderDeliveryResponse | None
     note: str
     tracking: str
     expires_at: datetime | None = Field(description="Until then the stock is held unpaid.")
-    called_off: CallOffAnswer | None = Field(
+    called_off: CancellationResponse | None = Field(
         description="Who wanted it cancelled while somebody may have been paying."
     )
     confirmed_at: datetime | None
@@ -255,29 +255,29 @@ class OrderAnswer(Answer):
     version: int
 
 
-class PriceChangeAnswer(Answer):
+class PriceChangeResponse(ResponseBody):
     variant_id: VariantId
     name: str
     before: MoneyAmount
     now: MoneyAmount
 
 
-class ShownAnswer(Answer):
+class OrderRecapResponse(ResponseBody):
     """An order as its customer should be shown it before they agree."""
 
-    order: OrderAnswer
+    order: OrderResponse
     recap: Digest = Field(description="To be given to `confirm`.")
     code: str = Field(description="What a customer may write instead of yes.")
-    repriced: list[PriceChangeAnswer]
+    repriced: list[PriceChangeResponse]
 
     @classmethod
-    def of(cls, shown: Shown) -> "ShownAnswer":
+    def of(cls, shown: OrderPreview) -> "OrderRecapResponse":
         return cls(
-            order=OrderAnswer.model_validate(shown.order),
+            order=OrderResponse.model_validate(shown.order),
             recap=shown.recap.digest,
             code=shown.recap.code,
             repriced=[
-                PriceChangeAnswer(
+                PriceChangeResponse(
                     variant_id=change.line.variant_id,
                     name=change.line.name,
                     before=MoneyAmount.model_validate(change.line.unit_price),

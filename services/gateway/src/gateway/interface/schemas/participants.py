@@ -5,11 +5,11 @@ from datetime import datetime
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.services.conversations.presence import Doing
-from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.application.services.conversations.presence import PresenceActivity
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 
 
-class ParticipantAnswer(Answer):
+class ParticipantResponse(ResponseBody):
     member_id: UserId
     name: str
     added_by: str
@@ -17,13 +17,13 @@ class ParticipantAnswer(Answer):
 
 
 class PresenceUpdate(RequestBody):
-    doing: Doing = Doing.VIEWING
+    doing: PresenceActivity = PresenceActivity.VIEWING
 
 
-class PresentAnswer(Answer):
+class PresenceResponse(ResponseBody):
     member_id: UserId
     name: str
-    doing: Doing
+    doing: PresenceActivity
     until: datetime = Field(description="If they do not say so again.")
 
 
@@ -31,6 +31,6 @@ class DraftUpdate(RequestBody):
     text: str = Field(max_length=10_000)
 
 
-class DraftAnswer(Answer):
+class DraftResponse(ResponseBody):
     text: str = ""
     updated_at: datetime | None = None

@@ -5,7 +5,7 @@ from pydantic import Field
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
-from gateway.interface.schemas.common import Answer, RequestBody, read
+from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
 
 _KEY = "Midtrans' server key, Xendit's secret key, anything for the sandbox. Write-only."
 _WEBHOOK = (
@@ -43,7 +43,7 @@ class PaymentAccountUpdate(RequestBody):
     )
 
 
-class PaymentAccountAnswer(Answer):
+class PaymentAccountResponse(ResponseBody):
     id: PaymentAccountId
     provider: str
     name: str
@@ -56,16 +56,16 @@ class PaymentAccountAnswer(Answer):
     simulated_only: bool = Field(default=False, description=_SIMULATED)
 
     @classmethod
-    def of(cls, account: PaymentAccount, webhook_url: str) -> "PaymentAccountAnswer":
+    def of(cls, account: PaymentAccount, webhook_url: str) -> "PaymentAccountResponse":
         made = {"has_webhook_secret", "webhook_url"}
         return cls(
-            **read(account, cls, but=made),
+            **read_fields(account, cls, but=made),
             has_webhook_secret=account.webhook_secret_ciphertext is not None,
             webhook_url=webhook_url,
         )
 
 
-class AccountTested(Answer):
+class AccountTestResponse(ResponseBody):
     ok: bool = Field(description="The provider accepts the key.")
     code: str | None = None
     detail: str | None = None

@@ -7,7 +7,7 @@ from pydantic import Field
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from gateway.interface.schemas.common import Answer, MoneyAmount, RequestBody, read
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, read_fields
 from shared.kernel.money import Money
 
 
@@ -27,7 +27,7 @@ class Refund(RequestBody):
     )
 
 
-class PaymentAnswer(Answer):
+class PaymentResponse(ResponseBody):
     id: PaymentId
     order_id: OrderId
     account_id: PaymentAccountId
@@ -51,7 +51,7 @@ class PaymentAnswer(Answer):
     closes_at: datetime
 
     @classmethod
-    def of(cls, payment: Payment) -> "PaymentAnswer":
+    def of(cls, payment: Payment) -> "PaymentResponse":
         balance = payment.balance
 
         def money(amount: int) -> MoneyAmount:
@@ -59,7 +59,7 @@ class PaymentAnswer(Answer):
 
         amounts = ("amount", "received", "refunded", "unapplied", "customer_fee")
         return cls(
-            **read(payment, cls, but=(*amounts, "url", "is_unconfirmed")),
+            **read_fields(payment, cls, but=(*amounts, "url", "is_unconfirmed")),
             amount=MoneyAmount.model_validate(payment.amount),
             url=payment.url if payment.status is PaymentStatus.OPEN else None,
             received=money(balance.captured),
@@ -70,7 +70,7 @@ class PaymentAnswer(Answer):
         )
 
 
-class BooksAnswer(Answer):
+class PaymentTotalsResponse(ResponseBody):
     """Minor units."""
 
     status: str
@@ -78,18 +78,18 @@ class BooksAnswer(Answer):
     refunded: int
 
 
-class DifferenceAnswer(Answer):
+class DifferenceResponse(ResponseBody):
     payment_id: PaymentId
     reference: str
     currency: str
-    ours: BooksAnswer
-    theirs: BooksAnswer
+    ours: PaymentTotalsResponse
+    theirs: PaymentTotalsResponse
 
 
-class ReconciliationAnswer(Answer):
+class ReconciliationResponse(ResponseBody):
     day: date = Field(description="By the shop's clock.")
     checked: int
-    differences: list[DifferenceAnswer] = Field(
+    differences: list[DifferenceResponse] = Field(
         description="As they were found; our side has been put right since."
     )
     done_at: datetime | None

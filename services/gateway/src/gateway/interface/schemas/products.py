@@ -7,7 +7,7 @@ from pydantic import AliasChoices, Field
 
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from gateway.interface.schemas.common import Answer, MoneyAmount, RequestBody
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 
 Name = Annotated[str, Field(max_length=200)]
 OnHand = Annotated[int, Field(strict=True, ge=0, le=10**9)]
@@ -82,7 +82,7 @@ class VariantUpdate(RequestBody):
     active: bool | None = None
 
 
-class VariantAnswer(Answer):
+class VariantResponse(ResponseBody):
     id: VariantId
     sku: str
     name: str
@@ -94,18 +94,18 @@ class VariantAnswer(Answer):
     active: bool
 
 
-class ProductAnswer(Answer):
+class ProductResponse(ResponseBody):
     id: ProductId
     name: str
     category: str
     description: str
     active: bool
     images: list[str]
-    variants: list[VariantAnswer]
+    variants: list[VariantResponse]
     version: int
 
 
-class ProductsFound(Answer):
-    products: list[ProductAnswer] = Field(description="The best matches first.")
+class ProductSearchResponse(ResponseBody):
+    products: list[ProductResponse] = Field(description="The best matches first.")
     total: int = Field(description="How many match, also those that are not shown.")
     near: bool = Field(description="Nothing fits all the words: these are the nearest.")

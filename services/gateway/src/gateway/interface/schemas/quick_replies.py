@@ -6,7 +6,7 @@ from pydantic import Field
 
 from commerce_agent.domain.entities.quick_reply import QuickReply, ReplyDraft
 from commerce_agent.domain.value_objects.ids import QuickReplyId
-from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel.ids import ConversationId
 
 Shortcut = Annotated[str, Field(min_length=1, max_length=33, examples=["/hello"])]
@@ -41,7 +41,7 @@ class QuickReplyUpdate(RequestBody):
         return {name: value for name, value in self.changes().items() if value is not None}
 
 
-class QuickReplyAnswer(Answer):
+class QuickReplyResponse(ResponseBody):
     id: QuickReplyId
     shortcut: str
     content: str
@@ -53,7 +53,7 @@ class QuickReplyAnswer(Answer):
     version: int
 
     @classmethod
-    def of(cls, reply: QuickReply) -> "QuickReplyAnswer":
+    def of(cls, reply: QuickReply) -> "QuickReplyResponse":
         draft = reply.draft
         return cls(
             id=reply.id,
@@ -75,7 +75,7 @@ class ExpandBody(RequestBody):
     )
 
 
-class ExpandedAnswer(Answer):
+class ExpandedTextResponse(ResponseBody):
     text: str
     missing: list[str] = Field(description="Variables that were empty and left a gap.")
     image: str

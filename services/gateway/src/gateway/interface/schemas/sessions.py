@@ -5,9 +5,9 @@ from datetime import datetime
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Sight
+from commerce_agent.domain.value_objects.role import Role, Visibility
 from gateway.application.ports.staff import Session
-from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.members import Password
 from shared.kernel.ids import TenantId
 
@@ -27,21 +27,21 @@ class PasswordChange(RequestBody):
     new_password: Password
 
 
-class StaffSessionAnswer(Answer):
+class StaffSessionResponse(ResponseBody):
     user_id: UserId
     name: str
     role: Role
     team: str
-    sees: Sight
+    sees: Visibility
     tenant_id: TenantId
     tenant_slug: str
     tenant_name: str
     ends_at: datetime
 
 
-class NewSessionAnswer(StaffSessionAnswer):
+class NewSessionResponse(StaffSessionResponse):
     token: str = Field(description="Send it as `Authorization: Bearer …`.")
 
     @classmethod
-    def of(cls, session: Session, token: str) -> "NewSessionAnswer":
-        return cls(**StaffSessionAnswer.model_validate(session).model_dump(), token=token)
+    def of(cls, session: Session, token: str) -> "NewSessionResponse":
+        return cls(**StaffSessionResponse.model_validate(session).model_dump(), token=token)

@@ -9,15 +9,15 @@ from pydantic import Field, model_validator
 
 from gateway.application.ports.simulated_phone import PhoneMessage, SimulatedShop
 from gateway.application.services.whatsapp import simulator as simulator_service
-from gateway.application.services.whatsapp.simulator import Sent
-from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.application.services.whatsapp.simulator import SimulatedContent
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel.ids import ChannelId, TenantId
 
 Latitude = Annotated[float, Field(ge=-90, le=90, allow_inf_nan=False)]
 Longitude = Annotated[float, Field(ge=-180, le=180, allow_inf_nan=False)]
 
 
-class ShopAnswer(Answer):
+class ShopResponse(ResponseBody):
     tenant_id: TenantId
     slug: str
     name: str
@@ -28,7 +28,7 @@ class ShopAnswer(Answer):
     label: str = Field(description="What pages show of the model.")
 
     @classmethod
-    def of(cls, shop: SimulatedShop) -> "ShopAnswer":
+    def of(cls, shop: SimulatedShop) -> "ShopResponse":
         label = "offline demo model" if shop.offline else shop.model
         return cls(**{name: getattr(shop, name) for name in _SHOP_FIELDS}, label=label)
 
@@ -36,9 +36,9 @@ class ShopAnswer(Answer):
 _SHOP_FIELDS = ("tenant_id", "slug", "name", "channel_id", "language", "model", "offline")
 
 
-class InfoAnswer(Answer):
+class SimulatorInfoResponse(ResponseBody):
     open: bool = Field(description="No key is needed from where this was asked.")
-    tenants: list[ShopAnswer]
+    tenants: list[ShopResponse]
 
 
 class CustomerBody(RequestBody):
@@ -48,7 +48,7 @@ class CustomerBody(RequestBody):
     phone: str | None = Field(default=None, max_length=30)
 
 
-class SimulatorCustomerAnswer(Answer):
+class SimulatorCustomerResponse(ResponseBody):
     address: str
     name: str
     phone: str
@@ -57,8 +57,8 @@ class SimulatorCustomerAnswer(Answer):
     unseen: int = 0
 
 
-class CustomersAnswer(Answer):
-    data: list[SimulatorCustomerAnswer]
+class SimulatorCustomersResponse(ResponseBody):
+    data: list[SimulatorCustomerResponse]
 
 
 class SimulatorLocationBody(RequestBody):
@@ -99,7 +99,7 @@ class MessageBody(RequestBody):
             raise ValueError("a message has something in it")
         return self
 
-    def sent(self) -> Sent:
+    def sent(self) -> SimulatedContent:
         if self.location is not None:
             return simulator_service.Location(**self.location.model_dump())
         if self.image is not None:
@@ -114,11 +114,11 @@ def _base64(data: str) -> str:
     return data.partition(",")[2] if data.startswith("data:") else data
 
 
-class SimulatorSentAnswer(Answer):
+class SimulatorSentResponse(ResponseBody):
     native_id: str
 
 
-class SimulatorMessageAnswer(Answer):
+class SimulatorMessageResponse(ResponseBody):
     native_id: str
     from_customer: bool
     text: str
@@ -127,7 +127,7 @@ class SimulatorMessageAnswer(Answer):
     created_at: datetime
 
     @classmethod
-    def of(cls, message: PhoneMessage, media: Mapping[str, Any]) -> "SimulatorMessageAnswer":
+    def of(cls, message: PhoneMessage, media: Mapping[str, Any]) -> "SimulatorMessageResponse":
         status = "sent" if message.from_customer else "unseen"
         if message.seen:
             status = "seen"
@@ -143,23 +143,23 @@ class SimulatorMessageAnswer(Answer):
         )
 
 
-class ChatAnswer(Answer):
-    data: list[SimulatorMessageAnswer]
+class ChatResponse(ResponseBody):
+    data: list[SimulatorMessageResponse]
     owner: str | None = Field(description="ai, person or paused: who answers in this chat.")
 
 
-class BubbleAnswer(Answer):
+class ReplyPartResponse(ResponseBody):
     id: UUID
     text: str
     state: str
     kind: str
 
 
-class ReplyAnswer(Answer):
+class ReplyResponse(ResponseBody):
     state: str
     complete: bool
-    bubbles: list[BubbleAnswer]
+    bubbles: list[ReplyPartResponse]
 
 
-class SeenAnswer(Answer):
+class MarkedReadResponse(ResponseBody):
     seen: int

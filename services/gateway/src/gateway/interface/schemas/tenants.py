@@ -5,7 +5,7 @@ from typing import Annotated, Any
 from pydantic import Field
 
 from commerce_agent.domain.entities.tenant import ShopProfile
-from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel.ids import TenantId
 
 Line = Annotated[str, Field(max_length=500)]
@@ -69,7 +69,7 @@ class TenantUpdate(RequestBody):
     llm_config_name: str | None = Field(default=None, max_length=100)
 
 
-class ProfileAnswer(Answer):
+class ProfileResponse(ResponseBody):
     about: str
     address: str
     hours: str
@@ -78,7 +78,7 @@ class ProfileAnswer(Answer):
     links: list[str]
 
 
-class TenantAnswer(Answer):
+class TenantResponse(ResponseBody):
     id: TenantId
     slug: str
     name: str
@@ -86,6 +86,6 @@ class TenantAnswer(Answer):
     currency: str
     timezone: str
     language: str
-    profile: ProfileAnswer
+    profile: ProfileResponse
     llm_config_name: str
     version: int

@@ -9,8 +9,8 @@ from pydantic import Field, model_validator
 
 from commerce_agent.application.services.tickets.ticket_service import TicketChanges
 from commerce_agent.domain.entities.ticket import (
-    MOST_ITEMS,
-    MOST_WATCHERS,
+    MAX_CHECKLIST_ITEMS,
+    MAX_WATCHERS,
     ChecklistItem,
     TicketDraft,
     TicketLinks,
@@ -27,7 +27,7 @@ from commerce_agent.domain.value_objects.ids import (
     UserId,
 )
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
-from gateway.interface.schemas.common import Answer, RequestBody, read
+from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
 from shared.kernel.ids import ConversationId
 
 Subject = Annotated[str, Field(min_length=1, max_length=200)]
@@ -35,7 +35,7 @@ Description = Annotated[str, Field(max_length=4000)]
 Name = Annotated[str, Field(min_length=1, max_length=80)]
 
 
-class ItemBody(RequestBody):
+class ChecklistItemBody(RequestBody):
     text: Subject
     done: bool = False
 
@@ -43,7 +43,7 @@ class ItemBody(RequestBody):
         return ChecklistItem(self.text, self.done)
 
 
-Checklist = Annotated[list[ItemBody], Field(max_length=MOST_ITEMS)]
+Checklist = Annotated[list[ChecklistItemBody], Field(max_length=MAX_CHECKLIST_ITEMS)]
 
 
 class LinksBody(RequestBody):
@@ -87,7 +87,7 @@ class TicketUpdate(RequestBody):
     description: Description | None = None
     priority: TicketPriority | None = None
     board_id: BoardId | None = None
-    watchers: list[UserId] | None = Field(default=None, max_length=MOST_WATCHERS)
+    watchers: list[UserId] | None = Field(default=None, max_length=MAX_WATCHERS)
     checklist: Checklist | None = None
 
     def wanted(self) -> TicketChanges:
@@ -134,19 +134,19 @@ class CommentCreate(RequestBody):
     public: bool = Field(default=False, description="Sent to the customer as well.")
 
 
-class ItemAnswer(Answer):
+class ChecklistItemResponse(ResponseBody):
     text: str
     done: bool
 
 
-class LinksAnswer(Answer):
+class TicketLinksResponse(ResponseBody):
     conversation_id: ConversationId | None
     customer_id: CustomerId | None
     order_id: OrderId | None
     payment_id: PaymentId | None
 
 
-class ClockAnswer(Answer):
+class SlaTimerResponse(ResponseBody):
     """Counts working time. It stands still while ``due_at`` is null."""
 
     due_at: datetime | None
@@ -154,7 +154,7 @@ class ClockAnswer(Answer):
     breached_at: datetime | None
 
 
-class TicketAnswer(Answer):
+class TicketResponse(ResponseBody):
     id: TicketId
     number: int
     subject: str
@@ -164,10 +164,10 @@ class TicketAnswer(Answer):
     board_id: BoardId
     assignee: UserId | None
     watchers: list[UserId]
-    checklist: list[ItemAnswer]
-    links: LinksAnswer
-    first_reply: ClockAnswer | None = Field(description="Null: nothing is promised.")
-    resolution: ClockAnswer | None
+    checklist: list[ChecklistItemResponse]
+    links: TicketLinksResponse
+    first_reply: SlaTimerResponse | None = Field(description="Null: nothing is promised.")
+    resolution: SlaTimerResponse | None
     opened_by: str
     created_at: datetime
     replied_at: datetime | None
@@ -176,7 +176,7 @@ class TicketAnswer(Answer):
     version: int
 
 
-class CommentAnswer(Answer):
+class CommentResponse(ResponseBody):
     id: UUID
     author: str
     text: str
@@ -184,7 +184,7 @@ class CommentAnswer(Answer):
     created_at: datetime
 
 
-class ChangeAnswer(Answer):
+class TicketEventResponse(ResponseBody):
     """One event of the ticket: what happened, who did it, and what it says besides."""
 
     id: UUID
@@ -222,15 +222,15 @@ class BoardUpdate(ColumnsBody):
     make_default: bool = Field(default=False, description="New tickets go there from now on.")
 
 
-class ColumnAnswer(Answer):
+class ColumnResponse(ResponseBody):
     name: str
     statuses: list[TicketStatus]
 
 
-class BoardAnswer(Answer):
+class BoardResponse(ResponseBody):
     id: BoardId
     name: str
-    columns: list[ColumnAnswer]
+    columns: list[ColumnResponse]
     is_default: bool
     created_at: datetime
     version: int
@@ -244,7 +244,7 @@ class TemplateBody(RequestBody):
     description: Description = ""
     priority: TicketPriority = TicketPriority.NONE
     board_id: BoardId | None = None
-    checklist: list[Subject] = Field(default=[], max_length=MOST_ITEMS)
+    checklist: list[Subject] = Field(default=[], max_length=MAX_CHECKLIST_ITEMS)
 
     def content(self) -> TemplateDraft:
         """Raises `BadText`, `UnknownVariable`, `InvalidTemplate`."""
@@ -258,7 +258,7 @@ class TemplateBody(RequestBody):
         )
 
 
-class TemplateAnswer(Answer):
+class TicketTemplateResponse(ResponseBody):
     id: TicketTemplateId
     name: str
     subject: str
@@ -270,12 +270,12 @@ class TemplateAnswer(Answer):
     version: int
 
     @classmethod
-    def of(cls, template: TicketTemplate) -> "TemplateAnswer":
+    def of(cls, template: TicketTemplate) -> "TicketTemplateResponse":
         own = ("id", "created_at", "version")
-        content = read(template.content, cls, but=own)
+        content = read_fields(template.content, cls, but=own)
         return cls(**content, **{name: getattr(template, name) for name in own})
 
 
-class AppliedTemplateAnswer(Answer):
-    ticket: TicketAnswer
+class AppliedTemplateResponse(ResponseBody):
+    ticket: TicketResponse
     missing: list[str] = Field(description="Variables that were empty and left a gap.")

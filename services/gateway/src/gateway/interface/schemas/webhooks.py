@@ -13,12 +13,12 @@ from commerce_agent.application.queries.webhook_delivery_queries import (
     DeliveryAttemptRow,
     DeliveryRow,
 )
-from gateway.interface.schemas.common import Answer, RequestBody, read
+from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
 
 DeliveryState = Literal["pending", "delivered", "failed"]
 
 
-class DeliveryAnswer(Answer):
+class DeliveryResponse(ResponseBody):
     id: UUID = Field(description="The `webhook-id` that the receiver sees in every attempt.")
     job_id: UUID | None = Field(description="Whose `callback_url` it is for.")
     endpoint_id: UUID | None = Field(description="Or the endpoint that is told of an event.")
@@ -33,7 +33,7 @@ class DeliveryAnswer(Answer):
     finished_at: datetime | None
 
 
-class DeliveryAttempt(Answer):
+class DeliveryAttempt(ResponseBody):
     number: int
     started_at: datetime
     milliseconds: int | None = Field(
@@ -43,28 +43,28 @@ class DeliveryAttempt(Answer):
     error: str | None
 
 
-class DeliveryDetails(DeliveryAnswer):
+class DeliveryDetails(DeliveryResponse):
     log: list[DeliveryAttempt] = Field(description="The newest attempts, the last first.")
 
     @classmethod
     def of(cls, row: DeliveryRow, attempts: Sequence[DeliveryAttemptRow]) -> "DeliveryDetails":
         log = [DeliveryAttempt.model_validate(attempt) for attempt in attempts]
-        return cls(**read(row, cls, but=("log",)), log=log)
+        return cls(**read_fields(row, cls, but=("log",)), log=log)
 
 
-class WebhookSecretAnswer(Answer):
+class WebhookSecretResponse(ResponseBody):
     created_at: datetime | None = Field(description="Null while there is none.")
     previous_valid_until: datetime | None = Field(
         description="Until then the secret before the present one signs too."
     )
 
 
-class NewWebhookSecret(WebhookSecretAnswer):
+class NewWebhookSecret(WebhookSecretResponse):
     secret: str = Field(description="Shown this once.", examples=["whsec_…"])
 
     @classmethod
     def of(cls, secret: str, status: WebhookSecretStatus) -> "NewWebhookSecret":
-        return cls(secret=secret, **read(status, WebhookSecretAnswer))
+        return cls(secret=secret, **read_fields(status, WebhookSecretResponse))
 
 
 Url = Annotated[str, Field(max_length=2000, examples=["https://example.com/hooks"])]
@@ -88,7 +88,7 @@ class EndpointUpdate(RequestBody):
     active: bool | None = Field(default=None, description="False tells it nothing more.")
 
 
-class EndpointAnswer(Answer):
+class EndpointResponse(ResponseBody):
     id: UUID
     url: str
     events: list[str]
@@ -104,17 +104,17 @@ class EndpointAnswer(Answer):
     version: int
 
 
-class NewEndpointAnswer(EndpointAnswer):
+class NewEndpointResponse(EndpointResponse):
     secret: str = Field(description="Shown this once.", examples=["whsec_…"])
 
     @classmethod
-    def of(cls, secret: str, endpoint: EndpointRow) -> "NewEndpointAnswer":
-        return cls(secret=secret, **read(endpoint, EndpointAnswer))
+    def of(cls, secret: str, endpoint: EndpointRow) -> "NewEndpointResponse":
+        return cls(secret=secret, **read_fields(endpoint, EndpointResponse))
 
 
 class ReplaySince(RequestBody):
     since: AwareDatetime
 
 
-class Replayed(Answer):
+class ReplayResponse(ResponseBody):
     replayed: int

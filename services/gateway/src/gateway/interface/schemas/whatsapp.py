@@ -5,13 +5,13 @@ from uuid import UUID
 
 from pydantic import ConfigDict, Field, model_validator
 
-from gateway.interface.schemas.common import Answer, RequestBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel.ids import ChannelId, ConversationId, SendId
 
 Text = Annotated[str, Field(min_length=1, max_length=4096)]
 
 
-class SessionAnswer(Answer):
+class WhatsAppSessionResponse(ResponseBody):
     """``status`` is WAHA's own word in lower case; ``missing``: WAHA knows no such session."""
 
     channel_id: ChannelId
@@ -26,7 +26,7 @@ class PairingCodeRequest(RequestBody):
     phone: str = Field(max_length=40, examples=["+628123456789"])
 
 
-class PairingCodeAnswer(Answer):
+class PairingCodeResponse(ResponseBody):
     code: str = Field(examples=["ABCD-ABCD"])
 
 
@@ -41,7 +41,7 @@ class PasskeyAssertion(RequestBody):
     response: dict[str, Any]
 
 
-class QrAnswer(Answer):
+class QrResponse(ResponseBody):
     mimetype: str = "image/png"
     data: str = Field(description="Base64.")
 
@@ -63,7 +63,7 @@ class SendBody(RequestBody):
         return self
 
 
-class SentAnswer(Answer):
+class SentMessageResponse(ResponseBody):
     """Queued: each id is one bubble, sent in this order."""
 
     conversation_id: ConversationId

@@ -3,10 +3,10 @@
 from datetime import datetime
 from uuid import UUID
 
-from gateway.interface.schemas.common import Answer
+from gateway.interface.schemas.common import ResponseBody
 
 
-class DeadLetterAnswer(Answer):
+class DeadLetterResponse(ResponseBody):
     id: UUID
     queue: str
     kind: str

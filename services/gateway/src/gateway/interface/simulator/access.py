@@ -6,7 +6,7 @@ from fastapi import Depends, Request
 
 from gateway.application.ports.simulated_phone import SimulatedShop
 from gateway.application.services.whatsapp.simulator import NoSimulator, SimulatorService
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.http.api_route import authenticate
 from gateway.interface.http.origin import host_of, is_local, is_loopback
@@ -23,7 +23,7 @@ class SimulatorOff(NotFound):
 def is_open(request: Request) -> bool:
     """Whether no key is needed: the server has no public address and listens on loopback only, and
     the caller is on this machine and is not another site's page in this machine's browser."""
-    settings = container_of(request).settings.http
+    settings = get_container(request).settings.http
     if settings.is_public or not is_loopback(settings.http_host) or not is_local(request):
         return False
     # a name that was rebound to 127.0.0.1 still stands in the Host header
@@ -35,7 +35,7 @@ def is_open(request: Request) -> bool:
 
 async def simulator(request: Request) -> SimulatorService:
     """Raises SimulatorOff unless the simulator is switched on."""
-    container = container_of(request)
+    container = get_container(request)
     if not container.settings.http.simulator_enabled:
         raise SimulatorOff
     return container.simulator

@@ -6,26 +6,26 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Header, Query, Request, Response
 
 from gateway.application.ports.simulated_phone import (
-    AnswerState,
     PhoneMessage,
+    ReplyState,
     SimulatedCustomer,
 )
 from gateway.application.services.whatsapp.simulator import NoSuchPhone
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.interface.errors import errors
-from gateway.interface.http.files import file_answer
+from gateway.interface.http.files import file_response
 from gateway.interface.schemas.simulator import (
-    ChatAnswer,
+    ChatResponse,
     CustomerBody,
-    CustomersAnswer,
-    InfoAnswer,
+    MarkedReadResponse,
     MessageBody,
-    ReplyAnswer,
-    SeenAnswer,
-    ShopAnswer,
-    SimulatorCustomerAnswer,
-    SimulatorMessageAnswer,
-    SimulatorSentAnswer,
+    ReplyResponse,
+    ShopResponse,
+    SimulatorCustomerResponse,
+    SimulatorCustomersResponse,
+    SimulatorInfoResponse,
+    SimulatorMessageResponse,
+    SimulatorSentResponse,
 )
 from gateway.interface.simulator.access import MaybeCaller, Shop, Simulator, is_open
 from gateway.interface.simulator.delivery import Delivery
@@ -37,7 +37,7 @@ router = APIRouter(prefix="/simulator/api", tags=["simulator"], responses=errors
 _FILES = frozenset({"image", "voice", "video", "document"})
 
 
-def checked_address(address: str) -> ChatAddress:
+def validate_address(address: str) -> ChatAddress:
     """Raises NoSuchPhone for what is no address of a person."""
     found = normalise(address)
     if found is None or phone_of(found) is None:
@@ -45,31 +45,35 @@ def checked_address(address: str) -> ChatAddress:
     return found
 
 
-Address = Annotated[ChatAddress, Depends(checked_address)]
+Address = Annotated[ChatAddress, Depends(validate_address)]
 
 
 @router.get("/info")
-async def info(request: Request, caller: MaybeCaller, simulator: Simulator) -> InfoAnswer:
+async def get_info(
+    request: Request, caller: MaybeCaller, simulator: Simulator
+) -> SimulatorInfoResponse:
     """The shops that can be written to: all of them on this machine, else the key's own."""
     shops = [
         shop
         for shop in await simulator.shops()
         if caller is None or shop.tenant_id == caller.tenant_id
     ]
-    return InfoAnswer(open=is_open(request), tenants=[ShopAnswer.of(shop) for shop in shops])
+    return SimulatorInfoResponse(
+        open=is_open(request), tenants=[ShopResponse.of(shop) for shop in shops]
+    )
 
 
 @router.get("/tenants/{tenant}/customers")
-async def list_customers(shop: Shop, simulator: Simulator) -> CustomersAnswer:
+async def list_customers(shop: Shop, simulator: Simulator) -> SimulatorCustomersResponse:
     """The simulated customers, those who wrote last first."""
     customers = await simulator.customers(shop)
-    return CustomersAnswer(data=[_customer(customer) for customer in customers])
+    return SimulatorCustomersResponse(data=[_customer(customer) for customer in customers])
 
 
 @router.post("/tenants/{tenant}/customers", status_code=201)
 async def add_customer(
     body: CustomerBody, shop: Shop, simulator: Simulator
-) -> SimulatorCustomerAnswer:
+) -> SimulatorCustomerResponse:
     """A new simulated customer; the same number again is the same one."""
     return _customer(await simulator.add_customer(shop, name=body.name, phone=body.phone))
 
@@ -80,12 +84,12 @@ async def list_messages(
     address: Address,
     simulator: Simulator,
     after: Annotated[str | None, Query(max_length=256)] = None,
-) -> ChatAnswer:
+) -> ChatResponse:
     """What the phone shows, oldest first; at most the latest 200."""
     chat = await simulator.chat(shop, address, after=after)
-    return ChatAnswer(
+    return ChatResponse(
         data=[
-            SimulatorMessageAnswer.of(message, _file(shop.slug, message))
+            SimulatorMessageResponse.of(message, _file(shop.slug, message))
             for message in chat.messages
         ],
         owner=chat.owner,
@@ -100,27 +104,27 @@ async def send_message(
     address: Address,
     simulator: Simulator,
     deliver: Delivery,
-) -> SimulatorSentAnswer:
+) -> SimulatorSentResponse:
     """Write to the shop as this customer, through the same webhook that WAHA uses."""
     native_id = await simulator.send(shop, address, body.sent(), deliver)
-    await container_of(request).cache.publish(topic(shop, address), CHANGED)
-    return SimulatorSentAnswer(native_id=native_id)
+    await get_container(request).cache.publish(topic(shop, address), CHANGED)
+    return SimulatorSentResponse(native_id=native_id)
 
 
 @router.get("/tenants/{tenant}/customers/{address}/messages/{native_id}/answer")
-async def get_answer(
+async def get_reply(
     native_id: str, shop: Shop, address: Address, simulator: Simulator
-) -> ReplyAnswer:
+) -> ReplyResponse:
     """What became of a message: whether it is answered, with which bubbles, all sent or not."""
     return _reply(await simulator.answer(shop, address, native_id))
 
 
 @router.post("/tenants/{tenant}/customers/{address}/seen")
-async def see_messages(
+async def mark_messages_read(
     shop: Shop, address: Address, simulator: Simulator, deliver: Delivery
-) -> SeenAnswer:
+) -> MarkedReadResponse:
     """The chat is on the screen: the shop's bubbles are read, and WhatsApp tells it so."""
-    return SeenAnswer(seen=await simulator.see(shop, address, deliver))
+    return MarkedReadResponse(seen=await simulator.see(shop, address, deliver))
 
 
 @router.get(
@@ -136,7 +140,7 @@ async def get_file(
 ) -> Response:
     """A picture or another file of a simulated chat."""
     file = await simulator.file(shop, native_id)
-    return file_answer(file.data or b"", file.mimetype, file.filename, wanted=range)
+    return file_response(file.data or b"", file.mimetype, file.filename, wanted=range)
 
 
 def _file(tenant: str, message: PhoneMessage) -> Mapping[str, str]:
@@ -146,8 +150,8 @@ def _file(tenant: str, message: PhoneMessage) -> Mapping[str, str]:
     return {"url": f"/simulator/api/tenants/{tenant}/media/{message.native_id}"}
 
 
-def _customer(customer: SimulatedCustomer) -> SimulatorCustomerAnswer:
-    return SimulatorCustomerAnswer(
+def _customer(customer: SimulatedCustomer) -> SimulatorCustomerResponse:
+    return SimulatorCustomerResponse(
         address=customer.address,
         name=customer.name,
         phone=phone_of(customer.address) or "",
@@ -157,5 +161,5 @@ def _customer(customer: SimulatedCustomer) -> SimulatorCustomerAnswer:
     )
 
 
-def _reply(answer: AnswerState) -> ReplyAnswer:
-    return ReplyAnswer.model_validate(answer)
+def _reply(answer: ReplyState) -> ReplyResponse:
+    return ReplyResponse.model_validate(answer)

@@ -8,7 +8,7 @@ from starlette.types import ASGIApp, Message
 
 from gateway.application.ports.simulated_phone import SimulatedShop
 from gateway.application.services.whatsapp.simulator import Deliver
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.interface.controllers.crm.webhook_controller import PREFIX
 from shared.kernel.errors import Unavailable
 from shared.security.signatures import hmac_sha512
@@ -22,7 +22,7 @@ class NotDelivered(Unavailable):
 
 def webhook_delivery(request: Request) -> Deliver:
     """Posts to the webhook of the application that serves this request, in process."""
-    access = container_of(request).webhook_access
+    access = get_container(request).webhook_access
 
     async def deliver(shop: SimulatedShop, body: bytes) -> None:
         endpoint = await access.endpoint(shop.tenant_id, shop.channel_id)
@@ -33,7 +33,7 @@ def webhook_delivery(request: Request) -> Deliver:
             "x-webhook-hmac": hmac_sha512(endpoint.secrets[0], body),
         }
         path = f"{PREFIX}{shop.tenant_id}/{shop.channel_id}"
-        status = await post_inside(
+        status = await post_in_process(
             request.state.webhook, path, headers, body, request.scope["state"]
         )
         if status != 200:
@@ -45,7 +45,7 @@ def webhook_delivery(request: Request) -> Deliver:
 Delivery = Annotated[Deliver, Depends(webhook_delivery)]
 
 
-async def post_inside(
+async def post_in_process(
     app: ASGIApp, path: str, headers: Mapping[str, str], body: bytes, state: Mapping[str, Any]
 ) -> int:
     """Ask an application of this process; returns the status."""

@@ -14,10 +14,10 @@ from fastapi.sse import EventSourceResponse, ServerSentEvent
 
 from gateway.application.ports.simulated_phone import SimulatedPhones, SimulatedShop
 from gateway.container import Container
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.interface.errors import errors
 from gateway.interface.simulator.access import Shop
-from shared.cache.subscription import Heard
+from shared.cache.subscription import SubscriptionBuffer
 from shared.kernel.errors import Unavailable
 
 router = APIRouter(tags=["simulator"])
@@ -37,13 +37,15 @@ def topic(shop: SimulatedShop, address: str) -> str:
     response_class=EventSourceResponse,
     responses=errors(401, 404),
 )
-async def events(request: Request, shop: Shop, address: str) -> AsyncIterator[ServerSentEvent]:
+async def stream_chat_events(
+    request: Request, shop: Shop, address: str
+) -> AsyncIterator[ServerSentEvent]:
     """`changed`: read the chat again; `typing` with `{"on": true}`. Ends after ten minutes."""
-    async for event in changes(container_of(request), shop, address, lasting=_LONGEST):
+    async for event in chat_changes(get_container(request), shop, address, lasting=_LONGEST):
         yield event
 
 
-async def changes(
+async def chat_changes(
     container: Container, shop: SimulatedShop, address: str, *, lasting: timedelta
 ) -> AsyncIterator[ServerSentEvent]:
     """The chat's events for so long, or until the process is told to end."""
@@ -64,7 +66,7 @@ async def changes(
             stamp = present
 
 
-async def _next(heard: Heard) -> ServerSentEvent | None:
+async def _next(heard: SubscriptionBuffer) -> ServerSentEvent | None:
     """The next thing heard; ``None`` after a while of silence."""
     heard_now = await heard.next(_POLL)
     if heard_now is None:

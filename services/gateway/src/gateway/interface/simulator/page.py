@@ -7,7 +7,7 @@ from starlette.responses import HTMLResponse
 
 from gateway.application.ports.simulated_phone import SimulatedShop
 from gateway.application.services.whatsapp.simulator import NoSimulator
-from gateway.crm.dependencies import container_of
+from gateway.crm.dependencies import get_container
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from gateway.interface.simulator.access import Simulator, is_open
@@ -16,7 +16,7 @@ router = APIRouter(include_in_schema=False)
 
 
 @router.get("/simulator", dependencies=PUBLIC)
-async def choose(request: Request, simulator: Simulator) -> HTMLResponse:
+async def shop_list_page(request: Request, simulator: Simulator) -> HTMLResponse:
     """The default tenant's simulator, or the oldest one's. Who needs a key is asked for it first,
     and the key says which shop it is."""
     if not is_open(request):
@@ -24,12 +24,12 @@ async def choose(request: Request, simulator: Simulator) -> HTMLResponse:
     shops = await simulator.shops()
     if not shops:
         raise NoSimulator
-    default = container_of(request).settings.security.default_tenant
+    default = get_container(request).settings.security.default_tenant
     return _page(next((shop for shop in shops if shop.slug == default), shops[0]))
 
 
 @router.get("/simulator/{tenant}", dependencies=PUBLIC)
-async def simulate(
+async def simulator_page(
     tenant: str, simulator: Simulator, needs_no_key: Annotated[bool, Depends(is_open)] = True
 ) -> HTMLResponse:
     """Show a tenant's simulator. Where a key is needed, the page names no shop until it has one."""

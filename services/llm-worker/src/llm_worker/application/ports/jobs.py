@@ -42,7 +42,7 @@ class Run(NamedTuple):
     number: int
 
 
-class JobDesk(Protocol):
+class JobStore(Protocol):
     """Every method is one transaction, and each end finishes the claim with it.
 
     Raises, each of them:
@@ -100,7 +100,7 @@ class JobDesk(Protocol):
         ...
 
 
-class JobNews(Protocol):
+class JobNotifier(Protocol):
     """Word to whoever watches a job just now; it waits for nobody, and may be lost."""
 
     async def status(

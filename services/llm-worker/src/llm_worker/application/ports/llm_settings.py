@@ -14,7 +14,7 @@ from shared.kernel.ids import TenantId
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SetupNames:
+class LLMSettingNames:
     """What a tenant's jobs can ask for by name."""
 
     models: frozenset[str]
@@ -24,7 +24,7 @@ class SetupNames:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Setup:
+class TenantLLMSettings:
     """A tenant's models, templates and agents at one moment, the platform's among them."""
 
     models: Mapping[str, LLMConfig]
@@ -67,8 +67,8 @@ class Setup:
         return chosen | {agent.type: agent for agent in self.agents if agent.name == config_name}
 
 
-class Setups(Protocol):
-    async def of(self, tenant_id: TenantId, *, fresh: bool = False) -> Setup:
+class LLMSettingsSource(Protocol):
+    async def of(self, tenant_id: TenantId, *, fresh: bool = False) -> TenantLLMSettings:
         """What the tenant has now; a change is seen within 5 s, or with ``fresh`` at once.
 
         Raises:
@@ -77,9 +77,12 @@ class Setups(Protocol):
         ...
 
 
-async def setup_with(
-    setups: Setups, tenant_id: TenantId, config_name: str, template_name: str | None = None
-) -> Setup:
+async def settings_with_model(
+    setups: LLMSettingsSource,
+    tenant_id: TenantId,
+    config_name: str,
+    template_name: str | None = None,
+) -> TenantLLMSettings:
     """The tenant's setup, read anew when it lacks that model or template: who asks for what was
     made a moment ago must not fail for that.
 

@@ -10,7 +10,11 @@ from llm_worker.application.dto.processing_dto import (
     ProcessingResult,
     RunRecord,
 )
-from llm_worker.application.ports.llm_settings import Setup, Setups, setup_with
+from llm_worker.application.ports.llm_settings import (
+    LLMSettingsSource,
+    TenantLLMSettings,
+    settings_with_model,
+)
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.llm_selector import estimated_tokens
@@ -79,7 +83,7 @@ class ProcessingService:
         DomainError: the job asks for a model, template or value that there is not.
     """
 
-    def __init__(self, setups: Setups, llm_runner: LLMRunner) -> None:
+    def __init__(self, setups: LLMSettingsSource, llm_runner: LLMRunner) -> None:
         self._setups = setups
         self._llm_runner = llm_runner
 
@@ -92,7 +96,7 @@ class ProcessingService:
     ) -> ProcessingResult:
         """One question to one model, under the request's template."""
         record = RunRecord() if record is None else record
-        setup = await setup_with(
+        setup = await settings_with_model(
             self._setups, request.tenant_id, request.config_name, request.template_name
         )
         template = setup.template(request.template_name)
@@ -121,7 +125,7 @@ class ProcessingService:
     ) -> ProcessingResult:
         """Moderation, router, and the agent that it chose; each under its own template."""
         record = RunRecord() if record is None else record
-        setup = await setup_with(self._setups, request.tenant_id, request.config_name)
+        setup = await settings_with_model(self._setups, request.tenant_id, request.config_name)
         configs = setup.agents_for(request.config_name)
         agents = {kind: _agent(setup, agent, request, context) for kind, agent in configs.items()}
         config = _chain(setup, request.config_name, request.prompt)[0]
@@ -143,7 +147,10 @@ class ProcessingService:
 
 
 def _agent(
-    setup: Setup, agent: AgentConfig, request: ProcessingRequest, context: Mapping[str, Any] | None
+    setup: TenantLLMSettings,
+    agent: AgentConfig,
+    request: ProcessingRequest,
+    context: Mapping[str, Any] | None,
 ) -> Agent:
     system_prompt = setup.template(agent.template_name).render(request.variables)
     name = agent.llm_config_name or request.config_name
@@ -163,5 +170,5 @@ def _shown(to: AgentType, context: Mapping[str, Any] | None) -> str:
     return str({**context, "history": history[-HISTORY:] if isinstance(history, list) else ""})
 
 
-def _chain(setup: Setup, name: str, *shown: str) -> tuple[LLMConfig, ...]:
+def _chain(setup: TenantLLMSettings, name: str, *shown: str) -> tuple[LLMConfig, ...]:
     return setup.chain(name, prompt_tokens=estimated_tokens(shown))

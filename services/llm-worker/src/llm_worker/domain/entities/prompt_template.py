@@ -4,12 +4,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from llm_worker.domain.services.template_renderer import places, render
+from llm_worker.domain.services.template_renderer import find_placeholders, render
 from llm_worker.domain.value_objects.name import checked_name
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import TenantId
 
-LONGEST_BODY = 50_000
+MAX_BODY_LENGTH = 50_000
 _LONGEST_DESCRIPTION = 500
 
 
@@ -38,20 +38,20 @@ class PromptTemplate:
 
     def __post_init__(self) -> None:
         checked_name(self.name)
-        if not self.body.strip() or len(self.body) > LONGEST_BODY:
-            raise InvalidPromptTemplate(f"body has 1 to {LONGEST_BODY} characters")
+        if not self.body.strip() or len(self.body) > MAX_BODY_LENGTH:
+            raise InvalidPromptTemplate(f"body has 1 to {MAX_BODY_LENGTH} characters")
         if len(self.description) > _LONGEST_DESCRIPTION:
             raise InvalidPromptTemplate(
                 f"description has at most {_LONGEST_DESCRIPTION} characters"
             )
         if "\0" in self.body + self.description:
             raise InvalidPromptTemplate("a template holds no NUL")
-        places(self.body)
+        find_placeholders(self.body)
 
     @property
     def names(self) -> frozenset[str]:
         """The values that it asks for, the optional ones too."""
-        return frozenset(place.name for place in places(self.body))
+        return frozenset(place.name for place in find_placeholders(self.body))
 
     def render(self, variables: Mapping[str, Any]) -> str:
         """The prompt with its values in place; see `template_renderer.render`."""

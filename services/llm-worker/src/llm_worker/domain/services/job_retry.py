@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from shared.kernel.errors import DomainError, TooMany, Unavailable
-from shared.messaging.delays import RUNGS, rung
+from shared.messaging.delays import DELAY_TIERS, delay_tier
 
 _SPREAD = 0.5
 """Jobs that failed together come back over this share of their delay more, not at once."""
-_LEAST_WAIT = RUNGS[1]
+_LEAST_WAIT = DELAY_TIERS[1]
 """Where a wait is told: shorter ones were already waited for within the call, and thousands of jobs
 must not come back every second while one of them tries whether the provider is there again."""
 _HOPELESS = frozenset({"model_key_invalid", "model_quota_spent"})
@@ -31,7 +31,7 @@ class GiveUp:
     """A sentence."""
 
 
-def after_failure(
+def decide_retry(
     error: DomainError,
     *,
     called: bool,
@@ -58,9 +58,9 @@ def after_failure(
     counted = called and told is None
     if counted and retry_count >= max_retries:
         return GiveUp(error.code, f"{error.detail} (after {retry_count} retries)")
-    least = RUNGS[min(retry_count, len(RUNGS) - 1)]
+    least = DELAY_TIERS[min(retry_count, len(DELAY_TIERS) - 1)]
     if told is not None:
-        least = max(told, rung(told), _LEAST_WAIT)
+        least = max(told, delay_tier(told), _LEAST_WAIT)
     if least >= left:
         return GiveUp(error.code, f"{error.detail} (the deadline leaves no time for another try)")
     return TryAgain(least + min(least * _SPREAD, (left - least) / 2) * rng.random(), counted)

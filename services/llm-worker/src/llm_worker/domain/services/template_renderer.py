@@ -13,7 +13,7 @@ from typing import Any
 
 from shared.kernel.errors import Invalid
 
-LONGEST_RENDERED = 200_000
+MAX_RENDERED_LENGTH = 200_000
 """Characters that a rendered template may have."""
 
 _PLACE = re.compile(r"\{\{\s*([A-Za-z_]\w*(?:\.\w+)*)(\?)?\s*\}\}", re.ASCII)
@@ -45,16 +45,16 @@ class RenderedTooLong(Invalid):
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class Placeholder:
     """Where a value goes."""
 
     name: str
     optional: bool
 
 
-def places(body: str) -> list[Place]:
+def find_placeholders(body: str) -> list[Placeholder]:
     """The places of a template, in order. Raises `InvalidTemplate`."""
-    return [part for part in _parts(body) if isinstance(part, Place)]
+    return [part for part in _parts(body) if isinstance(part, Placeholder)]
 
 
 def render(body: str, variables: Mapping[str, Any]) -> str:
@@ -68,28 +68,30 @@ def render(body: str, variables: Mapping[str, Any]) -> str:
         TemplateValueInvalid: a value is no plain JSON.
         RenderedTooLong: the result would be.
     """
-    if _OPENING not in body and len(body) <= LONGEST_RENDERED:
+    if _OPENING not in body and len(body) <= MAX_RENDERED_LENGTH:
         return body
     parts = list(_parts(body))
     texts: dict[str, str | None] = {}
     for part in parts:
-        if isinstance(part, Place) and part.name not in texts:
+        if isinstance(part, Placeholder) and part.name not in texts:
             texts[part.name] = _text(part.name, _found(part.name, variables))
     missing = sorted(
         {
             part.name
             for part in parts
-            if isinstance(part, Place) and not part.optional and texts[part.name] is None
+            if isinstance(part, Placeholder) and not part.optional and texts[part.name] is None
         }
     )
     if missing:
         raise TemplateValuesMissing(
             f"Values of the template are missing: {', '.join(missing)}", names=missing
         )
-    return _joined(texts[part.name] or "" if isinstance(part, Place) else part for part in parts)
+    return _joined(
+        texts[part.name] or "" if isinstance(part, Placeholder) else part for part in parts
+    )
 
 
-def _parts(body: str) -> Iterator[str | Place]:
+def _parts(body: str) -> Iterator[str | Placeholder]:
     position = 0
     while (opening := body.find(_OPENING, position)) >= 0:
         found = _PLACE.match(body, opening)
@@ -100,7 +102,7 @@ def _parts(body: str) -> Iterator[str | Place]:
                 position=opening,
             )
         yield body[position:opening]
-        yield Place(found[1], optional=found[2] is not None)
+        yield Placeholder(found[1], optional=found[2] is not None)
         position = found.end()
     yield body[position:]
 
@@ -128,7 +130,7 @@ def _joined(texts: Iterator[str]) -> str:
     length = 0
     for text in texts:
         length += len(text)
-        if length > LONGEST_RENDERED:
+        if length > MAX_RENDERED_LENGTH:
             raise RenderedTooLong
         rendered.append(text)
     return "".join(rendered)

@@ -13,21 +13,21 @@ from llm_worker.infrastructure.llm.circuit_breaker import (
     CircuitStatistics,
 )
 from shared.breakers import (
-    EVERY,
+    PUBLISH_INTERVAL,
     RESETS,
-    BreakerPicture,
-    WorkerPicture,
-    answer_reset,
+    BreakerSnapshot,
+    WorkerSnapshot,
+    acknowledge_reset,
+    publish_snapshot,
     read_request,
-    show,
 )
 from shared.cache.port import Cache
-from shared.messaging.cancellation import end
+from shared.messaging.cancellation import cancel_and_wait
 
 log = structlog.get_logger()
 
 
-class BreakerBoard:
+class BreakerStatusPublisher:
     """Shows how the breakers stand, every five seconds and after each reset. A cache that is away
     hears nothing, and nobody waits for it."""
 
@@ -47,17 +47,17 @@ class BreakerBoard:
             try:
                 yield
             finally:
-                await end(tasks)
+                await cancel_and_wait(tasks)
 
     async def show(self) -> None:
         """Show them now."""
         pictures = [_picture(each) for each in self._circuits.statistics()]
-        await show(self._cache, WorkerPicture(self.worker, pictures))
+        await publish_snapshot(self._cache, WorkerSnapshot(self.worker, pictures))
 
     async def _show_regularly(self) -> None:
         while True:
             await self.show()
-            await asyncio.sleep(EVERY.total_seconds())
+            await asyncio.sleep(PUBLISH_INTERVAL.total_seconds())
 
     async def _reset_when_asked(self, requests: AsyncIterator[bytes]) -> None:
         async for message in requests:
@@ -67,11 +67,11 @@ class BreakerBoard:
             reset = self._circuits.reset(request.name)
             log.info("circuits_reset", circuit=request.name, count=reset)
             await self.show()
-            await answer_reset(self._cache, request, self.worker, reset)
+            await acknowledge_reset(self._cache, request, self.worker, reset)
 
 
-def _picture(seen: CircuitStatistics) -> BreakerPicture:
-    return BreakerPicture(
+def _picture(seen: CircuitStatistics) -> BreakerSnapshot:
+    return BreakerSnapshot(
         name=seen.name,
         state=seen.state.value,
         calls=seen.calls,

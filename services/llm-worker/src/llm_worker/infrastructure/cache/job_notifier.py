@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from shared.cache.port import Cache
-from shared.jobs import progress_topic, status_news, topic
+from shared.jobs import progress_topic, status_notification, topic
 from shared.kernel.ids import TenantId
 
 _LONGEST_RESULT = 20_000
@@ -14,8 +14,8 @@ _LONGEST_RESULT = 20_000
 
 
 @dataclass(frozen=True, slots=True)
-class CachedJobNews:
-    """Keeps the promise of `JobNews`."""
+class CacheJobNotifier:
+    """Keeps the promise of `JobNotifier`."""
 
     cache: Cache
 
@@ -31,4 +31,4 @@ class CachedJobNews:
             ended = None
         has_begun = status == "PROCESSING"
         where = (progress_topic if has_begun else topic)(tenant_id, job_id)
-        await self.cache.publish(where, status_news(status, run, ended), may_wait=has_begun)
+        await self.cache.publish(where, status_notification(status, run, ended), may_wait=has_begun)

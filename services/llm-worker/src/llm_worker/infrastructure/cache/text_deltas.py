@@ -6,10 +6,10 @@ from collections.abc import AsyncIterator
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 
 from llm_worker.application.ports.jobs import RunningJob
-from llm_worker.infrastructure.llm.completions import MAX_ANSWER_CHARACTERS, strip_reasoning
+from llm_worker.infrastructure.llm.completions import MAX_COMPLETION_CHARACTERS, strip_reasoning
 from shared.cache.port import Cache
-from shared.jobs import delta_news, progress_topic, reset_news
-from shared.messaging.cancellation import end
+from shared.jobs import delta_notification, progress_topic, reset_notification
+from shared.messaging.cancellation import cancel_and_wait
 
 _PAUSE = 0.1
 """Seconds between two messages: a reader cannot tell, and a model may send a word in each."""
@@ -35,8 +35,8 @@ class TextDeltas:
 
     def add(self, text: str) -> None:
         """More text; what no answer may be as long as is not kept."""
-        if text and len(self._text) < MAX_ANSWER_CHARACTERS:
-            self._text += text[: MAX_ANSWER_CHARACTERS - len(self._text)]
+        if text and len(self._text) < MAX_COMPLETION_CHARACTERS:
+            self._text += text[: MAX_COMPLETION_CHARACTERS - len(self._text)]
             self._changed.set()
 
     async def tell(self) -> None:
@@ -48,10 +48,10 @@ class TextDeltas:
             visible = strip_reasoning(_OPEN_TAG.sub("", self._text))
             if attempt != self._attempt or not visible.startswith(told):
                 attempt, told = self._attempt, ""
-                await self._cache.publish(self._topic, reset_news(self._run, attempt))
+                await self._cache.publish(self._topic, reset_notification(self._run, attempt))
             if visible != told:
                 new, told = visible[len(told) :], visible
-                await self._cache.publish(self._topic, delta_news(self._run, attempt, new))
+                await self._cache.publish(self._topic, delta_notification(self._run, attempt, new))
             await asyncio.sleep(_PAUSE)
 
 
@@ -67,4 +67,4 @@ async def _told(cache: Cache, job: RunningJob) -> AsyncIterator[TextDeltas]:
     try:
         yield deltas
     finally:
-        await end([telling])
+        await cancel_and_wait([telling])

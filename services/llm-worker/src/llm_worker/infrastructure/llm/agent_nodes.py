@@ -25,7 +25,7 @@ from llm_worker.infrastructure.llm.agent_state import AgentState
 from llm_worker.infrastructure.llm.errors import ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse, checked_response
-from llm_worker.infrastructure.llm.structured import F, Form, best_method
+from llm_worker.infrastructure.llm.structured import F, OutputSchema, best_method
 
 Monotonic = Callable[[], float]
 
@@ -53,7 +53,7 @@ class PipelineRun:
         agent: Agent,
         messages: Sequence[BaseMessage],
         *,
-        form: Form[Any] | None = None,
+        form: OutputSchema[Any] | None = None,
         by_schema: bool = False,
         stream: TextStream | None = None,
     ) -> ModelReply:
@@ -94,7 +94,7 @@ class PipelineRun:
         )
 
     async def filled(
-        self, speaker: str, agent: Agent, form: Form[F], system: str, text: str
+        self, speaker: str, agent: Agent, form: OutputSchema[F], system: str, text: str
     ) -> F | None:
         """The form as that agent filled it in; ``None``: unreadable, also after one repair."""
         method = best_method(agent.models[0])
@@ -132,7 +132,7 @@ class Route(BaseModel):
     )
 
 
-_VERDICT, _ROUTE = Form(Verdict), Form(Route)
+_VERDICT, _ROUTE = OutputSchema(Verdict), OutputSchema(Route)
 _ROUTER_PROMPT = (
     "You decide which agent of an assistant answers a message. 'followup' answers what continues "
     "the conversation: it refers to what was said before, or makes no sense without it. 'main' "
@@ -214,7 +214,7 @@ async def fallback_agent_node(state: AgentState, runtime: Runtime[PipelineRun]) 
     return {"final_response": answer, "agent_type": "fallback"}
 
 
-def opening(
+def initial_state(
     user_prompt: str, context: Mapping[str, Any], *, needs_moderation: bool, retry_count: int
 ) -> AgentState:
     """The state that a run begins with."""

@@ -16,13 +16,13 @@ import orjson
 from llm_worker.infrastructure.llm.response_validator import AnswerTooLarge
 from shared.security.transport import CheckedTransport
 
-DOCUMENT_BYTES: Final = 1 << 20
+MAX_DOCUMENT_BYTES: Final = 1 << 20
 """The longest answer that is kept fits, with six bytes for each character."""
-DOCUMENT_PARTS: Final = 5000
+MAX_DOCUMENT_PARTS: Final = 5000
 """Values and lines. Fifty calls of tools, written with indentation, have a fifth of that."""
-STREAM_BYTES: Final = 64 << 20
+MAX_STREAM_BYTES: Final = 64 << 20
 """Some 200,000 tokens, each in an event of its own."""
-ERROR_BYTES: Final = 16 << 10
+MAX_ERROR_BYTES: Final = 16 << 10
 
 _MAY_STREAM = re.compile(rb'"stream": ?true')
 _EVENT_END = re.compile(rb"\r\n\r\n|\n\n|\r\r")
@@ -82,7 +82,7 @@ def _reading(request: httpx2.Request, response: httpx2.Response) -> _Reading:
 
 
 async def _beginning(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
-    left = ERROR_BYTES
+    left = MAX_ERROR_BYTES
     async for chunk in chunks:
         yield chunk[:left]
         left -= len(chunk)
@@ -94,7 +94,7 @@ async def _whole(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
     document = bytearray()
     async for chunk in chunks:
         document += chunk
-        if len(document) > DOCUMENT_BYTES:
+        if len(document) > MAX_DOCUMENT_BYTES:
             raise AnswerTooLarge
     yield _judged(document)
 
@@ -110,14 +110,17 @@ async def _events(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
             del unfinished[: found.end()]
             searched = 0
             await asyncio.sleep(0)  # thousands may have come at once
-        if len(unfinished) > DOCUMENT_BYTES or size > STREAM_BYTES:
+        if len(unfinished) > MAX_DOCUMENT_BYTES or size > MAX_STREAM_BYTES:
             raise AnswerTooLarge
     yield _judged(unfinished)
 
 
 def _judged(document: bytes | bytearray) -> bytes:
-    if len(document) > DOCUMENT_PARTS:  # a shorter one cannot have too many
+    if len(document) > MAX_DOCUMENT_PARTS:  # a shorter one cannot have too many
         frame = _JSON_TEXT.sub(b"", document)
-        if len(document) > DOCUMENT_BYTES or sum(map(frame.count, b",\r\n")) > DOCUMENT_PARTS:
+        if (
+            len(document) > MAX_DOCUMENT_BYTES
+            or sum(map(frame.count, b",\r\n")) > MAX_DOCUMENT_PARTS
+        ):
             raise AnswerTooLarge
     return bytes(document)

@@ -95,7 +95,7 @@ class CircuitBreaker:
 
     A failure is an `Unavailable`. A refused key or a spent account opens at once: it will not get
     better by asking. Any other answer of the provider, also "I do not understand", proves that it
-    is there. A cancelled call, our own bugs and `DeadlinePassed` prove nothing.
+    is there. A cancelled call, our own bugs and `DeadlineExceeded` prove nothing.
     """
 
     def __init__(

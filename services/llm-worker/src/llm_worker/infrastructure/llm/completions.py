@@ -3,7 +3,7 @@
 OpenAI-compatible servers differ most here. Reasoning arrives inside the text, tool calls arrive as
 JSON in the text, arguments arrive as an object, as ``"null"`` or encoded twice. Whatever comes,
 neither reasoning nor raw JSON of a tool call is left in ``Answer.text``, and everything in an
-`Answer` can be written down: PostgreSQL keeps no NUL, and nothing encodes half a surrogate pair or
+`Completion` can be written down: PostgreSQL keeps no NUL, and nothing encodes half a surrogate pair or
 a number of a hundred digits.
 """
 
@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from langchain_core.messages import AIMessage
 
-MAX_ANSWER_CHARACTERS = 100_000
+MAX_COMPLETION_CHARACTERS = 100_000
 _MAX_JSON_VALUES = 64
 _DEEPEST = 32
 """Levels of JSON that are followed; no tool wants more than three."""
@@ -61,7 +61,7 @@ class ToolCall:
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class Completion:
     """What may be used of a model's message."""
 
     text: str
@@ -74,30 +74,30 @@ class Answer:
         return not self.text and not self.tool_calls
 
 
-def read_answer(message: "AIMessage", tool_names: Collection[str] = ()) -> Answer:
+def read_completion(message: "AIMessage", tool_names: Collection[str] = ()) -> Completion:
     """Separate text from tool calls, wherever the model put them.
 
     A call written as JSON into the text counts only if ``tool_names`` holds its name; others are
     cut out all the same. Text calls are ignored when the message also has proper ones.
     """
-    raw = _NOT_WRITTEN.sub("", _text_of(message.content)[:MAX_ANSWER_CHARACTERS])
+    raw = _NOT_WRITTEN.sub("", _text_of(message.content)[:MAX_COMPLETION_CHARACTERS])
     text = strip_reasoning(raw)
     calls = list(_proper_calls(message))
     text, written = _cut_calls(text)
     if not calls:
         calls = [call for call in written if call[1] in tool_names]
-    return Answer(
+    return Completion(
         text=text,
         tool_calls=tuple(_with_ids(calls)),
         only_reasoning=bool(_reasoning_of(message, raw)) and not text and not calls,
     )
 
 
-def read_text(message: "AIMessage") -> Answer:
+def read_text(message: "AIMessage") -> Completion:
     """The text of a model that was offered no tools: whatever JSON it holds is its answer."""
-    raw = _NOT_WRITTEN.sub("", _text_of(message.content)[:MAX_ANSWER_CHARACTERS])
+    raw = _NOT_WRITTEN.sub("", _text_of(message.content)[:MAX_COMPLETION_CHARACTERS])
     text = strip_reasoning(raw)
-    return Answer(text=text, only_reasoning=bool(_reasoning_of(message, raw)) and not text)
+    return Completion(text=text, only_reasoning=bool(_reasoning_of(message, raw)) and not text)
 
 
 def embedded_objects(text: str) -> list[dict[str, Any]]:
@@ -148,10 +148,10 @@ def read_arguments(value: Any) -> list[dict[str, Any]]:
     raise ValueError("arguments are not a JSON object")
 
 
-def mend_arguments(value: Any) -> str:
+def repair_arguments(value: Any) -> str:
     """The same arguments as LangChain reads them: JSON text of one object.
 
-    What cannot be read becomes text that is no JSON at all, for `read_answer` to report: a list or
+    What cannot be read becomes text that is no JSON at all, for `read_completion` to report: a list or
     a number would end the whole answer with an error.
     """
     try:

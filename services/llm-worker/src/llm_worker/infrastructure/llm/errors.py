@@ -161,7 +161,7 @@ def as_platform_error(exc: Exception, *, now: Callable[[], datetime] = utc_now) 
     if is_builtin and _speaks_of_an_answer(exc, response.text):
         # how LangChain says that a 200 held an error, no choices or no JSON
         held = exc.args[0] if exc.args else None
-        return error_in_answer(held) if isinstance(held, Mapping) else _classify(response)
+        return error_in_response(held) if isinstance(held, Mapping) else _classify(response)
     if type(exc) is ValueError:  # how LangChain rejects a setting that the model does not take
         return ModelCallFailed(f"The request could not be made: {redacted(response.text)}")
     return ModelCallFailed(f"The call failed in a way nobody has met before: {type(exc).__name__}")
@@ -177,7 +177,7 @@ def _ours(exc: BaseException) -> DomainError | None:
     return None
 
 
-def error_in_answer(error: Any) -> DomainError:
+def error_in_response(error: Any) -> DomainError:
     """Translate the ``error`` of a body that came with a 200; any JSON value, or nothing."""
     return _classify(ErrorResponse.of_body(error, now=utc_now()))
 

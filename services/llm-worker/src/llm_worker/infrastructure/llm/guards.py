@@ -8,7 +8,7 @@ from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
 
 
 @dataclass(frozen=True, slots=True)
-class Guards:
+class ResilienceState:
     """One for a process, whatever runs in it: what a conversation finds out about a provider, jobs
     need not find out again."""
 

@@ -5,7 +5,7 @@ from langchain_core.messages import BaseMessage
 from llm_worker.domain.entities.llm_config import LLMConfig
 
 
-def seen_by(config: LLMConfig, messages: list[BaseMessage]) -> list[BaseMessage]:
+def messages_for_model(config: LLMConfig, messages: list[BaseMessage]) -> list[BaseMessage]:
     """The messages as this model may read them."""
     if config.sees_images or all(isinstance(message.content, str) for message in messages):
         return messages

@@ -18,9 +18,9 @@ from llm_worker.infrastructure.llm.agent_nodes import (
     PipelineRun,
     fallback_agent_node,
     followup_agent_node,
+    initial_state,
     main_agent_node,
     moderation_node,
-    opening,
     router_node,
 )
 from llm_worker.infrastructure.llm.agent_state import AgentState
@@ -90,7 +90,7 @@ class LangGraphRunner:
         record = RunRecord() if record is None else record
         agents = {kind: Agent(system_prompt="", models=(config,)) for kind in AgentType}
         run = self._run({**agents, **agent_configs}, deadline, record, stream)
-        state = opening(
+        state = initial_state(
             user_prompt, context or {}, needs_moderation=needs_moderation, retry_count=retry_count
         )
         ended = await self._graph.ainvoke(state, context=run)

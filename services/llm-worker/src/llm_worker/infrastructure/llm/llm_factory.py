@@ -62,7 +62,7 @@ class _Account:
     prepared: "dict[tuple[Any, ...], PreparedModel]" = field(default_factory=dict)
 
 
-class Ready(NamedTuple):
+class CachedModel(NamedTuple):
     """What `LLMFactory.prepare` and `LLMFactory.account_digest` answer."""
 
     model: "PreparedModel"
@@ -93,7 +93,7 @@ class LLMFactory:
         self._clients = ClientPool(transport)
         self._offline_model: BaseChatModel | None = None
         self._local: PreparedModel | None = None
-        self._ready: dict[int, tuple[LLMConfig, str, Ready]] = {}
+        self._ready: dict[int, tuple[LLMConfig, str, CachedModel]] = {}
         """By the configuration's identity, with the key that it had."""
         self._ready_until = 0.0
 
@@ -144,18 +144,18 @@ class LLMFactory:
             prepared[as_set] = PreparedModel(self.create(config))
         return prepared[as_set]
 
-    def ready(self, config: LLMConfig) -> Ready:
+    def ready(self, config: LLMConfig) -> CachedModel:
         """Both at once, and for a second without working them out again; a new key counts at once.
 
         Raises: as `create`.
         """
         if not config.provider.is_remote:
-            return Ready(self.prepare(config), "")
+            return CachedModel(self.prepare(config), "")
         if (now := time.monotonic()) > self._ready_until:  # the pool must see who is in use
             self._ready, self._ready_until = {}, now + 1
         key, known = self._key(config), self._ready.get(id(config))
         if known is None or known[1] != key:
-            made = Ready(self.prepare(config), self.account_digest(config))
+            made = CachedModel(self.prepare(config), self.account_digest(config))
             known = self._ready[id(config)] = (config, key, made)
         return known[2]
 

@@ -36,11 +36,11 @@ from llm_worker.infrastructure.llm.circuit_breaker import (
     CircuitState,
     Monotonic,
 )
-from llm_worker.infrastructure.llm.completions import Answer
+from llm_worker.infrastructure.llm.completions import Completion
 from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
 from llm_worker.infrastructure.llm.errors import MalformedToolCall, ModelRefused, as_platform_error
 from llm_worker.infrastructure.llm.fallback import Failure, chain_error, max_retry_after
-from llm_worker.infrastructure.llm.images import seen_by
+from llm_worker.infrastructure.llm.images import messages_for_model
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.metrics import meters_of
 from llm_worker.infrastructure.llm.prepared import (
@@ -55,7 +55,7 @@ from llm_worker.infrastructure.llm.response_validator import (
     ResponseQuality,
     validate_response,
 )
-from llm_worker.infrastructure.llm.timeout import DeadlinePassed, LLMTimeoutError, with_timeout
+from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError, with_timeout
 from llm_worker.infrastructure.llm.token_usage import usage_of
 from llm_worker.infrastructure.price_list import load_price_list, prices_of
 from shared.config.settings import LlmSettings
@@ -93,7 +93,7 @@ class CallRecord:
 class ModelReply:
     """An answer as it was read, and its record."""
 
-    answer: Answer
+    answer: Completion
     record: CallRecord
     sent: AIMessage
     """What the model sent, as it is."""
@@ -299,7 +299,7 @@ class _Run:
         meters.in_flight += 1
         outcome, detail, usage, cost = "cancelled", None, TokenUsage(), 0
         try:
-            asked = model.ask(seen_by(config, self._messages), self._tools, self._stream)
+            asked = model.ask(messages_for_model(config, self._messages), self._tools, self._stream)
             message = await with_timeout(asked, limit, f"The model {config.name}")
             usage = usage_of(message, self._messages)  # a refusal is paid for too
             cost = _cost_of(config, usage, started_at)
@@ -309,7 +309,7 @@ class _Run:
         except Exception as exc:
             error = as_platform_error(exc)
             if isinstance(error, LLMTimeoutError) and not fair:
-                error = DeadlinePassed(error.timeout_seconds, error.operation)
+                error = DeadlineExceeded(error.timeout_seconds, error.operation)
             outcome, detail = error.code, error.detail
             log.warning("model_call_failed", config=config.name, model=name, code=outcome)
             raise error from exc
@@ -339,7 +339,7 @@ class _Run:
     def _limit(self, config: LLMConfig, rest: float) -> tuple[float, bool]:
         """Seconds that this attempt may take, and whether they are enough to judge the model."""
         if rest <= 0:
-            raise DeadlinePassed(0, f"The model {config.name}")
+            raise DeadlineExceeded(0, f"The model {config.name}")
         own = self._longest(config)
         return min(own, rest), rest >= min(own, _FAIR_SECONDS)
 
@@ -403,13 +403,13 @@ def _warn_of_unknown_price(config: str, model: str) -> None:
     log.warning("model_price_unknown", config=config, model=model)
 
 
-def _is_no_answer(answer: Answer, config: LLMConfig) -> bool:
+def _is_no_answer(answer: Completion, config: LLMConfig) -> bool:
     if answer.tool_calls:
         return False
     return validate_response(answer.text, config.min_answer_length).quality in _NO_ANSWER
 
 
-def _usable(message: AIMessage, answer: Answer) -> AIMessage:
+def _usable(message: AIMessage, answer: Completion) -> AIMessage:
     """The message as it may be kept: no reasoning and no calls inside the text."""
     return AIMessage(
         content=answer.text,

@@ -12,8 +12,8 @@ from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 
 from llm_worker.application.services.processing_service import TextStream
-from llm_worker.infrastructure.llm.completions import Answer, read_answer, read_text
-from llm_worker.infrastructure.llm.streamed_completion import StreamedAnswer
+from llm_worker.infrastructure.llm.completions import Completion, read_completion, read_text
+from llm_worker.infrastructure.llm.streamed_completion import StreamedCompletion
 
 _MOST_SETS = 64
 
@@ -46,11 +46,11 @@ class ToolSet:
         form = {"name": schema["function"]["name"], "schema": schema["function"]["parameters"]}
         return {"type": "json_schema", "json_schema": form}
 
-    def read(self, message: AIMessage) -> Answer:
+    def read(self, message: AIMessage) -> Completion:
         """Read a model's message. A form may come as a call of its tool or as JSON text."""
         if not self.names:
             return read_text(message)
-        answer = read_answer(message, self.names)
+        answer = read_completion(message, self.names)
         is_form = self.must_call or self.by_schema
         return read_text(message) if is_form and not answer.tool_calls else answer
 
@@ -95,7 +95,7 @@ class PreparedModel:
         model = self._with(tools)
         if stream is None:
             return await model.ainvoke(messages)
-        answer, whole = StreamedAnswer(has_tools=bool(tools.names)), None
+        answer, whole = StreamedCompletion(has_tools=bool(tools.names)), None
         stream.begin()
         async for chunk in model.astream(messages):
             stream.add(chunk.text)

@@ -14,7 +14,7 @@ def system_message(lasting: str, changing: str) -> SystemMessage:
     return SystemMessage(lasting + changing, additional_kwargs={_LASTS: len(lasting)})
 
 
-def lasting_and_changing(message: SystemMessage) -> tuple[str, str]:
+def split_cacheable_prefix(message: SystemMessage) -> tuple[str, str]:
     """Both parts. Where nobody has said what changes, all of it lasts."""
     text = message.text
     end = message.additional_kwargs.get(_LASTS, len(text))

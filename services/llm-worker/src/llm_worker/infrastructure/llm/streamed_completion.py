@@ -10,11 +10,11 @@ from langchain_core.messages import AIMessage, AIMessageChunk, message_chunk_to_
 from langchain_core.messages.ai import UsageMetadata
 from langchain_core.outputs import ChatGenerationChunk
 
-from llm_worker.infrastructure.llm.completions import MAX_ANSWER_CHARACTERS
+from llm_worker.infrastructure.llm.completions import MAX_COMPLETION_CHARACTERS
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 
 
-class StreamedAnswer:
+class StreamedCompletion:
     """Keeps the text as far as it may be used, and calls only where tools were offered."""
 
     def __init__(self, *, has_tools: bool) -> None:
@@ -27,7 +27,7 @@ class StreamedAnswer:
 
     def add(self, chunk: ChatGenerationChunk) -> None:
         self._has_begun = True
-        self._text += chunk.text[: MAX_ANSWER_CHARACTERS - len(self._text)]
+        self._text += chunk.text[: MAX_COMPLETION_CHARACTERS - len(self._text)]
         told = {**(chunk.generation_info or {}), **chunk.message.response_metadata}
         self._metadata |= {name: value for name, value in told.items() if value is not None}
         if not isinstance(chunk.message, AIMessageChunk):  # the server has named another role

@@ -11,7 +11,7 @@ from pydantic import BaseModel, ValidationError
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
-from llm_worker.infrastructure.llm.completions import Answer, embedded_objects
+from llm_worker.infrastructure.llm.completions import Completion, embedded_objects
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 
 F = TypeVar("F", bound=BaseModel)
@@ -19,7 +19,7 @@ F = TypeVar("F", bound=BaseModel)
 _WITH_SCHEMAS = (ProviderType.OPENAI, ProviderType.ANTHROPIC, ProviderType.OPENAI_COMPATIBLE)
 
 
-class Form(Generic[F]):
+class OutputSchema(Generic[F]):
     """What a model has to fill in; ``tools`` is the same form as a tool."""
 
     def __init__(self, model: type[F]) -> None:
@@ -29,7 +29,7 @@ class Form(Generic[F]):
         self._name = tool["function"]["name"]
         self._in_words = _in_words(tool["function"]["parameters"])
 
-    def read(self, answer: Answer) -> F:
+    def read(self, answer: Completion) -> F:
         """The filled form, wherever the model put it.
 
         Raises:
@@ -48,7 +48,7 @@ class Form(Generic[F]):
         asked = f"{text}\n\n{self._in_words}" if in_words else text
         return [SystemMessage(system), HumanMessage(asked)]
 
-    def mending(self, answer: Answer | None, error: Exception) -> list[BaseMessage]:
+    def mending(self, answer: Completion | None, error: Exception) -> list[BaseMessage]:
         """The messages that go on after an answer which could not be read."""
         said = answer.text if answer is not None and answer.text else "(no answer)"
         told = f"That could not be read: {_told(error)}. {self._in_words}"

@@ -21,7 +21,7 @@ class LLMTimeoutError(ModelUnavailable):
         self.operation = operation
 
 
-class DeadlinePassed(LLMTimeoutError):
+class DeadlineExceeded(LLMTimeoutError):
     """Our own time ran out before the model had a fair chance to answer."""
 
     code = "model_deadline_passed"

@@ -17,9 +17,13 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.ports.jobs import Run, RunningJob
-from llm_worker.infrastructure.persistence.llm_usage import IS_SPENT, ITS_DAY, counted
+from llm_worker.infrastructure.persistence.llm_usage import (
+    BUDGET_SPENT_SQL,
+    TENANT_DAY_SQL,
+    add_usage_sql,
+)
 from shared.jobs import ENDED, callback_task, run_task
-from shared.kernel.batcher import Gathered
+from shared.kernel.batcher import Batcher
 from shared.kernel.ids import TenantId, new_id, new_id_texts
 from shared.messaging.port import Claim, ClaimLost, Finish, Postpone, Queue
 from shared.persistence.database import (
@@ -30,8 +34,8 @@ from shared.persistence.database import (
     system_transaction,
 )
 from shared.persistence.driver.prepared import Prepared, Record
-from shared.persistence.driver.single_statement import OneStatement
-from shared.persistence.outbox import enqueuing, task_rows
+from shared.persistence.driver.single_statement import SingleStatement
+from shared.persistence.outbox import enqueue_tasks_sql, task_rows
 from shared.persistence.unit_of_work import Transaction
 
 log = structlog.get_logger()
@@ -53,7 +57,7 @@ _GIVEN = """
               needs_moderation, stream, priority, retry_count, max_retries,
               callback_url IS NOT NULL AS has_callback, deadline_at - platform_now() AS remaining
 """
-_TAKE_FREELY = OneStatement(
+_TAKE_FREELY = SingleStatement(
     f"""
     held AS MATERIALIZED (
         SELECT array_agg(job) AS jobs, array_agg(place) AS places
@@ -65,8 +69,8 @@ _TAKE_FREELY = OneStatement(
         {_TAKEN}
         WHERE id = ANY(CAST((SELECT jobs FROM held) AS uuid[])) AND ({_WAITS}) IS TRUE
         AND NOT EXISTS (
-            SELECT FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {ITS_DAY}
-            WHERE b.tenant_id = :tenant AND (b.concurrency IS NOT NULL OR {IS_SPENT}))
+            SELECT FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {TENANT_DAY_SQL}
+            WHERE b.tenant_id = :tenant AND (b.concurrency IS NOT NULL OR {BUDGET_SPENT_SQL}))
         {_GIVEN}
     )
     """,  # noqa: S608 - constants
@@ -86,7 +90,7 @@ _LOOK = text(
     SELECT j.status, j.run, j.config_name, j.started_at, j.deadline_at <= platform_now() AS is_late,
            j.deadline_at - platform_now() AS remaining,
            b.concurrency, b.over_budget,
-           coalesce({IS_SPENT}, false) AS is_spent,
+           coalesce({BUDGET_SPENT_SQL}, false) AS is_spent,
            lease_of_task(:claim) = :lease AS held,
            day.ends_at - platform_now() AS until_tomorrow,
            (SELECT count(*) FROM jobs p WHERE p.tenant_id = j.tenant_id
@@ -96,7 +100,7 @@ _LOOK = text(
                AND (p.priority, j.created_at) > (j.priority, p.created_at)
                LIMIT {_LONGEST_LINE}) before) END AS before
     FROM jobs j
-    JOIN tenants t ON t.id = j.tenant_id {ITS_DAY}
+    JOIN tenants t ON t.id = j.tenant_id {TENANT_DAY_SQL}
     LEFT JOIN llm_budgets b ON b.tenant_id = j.tenant_id
     WHERE j.id = :job
     FOR UPDATE OF j
@@ -178,7 +182,7 @@ def _changing(change: str, where: str, endings: str = "given") -> str:
                 started_at timestamptz, milliseconds integer, tokens_in bigint,
                 tokens_out bigint, cost_nanos bigint, outcome text, error text)
         ), counted AS (
-            {counted(_RUNS_USE)}
+            {add_usage_sql(_RUNS_USE)}
         ), told AS (
             INSERT INTO domain_events (id, tenant_id, name, version, body, occurred_at)
             SELECT e.event_id, e.tenant_id, e.event, 1,
@@ -213,10 +217,10 @@ _COMPLETING = f"""
 
 ``IS TRUE`` keeps the planner from expecting one row, for which it would read all jobs again."""
 _HOW = f"{_SAID}, j.id, j.run, EXISTS (SELECT FROM finished WHERE finish = 'released') AS released"
-_COMPLETE = OneStatement(_COMPLETING, f"SELECT {_HOW} FROM ended j", endings=JSONB)  # noqa: S608
+_COMPLETE = SingleStatement(_COMPLETING, f"SELECT {_HOW} FROM ended j", endings=JSONB)  # noqa: S608
 _OF_THE_ENDED = "CAST(t.payload ->> 'job_id' AS uuid) IN (SELECT id FROM ended)"
-_COMPLETE_AND_CALL_BACK = OneStatement(
-    f"{_COMPLETING}, {enqueuing(_OF_THE_ENDED)}",
+_COMPLETE_AND_CALL_BACK = SingleStatement(
+    f"{_COMPLETING}, {enqueue_tasks_sql(_OF_THE_ENDED)}",
     f"SELECT {_HOW}, (SELECT count(id) FROM renewed) FROM ended j",  # noqa: S608 - constants
     endings=JSONB,
     tasks=JSONB,
@@ -267,18 +271,18 @@ class _Completion(NamedTuple):
     values: Mapping[str, Any]
 
 
-class SqlJobDesk:
-    """Keeps the promises of `JobDesk`."""
+class SqlJobStore:
+    """Keeps the promises of `JobStore`."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
-        self._takes: Gathered[TenantId, _Wanted, RunningJob | None] = Gathered(self._take_freely)
-        self._completions: Gathered[TenantId, _Completion, Mapping[str, Any]] = Gathered(
+        self._takes: Batcher[TenantId, _Wanted, RunningJob | None] = Batcher(self._take_freely)
+        self._completions: Batcher[TenantId, _Completion, Mapping[str, Any]] = Batcher(
             self._complete
         )
 
     async def start(self, claim: Claim, job_id: UUID) -> RunningJob | None:
-        taken = await self._takes.one(claim.tenant_id, _Wanted(claim, job_id))
+        taken = await self._takes.submit(claim.tenant_id, _Wanted(claim, job_id))
         if taken is not None:
             return taken
         async with Transaction(self._database, claim.tenant_id) as tx:
@@ -335,7 +339,7 @@ class SqlJobDesk:
         values.update(result=text, agent_type=agent_type, event="job.completed")
         values.update(claim=claim.id, generation=claim.generation, lease=claim.lease_id)
         completion = _Completion(job, values)
-        return await self._completions.one(job.tenant_id, completion)
+        return await self._completions.submit(job.tenant_id, completion)
 
     async def _complete(
         self, tenant_id: TenantId, completions: Sequence["_Completion"]

@@ -12,7 +12,7 @@ from llm_worker.domain.entities.llm_budget import (
     LLMUsage,
     OverBudget,
 )
-from llm_worker.infrastructure.persistence.llm_usage import IS_SPENT, ITS_DAY
+from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL, TENANT_DAY_SQL
 from llm_worker.infrastructure.persistence.tables import llm_budgets
 from shared.kernel.ids import TenantId
 from shared.persistence.driver.prepared import Prepared
@@ -21,16 +21,16 @@ _TODAY = text(
     f"""
     SELECT CAST(local.now AS date) AS day, day.ends_at, coalesce(u.tokens, 0) AS tokens,
            coalesce(u.cost_nanos, 0) AS cost_nanos, coalesce(u.calls, 0) AS calls
-    FROM tenants t {ITS_DAY} WHERE t.id = :tenant
+    FROM tenants t {TENANT_DAY_SQL} WHERE t.id = :tenant
     """  # noqa: S608 - constants
 )
-IN_THE_WAY = f"""
+BLOCKING_BUDGET_SQL = f"""
     SELECT b.over_budget, day.ends_at - platform_now() AS wait
-    FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {ITS_DAY}
-    WHERE b.tenant_id = :tenant AND (b.over_budget = 'queue' OR {IS_SPENT})
+    FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {TENANT_DAY_SQL}
+    WHERE b.tenant_id = :tenant AND (b.over_budget = 'queue' OR {BUDGET_SPENT_SQL})
 """  # noqa: S608 - constants
 """The budget of ``:tenant``, if it refuses a new job or gives it more time."""
-_PATIENCE = Prepared(IN_THE_WAY)
+_PATIENCE = Prepared(BLOCKING_BUDGET_SQL)
 _LOOK_AGAIN = text(
     """
     UPDATE queue_messages q

@@ -1,6 +1,6 @@
 """What counts against a tenant's day, in SQL: jobs and conversations add to one sum."""
 
-ITS_DAY = """
+TENANT_DAY_SQL = """
     CROSS JOIN LATERAL (SELECT platform_now() AT TIME ZONE t.timezone AS now) local
     CROSS JOIN LATERAL (
         SELECT (date_trunc('day', local.now) + interval '1 day') AT TIME ZONE t.timezone AS ends_at
@@ -9,14 +9,14 @@ ITS_DAY = """
 """
 """Joins to a tenant ``t`` its ``local.now``, its ``day.ends_at``, and that day's use ``u``."""
 
-IS_SPENT = """(
+BUDGET_SPENT_SQL = """(
     coalesce(u.tokens, 0) >= b.tokens_per_day OR coalesce(u.cost_nanos, 0) >= b.cost_nanos_per_day
 )"""
 """Of a row ``b`` of ``llm_budgets`` and that day's ``u`` of ``llm_usage``, if there is one. Null:
 nothing is limited."""
 
 
-def counted(used: str) -> str:
+def add_usage_sql(used: str) -> str:
     """A statement that adds what the query ``used`` returns to the day of each tenant, which is one
     of the tenant's own time zone: ``tenant_id``, once each, ``tokens``, ``cost_nanos``, ``calls``.
     """

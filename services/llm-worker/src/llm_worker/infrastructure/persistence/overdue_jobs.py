@@ -30,7 +30,7 @@ _FORGET = text(
 )
 
 
-async def look_after(tx: Transaction, job_id: UUID) -> None:
+async def sweep_overdue_jobs(tx: Transaction, job_id: UUID) -> None:
     """Fail a job that nobody has in hand at its deadline, with all that follows; plan its work
     again before that, if it has none. Leaves any other alone."""
     about = {"job": job_id}

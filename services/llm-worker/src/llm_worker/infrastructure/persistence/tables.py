@@ -19,7 +19,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import metadata, moment, tenant_id
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 llm_configs = Table(
     "llm_configs",
@@ -37,7 +37,7 @@ llm_configs = Table(
     Column("max_tokens", Integer, nullable=False, server_default="4096"),
     Column("timeout_seconds", Float),
     Column("active", Boolean, nullable=False, server_default=text("true")),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     Column("min_answer_length", Integer, nullable=False, server_default="1"),
     Column("price_in_per_million", Numeric(12, 6)),
     Column("price_out_per_million", Numeric(12, 6)),
@@ -84,7 +84,7 @@ prompt_templates = Table(
     Column("body", Text, nullable=False),
     Column("description", Text, nullable=False, server_default=""),
     Column("active", Boolean, nullable=False, server_default=text("true")),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     UniqueConstraint("tenant_id", "name", "version", postgresql_nulls_not_distinct=True),
     Index(
         "uq_prompt_templates_active",
@@ -113,7 +113,7 @@ agent_configs = Table(
     Column("max_tokens", Integer),
     Column("max_retries", Integer),
     Column("active", Boolean, nullable=False, server_default=text("true")),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     UniqueConstraint("tenant_id", "name", "type", "version", postgresql_nulls_not_distinct=True),
     Index(
         "uq_agent_configs_active",

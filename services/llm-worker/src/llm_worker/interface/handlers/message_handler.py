@@ -16,14 +16,14 @@ from llm_worker.application.dto.processing_dto import (
     ProcessingResult,
     RunRecord,
 )
-from llm_worker.application.ports.jobs import JobDesk, JobNews, Run, RunningJob
+from llm_worker.application.ports.jobs import JobNotifier, JobStore, Run, RunningJob
 from llm_worker.application.services.processing_service import ProcessingService, TextStream
-from llm_worker.domain.services.job_retry import GiveUp, after_failure
+from llm_worker.domain.services.job_retry import GiveUp, decide_retry
 from shared.kernel.errors import DomainError, Invalid
-from shared.messaging.cancellation import end
+from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.port import Claim, ClaimLost
 from shared.observability.meters import Counter
-from shared.persistence.contention import retried
+from shared.persistence.contention import retry_on_contention
 from shared.persistence.database import Contended, DatabaseUnavailable
 
 RUN_LIMIT = timedelta(minutes=20)
@@ -57,7 +57,7 @@ class UnreadableJobTask(Invalid):
 class RunningJobs:
     """The jobs of this process. Those that somebody cancelled or took over are stopped."""
 
-    desk: JobDesk
+    desk: JobStore
     _running: dict[asyncio.Timeout, Run] = field(default_factory=dict)
     """A worker that slept may have two runs of one job: the one that it lost, and its next."""
 
@@ -98,7 +98,7 @@ class RunningJobs:
         try:
             yield self
         finally:
-            await end([watching])
+            await cancel_and_wait([watching])
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,8 +106,8 @@ class MessageHandler:
     """Payload: ``{"job_id": …}``. A failure of the model is the job's business and never raised:
     it ends the job or plans its next try."""
 
-    desk: JobDesk
-    news: JobNews
+    desk: JobStore
+    news: JobNotifier
     processing: ProcessingService
     running: RunningJobs
     streams: Streams
@@ -187,7 +187,7 @@ class MessageHandler:
         error: DomainError,
         left: timedelta,
     ) -> tuple[End, str]:
-        what = after_failure(
+        what = decide_retry(
             error,
             called=bool(record.attempts),
             retry_count=job.retry_count,
@@ -218,10 +218,10 @@ class MessageHandler:
         minute: longer than a lease, nobody keeps it."""
         for pause in _PAUSES:
             try:
-                return await retried(ending, self.rng)
+                return await retry_on_contention(ending, self.rng)
             except DatabaseUnavailable:
                 await self.sleep(pause * self.rng.uniform(0.5, 1.5))
-        return await retried(ending, self.rng)
+        return await retry_on_contention(ending, self.rng)
 
 
 def _job_id(claim: Claim) -> UUID:

@@ -20,7 +20,7 @@ from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Loaded:
+class BulkLoadResult:
     """What became of many drafts."""
 
     created: tuple[Product, ...]
@@ -52,7 +52,7 @@ class ProductService:
         drafts: Iterable[ProductDraft],
         *,
         on_existing: Literal["refuse", "skip"] = "refuse",
-    ) -> Loaded:
+    ) -> BulkLoadResult:
         """Add products, all or none.
 
         With ``on_existing="skip"`` a draft of which a SKU is in the catalogue is left out, so
@@ -77,7 +77,7 @@ class ProductService:
             for product in fresh:
                 uow.products.add(product)
             await uow.commit()
-        return Loaded(created=tuple(fresh), skipped=len(made) - len(fresh))
+        return BulkLoadResult(created=tuple(fresh), skipped=len(made) - len(fresh))
 
     async def get(self, tenant_id: TenantId, product_id: ProductId) -> Product:
         """Raises `ProductNotFound`."""
@@ -99,7 +99,7 @@ class ProductService:
         """Change what is given; ``None`` leaves a field as it is.
 
         Raises:
-            ProductNotFound, ChangedMeanwhile, BadProduct, BadText: as they say.
+            ProductNotFound, VersionConflict, BadProduct, BadText: as they say.
         """
         async with self.uow(tenant_id) as uow:
             product = await _seen(uow, product_id, expected_version)

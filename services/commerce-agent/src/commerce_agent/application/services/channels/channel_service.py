@@ -98,7 +98,7 @@ class ChannelService:
         """Change what is given; ``None`` leaves a field as it is.
 
         Raises:
-            ChannelNotFound, ChannelNameTaken, BadChannel, BadText, ChangedMeanwhile: as they say.
+            ChannelNotFound, ChannelNameTaken, BadChannel, BadText, VersionConflict: as they say.
         """
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)

@@ -6,16 +6,23 @@ from typing import Any, Final
 
 import orjson
 
-from commerce_agent.application.ports.change_notifier import Announcements
-from commerce_agent.application.ports.message_store import AnsweredHow
-from commerce_agent.application.ports.send_store import Bubble, SendKind
-from commerce_agent.application.ports.shop_agent import EffectKey, ToolDone
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.message_store import MessageResolution
+from commerce_agent.application.ports.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.application.ports.turn_store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
-from commerce_agent.application.services.conversations.return_to_ai import give_back, plan_return
-from commerce_agent.application.services.conversations.ticket_replies import answer_tickets
-from commerce_agent.application.services.customers.sender_lookup import meet
-from commerce_agent.application.services.notifications.send import bubbles, notify, respect_opt_out
+from commerce_agent.application.services.conversations.return_to_ai import (
+    return_conversation,
+    schedule_return_to_ai,
+)
+from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
+from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
+from commerce_agent.application.services.notifications.send import (
+    notify,
+    respect_opt_out,
+    split_into_parts,
+)
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete, expand
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
@@ -37,7 +44,7 @@ class ConversationService:
     """Conversations of one tenant at a time. ``actor`` names the person or key that acts."""
 
     uow: UnitOfWorkFactory
-    announcements: Announcements
+    announcements: ChangeNotifier
 
     async def take_over(
         self,
@@ -57,7 +64,7 @@ class ConversationService:
             conversation = await uow.conversations.get(conversation_id)
             at = await uow.now()
             conversation.take_over(actor=actor, at=at, member=member_id)
-            await plan_return(uow, conversation, at=at)
+            await schedule_return_to_ai(uow, conversation, at=at)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return conversation
@@ -73,7 +80,7 @@ class ConversationService:
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
-            await give_back(uow, conversation, actor=actor, at=await uow.now())
+            await return_conversation(uow, conversation, actor=actor, at=await uow.now())
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return conversation
@@ -119,7 +126,7 @@ class ConversationService:
 
         Raises:
             ConversationNotFound: there is no such conversation.
-            WantsNoMessages: the customer has opted out of what they did not ask for.
+            RecipientOptedOut: the customer has opted out of what they did not ask for.
             NothingToSend: the text is empty.
         """
         async with self.uow(tenant_id) as uow:
@@ -136,12 +143,12 @@ class ConversationService:
         Raises:
             ChannelNotFound: there is no such channel.
             BadPhone: this is no phone number.
-            WantsNoMessages: the customer has opted out of what they did not ask for.
+            RecipientOptedOut: the customer has opted out of what they did not ask for.
         """
         address = f"{parse_phone(phone).removeprefix('+')}@c.us"
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)
-            customer = await meet(uow, tenant_id, (address,))
+            customer = await find_or_create_customer(uow, tenant_id, (address,))
             respect_opt_out(customer)
             conversation = await uow.conversations.open(channel.id, customer.id, address=address)
             await uow.commit()
@@ -175,7 +182,9 @@ class ConversationService:
                     uow, conversation, HandOver(reason=reason, summary=summary, team=team)
                 )
             await uow.commit(
-                None if effect is None else ToolDone(request=effect.request, result=HANDED_OVER)
+                None
+                if effect is None
+                else ToolResultStep(request=effect.request, result=HANDED_OVER)
             )
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return HANDED_OVER
@@ -188,29 +197,31 @@ async def _written_out(
     file: Mapping[str, Any] | None,
     *,
     staff: str,
-) -> list[Bubble]:
+) -> list[MessagePart]:
     """The text's bubbles, with the quick reply that its shortcut stands for."""
     if file is not None and not text.strip():
-        return [Bubble(media=file)]
+        return [MessagePart(media=file)]
     links = TicketLinks(conversation_id=conversation.id, customer_id=conversation.customer_id)
     expanded = await expand(uow, text, links, staff=staff)
     if expanded.missing:
         raise ReplyIncomplete(missing=", ".join(expanded.missing))
     if expanded.reply is not None:
         await uow.quick_replies.count_use(expanded.reply)
-    picture = [Bubble(media={"type": "image", "path": expanded.image})] if expanded.image else []
-    said = bubbles(expanded.text)
+    picture = (
+        [MessagePart(media={"type": "image", "path": expanded.image})] if expanded.image else []
+    )
+    said = split_into_parts(expanded.text)
     if file is None:
         return picture + said
     if file["type"] != "voice" and len(said) == 1 and len(said[0].body) <= _LONGEST_CAPTION:
-        return [*picture, Bubble(body=said[0].body, media=file)]
-    return [*picture, Bubble(media=file), *said]
+        return [*picture, MessagePart(body=said[0].body, media=file)]
+    return [*picture, MessagePart(media=file), *said]
 
 
 async def _answer(
     uow: UnitOfWork,
     conversation: Conversation,
-    said: list[Bubble],
+    said: list[MessagePart],
     *,
     actor: str,
     member_id: UserId | None,
@@ -219,10 +230,12 @@ async def _answer(
     at = await uow.now()
     reply_id = ReplyId(new_id())
     conversation.take_over(actor=actor, at=at, member=member_id)
-    await plan_return(uow, conversation, at=at)
+    await schedule_return_to_ai(uow, conversation, at=at)
     conversation.settle(oldest_waiting=None)
     conversation.unread = 0
-    await uow.messages.settle(conversation.id, AnsweredHow.PERSON, by=reply_id, with_unclaimed=True)
+    await uow.messages.settle(
+        conversation.id, MessageResolution.PERSON, by=reply_id, with_unclaimed=True
+    )
     await uow.turns.end_open(conversation.id, TurnOutcome.ANSWERED_BY_PERSON)
     sent = await uow.sends.add(
         conversation,
@@ -232,7 +245,7 @@ async def _answer(
         author=actor,
         reply_to=reply_to,
     )
-    await answer_tickets(uow, conversation, actor=actor, at=at)
+    await record_first_reply(uow, conversation, actor=actor, at=at)
     uow.tx.record(
         StaffReplied(
             tenant_id=conversation.tenant_id,

@@ -3,10 +3,10 @@
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.ports.message_store import AnsweredHow
-from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.ports.message_store import MessageResolution
+from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.turn_store import TurnOutcome
-from commerce_agent.application.services.conversations.return_to_ai import plan_return
+from commerce_agent.application.services.conversations.return_to_ai import schedule_return_to_ai
 from commerce_agent.application.services.notifications.order_placed import announce_placed
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
@@ -27,11 +27,11 @@ async def hand_over_to_staff(
     over; all in the unit of work that the caller commits."""
     at = await uow.now()
     conversation.hand_over(handover, at=at)
-    await plan_return(uow, conversation, at=at)
+    await schedule_return_to_ai(uow, conversation, at=at)
     await _give_to_somebody(uow, conversation, at=at)
     reply_id = ReplyId(new_id())
     await uow.messages.settle(
-        conversation.id, AnsweredHow.HANDED_OVER, by=reply_id, with_unclaimed=True
+        conversation.id, MessageResolution.HANDED_OVER, by=reply_id, with_unclaimed=True
     )
     await uow.turns.end_open(conversation.id, TurnOutcome.HANDED_OVER)
     tenant = await uow.tenants.get(conversation.tenant_id)
@@ -43,7 +43,9 @@ async def hand_over_to_staff(
         line = away_line(language, there, tenant.service.away)
     else:
         line = hand_over_line(language, tenant.profile.hours)
-    await uow.sends.add(conversation, [Bubble(body=line)], kind=SendKind.NOTICE, reply_id=reply_id)
+    await uow.sends.add(
+        conversation, [MessagePart(body=line)], kind=SendKind.NOTICE, reply_id=reply_id
+    )
 
 
 async def _give_to_somebody(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:

@@ -5,11 +5,14 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from commerce_agent.application.ports.change_notifier import Announcements
-from commerce_agent.application.ports.message_store import AnsweredHow
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.message_store import MessageResolution
 from commerce_agent.application.ports.turn_store import TurnOutcome
-from commerce_agent.application.services.conversations.participants import take_part
-from commerce_agent.application.services.conversations.return_to_ai import give_back, plan_return
+from commerce_agent.application.services.conversations.participants import ensure_participant
+from commerce_agent.application.services.conversations.return_to_ai import (
+    return_conversation,
+    schedule_return_to_ai,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.member import MemberNotFound
@@ -49,7 +52,7 @@ class InboxService:
     """Each verb is one transaction for each conversation; ``actor`` names who acts."""
 
     uow: UnitOfWorkFactory
-    announcements: Announcements
+    announcements: ChangeNotifier
 
     async def change(
         self,
@@ -121,7 +124,7 @@ class InboxService:
                 at=await uow.now(),
             )
             uow.notes.add(note)
-            await take_part(uow, conversation.id, note.mentions, actor=actor)
+            await ensure_participant(uow, conversation.id, note.mentions, actor=actor)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return note
@@ -142,7 +145,7 @@ class InboxService:
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
             member = await uow.members.working(member_id)
-            await take_part(uow, conversation.id, [member.id], actor=actor)
+            await ensure_participant(uow, conversation.id, [member.id], actor=actor)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
 
@@ -214,7 +217,7 @@ async def _assign(
         member = await uow.members.working(changes.assignee)
         assignee = member.id
         conversation.take_over(actor=member.name, at=at)
-        await plan_return(uow, conversation, at=at)
+        await schedule_return_to_ai(uow, conversation, at=at)
     team = conversation.team if changes.team is None else changes.team
     conversation.assign(assignee, team, actor=actor, at=at)
 
@@ -233,10 +236,10 @@ async def _move(
         raise BadSnooze
     conversation.move(changes.status, actor=actor, at=at, until=until)
     if changes.status is ConversationStatus.RESOLVED and conversation.owner is not Owner.AI:
-        await uow.messages.settle(conversation.id, AnsweredHow.PERSON, with_unclaimed=True)
+        await uow.messages.settle(conversation.id, MessageResolution.PERSON, with_unclaimed=True)
         await uow.turns.end_open(conversation.id, TurnOutcome.ANSWERED_BY_PERSON)
         conversation.settle(oldest_waiting=None)
-        await give_back(uow, conversation, actor=actor, at=at)
+        await return_conversation(uow, conversation, actor=actor, at=at)
 
 
 async def _keep_time(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:
@@ -244,5 +247,5 @@ async def _keep_time(uow: UnitOfWork, conversation: Conversation, *, at: datetim
         conversation.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
     if conversation.ai_returns_at is not None and conversation.ai_returns_at <= at:
         if conversation.owner is not Owner.AI:
-            await give_back(uow, conversation, actor=PLATFORM, at=at)
+            await return_conversation(uow, conversation, actor=PLATFORM, at=at)
         conversation.ai_returns_at = None

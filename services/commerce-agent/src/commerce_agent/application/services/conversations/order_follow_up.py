@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.change_notifier import Announcements
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.notifications.order_placed import announce_placed
 from commerce_agent.application.tasks.orders import FOLLOW_UP_DELAY
@@ -26,7 +26,7 @@ class OrderFollowUp:
     """
 
     uow: UnitOfWorkFactory
-    announcements: Announcements
+    announcements: ChangeNotifier
 
     async def handle(self, claim: Claim) -> None:
         """Update the conversation's state and announce orders that no reply has announced.

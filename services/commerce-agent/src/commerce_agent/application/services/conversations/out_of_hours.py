@@ -5,7 +5,7 @@ from typing import Final
 from uuid import uuid5
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
@@ -16,7 +16,7 @@ from commerce_agent.domain.value_objects.ids import ReplyId
 _NAME: Final = "away {opens}"
 
 
-async def say_when_staff_answer(
+async def send_out_of_hours_reply(
     uow: UnitOfWork, conversation: Conversation, customer: Customer, *, at: datetime
 ) -> None:
     """Once until the shop opens, and not while staff work late."""
@@ -35,7 +35,7 @@ async def say_when_staff_answer(
             tenant.service.away,
         )
         await uow.sends.add(
-            conversation, [Bubble(body=line)], kind=SendKind.NOTICE, reply_id=reply_id
+            conversation, [MessagePart(body=line)], kind=SendKind.NOTICE, reply_id=reply_id
         )
 
 

@@ -8,7 +8,7 @@ from commerce_agent.domain.value_objects.ids import UserId
 from shared.kernel.ids import ConversationId
 
 
-async def take_part(
+async def ensure_participant(
     uow: UnitOfWork, conversation_id: ConversationId, members: Collection[UserId], *, actor: str
 ) -> None:
     """Who takes part already goes on doing so; the caller commits."""

@@ -8,7 +8,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 
 
-async def give_back(
+async def return_conversation(
     uow: UnitOfWork, conversation: Conversation, *, actor: str, at: datetime
 ) -> None:
     """The AI answers again, at once what waits, and is told of the time in between.
@@ -23,7 +23,9 @@ async def give_back(
         await uow.tx.enqueue(turn_task(conversation.id))
 
 
-async def plan_return(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:
+async def schedule_return_to_ai(
+    uow: UnitOfWork, conversation: Conversation, *, at: datetime
+) -> None:
     """Staff have said or done something: the AI waits anew, as long as the shop wants."""
     pause = (await uow.tenants.get(conversation.tenant_id)).service.ai_returns_after
     conversation.ai_returns_at = None if pause is None else at + pause

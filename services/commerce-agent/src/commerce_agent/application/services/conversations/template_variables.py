@@ -6,7 +6,7 @@ from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.template_variables import Values
 
 
-async def values_of(uow: UnitOfWork, links: TicketLinks, *, staff: str) -> Values:
+async def load_template_values(uow: UnitOfWork, links: TicketLinks, *, staff: str) -> Values:
     """Of the shop, of ``staff`` who writes, and of the customer and order that are linked.
 
     Raises:

@@ -8,7 +8,7 @@ from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 
 
-async def answer_tickets(
+async def record_first_reply(
     uow: UnitOfWork, conversation: Conversation, *, actor: str, at: datetime
 ) -> None:
     """A person wrote to the customer: the first reply of all tickets that wait for one."""
@@ -17,7 +17,7 @@ async def answer_tickets(
         ticket.answer(actor=actor, sla=sla, at=at)
 
 
-async def object_to_resolved(
+async def reopen_resolved_tickets(
     uow: UnitOfWork, conversation: Conversation, text: str | None, *, at: datetime
 ) -> None:
     """The customer writes after they were told that a ticket is resolved: it is open again, unless

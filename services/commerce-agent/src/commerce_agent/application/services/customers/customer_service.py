@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 import orjson
 
-from commerce_agent.application.ports.shop_agent import EffectKey, ToolDone
+from commerce_agent.application.ports.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import Customer, SameCustomer
 from commerce_agent.domain.services.optimistic_lock import expect_version
@@ -71,7 +71,7 @@ class CustomerService:
         """Change what is given; ``None`` leaves a field as it is, an empty text clears it.
 
         Raises:
-            CustomerNotFound, ChangedMeanwhile, BadPhone, BadText, UnknownLanguage: as they say.
+            CustomerNotFound, VersionConflict, BadPhone, BadText, UnknownLanguage: as they say.
         """
         async with self.uow(tenant_id) as uow:
             customer = await uow.customers.get(customer_id)
@@ -150,6 +150,6 @@ class CustomerService:
                 name=name, language=language, address=address, note=note, at=self.now()
             )
             result = orjson.dumps({"updated": fields}).decode()
-            done = None if effect is None else ToolDone(request=effect.request, result=result)
+            done = None if effect is None else ToolResultStep(request=effect.request, result=result)
             await uow.commit(done)
         return result

@@ -7,7 +7,7 @@ from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_pho
 from shared.kernel.ids import TenantId
 
 
-async def meet(
+async def find_or_create_customer(
     uow: UnitOfWork,
     tenant_id: TenantId,
     addresses: tuple[str, ...],

@@ -6,10 +6,10 @@ from typing import BinaryIO
 
 import orjson
 
-from commerce_agent.application.ports.sheets import Pages, SheetFiles, SheetFormat, Value
-from commerce_agent.application.queries.page import LARGEST_PAGE
+from commerce_agent.application.ports.sheets import RowBatches, SheetFiles, SheetFormat, Value
+from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
-from commerce_agent.application.services.imports.catalogue_writer import COLUMNS, CatalogueIntake
+from commerce_agent.application.services.imports.catalogue_writer import COLUMNS, CatalogueWriter
 from commerce_agent.application.services.imports.options import (
     ImportOptions,
     ListKind,
@@ -41,7 +41,7 @@ class CatalogueSheets:
         show: Callable[[ImportReport], None] = lambda _: None,
         options: ImportOptions | None = None,
     ) -> ImportReport:
-        """Import a catalogue file; `CatalogueIntake` says what each row does.
+        """Import a catalogue file; `CatalogueWriter` says what each row does.
 
         Raises as `SheetFiles.parse` does, before anything is changed.
         """
@@ -53,7 +53,7 @@ class CatalogueSheets:
             report = await self.imports.run(
                 tenant_id,
                 sheet,
-                lambda: CatalogueIntake(tenant_id, currency, at, warnings=warnings),
+                lambda: CatalogueWriter(tenant_id, currency, at, warnings=warnings),
                 dry_run=dry_run,
                 all_or_nothing=all_or_nothing,
                 show=show,
@@ -66,10 +66,10 @@ class CatalogueSheets:
         """The whole catalogue as a file, as `take_in` reads it."""
         return self.files.write(form, COLUMNS.names, self._pages(tenant_id))
 
-    async def _pages(self, tenant_id: TenantId) -> Pages:
+    async def _pages(self, tenant_id: TenantId) -> RowBatches:
         cursor = None
         while True:
-            page = await self.products.list(tenant_id, limit=LARGEST_PAGE, cursor=cursor)
+            page = await self.products.list(tenant_id, limit=MAX_PAGE_SIZE, cursor=cursor)
             yield [row for product in page.data for row in _rows(product)]
             cursor = page.next_cursor
             if cursor is None:

@@ -13,22 +13,22 @@ from commerce_agent.application.services.imports.field_names import (
     Columns,
     MissingCell,
     Readers,
-    checked_text,
+    cell_text,
 )
 from commerce_agent.application.services.imports.layouts import PRODUCTS
 from commerce_agent.application.services.imports.products import GENERATED_SKU
-from commerce_agent.application.services.imports.report import RowFault, Warnings
-from commerce_agent.application.services.imports.runner import Fates, RowFate
+from commerce_agent.application.services.imports.report import RowError, Warnings
+from commerce_agent.application.services.imports.runner import RowOutcome, RowOutcomes
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.product import Product, ProductDraft, Variant, VariantDraft
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
     Cell,
+    read_boolean,
     read_code,
     read_count,
     read_money,
     read_text,
-    read_yes,
 )
 from commerce_agent.domain.services.imports.skus import make_sku
 from commerce_agent.domain.value_objects.ids import ProductId
@@ -53,7 +53,7 @@ class GeneratedSkuTaken(Conflict):
 
 
 @dataclass(slots=True)
-class CatalogueIntake:
+class CatalogueWriter:
     """One reading of a list into the catalogue of a shop that counts in ``currency``.
 
     A SKU that the shop has is changed where the list says something else; an empty cell says
@@ -70,8 +70,8 @@ class CatalogueIntake:
     _speakers: dict[ProductId, int] = field(default_factory=dict)
     """The row that decides what a product is."""
 
-    async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> Fates:
-        fates: dict[int, RowFate | Sequence[RowFault]] = {}
+    async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> RowOutcomes:
+        fates: dict[int, RowOutcome | Sequence[RowError]] = {}
         wanted: dict[int, dict[str, Any]] = {}
         readers = self._readers()
         for row in rows:
@@ -91,27 +91,27 @@ class CatalogueIntake:
             try:
                 fates[number] = self._put(uow, shelf, number, said)
             except DomainError as error:
-                fates[number] = [RowFault.of(number, error)]
+                fates[number] = [RowError.of(number, error)]
             await asyncio.sleep(0)  # webhooks share this event loop
         return fates
 
     def _readers(self) -> Readers:
         return {
             "sku": read_code,
-            "name": lambda cell: tidy_line(checked_text(cell), longest=10_000),
-            "variant": checked_text,
-            "category": checked_text,
-            "description": checked_text,
+            "name": lambda cell: tidy_line(cell_text(cell), longest=10_000),
+            "variant": cell_text,
+            "category": cell_text,
+            "description": cell_text,
             "price": lambda cell: read_money(cell, self.currency),
             "on_hand": read_count,
-            "on_sale": read_yes,
+            "on_sale": read_boolean,
             "images": lambda cell: tuple(read_text(cell).split()),
             "attributes": _attributes,
         }
 
     def _put(
         self, uow: UnitOfWork, shelf: "_Shelf", number: int, said: Mapping[str, Any]
-    ) -> RowFate:
+    ) -> RowOutcome:
         if "sku" not in said:
             raise MissingCell("every row needs a SKU", field="sku")
         if said[GENERATED_SKU]:
@@ -126,11 +126,11 @@ class CatalogueIntake:
             if "on_hand" not in said:
                 detail = "new products have no stock, so customers are told that they are sold out"
                 self.warnings.add("no_stock", detail, number)
-            return RowFate.CREATED
+            return RowOutcome.CREATED
         before = _shown(product)
         self._change(product, number, said)
         shelf.put(product)
-        return RowFate.UNCHANGED if _shown(product) == before else RowFate.UPDATED
+        return RowOutcome.UNCHANGED if _shown(product) == before else RowOutcome.UPDATED
 
     def _add(self, uow: UnitOfWork, shelf: "_Shelf", number: int, said: Mapping[str, Any]) -> None:
         for needed in ("name", "price"):

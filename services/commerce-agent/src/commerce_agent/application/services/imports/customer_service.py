@@ -4,10 +4,10 @@ from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
 from typing import BinaryIO, Final
 
-from commerce_agent.application.ports.sheets import Pages, SheetFiles, SheetFormat, Value
+from commerce_agent.application.ports.sheets import RowBatches, SheetFiles, SheetFormat, Value
 from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
-from commerce_agent.application.queries.page import LARGEST_PAGE
-from commerce_agent.application.services.imports.customer_writer import COLUMNS, CustomerIntake
+from commerce_agent.application.queries.page import MAX_PAGE_SIZE
+from commerce_agent.application.services.imports.customer_writer import COLUMNS, CustomerWriter
 from commerce_agent.application.services.imports.options import (
     ImportOptions,
     ListKind,
@@ -41,7 +41,7 @@ class CustomerSheets:
         show: Callable[[ImportReport], None] = lambda _: None,
         options: ImportOptions | None = None,
     ) -> ImportReport:
-        """Import a contact list; `CustomerIntake` says what each row does.
+        """Import a contact list; `CustomerWriter` says what each row does.
 
         Raises as `SheetFiles.parse` does, before anything is changed.
         """
@@ -51,7 +51,7 @@ class CustomerSheets:
             report = await self.imports.run(
                 tenant_id,
                 sheet,
-                lambda: CustomerIntake(tenant_id, at),
+                lambda: CustomerWriter(tenant_id, at),
                 dry_run=dry_run,
                 all_or_nothing=all_or_nothing,
                 show=show,
@@ -63,10 +63,10 @@ class CustomerSheets:
         """All customers as a file, as `take_in` reads it, the newest first."""
         return self.files.write(form, (*COLUMNS.names, *_TOLD), self._pages(tenant_id))
 
-    async def _pages(self, tenant_id: TenantId) -> Pages:
+    async def _pages(self, tenant_id: TenantId) -> RowBatches:
         cursor = None
         while True:
-            page = await self.customers.list(tenant_id, limit=LARGEST_PAGE, cursor=cursor)
+            page = await self.customers.list(tenant_id, limit=MAX_PAGE_SIZE, cursor=cursor)
             yield [
                 [*(getattr(row, name) for name in COLUMNS.names), *_told(row)] for row in page.data
             ]

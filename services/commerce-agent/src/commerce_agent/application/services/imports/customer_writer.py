@@ -11,14 +11,14 @@ from commerce_agent.application.services.imports.field_names import (
     Columns,
     MissingCell,
     Readers,
-    checked_text,
+    cell_text,
 )
 from commerce_agent.application.services.imports.layouts import CUSTOMERS
-from commerce_agent.application.services.imports.report import RowFault
-from commerce_agent.application.services.imports.runner import Fates, RowFate
+from commerce_agent.application.services.imports.report import RowError
+from commerce_agent.application.services.imports.runner import RowOutcome, RowOutcomes
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
-from commerce_agent.domain.services.imports.cells import Cell, read_code, read_text, read_yes
+from commerce_agent.domain.services.imports.cells import Cell, read_boolean, read_code, read_text
 from commerce_agent.domain.value_objects.phone import Phone, parse_phone
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
@@ -28,16 +28,16 @@ _PROFILE: Final = ("name", "address", "language", "note")
 
 
 @dataclass(slots=True)
-class CustomerIntake:
+class CustomerWriter:
     """One reading of a list. An empty cell says nothing, so the same list again changes nothing."""
 
     tenant_id: TenantId
     at: datetime
     _seen: dict[Phone, int] = field(default_factory=dict)
 
-    async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> Fates:
+    async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> RowOutcomes:
         """See `Intake.take`. People are few and change seldom: the version guards them, no lock."""
-        fates: dict[int, RowFate | Sequence[RowFault]] = {}
+        fates: dict[int, RowOutcome | Sequence[RowError]] = {}
         for row in rows:
             said = COLUMNS.read(row, _READERS)
             if not isinstance(said, dict):
@@ -46,10 +46,10 @@ class CustomerIntake:
             try:
                 fates[row.number] = await self._put(uow, row.number, said)
             except DomainError as error:
-                fates[row.number] = [RowFault.of(row.number, error)]
+                fates[row.number] = [RowError.of(row.number, error)]
         return fates
 
-    async def _put(self, uow: UnitOfWork, number: int, said: Mapping[str, Any]) -> RowFate:
+    async def _put(self, uow: UnitOfWork, number: int, said: Mapping[str, Any]) -> RowOutcome:
         if "phone" not in said:
             raise MissingCell("every row needs a telephone number", field="phone")
         phone: Phone = said["phone"]
@@ -62,9 +62,9 @@ class CustomerIntake:
             customer = Customer.create(tenant_id=self.tenant_id, at=self.at, phone=phone, **profile)
             uow.customers.add(customer)
             self._opt(customer, said)
-            return RowFate.CREATED
+            return RowOutcome.CREATED
         is_other = bool(customer.change_profile(at=self.at, **profile))
-        return RowFate.UPDATED if self._opt(customer, said) or is_other else RowFate.UNCHANGED
+        return RowOutcome.UPDATED if self._opt(customer, said) or is_other else RowOutcome.UNCHANGED
 
     def _opt(self, customer: Customer, said: Mapping[str, Any]) -> bool:
         """Only ever out: a list is no word of the customer's own."""
@@ -80,9 +80,9 @@ def _phone(cell: Cell) -> Phone:
 
 _READERS: Final[Readers] = {
     "phone": _phone,
-    "name": checked_text,
-    "address": checked_text,
+    "name": cell_text,
+    "address": cell_text,
     "language": lambda cell: read_text(cell).lower(),
-    "note": checked_text,
-    "opted_out": read_yes,
+    "note": cell_text,
+    "opted_out": read_boolean,
 }

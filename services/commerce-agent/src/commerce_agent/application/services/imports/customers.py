@@ -7,7 +7,7 @@ from typing import Final
 from commerce_agent.application.ports.sheets import SheetRow
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.rows import Row, Rows
-from commerce_agent.domain.services.imports.cells import Cell, read_keyword, read_text, read_yes
+from commerce_agent.domain.services.imports.cells import Cell, read_boolean, read_keyword, read_text
 from commerce_agent.domain.services.imports.phones import is_mobile, read_phone, split_phones
 from commerce_agent.domain.value_objects.language import Language, UnknownLanguage
 from commerce_agent.domain.value_objects.phone import Phone
@@ -33,7 +33,7 @@ def _values(row: Row, warnings: Warnings) -> dict[str, Cell | None]:
         "address": row.text("address").partition(" ::: ")[0],  # Google joins several with ":::"
         "language": row.read("language", _language),
         "note": row.text("note"),
-        "opted_out": row.read("opted_out", read_yes),
+        "opted_out": row.read("opted_out", read_boolean),
     }
 
 

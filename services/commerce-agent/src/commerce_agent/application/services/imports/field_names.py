@@ -6,7 +6,7 @@ from typing import Any, Self, TypeAlias
 from commerce_agent.application.ports.sheets import SheetRow
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.layouts import Layout, split_aliases
-from commerce_agent.application.services.imports.report import RowFault
+from commerce_agent.application.services.imports.report import RowError
 from commerce_agent.application.services.imports.rows import MissingCell
 from commerce_agent.domain.services.imports.cells import Cell, read_text
 from shared.kernel.errors import DomainError
@@ -17,7 +17,7 @@ Readers: TypeAlias = Mapping[str, Callable[[Cell], Any]]
 """What turns a column's cells into values."""
 
 
-def checked_text(cell: Cell) -> str:
+def cell_text(cell: Cell) -> str:
     """The pipeline has refused failed formulas; a text such as "#N/A" that is left is meant."""
     return cell if isinstance(cell, str) else read_text(cell)
 
@@ -43,7 +43,7 @@ class Columns:
             if name not in meant:
                 raise MissingColumn(f"the first row names no column {name!r}", column=name)
 
-    def read(self, row: SheetRow, readers: Readers) -> dict[str, Any] | list[RowFault]:
+    def read(self, row: SheetRow, readers: Readers) -> dict[str, Any] | list[RowError]:
         """What the row says, by the columns' own names; or everything in it that is wrong."""
         said: dict[str, Any] = {}
         faults = list(row.faults)
@@ -54,5 +54,5 @@ class Columns:
             try:
                 said[name] = readers[name](cell)
             except DomainError as error:
-                faults.append(RowFault.of(row.number, error, word))
+                faults.append(RowError.of(row.number, error, word))
         return faults or said

@@ -25,7 +25,7 @@ from commerce_agent.application.services.imports.report import (
     ColumnRead,
     FileReport,
     NotRead,
-    RowFault,
+    RowError,
     Warnings,
 )
 from commerce_agent.application.services.imports.rows import Rows
@@ -121,7 +121,7 @@ def _bounded(row: SheetRow) -> SheetRow:
     for field, cell in row.cells.items():
         if isinstance(cell, str) and len(cell) > MAX_CELL_LENGTH:
             detail = f"the text is longer than {MAX_CELL_LENGTH:,} characters"
-            fault = RowFault(row=row.number, column=field, code="bad_text", detail=detail)
+            fault = RowError(row=row.number, column=field, code="bad_text", detail=detail)
             return SheetRow(row.number, {}, [fault])
     return row
 

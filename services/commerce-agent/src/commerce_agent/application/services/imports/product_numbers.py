@@ -10,9 +10,9 @@ from commerce_agent.application.services.imports.rows import Row, Rows
 from commerce_agent.domain.services.imports.cells import (
     Cell,
     bare_number,
+    possible_values,
     read_count,
     read_money,
-    readings,
 )
 from commerce_agent.domain.services.imports.number_format import (
     MIN_RUPIAH_PRICE,
@@ -58,7 +58,7 @@ class ProductNumbers:
 
     def _observe_price(self, cell: Cell) -> None:
         self._prices.observe(cell)
-        values = readings(bare_number(str(cell), self._currency)).values()
+        values = possible_values(bare_number(str(cell), self._currency)).values()
         if values and max(values) < 1000:
             self._has_tiny_prices |= 0 < max(values) < MIN_RUPIAH_PRICE
             self._has_fractions |= max(values) % 1 != 0

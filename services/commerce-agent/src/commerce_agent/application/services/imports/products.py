@@ -18,9 +18,9 @@ from commerce_agent.application.services.imports.table import DateText
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
     Cell,
+    read_boolean,
     read_code,
     read_keyword,
-    read_yes,
 )
 from commerce_agent.domain.services.imports.html_text import html_to_text
 from commerce_agent.domain.services.imports.skus import make_sku
@@ -200,11 +200,11 @@ class ProductRows:
 
 
 def _on_sale(row: Row, product: _Product) -> bool | None:
-    archived = row.read("archived", read_yes)
+    archived = row.read("archived", read_boolean)
     answers = (
         product.published,
         row.read("published", _status) if "parent" in row.cells else None,
-        row.read("on_sale", read_yes),
+        row.read("on_sale", read_boolean),
         None if archived is None else not archived,
     )
     given = [answer for answer in answers if answer is not None]
@@ -213,7 +213,7 @@ def _on_sale(row: Row, product: _Product) -> bool | None:
 
 def _status(cell: Cell) -> bool:
     status = _STATUSES.get(read_keyword(cell))
-    return read_yes(cell) if status is None else status
+    return read_boolean(cell) if status is None else status
 
 
 def _sku(cell: Cell) -> str:

@@ -10,7 +10,7 @@ MAX_WARNING_ROWS: Final = 20
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RowFault:
+class RowError:
     """Why a row was left out."""
 
     row: int
@@ -20,7 +20,7 @@ class RowFault:
     detail: str
 
     @classmethod
-    def of(cls, row: int, error: DomainError, column: str = "") -> "RowFault":
+    def of(cls, row: int, error: DomainError, column: str = "") -> "RowError":
         named = column or str(error.data.get("field", ""))
         return cls(row=row, column=named, code=error.code, detail=error.detail)
 

@@ -9,7 +9,7 @@ from commerce_agent.application.ports.sheets import SheetRow
 from commerce_agent.application.services.imports.columns import Column, choose_columns
 from commerce_agent.application.services.imports.header import Header
 from commerce_agent.application.services.imports.layouts import SHOPEE
-from commerce_agent.application.services.imports.report import RowFault, Warnings
+from commerce_agent.application.services.imports.report import RowError, Warnings
 from commerce_agent.application.services.imports.table import (
     MAX_COLUMNS,
     FailedFormula,
@@ -47,7 +47,7 @@ class Row:
     cells: dict[str, list[tuple[Column, Cell]]]
     """The cells that are not empty, by field, the best column first."""
     marks_errors: bool
-    faults: list[RowFault] = field(default_factory=list)
+    faults: list[RowError] = field(default_factory=list)
 
     def cell(self, name: str) -> Cell | None:
         return self.cells[name][0][1] if name in self.cells else None
@@ -78,7 +78,7 @@ class Row:
         return tidy_line(self.text(name), longest=10_000) if name in self.cells else ""
 
     def fail(self, error: DomainError, column: Column | None = None) -> None:
-        self.faults.append(RowFault.of(self.number, error, column.name.lower() if column else ""))
+        self.faults.append(RowError.of(self.number, error, column.name.lower() if column else ""))
 
     def result(self, values: dict[str, Cell | None]) -> SheetRow:
         """The row under the names of our own export."""
@@ -122,7 +122,7 @@ class Rows:
             if problem := record.problem or self._misalignment(record, row):
                 row.cells = {k: v for k, v in row.cells.items() if k in _KEYS}
                 row.faults.append(
-                    RowFault(row=row.number, column="", code="malformed_row", detail=problem)
+                    RowError(row=row.number, column="", code="malformed_row", detail=problem)
                 )
             elif self._table.separator and len(record.cells) < self._read_width:
                 detail = "the row has fewer cells than the header: check that none is left out"

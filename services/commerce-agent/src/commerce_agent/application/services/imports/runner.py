@@ -8,19 +8,19 @@ from itertools import islice
 from typing import Final, Protocol, TypeAlias
 
 from commerce_agent.application.ports.sheets import Sheet, SheetRow
-from commerce_agent.application.services.imports.report import FileReport, RowFault
+from commerce_agent.application.services.imports.report import FileReport, RowError
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
 
-ROWS_AT_ONCE: Final = 200
+ROWS_PER_BATCH: Final = 200
 """In one transaction: few enough that orders hardly wait for their stock."""
-MOST_FAULTS: Final = 1000
+MAX_REPORTED_ERRORS: Final = 1000
 """Told one by one; the others are only counted."""
 
 
-class RowFate(StrEnum):
+class RowOutcome(StrEnum):
     """What became of a good row."""
 
     CREATED = "created"
@@ -28,7 +28,7 @@ class RowFate(StrEnum):
     UNCHANGED = "unchanged"
 
 
-Fates: TypeAlias = Mapping[int, RowFate | Sequence[RowFault]]
+RowOutcomes: TypeAlias = Mapping[int, RowOutcome | Sequence[RowError]]
 """By row number: what became of it, or everything that kept it out."""
 
 
@@ -41,7 +41,7 @@ class ImportReport(FileReport):
     updated: int = 0
     unchanged: int = 0
     failed: int = 0
-    faults: list[RowFault] = field(default_factory=list)
+    faults: list[RowError] = field(default_factory=list)
     """The first thousand, in the order of the file."""
 
     @property
@@ -53,19 +53,19 @@ class ImportReport(FileReport):
         for each in fields(FileReport):
             setattr(self, each.name, getattr(file, each.name))
 
-    def add(self, fates: Fates) -> None:
+    def add(self, fates: RowOutcomes) -> None:
         for _, fate in sorted(fates.items()):
-            if isinstance(fate, RowFate):
+            if isinstance(fate, RowOutcome):
                 setattr(self, fate.value, getattr(self, fate.value) + 1)
             else:
                 self.failed += 1
-                self.faults += fate[: MOST_FAULTS - len(self.faults)]
+                self.faults += fate[: MAX_REPORTED_ERRORS - len(self.faults)]
 
 
-class Intake(Protocol):
+class RowWriter(Protocol):
     """Knows what the rows of one kind of list mean. It remembers the file that it reads."""
 
-    async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> Fates:
+    async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> RowOutcomes:
         """Change what the rows speak of, each row whole or not at all; commits nothing.
 
         ``lock`` is for changes that will be committed.
@@ -84,7 +84,7 @@ class SheetImport:
         self,
         tenant_id: TenantId,
         sheet: Sheet,
-        begin: Callable[[], Intake],
+        begin: Callable[[], RowWriter],
         *,
         dry_run: bool = False,
         all_or_nothing: bool = False,
@@ -108,7 +108,7 @@ class SheetImport:
         self,
         tenant_id: TenantId,
         sheet: Sheet,
-        intake: Intake,
+        intake: RowWriter,
         show: Callable[[ImportReport], None],
     ) -> ImportReport:
         report = ImportReport(applied=True, expected=sheet.rows_expected)
@@ -118,7 +118,9 @@ class SheetImport:
             show(report)
         return report
 
-    async def _keep(self, tenant_id: TenantId, intake: Intake, batch: Sequence[SheetRow]) -> Fates:
+    async def _keep(
+        self, tenant_id: TenantId, intake: RowWriter, batch: Sequence[SheetRow]
+    ) -> RowOutcomes:
         try:
             async with self.uow(tenant_id) as uow:
                 fates = await intake.take(uow, batch, lock=True)
@@ -127,8 +129,8 @@ class SheetImport:
             raise
         except DomainError as error:  # somebody else was quicker with one of them: find out which
             if len(batch) == 1:
-                return {batch[0].number: [RowFault.of(batch[0].number, error)]}
-            apart: dict[int, RowFate | Sequence[RowFault]] = {}
+                return {batch[0].number: [RowError.of(batch[0].number, error)]}
+            apart: dict[int, RowOutcome | Sequence[RowError]] = {}
             for row in batch:
                 apart.update(await self._keep(tenant_id, intake, [row]))
             return apart
@@ -138,7 +140,7 @@ class SheetImport:
         self,
         tenant_id: TenantId,
         sheet: Sheet,
-        intake: Intake,
+        intake: RowWriter,
         show: Callable[[ImportReport], None],
     ) -> ImportReport:
         report = ImportReport(applied=False, expected=sheet.rows_expected)
@@ -153,7 +155,7 @@ class SheetImport:
         self,
         tenant_id: TenantId,
         sheet: Sheet,
-        intake: Intake,
+        intake: RowWriter,
         show: Callable[[ImportReport], None],
     ) -> ImportReport:
         """In one transaction, whose rows others wait for until its end."""
@@ -174,4 +176,4 @@ class SheetImport:
 
 async def _next(rows: Iterator[SheetRow]) -> Sequence[SheetRow]:
     """In a thread, because the rows come from disk."""
-    return await asyncio.to_thread(lambda: list(islice(rows, ROWS_AT_ONCE)))
+    return await asyncio.to_thread(lambda: list(islice(rows, ROWS_PER_BATCH)))

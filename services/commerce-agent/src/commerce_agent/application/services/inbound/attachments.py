@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Any, Final
 from uuid import UUID
 
-from commerce_agent.application.ports.change_notifier import Announcements
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.channel_files import ChannelFiles, FileGone
 from commerce_agent.application.tasks.attachments import removal_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -18,7 +18,7 @@ from shared.media.folder import MediaStore, NoMediaFolder
 from shared.media.kinds import file_type, kind_of, private_path
 from shared.messaging.port import Claim
 
-LARGEST: Final = 16_000_000
+MAX_ATTACHMENT_BYTES: Final = 16_000_000
 """Bytes; of sound and films WhatsApp takes no more either."""
 _LONGEST_NAME: Final = 120
 _PATIENCE: Final = timedelta(hours=1)
@@ -31,7 +31,7 @@ class BadFile(Invalid):
     code = "bad_file"
 
 
-async def keep_file(
+async def store_attachment(
     store: MediaStore, tenant_id: TenantId, file_id: UUID, data: bytes, *, name: str | None
 ) -> dict[str, Any]:
     """Store a file of a chat by what its bytes are, whatever it is called; returns what messages
@@ -41,7 +41,7 @@ async def keep_file(
         BadFile: it is too large, empty, or of a kind that is not taken.
         Unavailable: there is no place for it.
     """
-    mimetype = file_type(data) if len(data) <= LARGEST else None
+    mimetype = file_type(data) if len(data) <= MAX_ATTACHMENT_BYTES else None
     if mimetype is None:
         raise BadFile
     if reason := oversize_reason(data):
@@ -54,13 +54,13 @@ async def keep_file(
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class FileIntake:
+class AttachmentDownloader:
     """Handles ``message.file``."""
 
     uow: UnitOfWorkFactory
     files: ChannelFiles
     store: MediaStore
-    announcements: Announcements
+    announcements: ChangeNotifier
 
     async def handle(self, claim: Claim) -> None:
         """Fetch what came with a message. What cannot be kept is noted at the message.
@@ -80,7 +80,7 @@ class FileIntake:
             channel = await uow.channels.get(found.channel_id)
         try:
             data = await self.files.fetch(tenant, channel, found.wanted)
-            kept = await keep_file(
+            kept = await store_attachment(
                 self.store, claim.tenant_id, message_id, data, name=found.filename
             )
         except (FileGone, BadFile, NoMediaFolder) as refusal:

@@ -10,7 +10,12 @@ from commerce_agent.application.tasks.turns import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.ticket import PLATFORM
-from commerce_agent.domain.services.auto_replies import RECENT, AutoReply, ChatLine, classify
+from commerce_agent.domain.services.auto_replies import (
+    RECENT_TYPING_WINDOW,
+    AutoReply,
+    ChatLine,
+    classify,
+)
 from commerce_agent.domain.value_objects.conversation_state import Owner
 
 
@@ -20,7 +25,9 @@ async def recognise_auto_reply(
     """Decide whether a message from the shop's phone, not stored yet, is automatic."""
     if reply.text is None:
         return None
-    recent = await uow.messages.recent_lines(conversation.id, since=reply.sent_at - RECENT)
+    recent = await uow.messages.recent_lines(
+        conversation.id, since=reply.sent_at - RECENT_TYPING_WINDOW
+    )
     # A person who is in the chat may press send just as the customer does: timing proves nothing.
     is_attended = any(line.from_shop for line in recent)
     return await _classify(uow, conversation, reply, () if is_attended else recent)
@@ -35,7 +42,9 @@ async def correct_early_auto_replies(
     """
     if conversation.owner is Owner.AI:
         return
-    recent = await uow.messages.recent_lines(conversation.id, since=message.sent_at - RECENT)
+    recent = await uow.messages.recent_lines(
+        conversation.id, since=message.sent_at - RECENT_TYPING_WINDOW
+    )
     found: dict[ChatLine, AutoReply] = {}
     for reply in (line for line in recent if line.from_shop):
         how = await _classify(uow, conversation, reply, [*recent, message])

@@ -3,16 +3,22 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from commerce_agent.application.ports.inbox import Arrival
-from commerce_agent.application.ports.message_store import AnsweredHow, NewMessage, StoredMessage
-from commerce_agent.application.services.conversations.out_of_hours import say_when_staff_answer
-from commerce_agent.application.services.conversations.ticket_replies import object_to_resolved
-from commerce_agent.application.services.customers.sender_lookup import meet
+from commerce_agent.application.ports.inbox import ReceivedEvent
+from commerce_agent.application.ports.message_store import (
+    MessageResolution,
+    NewMessage,
+    StoredMessage,
+)
+from commerce_agent.application.services.conversations.out_of_hours import send_out_of_hours_reply
+from commerce_agent.application.services.conversations.ticket_replies import reopen_resolved_tickets
+from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import correct_early_auto_replies
-from commerce_agent.application.services.inbound.opt_out import keep_wish
-from commerce_agent.application.services.inbound.out_of_order_events import apply_early
-from commerce_agent.application.services.inbound.result import Stored, ignored, kept
-from commerce_agent.application.tasks.attachments import fetch_later
+from commerce_agent.application.services.inbound.opt_out import apply_opt_out_keyword
+from commerce_agent.application.services.inbound.out_of_order_events import (
+    apply_out_of_order_events,
+)
+from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
+from commerce_agent.application.tasks.attachments import schedule_download
 from commerce_agent.application.tasks.turns import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
@@ -21,7 +27,7 @@ from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.events.conversation_events import MessageReceived
 from commerce_agent.domain.services.alias_rules import reply_address
 from commerce_agent.domain.services.auto_replies import ChatLine
-from commerce_agent.domain.services.intents.opt_out import wants_messages
+from commerce_agent.domain.services.intents.opt_out import parse_opt_keyword
 from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
@@ -31,7 +37,7 @@ from shared.waha.events import ContentType, MessageEvent
 
 
 @dataclass(frozen=True, slots=True)
-class MessageIntake:
+class CustomerMessageIngestor:
     """Stores what customers wrote. Callers commit."""
 
     buffer: BufferRule
@@ -40,17 +46,19 @@ class MessageIntake:
         self,
         uow: UnitOfWork,
         channel: Channel,
-        arrival: Arrival,
+        arrival: ReceivedEvent,
         event: MessageEvent,
         addresses: tuple[str, ...],
-    ) -> Stored:
+    ) -> IngestResult:
         """Store a message, or see that it is stored already. ``addresses`` are the sender's."""
         known = await uow.messages.find(channel.id, event.native_id, direction="in")
         if known is None:
-            customer = await meet(uow, channel.tenant_id, addresses, push_name=event.push_name)
+            customer = await find_or_create_customer(
+                uow, channel.tenant_id, addresses, push_name=event.push_name
+            )
             conversation = await open_conversation(uow, channel, customer, addresses)
             if await self._store(uow, channel, arrival, event, conversation, customer):
-                return kept(conversation.id)
+                return stored_result(conversation.id)
             known = await uow.messages.find(channel.id, event.native_id, direction="in")
             assert known is not None, "insert-first met a row that is not there"
         return await self._again(uow, channel, arrival, event, addresses, known)
@@ -59,14 +67,14 @@ class MessageIntake:
         self,
         uow: UnitOfWork,
         channel: Channel,
-        arrival: Arrival,
+        arrival: ReceivedEvent,
         event: MessageEvent,
         addresses: tuple[str, ...],
         known: StoredMessage,
-    ) -> Stored:
+    ) -> IngestResult:
         """The same id again: a duplicate, a message decrypted at last, or a forged id."""
         if len(addresses) > 1:  # this delivery may tell us that two addresses are one person's
-            await meet(uow, channel.tenant_id, addresses)
+            await find_or_create_customer(uow, channel.tenant_id, addresses)
         senders = await uow.customers.find_by_addresses(addresses)
         known = await uow.messages.find(channel.id, event.native_id, direction="in") or known
         sender = next((each for each in senders if each.id == known.customer_id), None)
@@ -83,17 +91,17 @@ class MessageIntake:
         await uow.messages.keep_anomaly(
             channel_id=channel.id, message_id=known.id, inbox_id=arrival.id, reason=reason
         )
-        return kept(None, f"anomaly_{reason}")
+        return stored_result(None, f"anomaly_{reason}")
 
     async def _replace_stub(
         self,
         uow: UnitOfWork,
         channel: Channel,
-        arrival: Arrival,
+        arrival: ReceivedEvent,
         event: MessageEvent,
         addresses: tuple[str, ...],
         customer: Customer,
-    ) -> Stored:
+    ) -> IngestResult:
         """Store a message over its stub. The sender's phone resends what was not decrypted."""
         conversation = await open_conversation(uow, channel, customer, addresses)
         stub = await uow.messages.find(channel.id, event.native_id, direction="in")
@@ -101,13 +109,13 @@ class MessageIntake:
             return ignored("duplicate")
         conversation.unread = max(conversation.unread - 1, 0)  # it is counted again below
         await self._store(uow, channel, arrival, event, conversation, customer, replaces=stub.id)
-        return kept(conversation.id)
+        return stored_result(conversation.id)
 
     async def _store(
         self,
         uow: UnitOfWork,
         channel: Channel,
-        arrival: Arrival,
+        arrival: ReceivedEvent,
         event: MessageEvent,
         conversation: Conversation,
         customer: Customer,
@@ -119,14 +127,16 @@ class MessageIntake:
         await correct_early_auto_replies(
             uow, conversation, chat_line(message_id, event, arrival), now=now
         )
-        sent_at = sent_when(event, arrival)
-        wanted = wants_messages(event.text, opted_out=customer.opted_out)
+        sent_at = effective_sent_at(event, arrival)
+        wanted = parse_opt_keyword(event.text, opted_out=customer.opted_out)
         how = _how(event, sent_at, now, conversation, customer, is_wish=wanted is not None)
         if channel.restored_at is not None and sent_at < channel.restored_at:
-            how = AnsweredHow.RECOVERED  # the installation that was backed up may have answered it
+            how = (
+                MessageResolution.RECOVERED
+            )  # the installation that was backed up may have answered it
         seen = await uow.messages.typed_since(conversation.id, sent_at) if how is None else None
         if seen is not None:
-            how = AnsweredHow.PERSON
+            how = MessageResolution.PERSON
         message = NewMessage(
             id=message_id,
             channel_id=channel.id,
@@ -141,7 +151,7 @@ class MessageIntake:
             reply_to=event.reply_to,
             inbox_id=arrival.id,
             inbox_sequence=arrival.sequence,
-            recovered=how is AnsweredHow.RECOVERED or arrival.from_gap_repair,
+            recovered=how is MessageResolution.RECOVERED or arrival.from_gap_repair,
             answered_how=how,
             answered_by=None if seen is None else ReplyId(seen),
             sent_at=sent_at,
@@ -151,19 +161,21 @@ class MessageIntake:
             await uow.messages.replace(message)
         elif not await uow.messages.add(message):
             return False
-        await fetch_later(uow, message_id, event.content)
+        await schedule_download(uow, message_id, event.content)
         if wanted is not None:
-            answered = how is AnsweredHow.NOTHING_TO_ANSWER
-            await keep_wish(
+            answered = how is MessageResolution.NOTHING_TO_ANSWER
+            await apply_opt_out_keyword(
                 uow, conversation, customer, message_id, wanted=wanted, answered=answered
             )
-        is_revoked = await apply_early(uow, channel, conversation, message_id, event.native_id)
+        is_revoked = await apply_out_of_order_events(
+            uow, channel, conversation, message_id, event.native_id
+        )
         if how is None and not is_revoked:
             conversation.hear(sent_at=sent_at, now=now)
-            await object_to_resolved(uow, conversation, event.text, at=now)
-            await schedule(uow, conversation, self.buffer, now=now)
+            await reopen_resolved_tickets(uow, conversation, event.text, at=now)
+            await schedule_turn(uow, conversation, self.buffer, now=now)
             if not is_courtesy(event.text):
-                await say_when_staff_answer(uow, conversation, customer, at=now)
+                await send_out_of_hours_reply(uow, conversation, customer, at=now)
         else:
             conversation.see(sent_at)
             if how is None:
@@ -177,7 +189,7 @@ class MessageIntake:
                 occurred_at=now,
                 message_id=message_id,
                 direction="in",
-                recovered=how is AnsweredHow.RECOVERED,
+                recovered=how is MessageResolution.RECOVERED,
             )
         )
         return True
@@ -194,7 +206,7 @@ async def open_conversation(
     return conversation
 
 
-async def schedule(
+async def schedule_turn(
     uow: UnitOfWork, conversation: Conversation, buffer: BufferRule, *, now: datetime
 ) -> None:
     """Make the AI look at what waits, after a quiet moment; not while somebody else answers."""
@@ -204,20 +216,20 @@ async def schedule(
         await uow.tx.enqueue(turn_task(conversation.id, available_at=due))
 
 
-def sent_when(event: MessageEvent, arrival: Arrival) -> datetime:
+def effective_sent_at(event: MessageEvent, arrival: ReceivedEvent) -> datetime:
     """WhatsApp's time, or that of arrival; what is dated ahead of our clock was written when it
     arrived, so that it keeps its order whoever of several workers is first."""
     return min(event.sent_at or arrival.received_at, arrival.received_at)
 
 
-def chat_line(message_id: MessageId, event: MessageEvent, arrival: Arrival) -> ChatLine:
+def chat_line(message_id: MessageId, event: MessageEvent, arrival: ReceivedEvent) -> ChatLine:
     """Describe an arriving message for the rules on automatic replies."""
     is_plain = event.content_type is ContentType.TEXT and event.reply_to is None
     return ChatLine(
         id=message_id,
         from_shop=event.from_me,
         text=event.text if is_plain else None,
-        sent_at=sent_when(event, arrival),
+        sent_at=effective_sent_at(event, arrival),
         received_at=arrival.received_at,
     )
 
@@ -235,7 +247,7 @@ async def _needs_staff(
     message: NewMessage,
 ) -> bool:
     """Whether the message is too old or unreadable for the AI, and no person has seen it."""
-    is_skipped = message.answered_how is AnsweredHow.RECOVERED or not event.answerable
+    is_skipped = message.answered_how is MessageResolution.RECOVERED or not event.answerable
     if not is_skipped or customer.blocked or is_courtesy(event.text):
         return False
     return await uow.messages.typed_since(conversation.id, message.sent_at) is None
@@ -249,13 +261,13 @@ def _how(
     customer: Customer,
     *,
     is_wish: bool,
-) -> AnsweredHow | None:
+) -> MessageResolution | None:
     """Why this message waits for no answer of the AI, if it does not. A bare "makasih" calls nobody
     back to what is resolved."""
     if is_recovered(sent_at=sent_at, now=now, from_history=event.recovered_hint):
-        return AnsweredHow.RECOVERED
+        return MessageResolution.RECOVERED
     if customer.blocked:
-        return AnsweredHow.REFUSED
+        return MessageResolution.REFUSED
     is_over = conversation.status is ConversationStatus.RESOLVED and is_courtesy(event.text)
     needs_none = is_over or is_wish or not event.answerable
-    return AnsweredHow.NOTHING_TO_ANSWER if needs_none else None
+    return MessageResolution.NOTHING_TO_ANSWER if needs_none else None

@@ -16,7 +16,7 @@ from commerce_agent.application.ports.channel_server import (
     NoHistory,
     SessionState,
 )
-from commerce_agent.application.services.customers.sender_lookup import meet
+from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
 from commerce_agent.application.services.inbound.customer_messages import open_conversation
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import Channel, ChannelState
@@ -37,14 +37,14 @@ _EARLY_MEMORY: Final = timedelta(days=7)
 """What was said of a message that has not come by then is about one we shall never see."""
 
 
-class ChannelContended(Unavailable):
+class ChannelConflict(Unavailable):
     """The channel was changed meanwhile; it is looked at again."""
 
     code = "channel_contended"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class GapRepairService:
+class HistoryBackfillService:
     """Handles ``channel.repair``: the session's state, hidden addresses, missed messages."""
 
     uow: UnitOfWorkFactory
@@ -105,7 +105,7 @@ class GapRepairService:
             try:
                 await uow.commit()
             except Conflict as error:
-                raise ChannelContended from error
+                raise ChannelConflict from error
 
     async def _resolve_hidden(self, channel: Channel, server: ChannelServer) -> None:
         """People we know by a hidden address only, because the look-up failed when they wrote."""
@@ -117,12 +117,12 @@ class GapRepairService:
                 continue
             addresses = addresses_of(lid, phone_address)
             async with self.uow(channel.tenant_id) as uow:
-                customer = await meet(uow, channel.tenant_id, addresses)
+                customer = await find_or_create_customer(uow, channel.tenant_id, addresses)
                 await open_conversation(uow, channel, customer, addresses)
                 try:
                     await uow.commit()
                 except Conflict as error:
-                    raise ChannelContended from error
+                    raise ChannelConflict from error
 
     async def _read_history(self, channel: Channel, server: ChannelServer, since: datetime) -> None:
         for chat in await server.chats_since(since):

@@ -4,15 +4,15 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from commerce_agent.application.ports.message_store import AnsweredHow, StoredMessage
-from commerce_agent.application.ports.out_of_order_events import EarlyEvent, EarlyKind
+from commerce_agent.application.ports.message_store import MessageResolution, StoredMessage
+from commerce_agent.application.ports.out_of_order_events import OutOfOrderEvent, OutOfOrderKind
 from commerce_agent.application.ports.turn_store import TurnOutcome
-from commerce_agent.application.services.inbound.customer_messages import schedule
+from commerce_agent.application.services.inbound.customer_messages import schedule_turn
 from commerce_agent.application.services.inbound.out_of_order_events import (
     reaction_from_json,
     reaction_to_json,
 )
-from commerce_agent.application.services.inbound.result import Stored, ignored, kept
+from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
@@ -30,7 +30,7 @@ class MessageChanges:
 
     async def edit(
         self, uow: UnitOfWork, channel: Channel, event: EditedEvent, addresses: tuple[str, ...]
-    ) -> Stored:
+    ) -> IngestResult:
         """The text is another one. A draft or an unclaimed reply made from the old text goes.
         ``addresses`` are those of the chat's other person, here and below."""
         now = await uow.now()
@@ -56,9 +56,9 @@ class MessageChanges:
     ) -> None:
         if message.answered_how is None:
             conversation.hear_anew()
-            await schedule(uow, conversation, self.buffer, now=now)
+            await schedule_turn(uow, conversation, self.buffer, now=now)
         elif (
-            message.answered_how is AnsweredHow.AI
+            message.answered_how is MessageResolution.AI
             and message.answered_by is not None
             and conversation.owner is Owner.AI
             and await uow.sends.withdraw(conversation.id, message.answered_by)
@@ -67,7 +67,7 @@ class MessageChanges:
 
     async def revoke(
         self, uow: UnitOfWork, channel: Channel, event: RevokedEvent, addresses: tuple[str, ...]
-    ) -> Stored:
+    ) -> IngestResult:
         """It was deleted for everyone. Whether a reply that covers it may still leave is decided
         when the reply is claimed."""
         found = await _locked(uow, channel, event.native_id, own=event.from_me)
@@ -90,7 +90,7 @@ class MessageChanges:
 
     async def react(
         self, uow: UnitOfWork, channel: Channel, event: ReactionEvent, addresses: tuple[str, ...]
-    ) -> Stored:
+    ) -> IngestResult:
         """Kept beside the message; nobody answers it."""
         now = await uow.now()
         body = reaction_to_json(event, min(event.sent_at or now, now))
@@ -104,7 +104,7 @@ class MessageChanges:
             return ignored("duplicate")
         return await _note(uow, conversation, "reaction", event.target_id, now)
 
-    async def acknowledge(self, uow: UnitOfWork, channel: Channel, event: AckEvent) -> Stored:
+    async def acknowledge(self, uow: UnitOfWork, channel: Channel, event: AckEvent) -> IngestResult:
         """How far a message of ours came; the highest level wins."""
         sends = await uow.sends.acknowledge(channel.id, event.native_id, event.level)
         if sends:
@@ -118,9 +118,9 @@ class MessageChanges:
                         ack=event.level,
                     )
                 )
-            return kept(sends[0].conversation_id)
+            return stored_result(sends[0].conversation_id)
         if await uow.messages.set_ack(channel.id, event.native_id, event.level):
-            return kept()
+            return stored_result()
         if not event.from_me:
             return ignored("not_ours")
         return await _early(uow, channel, "ack", event.native_id, {"level": event.level})
@@ -167,19 +167,19 @@ async def _same_chat(
 async def _early(
     uow: UnitOfWork,
     channel: Channel,
-    kind: EarlyKind,
+    kind: OutOfOrderKind,
     native_id: str,
     body: dict[str, Any],
     addresses: tuple[str, ...] = (),
-) -> Stored:
+) -> IngestResult:
     chat = addresses[0] if addresses else ""
-    await uow.early.keep(channel.id, native_id, EarlyEvent(kind=kind, body=body, chat=chat))
-    return kept(None, "early")
+    await uow.early.keep(channel.id, native_id, OutOfOrderEvent(kind=kind, body=body, chat=chat))
+    return stored_result(None, "early")
 
 
 async def _note(
     uow: UnitOfWork, conversation: Conversation, change: str, native_id: str, at: datetime
-) -> Stored:
+) -> IngestResult:
     uow.tx.record(
         MessageChanged(
             tenant_id=conversation.tenant_id,
@@ -189,4 +189,4 @@ async def _note(
             native_id=native_id,
         )
     )
-    return kept(conversation.id)
+    return stored_result(conversation.id)

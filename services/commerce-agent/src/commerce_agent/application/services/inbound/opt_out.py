@@ -2,16 +2,16 @@
 
 from uuid import uuid5
 
-from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.customer_texts.system import language_of
-from commerce_agent.domain.services.intents.opt_out import opt_line
+from commerce_agent.domain.services.intents.opt_out import opt_confirmation_text
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 
 
-async def keep_wish(
+async def apply_opt_out_keyword(
     uow: UnitOfWork,
     conversation: Conversation,
     customer: Customer,
@@ -25,10 +25,10 @@ async def keep_wish(
     customer.opt_in(at=at) if wanted else customer.opt_out(at=at)
     if answered:
         shop = await uow.tenants.get(customer.tenant_id)
-        line = opt_line(language_of(customer.language, shop.language), wanted=wanted)
+        line = opt_confirmation_text(language_of(customer.language, shop.language), wanted=wanted)
         await uow.sends.add(
             conversation,
-            [Bubble(body=line)],
+            [MessagePart(body=line)],
             kind=SendKind.NOTICE,
             reply_id=ReplyId(uuid5(message_id, "wish")),
         )

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from commerce_agent.application.ports.message_store import AnsweredHow, NewMessage
-from commerce_agent.application.ports.out_of_order_events import EarlyEvent
+from commerce_agent.application.ports.message_store import MessageResolution, NewMessage
+from commerce_agent.application.ports.out_of_order_events import OutOfOrderEvent
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
@@ -14,7 +14,7 @@ from shared.kernel.ids import new_id
 from shared.waha.events import ReactionEvent
 
 
-async def apply_early(
+async def apply_out_of_order_events(
     uow: UnitOfWork,
     channel: Channel,
     conversation: Conversation,
@@ -43,7 +43,7 @@ async def apply_early(
 
 
 async def _concerns(
-    uow: UnitOfWork, conversation: Conversation, early: EarlyEvent, *, own: bool
+    uow: UnitOfWork, conversation: Conversation, early: OutOfOrderEvent, *, own: bool
 ) -> bool:
     if early.kind in ("edited", "revoked") and early.body["own"] != own:
         return False
@@ -80,5 +80,5 @@ def reaction_from_json(conversation: Conversation, body: Mapping[str, Any]) -> N
         body=body["emoji"],
         reply_to=body["target"],
         sent_at=datetime.fromisoformat(body["at"]),
-        answered_how=None if own else AnsweredHow.NOTHING_TO_ANSWER,
+        answered_how=None if own else MessageResolution.NOTHING_TO_ANSWER,
     )

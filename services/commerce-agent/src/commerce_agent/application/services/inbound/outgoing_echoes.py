@@ -3,39 +3,41 @@
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from commerce_agent.application.ports.inbox import Arrival
+from commerce_agent.application.ports.inbox import ReceivedEvent
 from commerce_agent.application.ports.message_store import (
     AUTOMATIC,
     THROUGH_API,
-    AnsweredHow,
+    MessageResolution,
     NewMessage,
 )
 from commerce_agent.application.ports.send_store import EchoedSend
 from commerce_agent.application.ports.turn_store import TurnOutcome
-from commerce_agent.application.services.conversations.return_to_ai import plan_return
-from commerce_agent.application.services.conversations.ticket_replies import answer_tickets
-from commerce_agent.application.services.customers.sender_lookup import meet
+from commerce_agent.application.services.conversations.return_to_ai import schedule_return_to_ai
+from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
+from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import recognise_auto_reply
 from commerce_agent.application.services.inbound.customer_messages import (
     chat_line,
+    effective_sent_at,
     open_conversation,
-    sent_when,
 )
-from commerce_agent.application.services.inbound.out_of_order_events import apply_early
-from commerce_agent.application.services.inbound.result import Stored, ignored, kept
-from commerce_agent.application.tasks.attachments import fetch_later
+from commerce_agent.application.services.inbound.out_of_order_events import (
+    apply_out_of_order_events,
+)
+from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
+from commerce_agent.application.tasks.attachments import schedule_download
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.conversation_events import MessageReceived, SendProgressed
-from commerce_agent.domain.services.turn_rules import ECHO_MEMORY, is_recovered
+from commerce_agent.domain.services.turn_rules import ECHO_WINDOW, is_recovered
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from shared.kernel.ids import new_id
 from shared.waha.events import MessageEvent
 
 
 @dataclass(frozen=True, slots=True)
-class OwnMessages:
+class OutgoingMessageIngestor:
     """Tells echoes from typing. Callers commit."""
 
     call_window: timedelta
@@ -45,21 +47,21 @@ class OwnMessages:
         self,
         uow: UnitOfWork,
         channel: Channel,
-        arrival: Arrival,
+        arrival: ReceivedEvent,
         event: MessageEvent,
         addresses: tuple[str, ...],
-    ) -> Stored:
+    ) -> IngestResult:
         """It counts as typed on the phone only if it did not come through the API, its id is none
         of ours, and no send that is or lately was without an outcome says the same."""
         echo = await self._echo_by_id(uow, channel, event)
         if echo is None:
-            customer = await meet(uow, channel.tenant_id, addresses)
+            customer = await find_or_create_customer(uow, channel.tenant_id, addresses)
             conversation = await open_conversation(uow, channel, customer, addresses)
             echo = await self._echo_by_text(uow, conversation, event)
             if echo is None:
                 return await self._keep(uow, channel, arrival, event, conversation)
         await self._note_echo(uow, channel, event, echo)
-        return kept(echo.conversation_id, "echo")
+        return stored_result(echo.conversation_id, "echo")
 
     async def _echo_by_id(
         self, uow: UnitOfWork, channel: Channel, event: MessageEvent
@@ -80,7 +82,7 @@ class OwnMessages:
             event.native_id,
             event.text,
             call_window=self.call_window,
-            memory=ECHO_MEMORY,
+            memory=ECHO_WINDOW,
         )
 
     async def _note_echo(
@@ -102,12 +104,12 @@ class OwnMessages:
         self,
         uow: UnitOfWork,
         channel: Channel,
-        arrival: Arrival,
+        arrival: ReceivedEvent,
         event: MessageEvent,
         conversation: Conversation,
-    ) -> Stored:
+    ) -> IngestResult:
         now = await uow.now()
-        sent_at = sent_when(event, arrival)
+        sent_at = effective_sent_at(event, arrival)
         recovered = is_recovered(sent_at=sent_at, now=now, from_history=event.recovered_hint)
         message_id = MessageId(new_id())
         marks: dict[str, object] = {}
@@ -138,8 +140,10 @@ class OwnMessages:
         )
         if not stored:
             return ignored("duplicate")
-        await fetch_later(uow, message_id, event.content)
-        await apply_early(uow, channel, conversation, message_id, event.native_id, own=True)
+        await schedule_download(uow, message_id, event.content)
+        await apply_out_of_order_events(
+            uow, channel, conversation, message_id, event.native_id, own=True
+        )
         conversation.see(sent_at)
         if not marks and not recovered:
             await self._typed(uow, conversation, message_id, sent_at, now)
@@ -153,7 +157,7 @@ class OwnMessages:
                 recovered=recovered,
             )
         )
-        return kept(conversation.id)
+        return stored_result(conversation.id)
 
     async def _typed(
         self,
@@ -165,11 +169,11 @@ class OwnMessages:
     ) -> None:
         """A person answers from the phone: the AI waits, and what came before is answered."""
         conversation.pause(at=now)
-        await plan_return(uow, conversation, at=now)
-        await answer_tickets(uow, conversation, actor="phone", at=now)
+        await schedule_return_to_ai(uow, conversation, at=now)
+        await record_first_reply(uow, conversation, actor="phone", at=now)
         await uow.messages.settle(
             conversation.id,
-            AnsweredHow.PERSON,
+            MessageResolution.PERSON,
             by=ReplyId(message_id),
             until=sent_at,
             with_unclaimed=True,

@@ -7,7 +7,7 @@ from shared.kernel.ids import ConversationId
 
 
 @dataclass(frozen=True, slots=True)
-class Stored:
+class IngestResult:
     """The end state of an inbox event, a stable code where there is more to say, and the
     conversation that looks otherwise now."""
 
@@ -16,13 +16,15 @@ class Stored:
     conversation_id: ConversationId | None = None
 
 
-def kept(conversation_id: ConversationId | None = None, reason: str | None = None) -> Stored:
-    return Stored(InboxState.STORED, reason, conversation_id)
+def stored_result(
+    conversation_id: ConversationId | None = None, reason: str | None = None
+) -> IngestResult:
+    return IngestResult(InboxState.STORED, reason, conversation_id)
 
 
-def ignored(reason: str) -> Stored:
-    return Stored(InboxState.IGNORED, reason)
+def ignored(reason: str) -> IngestResult:
+    return IngestResult(InboxState.IGNORED, reason)
 
 
-def parked(reason: str) -> Stored:
-    return Stored(InboxState.PARKED, reason)
+def parked(reason: str) -> IngestResult:
+    return IngestResult(InboxState.PARKED, reason)

@@ -1,6 +1,6 @@
 """Tells a customer that their order is placed when the AI's reply does not."""
 
-from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text, placed_text
@@ -29,7 +29,7 @@ async def announce_placed(uow: UnitOfWork, conversation: Conversation, language:
                 )
         await uow.sends.add(
             conversation,
-            [Bubble(body="\n\n".join(parts))],
+            [MessagePart(body="\n\n".join(parts))],
             kind=SendKind.NOTICE,
             reply_id=ReplyId(new_id()),
         )

@@ -7,10 +7,10 @@ from typing import Final
 from uuid import UUID, uuid5
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.ports.change_notifier import Announcements
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.restore_gap import RestoreGap
 from commerce_agent.application.services.notifications.send import notify
-from commerce_agent.application.tasks.orders import notice_task
+from commerce_agent.application.tasks.orders import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
@@ -18,9 +18,9 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import (
-    USUAL,
-    Occasion,
-    filled,
+    DEFAULT_TEMPLATES,
+    NotificationKind,
+    render_notification,
 )
 from commerce_agent.domain.services.customer_texts.orders import clock_text
 from commerce_agent.domain.services.customer_texts.payments import is_being_confirmed
@@ -36,7 +36,7 @@ AUTHOR: Final = "platform"
 
 
 @dataclass(frozen=True, slots=True)
-class OrderNotices:
+class OrderNotifier:
     """Handles ``order.notice``, whose key names the occasion, the order, and of money that moved
     which time it was; the payload says how much.
 
@@ -45,7 +45,7 @@ class OrderNotices:
     """
 
     uow: UnitOfWorkFactory
-    announcements: Announcements
+    announcements: ChangeNotifier
     restore_gap: RestoreGap | None = None
 
     async def handle(self, claim: Claim) -> None:
@@ -56,13 +56,13 @@ class OrderNotices:
         """
         occasion, order_id, *_ = claim.key.split(" ")
         is_old_news = self.restore_gap is not None and await self.restore_gap.covers(
-            claim.tenant_id, OrderId(UUID(order_id)), Occasion(occasion)
+            claim.tenant_id, OrderId(UUID(order_id)), NotificationKind(occasion)
         )
         async with self.uow(claim.tenant_id) as uow:
             conversation = await uow.conversations.find_by_order(OrderId(UUID(order_id)))
             order = await uow.orders.find(OrderId(UUID(order_id)))
             if conversation is not None and order is not None and not is_old_news:
-                await self._tell(uow, Occasion(occasion), conversation, order, claim)
+                await self._tell(uow, NotificationKind(occasion), conversation, order, claim)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         if conversation is not None:
@@ -71,7 +71,7 @@ class OrderNotices:
     async def _tell(
         self,
         uow: UnitOfWork,
-        occasion: Occasion,
+        occasion: NotificationKind,
         conversation: Conversation,
         order: Order,
         claim: Claim,
@@ -86,16 +86,16 @@ class OrderNotices:
             local = at.astimezone(ZoneInfo(tenant.timezone))
             later = tenant.selling.quiet_hours.over_at(local)
             if later is not None:
-                await uow.tx.enqueue(notice_task(occasion, order.id, at=later))
+                await uow.tx.enqueue(notification_task(occasion, order.id, at=later))
                 return
-        if occasion is Occasion.SHIPPED and _is_fetched(order):
-            occasion = Occasion.READY
+        if occasion is NotificationKind.SHIPPED and _is_fetched(order):
+            occasion = NotificationKind.READY
         language = language_of(customer.language, tenant.language)
         own = await uow.notices.find(occasion, language)
         if own is not None and not own.is_sent:
             return
-        text = filled(
-            own.text if own else USUAL[occasion][language],
+        text = render_notification(
+            own.text if own else DEFAULT_TEMPLATES[occasion][language],
             _values(tenant, customer, order, payments, language, at)
             | {"amount": format_money(_moved(claim) or order.total, language)},
             language,
@@ -110,16 +110,18 @@ def _moved(claim: Claim) -> Money | None:
 
 
 def _is_still_true(
-    occasion: Occasion, order: Order, payments: Sequence[Payment], at: datetime
+    occasion: NotificationKind, order: Order, payments: Sequence[Payment], at: datetime
 ) -> bool:
     """What waited, or was redriven, may have been overtaken."""
-    if occasion in (Occasion.REMINDER, Occasion.EXPIRED) and is_being_confirmed(order, payments):
+    if occasion in (NotificationKind.REMINDER, NotificationKind.EXPIRED) and is_being_confirmed(
+        order, payments
+    ):
         return False  # both say that nothing was paid
-    if occasion is Occasion.REMINDER:
+    if occasion is NotificationKind.REMINDER:
         return order.status.holds_stock and not (order.is_overdue(at) or order.called_off)
-    if occasion is Occasion.EXPIRED:
+    if occasion is NotificationKind.EXPIRED:
         return order.status is OrderStatus.EXPIRED
-    if occasion is Occasion.UNMATCHED:
+    if occasion is NotificationKind.UNMATCHED:
         return any(each.balance.unapplied for each in payments)
     return True
 

@@ -1,10 +1,10 @@
 """Telling a customer something without answering them: whoever has the conversation keeps it."""
 
-from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.customer import Customer, WantsNoMessages
-from commerce_agent.domain.services.text.splitting import split_bubbles
+from commerce_agent.domain.entities.customer import Customer, RecipientOptedOut
+from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.kernel.errors import Invalid
@@ -30,10 +30,10 @@ async def notify(
     ``reply_id`` is the notice's own name, where it must be known again.
 
     Raises:
-        WantsNoMessages: the customer has opted out of what they did not ask for.
+        RecipientOptedOut: the customer has opted out of what they did not ask for.
         NothingToSend: the text is empty.
     """
-    said = bubbles(text)
+    said = split_into_parts(text)
     respect_opt_out(await uow.customers.get(conversation.customer_id))
     sent = await uow.sends.add(
         conversation,
@@ -46,14 +46,14 @@ async def notify(
 
 
 def respect_opt_out(customer: Customer) -> None:
-    """Raises `WantsNoMessages` if they have opted out."""
+    """Raises `RecipientOptedOut` if they have opted out."""
     if not customer.may_be_told:
-        raise WantsNoMessages
+        raise RecipientOptedOut
 
 
-def bubbles(text: str) -> list[Bubble]:
+def split_into_parts(text: str) -> list[MessagePart]:
     """What somebody typed, in chat-sized pieces. Raises `NothingToSend`."""
-    pieces = [Bubble(body=body) for body in split_bubbles(to_whatsapp(text))]
+    pieces = [MessagePart(body=body) for body in split_message(to_whatsapp(text))]
     if not pieces:
         raise NothingToSend
     return pieces

@@ -5,13 +5,13 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Final
 
-from commerce_agent.application.ports.shop_agent import Effect, EffectKey, told
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
-from commerce_agent.application.tasks.orders import expiry_task, follow_up_task, notice_task
+from commerce_agent.application.ports.shop_agent import Effect, EffectKey, journal_step_for
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.tasks.orders import expiry_task, follow_up_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.order import CallOff, NotForSale, Order, PriceChange
+from commerce_agent.domain.entities.order import CancellationRequest, NotForSale, Order, PriceChange
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import (
@@ -31,14 +31,14 @@ CUSTOMER: Final = "customer"
 """Who calls an order off in the chat."""
 
 
-class TooManyHolds(Conflict):
+class TooManyUnpaidOrders(Conflict):
     """This customer has as many unpaid orders as the shop allows: ``data['most']``."""
 
     code = "too_many_holds"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Shown:
+class OrderPreview:
     """An order as its customer is about to be shown it, and whose prices changed since it was put
     together: those are told before anybody is asked to agree."""
 
@@ -57,7 +57,7 @@ class OrderService:
     """
 
     uow: UnitOfWorkFactory
-    checks: PaymentChecks
+    checks: PaymentStatusSync
 
     async def get(self, tenant_id: TenantId, order_id: OrderId) -> Order:
         """Raises `OrderNotFound`."""
@@ -78,7 +78,7 @@ class OrderService:
         """
         async with self.uow(tenant_id, effect) as uow:
             order = await self._draft(uow, tenant_id, customer_id)
-            await uow.commit(told(effect, order))
+            await uow.commit(journal_step_for(effect, order))
         return order
 
     async def put_in_basket(
@@ -95,7 +95,7 @@ class OrderService:
         async with self.uow(tenant_id, effect) as uow:
             order = await self._draft(uow, tenant_id, customer_id)
             await self._add(uow, order, product_id, variant_id, quantity)
-            await uow.commit(told(effect, order))
+            await uow.commit(journal_step_for(effect, order))
         return order
 
     async def add_item(
@@ -135,7 +135,7 @@ class OrderService:
             order = await uow.orders.get(order_id)
             order.remove(variant_id, at=await uow.now())
             await self._add(uow, order, product_id, by, quantity)
-            await uow.commit(told(effect, order))
+            await uow.commit(journal_step_for(effect, order))
         return order
 
     async def set_quantity(
@@ -161,7 +161,7 @@ class OrderService:
             else:
                 most = tenant.selling.most_per_line
                 order.set_quantity(variant_id, quantity, most=most, at=await uow.now())
-            await uow.commit(told(effect, order))
+            await uow.commit(journal_step_for(effect, order))
         return order
 
     async def deliver_by(
@@ -190,8 +190,8 @@ class OrderService:
         return order
 
     async def show(
-        self, tenant_id: TenantId, order_id: OrderId, *, effect: Effect[Shown] | None = None
-    ) -> Shown:
+        self, tenant_id: TenantId, order_id: OrderId, *, effect: Effect[OrderPreview] | None = None
+    ) -> OrderPreview:
         """Take over today's prices, work out the fees, and fix what the customer is shown.
 
         Raises:
@@ -205,8 +205,8 @@ class OrderService:
             at = await uow.now()
             changes = order.reprice(await _prices(uow, order), at=at)
             recap = order.show(tenant.selling.shipping, at=at)
-            shown = Shown(order=order, recap=recap, repriced=changes)
-            await uow.commit(told(effect, shown))
+            shown = OrderPreview(order=order, recap=recap, repriced=changes)
+            await uow.commit(journal_step_for(effect, shown))
         return shown
 
     async def confirm(
@@ -231,7 +231,7 @@ class OrderService:
             RecapOutdated: it is not what was shown, its prices have changed, or too long ago.
             NotForSale: a line is not on sale any more.
             OutOfStock: there are not enough of one.
-            TooManyHolds: the customer should first pay what they have ordered.
+            TooManyUnpaidOrders: the customer should first pay what they have ordered.
         """
         async with self.uow(tenant_id, effect) as uow:
             tenant = await uow.tenants.get(tenant_id)
@@ -240,7 +240,7 @@ class OrderService:
             if order.is_open:  # what costs more by now is not what was agreed to
                 order.reprice(await _prices(uow, order), at=at)
             if await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
-                raise TooManyHolds(most=tenant.selling.most_holds)
+                raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
             sequence = await uow.orders.next_number(tenant.month(at))
             number = tenant.order_number(sequence, at=at)
             if asked_in is not None:
@@ -254,8 +254,10 @@ class OrderService:
                 await uow.tx.enqueue(follow_up_task(effect.key.conversation_id))
             remind_at = tenant.selling.reminder_at(at + tenant.selling.hold)
             if remind_at is not None:
-                await uow.tx.enqueue(notice_task(Occasion.REMINDER, order.id, at=remind_at))
-            await uow.commit(told(effect, order))
+                await uow.tx.enqueue(
+                    notification_task(NotificationKind.REMINDER, order.id, at=remind_at)
+                )
+            await uow.commit(journal_step_for(effect, order))
         return order
 
     async def cancel(
@@ -271,11 +273,11 @@ class OrderService:
         """Call it off; what it held is free again.
 
         While somebody may be paying, the wish is committed and their provider is asked first. If
-        that does not answer, the order comes back confirmed and ``called_off``, and `HoldExpiry`
+        that does not answer, the order comes back confirmed and ``called_off``, and `ReservationExpiry`
         goes on asking.
 
         Raises:
-            OrderNotFound, ChangedMeanwhile, BadText: as they say.
+            OrderNotFound, VersionConflict, BadText: as they say.
             IllegalOrderTransition: it is paid or over.
         """
         async with self.uow(tenant_id, effect) as uow:
@@ -284,8 +286,10 @@ class OrderService:
             at = await uow.now()
             payment = await open_payment(uow, order)
             if payment is None:
-                await cancel_order(uow, order, CallOff(actor=actor, reason=reason, at=at), at=at)
-                await uow.commit(told(effect, order))
+                await cancel_order(
+                    uow, order, CancellationRequest(actor=actor, reason=reason, at=at), at=at
+                )
+                await uow.commit(journal_step_for(effect, order))
                 return order
             order.call_off(actor=actor, reason=reason, at=at)
             await uow.tx.enqueue(expiry_task(order))
@@ -296,7 +300,7 @@ class OrderService:
             order = await uow.orders.get(order_id)
             if is_answered and order.called_off and order.status is not OrderStatus.CANCELLED:
                 await cancel_order(uow, order, order.called_off, at=await uow.now())
-            await uow.commit(told(effect, order))
+            await uow.commit(journal_step_for(effect, order))
         return order
 
     async def prepare(self, tenant_id: TenantId, order_id: OrderId) -> Order:
@@ -357,7 +361,9 @@ async def open_payment(uow: UnitOfWork, order: Order) -> Payment | None:
     return next((each for each in attempts if each.status.is_open), None)
 
 
-async def cancel_order(uow: UnitOfWork, order: Order, wish: CallOff, *, at: datetime) -> None:
+async def cancel_order(
+    uow: UnitOfWork, order: Order, wish: CancellationRequest, *, at: datetime
+) -> None:
     """Do as was wished, and free what the order held. Raises `IllegalOrderTransition`, `BadText`.
 
     Nobody may be paying, or their provider was asked: money that comes later goes back.

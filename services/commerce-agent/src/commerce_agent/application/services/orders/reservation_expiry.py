@@ -10,12 +10,12 @@ from commerce_agent.application.services.orders.order_service import (
     cancel_order,
     open_payment,
 )
-from commerce_agent.application.services.payments.escalations import tell_staff
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
-from commerce_agent.application.tasks.orders import expiry_task, notice_task
+from commerce_agent.application.services.payments.escalations import escalate_to_staff
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.tasks.orders import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
-from commerce_agent.domain.services.payment_rules import Trouble
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.services.payment_rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from shared.messaging.port import Claim
 
@@ -26,11 +26,11 @@ nothing."""
 
 
 @dataclass(frozen=True, slots=True)
-class HoldExpiry:
+class ReservationExpiry:
     """Handles ``order.expire``."""
 
     uow: UnitOfWorkFactory
-    checks: PaymentChecks
+    checks: PaymentStatusSync
 
     async def handle(self, claim: Claim) -> None:
         """Free the stock of an order that nobody paid in time, or that was called off.
@@ -61,15 +61,17 @@ class HoldExpiry:
                     payment = None  # a page that nobody has begun to pay on stops no cancellation
                 if payment is not None:
                     silent = payment.unconfirmed is None
-                    trouble = Trouble.PROVIDER_SILENT if silent else Trouble.UNCONFIRMED
-                    await tell_staff(uow, order, payment, trouble)
+                    trouble = PaymentIssue.PROVIDER_SILENT if silent else PaymentIssue.UNCONFIRMED
+                    await escalate_to_staff(uow, order, payment, trouble)
                 since = wish.at if wish else payment.closes_at if payment else at
                 if payment is not None and at < since + _LONGEST:
                     order.hold_until(at + _AGAIN, at=at)
                 elif wish is not None:
                     await cancel_order(uow, order, wish, at=at)
                     if wish.actor == CUSTOMER:  # who was told that it would take a while
-                        await uow.tx.enqueue(notice_task(Occasion.CANCELLED, order.id))
+                        await uow.tx.enqueue(
+                            notification_task(NotificationKind.CANCELLED, order.id)
+                        )
                 else:
                     order.expire(at=at)
                     await uow.stock.release(order)

@@ -10,7 +10,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
-from commerce_agent.domain.services.payment_rules import Trouble
+from commerce_agent.domain.services.payment_rules import PaymentIssue
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
@@ -18,96 +18,101 @@ from shared.kernel.ids import ConversationId
 
 OPENED_BY: Final = "payments"
 
-_SAID: Final[Mapping[Trouble, tuple[str, str]]] = {
-    Trouble.UNDERPAID: (
+_SAID: Final[Mapping[PaymentIssue, tuple[str, str]]] = {
+    PaymentIssue.UNDERPAID: (
         "Order {number}: less was paid than asked",
         "The order is not paid. Refund the money, or ask the customer to pay anew and refund this.",
     ),
-    Trouble.OVERPAID: (
+    PaymentIssue.OVERPAID: (
         "Order {number}: more was paid than asked",
         "The order is not paid. Refund the money, and ask the customer to pay anew.",
     ),
-    Trouble.WRONG_CURRENCY: (
+    PaymentIssue.WRONG_CURRENCY: (
         "Order {number}: paid in another currency",
         "The order is not paid. Refund the money, and ask the customer to pay anew.",
     ),
-    Trouble.PAID_TWICE: (
+    PaymentIssue.PAID_TWICE: (
         "Order {number}: paid twice",
         "The second payment pays for nothing: refund it.",
     ),
-    Trouble.PAID_AFTER_CANCELLATION: (
+    PaymentIssue.PAID_AFTER_CANCELLATION: (
         "Order {number}: paid after it was over",
         "The order is cancelled or refunded: refund this payment too.",
     ),
-    Trouble.PAID_THOUGH_CALLED_OFF: (
+    PaymentIssue.PAID_THOUGH_CALLED_OFF: (
         "Order {number}: paid, though somebody wanted it cancelled",
         "The money was there first, and the order is paid. Refund it, or ask the customer whether"
         " they want the goods after all.",
     ),
-    Trouble.PAID_AFTER_EXPIRY: (
+    PaymentIssue.PAID_AFTER_EXPIRY: (
         "Order {number}: paid after it had expired, and sold out since",
         "Nothing is left to send: refund the money, or offer the customer something else.",
     ),
-    Trouble.WRONG_ENVIRONMENT: (
+    PaymentIssue.WRONG_ENVIRONMENT: (
         "Order {number}: a payment from the wrong environment",
         "Real and pretended money do not mix; nothing was counted. Check the payment accounts.",
     ),
-    Trouble.REVERSED: (
+    PaymentIssue.REVERSED: (
         "Order {number}: the provider took the money back",
         "The payment was settled, then denied. Do not send the goods; if they have left, ask for"
         " the money.",
     ),
-    Trouble.REFUNDED_ELSEWHERE: (
+    PaymentIssue.REFUNDED_ELSEWHERE: (
         "Order {number}: refunded at the provider",
         "Somebody sent money back without this system. Check what becomes of the goods.",
     ),
-    Trouble.REFUNDED_TWICE: (
+    PaymentIssue.REFUNDED_TWICE: (
         "Order {number}: refunded by hand and by the provider",
         "The customer has more than they paid. Ask them for what went back twice.",
     ),
-    Trouble.DISPUTED: (
+    PaymentIssue.DISPUTED: (
         "Order {number}: the customer's bank wants the money back",
         "Answer the dispute at the provider in time, with the proof of delivery.",
     ),
-    Trouble.PROVIDER_SILENT: (
+    PaymentIssue.PROVIDER_SILENT: (
         "Order {number}: the payment provider does not answer",
         "Nobody knows whether the order is paid. Its goods are kept for a while longer.",
     ),
-    Trouble.PROVIDER_REFUSES: (
+    PaymentIssue.PROVIDER_REFUSES: (
         "Order {number}: no payment page could be made",
         "The payment provider refuses: check the payment account.",
     ),
-    Trouble.REFUND_REFUSED: (
+    PaymentIssue.REFUND_REFUSED: (
         "Order {number}: the provider does not refund this payment",
         "Send the money back yourself, then record it as a refund by hand.",
     ),
-    Trouble.REFUND_WITHOUT_AMOUNT: (
+    PaymentIssue.REFUND_WITHOUT_AMOUNT: (
         "Order {number}: partly refunded at the provider, amount unknown",
         "The provider says that a part of the money went back, but not how much. Nothing was"
         " booked. Look the amount up in its dashboard, and check what becomes of the goods.",
     ),
-    Trouble.UNCONFIRMED: (
+    PaymentIssue.UNCONFIRMED: (
         "Order {number}: a reported payment could not be confirmed",
         "The provider reported a payment, but its status does not confirm it. Nothing was booked."
         " Look the transaction up in its dashboard and let the customer know. The provider is"
         " asked again; this ticket is resolved automatically if it confirms the payment.",
     ),
-    Trouble.UNREADABLE: (
+    PaymentIssue.UNREADABLE: (
         "Order {number}: the payment provider's answer could not be read",
         "Compare this payment with the provider's dashboard.",
     ),
 }
 _URGENT: Final = frozenset(
-    {Trouble.REVERSED, Trouble.DISPUTED, Trouble.PROVIDER_REFUSES, Trouble.UNCONFIRMED}
+    {
+        PaymentIssue.REVERSED,
+        PaymentIssue.DISPUTED,
+        PaymentIssue.PROVIDER_REFUSES,
+        PaymentIssue.UNCONFIRMED,
+    }
 )
 _MAX_DETAIL_LENGTH: Final = 500
 
 
-async def tell_staff(
+async def escalate_to_staff(
     uow: UnitOfWork,
     order: Order,
     payment: Payment,
-    trouble: Trouble,
+    trouble: PaymentIssue,
     *,
     detail: str = "",
     source_key: str | None = None,
@@ -127,7 +132,7 @@ async def tell_staff(
 
 
 async def resolve_ticket(
-    uow: UnitOfWork, payment: Payment, trouble: Trouble, *, at: datetime
+    uow: UnitOfWork, payment: Payment, trouble: PaymentIssue, *, at: datetime
 ) -> None:
     """Resolve the ticket of a trouble that is over, if there is one."""
     ticket = await uow.tickets.find_by_source(_source_key(payment, trouble))
@@ -136,7 +141,7 @@ async def resolve_ticket(
         ticket.move(TicketStatus.RESOLVED, actor=OPENED_BY, sla=tenant.sla, at=at)
 
 
-async def tell_of_unknown(
+async def escalate_unknown_payment(
     uow: UnitOfWork, account_id: PaymentAccountId, answer: TransactionStatus
 ) -> None:
     """Somebody paid into the shop's account under a name that no order has."""
@@ -151,7 +156,7 @@ async def tell_of_unknown(
     await open_ticket(uow, draft, opened_by=OPENED_BY)
 
 
-async def tell_of_unknown_report(
+async def escalate_unknown_report(
     uow: UnitOfWork, account_id: PaymentAccountId, news: Notification
 ) -> None:
     """Open a ticket for reported money that no order has and that the status does not confirm."""
@@ -166,7 +171,7 @@ async def tell_of_unknown_report(
     await open_ticket(uow, draft, opened_by=OPENED_BY)
 
 
-async def tell_of_missing_account(
+async def escalate_missing_account(
     uow: UnitOfWork, order: Order, conversation_id: ConversationId
 ) -> None:
     """Open a ticket for an order whose customer waits to hear how to pay."""
@@ -184,7 +189,7 @@ async def tell_of_missing_account(
     await open_ticket(uow, draft, opened_by=OPENED_BY)
 
 
-def _source_key(payment: Payment, trouble: Trouble) -> str:
+def _source_key(payment: Payment, trouble: PaymentIssue) -> str:
     return f"payment {payment.id} {trouble}"
 
 

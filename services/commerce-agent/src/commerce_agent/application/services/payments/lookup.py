@@ -72,7 +72,7 @@ async def end_payment(gateway: PaymentGateway, payment: Payment) -> tuple[Transa
     return answer, is_cancelled
 
 
-def tie_to(payment: Payment, answer: TransactionStatus) -> TransactionStatus:
+def with_payment_reference(payment: Payment, answer: TransactionStatus) -> TransactionStatus:
     """Put the payment's reference into an answer that has the transaction's id in its place."""
     if not _lacks_reference(answer) or answer.reference == payment.reference:
         return answer
@@ -92,7 +92,7 @@ async def _by_reference(
     gateway: PaymentGateway, payment: Payment, *, expire: bool
 ) -> TransactionStatus:
     ask = gateway.expire if expire else gateway.check_transaction_status
-    return tie_to(payment, await ask(payment.reference, payment.provider_id))
+    return with_payment_reference(payment, await ask(payment.reference, payment.provider_id))
 
 
 async def _by_transaction(
@@ -101,11 +101,13 @@ async def _by_transaction(
     """Return the transaction's status, or ``None`` if it is unknown or not this payment's."""
     answer = await gateway.check_transaction_status(payment.reference, transaction_id)
     if answer.amount == payment.amount or transaction_id in payment.paid_ids:
-        answer = tie_to(payment, answer)
+        answer = with_payment_reference(payment, answer)
     if answer.state is TransactionState.UNKNOWN or answer.reference != payment.reference:
         return None
     if expire and answer.state is TransactionState.PENDING:
-        return tie_to(payment, await gateway.expire(payment.reference, transaction_id))
+        return with_payment_reference(
+            payment, await gateway.expire(payment.reference, transaction_id)
+        )
     return answer
 
 

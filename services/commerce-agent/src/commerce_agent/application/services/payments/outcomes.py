@@ -9,12 +9,15 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
-from commerce_agent.application.services.payments.escalations import resolve_ticket, tell_staff
+from commerce_agent.application.services.payments.escalations import (
+    escalate_to_staff,
+    resolve_ticket,
+)
 from commerce_agent.application.tasks.payments import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.payment_rules import Trouble, trouble_with
+from commerce_agent.domain.services.payment_rules import PaymentIssue, find_payment_issue
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
@@ -44,10 +47,12 @@ class PaymentOutcome:
         """
         was_unconfirmed = self.payment.unconfirmed is not None
         if self.answer.is_production != self.payment.is_production:
-            await self._tell(Trouble.WRONG_ENVIRONMENT)
+            await self._tell(PaymentIssue.WRONG_ENVIRONMENT)
         elif self.answer.reference != self.payment.reference:
             other = self.answer.reference or "no reference"
-            await self._tell(Trouble.UNREADABLE, f"The answer is about something else: {other}.")
+            await self._tell(
+                PaymentIssue.UNREADABLE, f"The answer is about something else: {other}."
+            )
         elif self.answer.state.has_money:
             await self._count()
         elif self.payment.status.has_money:
@@ -55,11 +60,11 @@ class PaymentOutcome:
         else:
             await self._end()
         if self.answer.unreadable:
-            await self._tell(Trouble.UNREADABLE, self.answer.unreadable)
+            await self._tell(PaymentIssue.UNREADABLE, self.answer.unreadable)
         if self.payment.unconfirmed is not None:
             await self._tell_unconfirmed()
         elif was_unconfirmed and self.answer.state.has_money:
-            await resolve_ticket(self.uow, self.payment, Trouble.UNCONFIRMED, at=self.at)
+            await resolve_ticket(self.uow, self.payment, PaymentIssue.UNCONFIRMED, at=self.at)
 
     async def _count(self) -> None:
         state, amount = self.answer.state, self.answer.amount
@@ -76,15 +81,15 @@ class PaymentOutcome:
         await self._give_back()
 
     async def _receive(self, money: Money) -> None:
-        trouble = trouble_with(self.order, money)
+        trouble = find_payment_issue(self.order, money)
         if self.answer.state is not TransactionState.PAID:
             # gone again before we ever saw it: it has paid for nothing
-            trouble = trouble or Trouble.REFUNDED_ELSEWHERE
+            trouble = trouble or PaymentIssue.REFUNDED_ELSEWHERE
         if trouble is None and self.order.status is OrderStatus.EXPIRED:
             if self.sells_again:
                 await self.uow.stock.reserve(self.order)
             else:
-                trouble = Trouble.PAID_AFTER_EXPIRY
+                trouble = PaymentIssue.PAID_AFTER_EXPIRY
         fee = self.answer.customer_fee
         self.payment.receive(
             money,
@@ -99,7 +104,7 @@ class PaymentOutcome:
             await self.uow.stock.consume(self.order)
             await self._close_others()
             if self.order.called_off is not None:
-                await self._tell(Trouble.PAID_THOUGH_CALLED_OFF)
+                await self._tell(PaymentIssue.PAID_THOUGH_CALLED_OFF)
         else:
             asked = format_money(self.payment.amount, "en")
             detail = f"Received {format_money(money, 'en')}, asked for {asked}."
@@ -116,7 +121,7 @@ class PaymentOutcome:
         payment, told = self.payment, self.answer.refunded
         total = told.amount if told is not None else 0
         if self.answer.state is TransactionState.PARTLY_REFUNDED and not total:
-            await self._tell(Trouble.REFUND_WITHOUT_AMOUNT)
+            await self._tell(PaymentIssue.REFUND_WITHOUT_AMOUNT)
         if payment.customer_fee:  # a refund may include the fee, which was never in our books
             total = min(total, payment.balance.captured)
         if self.answer.state is TransactionState.REFUNDED:
@@ -124,11 +129,11 @@ class PaymentOutcome:
         new = total - (payment.balance.refunded - payment.by_hand)
         more = min(new, payment.balance.left)
         if new > more and payment.by_hand:
-            await self._tell(Trouble.REFUNDED_TWICE)
+            await self._tell(PaymentIssue.REFUNDED_TWICE)
         if more <= 0:
             return
         if payment.refund_due is None:
-            await self._tell(Trouble.REFUNDED_ELSEWHERE)
+            await self._tell(PaymentIssue.REFUNDED_ELSEWHERE)
         await refund(self.uow, self.order, payment, more, at=self.at)
 
     async def _take_back(self) -> None:
@@ -144,12 +149,12 @@ class PaymentOutcome:
         if applied:
             await _put_back(self.uow, self.order)
             self.order.reverse(at=self.at)
-        await self._tell(Trouble.REVERSED)
+        await self._tell(PaymentIssue.REVERSED)
 
     async def _dispute(self) -> None:
         if self.payment.status.can_become(PaymentStatus.DISPUTED):
             self.payment.dispute(at=self.at)
-            await self._tell(Trouble.DISPUTED)
+            await self._tell(PaymentIssue.DISPUTED)
 
     async def _end(self) -> None:
         """Nobody paid. A try that failed, or a page on which nobody has chosen a method, is over
@@ -187,10 +192,10 @@ class PaymentOutcome:
         else:
             found = f"The provider's status is: {self.answer.state.value}."
         transaction = self.payment.unconfirmed.provider_id or "without an id"
-        await self._tell(Trouble.UNCONFIRMED, f"Reported transaction: {transaction}. {found}")
+        await self._tell(PaymentIssue.UNCONFIRMED, f"Reported transaction: {transaction}. {found}")
 
-    async def _tell(self, trouble: Trouble, detail: str = "") -> None:
-        await tell_staff(self.uow, self.order, self.payment, trouble, detail=detail)
+    async def _tell(self, trouble: PaymentIssue, detail: str = "") -> None:
+        await escalate_to_staff(self.uow, self.order, self.payment, trouble, detail=detail)
 
 
 async def refund(

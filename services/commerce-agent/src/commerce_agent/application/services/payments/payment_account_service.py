@@ -16,7 +16,7 @@ from commerce_agent.domain.entities.payment_account import (
     PaymentAccount,
     PaymentAccountNameTaken,
 )
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile, expect_version
+from commerce_agent.domain.services.optimistic_lock import VersionConflict, expect_version
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.domain.value_objects.text import BadText
@@ -98,7 +98,7 @@ class PaymentAccountService:
                     secret_key=secrets.token_urlsafe(32),
                     simulated_only=True,
                 )
-            except (PaymentAccountNameTaken, ChangedMeanwhile):  # somebody else was faster
+            except (PaymentAccountNameTaken, VersionConflict):  # somebody else was faster
                 return await self.default(tenant_id)
         return _default_of(present)
 
@@ -147,7 +147,7 @@ class PaymentAccountService:
 
         Raises:
             PaymentAccountNotFound, PaymentAccountNameTaken, PaymentAccountOff, BadPaymentAccount,
-            BadText, ChangedMeanwhile: as they say.
+            BadText, VersionConflict: as they say.
         """
         async with self.uow(tenant_id) as uow:
             account = await uow.payment_accounts.get(account_id)

@@ -13,9 +13,12 @@ from commerce_agent.application.ports.payment_gateway import (
     ProviderUnavailable,
 )
 from commerce_agent.application.ports.shop_agent import EffectKey
-from commerce_agent.application.services.payments.escalations import tell_of_missing_account
+from commerce_agent.application.services.payments.escalations import escalate_missing_account
 from commerce_agent.application.services.payments.outcomes import refund
-from commerce_agent.application.services.payments.status_sync import PaymentChecks, PaymentContended
+from commerce_agent.application.services.payments.status_sync import (
+    PaymentConflict,
+    PaymentStatusSync,
+)
 from commerce_agent.application.tasks.orders import expiry_task
 from commerce_agent.application.tasks.payments import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -31,7 +34,7 @@ from shared.kernel.ids import ConversationId, TenantId
 _BEFORE_THE_HOLD: Final = timedelta(minutes=2)
 """A page ends so long before its order's hold: money that is under way then still finds it."""
 _TIME_TO_PAY: Final = timedelta(minutes=6)
-"""At least; a little more than `SHORTEST_PAGE`, for the way to the provider."""
+"""At least; a little more than `MIN_PAGE_LIFETIME`, for the way to the provider."""
 _TRIES: Final = 3
 
 
@@ -60,7 +63,7 @@ class PaymentTooLate(Conflict):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Standing:
+class OrderPaymentStatus:
     """An order and every attempt to pay for it."""
 
     order: Order
@@ -80,7 +83,7 @@ class PaymentService:
 
     uow: UnitOfWorkFactory
     gateways: PaymentGateways
-    checks: PaymentChecks
+    checks: PaymentStatusSync
     rng: random.Random
 
     async def start(
@@ -109,11 +112,11 @@ class PaymentService:
                 raise checked.heard.refused
             if checked.heard.page is not None:
                 return checked.payment
-        raise PaymentContended
+        raise PaymentConflict
 
     async def status(
         self, tenant_id: TenantId, order_id: OrderId, *, effect: EffectKey | None = None
-    ) -> Standing:
+    ) -> OrderPaymentStatus:
         """How an order and its payment stand, asking the provider while somebody may be paying.
 
         Raises:
@@ -139,7 +142,7 @@ class PaymentService:
     ) -> None:
         """Open a ticket for a customer who wants to pay and cannot be given a link."""
         async with self.uow(tenant_id, effect) as uow:
-            await tell_of_missing_account(uow, await uow.orders.get(order_id), conversation_id)
+            await escalate_missing_account(uow, await uow.orders.get(order_id), conversation_id)
             await uow.commit()
 
     async def that_paid(self, tenant_id: TenantId, order_id: OrderId) -> PaymentId:
@@ -165,7 +168,7 @@ class PaymentService:
         what staff have sent themselves, where a provider cannot or has not yet.
 
         Raises:
-            PaymentNotFound, BadRefund, RefundUnderWay, BadText: nothing has changed.
+            PaymentNotFound, BadRefund, RefundInProgress, BadText: nothing has changed.
             ProviderRefused, AccountRefused: the provider does not; staff have been told.
             ProviderUnavailable: nobody knows; it is asked again, once a time, until it says so.
         """
@@ -234,11 +237,11 @@ class PaymentService:
             await uow.commit()
         return payment, False
 
-    async def _standing(self, tenant_id: TenantId, order_id: OrderId) -> Standing:
+    async def _standing(self, tenant_id: TenantId, order_id: OrderId) -> OrderPaymentStatus:
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             attempts = await uow.payments.of_order(order_id)
-        return Standing(order=order, payments=attempts, is_fresh=False)
+        return OrderPaymentStatus(order=order, payments=attempts, is_fresh=False)
 
 
 async def _closing(uow: UnitOfWork, order: Order, at: datetime, *, is_first: bool) -> datetime:

@@ -13,8 +13,8 @@ from commerce_agent.application.ports.payment_gateway import (
     TransactionState,
     TransactionStatus,
 )
-from commerce_agent.application.ports.reconciliations import Books, Difference
-from commerce_agent.application.services.payments.status_sync import PaymentChecks
+from commerce_agent.application.ports.reconciliations import Difference, PaymentSnapshot
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks.payments import reconcile_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.payment import Payment
@@ -35,7 +35,7 @@ class ReconciliationService:
     right as any answer is, and written down."""
 
     uow: UnitOfWorkFactory
-    checks: PaymentChecks
+    checks: PaymentStatusSync
 
     async def handle(self, claim: Claim) -> None:
         """Go on with a day.
@@ -77,7 +77,7 @@ class ReconciliationService:
 def difference_between(payment: Payment, answer: TransactionStatus) -> Difference | None:
     """What the provider says otherwise than we did; what staff sent back by hand it cannot know."""
     balance = payment.balance
-    ours = Books(
+    ours = PaymentSnapshot(
         status=payment.status.value,
         captured=balance.captured,
         refunded=balance.refunded - payment.by_hand,
@@ -90,7 +90,7 @@ def difference_between(payment: Payment, answer: TransactionStatus) -> Differenc
         refunded = ours.refunded
     elif payment.customer_fee:
         refunded = min(refunded, captured)
-    theirs = Books(status=answer.state.value, captured=captured, refunded=refunded)
+    theirs = PaymentSnapshot(status=answer.state.value, captured=captured, refunded=refunded)
     known = payment.is_counted(answer.provider_id) if captured else not payment.status.has_money
     if known and ours.refunded == theirs.refunded:
         return None

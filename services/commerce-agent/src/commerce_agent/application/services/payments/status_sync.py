@@ -13,7 +13,7 @@ import structlog
 
 from commerce_agent.application.ports.payment_accounts import PaymentGateways
 from commerce_agent.application.ports.payment_gateway import (
-    SHORTEST_PAGE,
+    MIN_PAGE_LIFETIME,
     AccountRefused,
     PaymentGateway,
     ProviderRefused,
@@ -22,19 +22,23 @@ from commerce_agent.application.ports.payment_gateway import (
     Transaction,
     TransactionStatus,
 )
-from commerce_agent.application.ports.payment_record import Question
+from commerce_agent.application.ports.payment_record import ProviderOperation
 from commerce_agent.application.ports.shop_agent import EffectKey
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.services.payments.checkout_page import payment_page
-from commerce_agent.application.services.payments.escalations import tell_staff
-from commerce_agent.application.services.payments.lookup import end_payment, find_status, tie_to
+from commerce_agent.application.services.payments.escalations import escalate_to_staff
+from commerce_agent.application.services.payments.lookup import (
+    end_payment,
+    find_status,
+    with_payment_reference,
+)
 from commerce_agent.application.services.payments.outcomes import PaymentOutcome
 from commerce_agent.application.tasks.payments import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.payment_rules import Trouble
+from commerce_agent.domain.services.payment_rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
@@ -51,17 +55,17 @@ _OUTAGE_GRACE: Final = timedelta(seconds=10)
 """A reported settlement opens no ticket during an outage as short as this."""
 
 
-class PaymentContended(Unavailable):
+class PaymentConflict(Unavailable):
     """Others were changing this payment all the time; it is asked about again."""
 
     code = "payment_contended"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Heard:
+class ProviderCheckResult:
     """What came of a question: a page, an answer, or that the provider does not do it."""
 
-    question: Question
+    question: ProviderOperation
     page: Transaction | None = None
     answer: TransactionStatus | None = None
     refused: DomainError | None = None
@@ -69,13 +73,13 @@ class Heard:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Checked:
+class SyncedPayment:
     """A payment after all that followed from asking about it."""
 
     before: Payment
     """As it stood when the question was put."""
     payment: Payment
-    heard: Heard
+    heard: ProviderCheckResult
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -88,23 +92,23 @@ class _Scene:
     at: datetime
 
     @property
-    def question(self) -> Question:
+    def question(self) -> ProviderOperation:
         """What the provider has to be asked next."""
         if self.payment.refund_due is not None:
-            return Question.REFUND
+            return ProviderOperation.REFUND
         if not self.payment.status.is_open:
-            return Question.STATUS
+            return ProviderOperation.STATUS
         starting = self.payment.status is PaymentStatus.STARTING
-        needed = SHORTEST_PAGE if starting else timedelta(0)
+        needed = MIN_PAGE_LIFETIME if starting else timedelta(0)
         over = self.at >= self.payment.closes_at - needed
         wanted = self.order.status is OrderStatus.CONFIRMED and self.order.called_off is None
         if over or not wanted:
-            return Question.END
-        return Question.OPEN if starting else Question.STATUS
+            return ProviderOperation.END
+        return ProviderOperation.OPEN if starting else ProviderOperation.STATUS
 
 
 @dataclass(frozen=True, slots=True)
-class PaymentChecks:
+class PaymentStatusSync:
     """Handles ``payment.check``, and asks at once for those who cannot wait."""
 
     uow: UnitOfWorkFactory
@@ -135,7 +139,7 @@ class PaymentChecks:
         *,
         claim: Claim | None = None,
         effect: EffectKey | None = None,
-    ) -> Checked:
+    ) -> SyncedPayment:
         """Ask the provider what has to be asked next, and do everything that follows.
 
         An answer counts only if the payment still stands as it stood when the question was put: of
@@ -144,7 +148,7 @@ class PaymentChecks:
         Raises:
             PaymentNotFound: there is none.
             ProviderUnavailable, AccountRefused: nobody knows; nothing has changed.
-            PaymentContended: it changed each time.
+            PaymentConflict: it changed each time.
             Fenced: the effect's worker has lost the conversation.
         """
         for _ in range(_TRIES):
@@ -156,15 +160,15 @@ class PaymentChecks:
             except OutOfStock:
                 payment = await self._act(scene, heard, claim, effect, sells_again=False)
             if payment is not None:
-                return Checked(before=scene.payment, payment=payment, heard=heard)
-        raise PaymentContended
+                return SyncedPayment(before=scene.payment, payment=payment, heard=heard)
+        raise PaymentConflict
 
     async def is_answered(
         self, tenant_id: TenantId, payment_id: PaymentId, *, effect: EffectKey | None = None
     ) -> bool:
         """Run `check`, and return whether it is now known if the customer paid.
 
-        Raises `PaymentContended`, `Fenced`.
+        Raises `PaymentConflict`, `Fenced`.
         """
         try:
             checked = await self.check(tenant_id, payment_id, effect=effect)
@@ -183,9 +187,9 @@ class PaymentChecks:
                 return _OUTAGE_GRACE
             if reported is not None or isinstance(error, ProviderRefused):
                 order = await uow.orders.get(payment.order_id)
-                trouble = Trouble.UNREADABLE if reported is None else Trouble.UNCONFIRMED
+                trouble = PaymentIssue.UNREADABLE if reported is None else PaymentIssue.UNCONFIRMED
                 detail = f"The status request failed: {_reason(error)}"
-                await tell_staff(uow, order, payment, trouble, detail=detail)
+                await escalate_to_staff(uow, order, payment, trouble, detail=detail)
                 await uow.commit()
         return payment.patience(at)
 
@@ -202,7 +206,7 @@ class PaymentChecks:
     async def _act(
         self,
         scene: _Scene,
-        heard: Heard,
+        heard: ProviderCheckResult,
         claim: Claim | None,
         effect: EffectKey | None,
         *,
@@ -262,15 +266,17 @@ async def _is_taken(uow: UnitOfWork, payment: Payment, answer: TransactionStatus
     )
 
 
-async def _ask(gateway: PaymentGateway, scene: _Scene) -> Heard:
+async def _ask(gateway: PaymentGateway, scene: _Scene) -> ProviderCheckResult:
     """Put the question. Raises `ProviderUnavailable`, `AccountRefused`."""
     payment, question = scene.payment, scene.question
     try:
         match question:
-            case Question.OPEN:
+            case ProviderOperation.OPEN:
                 page = payment_page(scene.order, payment, scene.customer, at=scene.at)
-                return Heard(question=question, page=await gateway.create_transaction(page))
-            case Question.REFUND:
+                return ProviderCheckResult(
+                    question=question, page=await gateway.create_transaction(page)
+                )
+            case ProviderOperation.REFUND:
                 assert payment.refund_due is not None
                 answer = await gateway.refund(
                     payment.reference,
@@ -279,21 +285,23 @@ async def _ask(gateway: PaymentGateway, scene: _Scene) -> Heard:
                     reason=payment.refund_reason,
                     provider_id=payment.paid_transaction_id or payment.provider_id,
                 )
-                answer = tie_to(payment, answer)
-            case Question.STATUS:
+                answer = with_payment_reference(payment, answer)
+            case ProviderOperation.STATUS:
                 answer = await find_status(gateway, payment)
-            case Question.END:
+            case ProviderOperation.END:
                 answer, is_cancelled = await end_payment(gateway, payment)
-                return Heard(question=question, answer=answer, is_page_cancelled=is_cancelled)
+                return ProviderCheckResult(
+                    question=question, answer=answer, is_page_cancelled=is_cancelled
+                )
     except ReferenceTaken:
         # somebody may be paying on a page whose link we lost: end it, and see what has become of it
-        question = Question.END
+        question = ProviderOperation.END
         answer = await find_status(gateway, payment, expire=True)
     except (ProviderRefused, AccountRefused) as error:
-        if question in (Question.OPEN, Question.REFUND):
-            return Heard(question=question, refused=error)
+        if question in (ProviderOperation.OPEN, ProviderOperation.REFUND):
+            return ProviderCheckResult(question=question, refused=error)
         raise
-    return Heard(question=question, answer=answer)
+    return ProviderCheckResult(question=question, answer=answer)
 
 
 def _reason(error: DomainError) -> str:
@@ -305,17 +313,17 @@ async def _keep_refusal(
 ) -> None:
     said = _reason(refused)
     if payment.refund_due is not None:
-        source = f"payment {payment.refund_key} {Trouble.REFUND_REFUSED}"
+        source = f"payment {payment.refund_key} {PaymentIssue.REFUND_REFUSED}"
         payment.drop_refund()
-        await tell_staff(
-            uow, order, payment, Trouble.REFUND_REFUSED, detail=said, source_key=source
+        await escalate_to_staff(
+            uow, order, payment, PaymentIssue.REFUND_REFUSED, detail=said, source_key=source
         )
     else:
         payment.end(PaymentStatus.FAILED, at=at)
         # once a day: a key that is refused is refused to every customer
         source = f"payment account {payment.account_id} refuses {at:%Y-%m-%d}"
-        await tell_staff(
-            uow, order, payment, Trouble.PROVIDER_REFUSES, detail=said, source_key=source
+        await escalate_to_staff(
+            uow, order, payment, PaymentIssue.PROVIDER_REFUSES, detail=said, source_key=source
         )
 
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 from uuid import UUID
 
-from commerce_agent.application.ports.inbox import Arrival, InboxState
+from commerce_agent.application.ports.inbox import InboxState, ReceivedEvent
 from commerce_agent.application.ports.payment_accounts import PaymentGateways
 from commerce_agent.application.ports.payment_gateway import (
     AccountRefused,
@@ -14,21 +14,21 @@ from commerce_agent.application.ports.payment_gateway import (
     TransactionStatus,
 )
 from commerce_agent.application.services.payments.escalations import (
-    tell_of_unknown,
-    tell_of_unknown_report,
-    tell_staff,
+    escalate_to_staff,
+    escalate_unknown_payment,
+    escalate_unknown_report,
 )
 from commerce_agent.application.tasks.payments import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.payment_rules import Trouble
+from commerce_agent.domain.services.payment_rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from shared.kernel.ids import InboxId
 from shared.messaging.port import Claim
 
 
 @dataclass(frozen=True, slots=True)
-class PaymentNews:
+class PaymentWebhookHandler:
     """Handles ``inbox.<provider>``. A webhook moves no money: a signature proves who sent it, not
     that it is true or still so. It says what to ask about, and what the answer should confirm."""
 
@@ -58,7 +58,7 @@ class PaymentNews:
         if await self._pass_on(claim, arrival, news, gateway.is_production):
             return
         if not news.reference:
-            await self._settle(claim, inbox_id, InboxState.PARKED, Trouble.UNKNOWN_REFERENCE)
+            await self._settle(claim, inbox_id, InboxState.PARKED, PaymentIssue.UNKNOWN_REFERENCE)
             return
         try:
             answer = await gateway.check_transaction_status(news.reference, news.provider_id)
@@ -67,7 +67,7 @@ class PaymentNews:
         except (ProviderUnavailable, ProviderRefused, AccountRefused):
             if news.reports_settlement:  # the retries may end as a dead letter
                 async with self.uow(claim.tenant_id) as uow:
-                    await tell_of_unknown_report(uow, account_id, news)
+                    await escalate_unknown_report(uow, account_id, news)
                     await uow.commit()
             raise
         if answer.reference != news.reference:
@@ -82,7 +82,7 @@ class PaymentNews:
         await uow.inbox.settle(InboxId(UUID(claim.key)), InboxState.PARKED, code)
 
     async def _pass_on(
-        self, claim: Claim, arrival: Arrival, news: Notification, is_production: bool
+        self, claim: Claim, arrival: ReceivedEvent, news: Notification, is_production: bool
     ) -> bool:
         """Make the check due; ``False``: this shop has no such payment."""
         async with self.uow(claim.tenant_id) as uow:
@@ -97,23 +97,25 @@ class PaymentNews:
                 await uow.tx.enqueue(check_task(payment.id))
                 await uow.inbox.settle(arrival.id, InboxState.STORED)
             else:
-                await tell_staff(uow, order, payment, Trouble.WRONG_ENVIRONMENT)
-                await uow.inbox.settle(arrival.id, InboxState.PARKED, Trouble.WRONG_ENVIRONMENT)
+                await escalate_to_staff(uow, order, payment, PaymentIssue.WRONG_ENVIRONMENT)
+                await uow.inbox.settle(
+                    arrival.id, InboxState.PARKED, PaymentIssue.WRONG_ENVIRONMENT
+                )
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         return True
 
     async def _report(
-        self, claim: Claim, arrival: Arrival, news: Notification, answer: TransactionStatus
+        self, claim: Claim, arrival: ReceivedEvent, news: Notification, answer: TransactionStatus
     ) -> None:
         """Money that nobody here asked for is shown to staff; the rest is not ours to know."""
         account_id = PaymentAccountId(arrival.endpoint_id)
         async with self.uow(claim.tenant_id) as uow:
             if answer.state.has_money:
-                await tell_of_unknown(uow, account_id, answer)
+                await escalate_unknown_payment(uow, account_id, answer)
             elif news.reports_settlement:
-                await tell_of_unknown_report(uow, account_id, news)
-            await uow.inbox.settle(arrival.id, InboxState.PARKED, Trouble.UNKNOWN_REFERENCE)
+                await escalate_unknown_report(uow, account_id, news)
+            await uow.inbox.settle(arrival.id, InboxState.PARKED, PaymentIssue.UNKNOWN_REFERENCE)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
 

@@ -79,7 +79,7 @@ class TenantService:
         ``profile`` replaces the whole profile, ``profile_changes`` only the fields that it names.
 
         Raises:
-            ChangedMeanwhile: the caller has not seen the latest version.
+            VersionConflict: the caller has not seen the latest version.
             Invalid: a field is out of bounds.
         """
         async with self.uow(tenant_id) as uow:

@@ -3,7 +3,9 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from commerce_agent.application.services.conversations.template_variables import values_of
+from commerce_agent.application.services.conversations.template_variables import (
+    load_template_values,
+)
 from commerce_agent.application.services.tickets.opening import complete_links, open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.ticket import Ticket, TicketLinks
@@ -40,7 +42,7 @@ class TicketBoardService:
         make_default: bool = False,
         expected_version: int | None = None,
     ) -> TicketBoard:
-        """Raises `BoardNotFound`, `ChangedMeanwhile`, `BoardNameTaken`, `BadBoard`, `BadText`."""
+        """Raises `BoardNotFound`, `VersionConflict`, `BoardNameTaken`, `BadBoard`, `BadText`."""
         async with self.uow(tenant_id) as uow:
             board = await uow.ticket_boards.get(board_id)
             expect_version(board.version, expected_version)
@@ -63,7 +65,7 @@ class TicketBoardService:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Applied:
+class AppliedTemplate:
     """A ticket made from a template; what is ``missing`` left a gap in its text."""
 
     ticket: Ticket
@@ -91,7 +93,7 @@ class TicketTemplateService:
         *,
         expected_version: int | None = None,
     ) -> TicketTemplate:
-        """Raises `TicketTemplateNotFound`, `ChangedMeanwhile`, and as `create`."""
+        """Raises `TicketTemplateNotFound`, `VersionConflict`, and as `create`."""
         async with self.uow(tenant_id) as uow:
             template = await uow.ticket_templates.get(template_id)
             expect_version(template.version, expected_version)
@@ -108,7 +110,7 @@ class TicketTemplateService:
 
     async def apply(
         self, tenant_id: TenantId, template_id: TicketTemplateId, links: TicketLinks, *, actor: str
-    ) -> Applied:
+    ) -> AppliedTemplate:
         """Open a ticket from it, about these things.
 
         Raises:
@@ -118,10 +120,12 @@ class TicketTemplateService:
         async with self.uow(tenant_id) as uow:
             links = await complete_links(uow, links)
             template = await uow.ticket_templates.get(template_id)
-            draft, missing = template.draft(await values_of(uow, links, staff=actor), links)
+            draft, missing = template.draft(
+                await load_template_values(uow, links, staff=actor), links
+            )
             ticket = await open_ticket(uow, draft, opened_by=actor)
             await uow.commit()
-        return Applied(ticket=ticket, missing=missing)
+        return AppliedTemplate(ticket=ticket, missing=missing)
 
 
 async def _board_must_exist(uow: UnitOfWork, content: TemplateDraft) -> None:

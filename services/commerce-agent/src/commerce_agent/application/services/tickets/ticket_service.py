@@ -5,9 +5,9 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.agent_tools.context import as_result
-from commerce_agent.application.ports.shop_agent import EffectKey, ToolDone
+from commerce_agent.application.ports.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.conversations.participants import take_part
+from commerce_agent.application.services.conversations.participants import ensure_participant
 from commerce_agent.application.services.notifications.send import notify
 from commerce_agent.application.services.tickets.opening import complete_links, open_ticket
 from commerce_agent.application.tasks.tickets import clock_task
@@ -22,7 +22,7 @@ from commerce_agent.domain.entities.ticket import (
 )
 from commerce_agent.domain.services.customer_texts.system import resolved_line
 from commerce_agent.domain.services.guardrails.reply_check import find_claims
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile, expect_version
+from commerce_agent.domain.services.optimistic_lock import VersionConflict, expect_version
 from commerce_agent.domain.value_objects.ids import BoardId, TicketId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from shared.kernel.errors import Conflict
@@ -33,7 +33,7 @@ AI: Final = "ai"
 """The actor of what the AI does in a chat."""
 
 
-class NobodyToTell(Conflict):
+class TicketHasNoConversation(Conflict):
     """This ticket belongs to no conversation: there is nobody to tell."""
 
     code = "ticket_without_conversation"
@@ -105,7 +105,7 @@ class TicketService:
             ticket = await open_ticket(uow, draft, opened_by=AI)
             result = as_result({"ticket": ticket.number, "status": ticket.status})
             await uow.commit(
-                None if effect is None else ToolDone(request=effect.request, result=result)
+                None if effect is None else ToolResultStep(request=effect.request, result=result)
             )
         return result
 
@@ -136,7 +136,7 @@ class TicketService:
         actor: str,
         expected_version: int | None = None,
     ) -> Ticket:
-        """Raises `TicketNotFound`, `ChangedMeanwhile`, `TicketClosed`, `BoardNotFound`,
+        """Raises `TicketNotFound`, `VersionConflict`, `TicketClosed`, `BoardNotFound`,
         `MemberNotFound`, `BadText`."""
         async with self.uow(tenant_id) as uow:
             ticket = await uow.tickets.get(ticket_id)
@@ -190,7 +190,7 @@ class TicketService:
         """Give it another status. Who is told that it is resolved may object by writing.
 
         Raises:
-            TicketNotFound, ChangedMeanwhile, IllegalTicketTransition: nothing has changed then.
+            TicketNotFound, VersionConflict, IllegalTicketTransition: nothing has changed then.
         """
         async with self.uow(tenant_id) as uow:
             ticket, conversation = await _with_conversation(uow, ticket_id)
@@ -214,7 +214,7 @@ class TicketService:
         """Put it into a column of its board, right behind another ticket or on top.
 
         Raises:
-            TicketNotFound, ColumnNotFound, ChangedMeanwhile, IllegalTicketTransition: nothing has
+            TicketNotFound, ColumnNotFound, VersionConflict, IllegalTicketTransition: nothing has
                 changed then.
         """
         async with self.uow(tenant_id) as uow:
@@ -235,7 +235,7 @@ class TicketService:
 
         Raises:
             TicketNotFound, TicketClosed, BadText: nothing was said.
-            NobodyToTell, WantsNoMessages: it cannot be public.
+            TicketHasNoConversation, RecipientOptedOut: it cannot be public.
         """
         async with self.uow(tenant_id) as uow:
             ticket, conversation = await _with_conversation(uow, ticket_id)
@@ -243,7 +243,7 @@ class TicketService:
             said = ticket.comment(text, public=public, author=actor, sla=sla, at=await uow.now())
             if public:
                 if conversation is None:
-                    raise NobodyToTell
+                    raise TicketHasNoConversation
                 await notify(uow, conversation, said.text, author=actor)
             await uow.tickets.comment(ticket, said)
             await uow.commit()
@@ -269,7 +269,7 @@ class TicketService:
 async def _include(uow: UnitOfWork, ticket: Ticket, *, actor: str) -> None:
     """Who has a ticket has to see what it is about."""
     if ticket.assignee is not None and ticket.links.conversation_id is not None:
-        await take_part(uow, ticket.links.conversation_id, [ticket.assignee], actor=actor)
+        await ensure_participant(uow, ticket.links.conversation_id, [ticket.assignee], actor=actor)
 
 
 async def _with_conversation(
@@ -282,7 +282,7 @@ async def _with_conversation(
         conversation = await uow.conversations.find(conversation_id)
     ticket = await uow.tickets.get(ticket_id)
     if ticket.links.conversation_id != (conversation and conversation.id):
-        raise ChangedMeanwhile  # two customers were made one
+        raise VersionConflict  # two customers were made one
     return ticket, conversation
 
 

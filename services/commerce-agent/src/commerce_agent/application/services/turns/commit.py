@@ -1,17 +1,17 @@
 """The transaction that makes a draft the reply, on the condition that nothing has changed."""
 
-from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.shop_agent import Draft
 from commerce_agent.application.ports.turn_store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
-from commerce_agent.application.services.turns.context import Reading
+from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.tasks.turns import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import HandOver
-from commerce_agent.domain.repositories.conversation_repository import BegunCommit, Lease
-from commerce_agent.domain.services.text.blocks import place
-from commerce_agent.domain.services.text.splitting import split_bubbles
+from commerce_agent.domain.repositories.conversation_repository import Lease, ReplyCommitContext
+from commerce_agent.domain.services.text.blocks import insert_blocks
+from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.services.turn_rules import FAILED_TURNS_BEFORE_HAND_OVER
 from commerce_agent.domain.value_objects.ids import ReplyId
@@ -19,12 +19,12 @@ from shared.kernel.ids import new_id
 from shared.messaging.port import Claim
 
 
-class NothingDrafted(Exception):
+class EmptyDraft(Exception):
     """The agent came back with a text in which nothing can be sent."""
 
 
 async def commit_reply(
-    uow: UnitOfWork, reading: Reading, draft: Draft, *, lease: Lease, claim: Claim
+    uow: UnitOfWork, reading: TurnContext, draft: Draft, *, lease: Lease, claim: Claim
 ) -> bool:
     """Commit the draft, or hand over where it is one template too many.
 
@@ -33,7 +33,7 @@ async def commit_reply(
 
     Raises:
         ClaimLost: somebody else has finished this work.
-        NothingDrafted: the draft is empty.
+        EmptyDraft: the draft is empty.
     """
     bubbles = _bubbles(draft)
     begun = await uow.conversations.begin_commit(
@@ -59,10 +59,10 @@ async def commit_reply(
 
 async def _reply(
     uow: UnitOfWork,
-    begun: BegunCommit,
-    reading: Reading,
+    begun: ReplyCommitContext,
+    reading: TurnContext,
     draft: Draft,
-    bubbles: list[Bubble],
+    bubbles: list[MessagePart],
     lease: Lease,
 ) -> bool:
     """``False``: all that this would answer was revoked."""
@@ -103,10 +103,10 @@ async def _ask(uow: UnitOfWork, draft: Draft, reply_id: ReplyId) -> None:
                 order.ask_in(reply_id, block.question.recap)
 
 
-def _bubbles(draft: Draft) -> list[Bubble]:
-    text = place(to_whatsapp(draft.text), draft.blocks)
-    texts = [Bubble(body=body) for body in split_bubbles(text)]
-    pictures = [Bubble(media={"type": "image", "path": path}) for path in draft.images]
+def _bubbles(draft: Draft) -> list[MessagePart]:
+    text = insert_blocks(to_whatsapp(draft.text), draft.blocks)
+    texts = [MessagePart(body=body) for body in split_message(text)]
+    pictures = [MessagePart(media={"type": "image", "path": path}) for path in draft.images]
     if not texts and not pictures:
-        raise NothingDrafted
+        raise EmptyDraft
     return [*texts, *pictures]

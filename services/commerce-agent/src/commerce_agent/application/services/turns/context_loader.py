@@ -5,14 +5,18 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.prompt_cache import PromptCache, Remembered
+from commerce_agent.application.ports.prompt_cache import CachedHistory, PromptCache
 from commerce_agent.application.ports.shop_agent import Draft
-from commerce_agent.application.ports.turn_snapshot import Scene
+from commerce_agent.application.ports.turn_snapshot import TurnSnapshot
 from commerce_agent.application.ports.turn_store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
-from commerce_agent.application.services.turns.context import HISTORY, Reading, read_turn
-from commerce_agent.application.services.turns.journal import fenced
+from commerce_agent.application.services.turns.context import (
+    MAX_HISTORY_MESSAGES,
+    TurnContext,
+    read_turn,
+)
+from commerce_agent.application.services.turns.journal import lock_and_check_lease
 from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
@@ -32,7 +36,7 @@ class ConversationTaken(Exception):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TurnReader:
+class TurnContextLoader:
     """Reads the turn of one claim. Without anything to answer it finishes the claim."""
 
     uow: UnitOfWorkFactory
@@ -40,7 +44,7 @@ class TurnReader:
     limits: TurnLimits
     claim: Claim
 
-    async def take(self, worker: UUID) -> tuple[Lease, Reading] | None:
+    async def take(self, worker: UUID) -> tuple[Lease, TurnContext] | None:
         """Take the conversation and read, in one transaction; ``None``: the claim is finished.
 
         Raises:
@@ -66,7 +70,7 @@ class TurnReader:
 
     async def again(
         self, lease: Lease, *, rejected: Draft | None, left: timedelta
-    ) -> Reading | None:
+    ) -> TurnContext | None:
         """The turn as it stands now; ``None``: there is none any more and the claim is finished.
 
         ``rejected`` is a draft that did not commit; ``left`` is the rest of the turn's time.
@@ -85,16 +89,18 @@ class TurnReader:
         self,
         uow: UnitOfWork,
         lease: Lease,
-        cached: Remembered | None,
+        cached: CachedHistory | None,
         *,
         left: timedelta,
         rejected: Draft | None = None,
-    ) -> Reading | None:
-        conversation = await fenced(uow, lease)
+    ) -> TurnContext | None:
+        conversation = await lock_and_check_lease(uow, lease)
         scene = None
         if conversation.owner is Owner.AI:
             stamp = cached.stamp if cached else None
-            scene = await uow.scenes.read(conversation, known_stamp=stamp, history=HISTORY)
+            scene = await uow.scenes.read(
+                conversation, known_stamp=stamp, history=MAX_HISTORY_MESSAGES
+            )
         if scene is None or not await self._is_to_answer(uow, conversation, scene):
             await self.close(uow, lease)
             return None
@@ -108,7 +114,7 @@ class TurnReader:
         return reading
 
     async def _is_to_answer(
-        self, uow: UnitOfWork, conversation: Conversation, scene: Scene
+        self, uow: UnitOfWork, conversation: Conversation, scene: TurnSnapshot
     ) -> bool:
         """Whether there is anything for the AI to answer."""
         if not scene.waiting:
@@ -138,14 +144,14 @@ class TurnReader:
     async def _remember(
         self,
         conversation_id: ConversationId,
-        reading: Reading | None,
-        cached: Remembered | None,
+        reading: TurnContext | None,
+        cached: CachedHistory | None,
     ) -> None:
         if reading is not None and reading.remembered is not cached:
             await self.prompts.put(self.claim.tenant_id, conversation_id, reading.remembered)
 
 
-def _picture_is_coming(scene: Scene) -> bool:
+def _picture_is_coming(scene: TurnSnapshot) -> bool:
     """Whether one is still being fetched that a moment of waiting may show."""
     return any(
         message.content_type == "image"

@@ -4,15 +4,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from commerce_agent.application.ports.shop_agent import (
-    Checked,
+    DraftRejectedStep,
     EffectKey,
     Fenced,
     JournalStep,
-    Spoken,
-    ToolDone,
+    ModelResponseStep,
     ToolRequest,
+    ToolResultStep,
 )
-from commerce_agent.application.ports.turn_store import Entry
+from commerce_agent.application.ports.turn_store import JournalEntry
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease
@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.ids import TurnId
 from shared.kernel.ids import TenantId
 
 
-async def fenced(uow: UnitOfWork, lease: Lease) -> Conversation:
+async def lock_and_check_lease(uow: UnitOfWork, lease: Lease) -> Conversation:
     """Lock the conversation and make sure that we still hold it.
 
     Raises:
@@ -32,13 +32,13 @@ async def fenced(uow: UnitOfWork, lease: Lease) -> Conversation:
     return conversation
 
 
-def step_after(entries: Sequence[Entry]) -> int:
+def step_after(entries: Sequence[JournalEntry]) -> int:
     """The number of the next step. The one after an answer with tool calls belongs to their
     results, whenever they come: it is part of the effects' keys."""
     last = max(entries, key=lambda entry: entry.step, default=None)
     if last is None:
         return 0
-    asked = isinstance(last.body, Spoken) and bool(last.body.tool_calls)
+    asked = isinstance(last.body, ModelResponseStep) and bool(last.body.tool_calls)
     return last.step + (2 if asked else 1)
 
 
@@ -51,7 +51,7 @@ class TurnJournal:
     turn_id: TurnId
     lease: Lease
     owner_epoch: int
-    entries: list[Entry]
+    entries: list[JournalEntry]
     """What the agent may see, in order."""
     next_step: int
 
@@ -59,11 +59,11 @@ class TurnJournal:
     def steps(self) -> Sequence[JournalStep]:
         return tuple(entry.body for entry in self.entries)
 
-    async def spoken(self, answer: Spoken) -> None:
-        await self._write(Entry(step=self.next_step, call=0, body=answer))
+    async def spoken(self, answer: ModelResponseStep) -> None:
+        await self._write(JournalEntry(step=self.next_step, call=0, body=answer))
 
-    async def tool_done(self, done: ToolDone, *, call: int) -> None:
-        await self._write(Entry(step=self._tool_step, call=call, body=done))
+    async def tool_done(self, done: ToolResultStep, *, call: int) -> None:
+        await self._write(JournalEntry(step=self._tool_step, call=call, body=done))
 
     def effect(self, request: ToolRequest, *, call: int) -> EffectKey:
         return EffectKey(
@@ -77,26 +77,28 @@ class TurnJournal:
             request=request,
         )
 
-    async def adopt(self, done: ToolDone, *, call: int) -> None:
-        self._remember(Entry(step=self._tool_step, call=call, body=done))
+    async def adopt(self, done: ToolResultStep, *, call: int) -> None:
+        self._remember(JournalEntry(step=self._tool_step, call=call, body=done))
 
-    async def checked(self, refused: Checked) -> None:
-        await self._write(Entry(step=self.next_step, call=0, body=refused))
+    async def checked(self, refused: DraftRejectedStep) -> None:
+        await self._write(JournalEntry(step=self.next_step, call=0, body=refused))
 
     @property
     def _tool_step(self) -> int:
         """All calls of one answer share a step, the one after it, so that a worker who resumes
         finds the same key for the same call."""
-        spoken = (e.step + 1 for e in reversed(self.entries) if isinstance(e.body, Spoken))
+        spoken = (
+            e.step + 1 for e in reversed(self.entries) if isinstance(e.body, ModelResponseStep)
+        )
         return next(spoken, self.next_step)
 
-    async def _write(self, entry: Entry) -> None:
+    async def _write(self, entry: JournalEntry) -> None:
         async with self.uow(self.tenant_id) as uow:
             if not await uow.turns.keep(self.turn_id, entry, self.lease):
                 raise Fenced
             await uow.commit()
         self._remember(entry)
 
-    def _remember(self, entry: Entry) -> None:
+    def _remember(self, entry: JournalEntry) -> None:
         self.entries.append(entry)
         self.next_step = max(self.next_step, step_after([entry]))

@@ -24,7 +24,7 @@ T = TypeVar("T")
 Sleep = Callable[[float], Awaitable[None]]
 
 
-class OutOfTime(Exception):
+class TurnDeadlineExceeded(Exception):
     """The turn's deadline has passed."""
 
 
@@ -49,7 +49,7 @@ class HeldLease:
         """Wait for the model, no longer than the turn and the lease last.
 
         Raises:
-            OutOfTime: the turn's deadline has passed.
+            TurnDeadlineExceeded: the turn's deadline has passed.
             Fenced: another worker has taken the conversation.
         """
         scope = asyncio.timeout_at(self.ends)
@@ -61,7 +61,7 @@ class HeldLease:
             if self.is_lost:
                 raise Fenced from None
             if scope.expired():
-                raise OutOfTime from None
+                raise TurnDeadlineExceeded from None
             raise
         finally:
             self._scope = None

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from datetime import timedelta
 
-from commerce_agent.application.ports.turn_snapshot import Scene
+from commerce_agent.application.ports.turn_snapshot import TurnSnapshot
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
-from commerce_agent.domain.services.turn_rules import REPLIES_IN_A_ROW, TOO_OLD
+from commerce_agent.domain.services.turn_rules import MAX_MESSAGE_AGE, MAX_REPLIES_PER_WINDOW
 from llm_worker.domain.entities.llm_budget import LLMBudgetSpent
 
 
@@ -17,15 +17,15 @@ class TurnLimits:
     deadline: timedelta = timedelta(seconds=90)
     turns_per_hour: int = 60
 
-    def refusal(self, conversation: Conversation, scene: Scene) -> HandOver | None:
+    def refusal(self, conversation: Conversation, scene: TurnSnapshot) -> HandOver | None:
         """Why a person should answer this instead of the AI."""
         since = conversation.first_unanswered_at
-        if since is not None and scene.now - since > TOO_OLD:
+        if since is not None and scene.now - since > MAX_MESSAGE_AGE:
             return HandOver(
                 reason=conversation.trouble or "too_old",
                 summary="The customer has been waiting for more than two hours.",
             )
-        if scene.recent_replies >= REPLIES_IN_A_ROW:
+        if scene.recent_replies >= MAX_REPLIES_PER_WINDOW:
             return HandOver(
                 reason="too_many_replies",
                 summary="Many replies in a few minutes: perhaps a machine is writing.",

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 import structlog
 from structlog.contextvars import bound_contextvars
 
-from commerce_agent.application.ports.change_notifier import Announcements
-from commerce_agent.application.ports.send_store import Bubble, SendKind
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.shop_agent import (
     AgentMisconfigured,
     AgentUnavailable,
@@ -19,15 +19,15 @@ from commerce_agent.application.ports.shop_agent import (
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.notifications.order_placed import announce_placed
 from commerce_agent.application.services.turns.commit import commit_reply
-from commerce_agent.application.services.turns.context import Reading
-from commerce_agent.application.services.turns.context_loader import TurnReader
-from commerce_agent.application.services.turns.journal import TurnJournal, fenced
-from commerce_agent.application.services.turns.lease import HeldLease, OutOfTime
+from commerce_agent.application.services.turns.context import TurnContext
+from commerce_agent.application.services.turns.context_loader import TurnContextLoader
+from commerce_agent.application.services.turns.journal import TurnJournal, lock_and_check_lease
+from commerce_agent.application.services.turns.lease import HeldLease, TurnDeadlineExceeded
 from commerce_agent.application.services.turns.model_hand_over import hand_over_for_model
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.services.customer_texts.system import holding_line
-from commerce_agent.domain.services.turn_rules import next_try
+from commerce_agent.domain.services.turn_rules import model_retry_delay
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.kernel.ids import TenantId, new_id
@@ -42,8 +42,8 @@ class TurnRun:
 
     uow: UnitOfWorkFactory
     agent: ShopAgent
-    announcements: Announcements
-    reader: TurnReader
+    announcements: ChangeNotifier
+    reader: TurnContextLoader
     rng: random.Random
     claim: Claim
     held: HeldLease
@@ -56,7 +56,7 @@ class TurnRun:
     def lease(self) -> Lease:
         return self.held.lease
 
-    async def answer(self, first: Reading) -> None:
+    async def answer(self, first: TurnContext) -> None:
         """Think and commit; read and do it again if something changed meanwhile.
 
         Raises:
@@ -64,7 +64,7 @@ class TurnRun:
             ClaimLost: somebody else has finished this work.
             Postpone: no model can answer now.
         """
-        reading: Reading | None = first
+        reading: TurnContext | None = first
         while reading is not None:
             rejected: Draft | None = None
             try:
@@ -82,7 +82,7 @@ class TurnRun:
             reading = await self.reader.again(self.lease, rejected=rejected, left=self.held.left)
         self.held.given_back = True
 
-    async def _think(self, reading: Reading) -> Draft | HandedOver:
+    async def _think(self, reading: TurnContext) -> Draft | HandedOver:
         journal = TurnJournal(
             uow=self.uow,
             tenant_id=self.tenant_id,
@@ -95,10 +95,10 @@ class TurnRun:
         with bound_contextvars(**self._ids(reading)):
             try:
                 return await self.held.run(self.agent.run(reading.turn, journal))
-            except OutOfTime as error:
+            except TurnDeadlineExceeded as error:
                 raise AgentUnavailable(cause="turn_deadline") from error
 
-    async def _commit(self, reading: Reading, draft: Draft) -> bool:
+    async def _commit(self, reading: TurnContext, draft: Draft) -> bool:
         async with self.uow(self.tenant_id) as uow:
             committed = await commit_reply(uow, reading, draft, lease=self.lease, claim=self.claim)
         if committed:
@@ -108,7 +108,7 @@ class TurnRun:
             )
         return committed
 
-    def _ids(self, reading: Reading) -> dict[str, str]:
+    def _ids(self, reading: TurnContext) -> dict[str, str]:
         return {**self._conversation_ids(), "turn_id": str(reading.turn_id)}
 
     def _conversation_ids(self) -> dict[str, str]:
@@ -124,7 +124,7 @@ class TurnRun:
         """
         cause = str(error.data.get("cause", error.code))
         async with self.uow(self.tenant_id) as uow:
-            conversation = await fenced(uow, self.lease)
+            conversation = await lock_and_check_lease(uow, self.lease)
             if conversation.owner is not Owner.AI:
                 await self.reader.close(uow, self.lease)
                 self.held.given_back = True
@@ -143,7 +143,7 @@ class TurnRun:
                 line = holding_line(await language_for(uow, conversation))
                 await uow.sends.add(
                     conversation,
-                    [Bubble(body=line)],
+                    [MessagePart(body=line)],
                     kind=SendKind.HOLDING,
                     reply_id=ReplyId(new_id()),
                 )
@@ -154,5 +154,5 @@ class TurnRun:
         log.warning("turn_deferred", cause=cause, **self._conversation_ids())
         await self.announcements.conversation_changed(self.tenant_id, self.lease.conversation_id)
         raise Postpone(
-            next_try(incident_since=since, now=now, asked=error.retry_after, rng=self.rng)
+            model_retry_delay(incident_since=since, now=now, asked=error.retry_after, rng=self.rng)
         )

@@ -12,12 +12,15 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.change_notifier import Announcements
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.prompt_cache import PromptCache
 from commerce_agent.application.ports.shop_agent import Fenced, ShopAgent
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
-from commerce_agent.application.services.turns.context import Reading
-from commerce_agent.application.services.turns.context_loader import ConversationTaken, TurnReader
+from commerce_agent.application.services.turns.context import TurnContext
+from commerce_agent.application.services.turns.context_loader import (
+    ConversationTaken,
+    TurnContextLoader,
+)
 from commerce_agent.application.services.turns.lease import HeldLease, LeaseKeeper
 from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.services.turns.runner import TurnRun
@@ -38,7 +41,7 @@ class TurnService:
 
     uow: UnitOfWorkFactory
     agent: ShopAgent
-    announcements: Announcements
+    announcements: ChangeNotifier
     prompts: PromptCache
     leases: LeaseKeeper
     limits: TurnLimits = field(default_factory=TurnLimits)
@@ -52,7 +55,9 @@ class TurnService:
             ClaimLost: somebody else has this work.
             Postpone: another worker has the conversation, or no model can answer now.
         """
-        reader = TurnReader(uow=self.uow, prompts=self.prompts, limits=self.limits, claim=claim)
+        reader = TurnContextLoader(
+            uow=self.uow, prompts=self.prompts, limits=self.limits, claim=claim
+        )
         try:
             taken = await reader.take(self.new_worker())
         except ConversationTaken as error:
@@ -62,14 +67,16 @@ class TurnService:
         conversation_id = ConversationId(UUID(claim.key))
         await self.announcements.conversation_changed(claim.tenant_id, conversation_id)
 
-    async def _hold(self, claim: Claim, reader: TurnReader, lease: Lease, reading: Reading) -> None:
+    async def _hold(
+        self, claim: Claim, reader: TurnContextLoader, lease: Lease, reading: TurnContext
+    ) -> None:
         async with self.leases.hold(claim.tenant_id, lease, deadline=self.limits.deadline) as held:
             try:
                 await self._run(claim, reader, held).answer(reading)
             except Fenced as error:  # the row, if it is still ours, is looked at again soon
                 raise Postpone(self._soon()) from error
 
-    def _run(self, claim: Claim, reader: TurnReader, held: HeldLease) -> TurnRun:
+    def _run(self, claim: Claim, reader: TurnContextLoader, held: HeldLease) -> TurnRun:
         return TurnRun(
             uow=self.uow,
             agent=self.agent,

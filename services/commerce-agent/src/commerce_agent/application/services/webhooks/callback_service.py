@@ -11,8 +11,13 @@ from typing import Final
 
 import structlog
 
-from commerce_agent.application.ports.callbacks import Callback, CallbackDesk, CallbackSender, Told
-from commerce_agent.domain.services.callback_rules import wait_after
+from commerce_agent.application.ports.callbacks import (
+    Callback,
+    CallbackSender,
+    CallbackSubject,
+    DeliveryRepository,
+)
+from commerce_agent.domain.services.callback_rules import retry_delay_after
 from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim, Postpone
 from shared.security.signatures import standard_signature
@@ -20,13 +25,13 @@ from shared.security.signatures import standard_signature
 log = structlog.get_logger()
 
 USER_AGENT: Final = "ai-platform-webhooks/1"
-MOST_AT_ONCE: Final = 12
+MAX_CONCURRENT_CALLS: Final = 12
 """Of one process; conversations need its places too, and receivers may be slow."""
-MOST_OF_ONE_TENANT: Final = 6
+MAX_CALLS_PER_TENANT: Final = 6
 
 
 @dataclass(slots=True)
-class Lines:
+class CallLimiter:
     """How many calls are open: receivers that hang must not take the worker from customers."""
 
     rng: random.Random
@@ -35,7 +40,10 @@ class Lines:
     @contextmanager
     def line(self, tenant_id: TenantId) -> Iterator[None]:
         """Hold a line. Raises `Postpone` when there is none."""
-        if self._open.total() >= MOST_AT_ONCE or self._open[tenant_id] >= MOST_OF_ONE_TENANT:
+        if (
+            self._open.total() >= MAX_CONCURRENT_CALLS
+            or self._open[tenant_id] >= MAX_CALLS_PER_TENANT
+        ):
             # far apart: thousands may wait, and each look costs a claim
             raise Postpone(timedelta(seconds=self.rng.uniform(1, 10)))
         self._open[tenant_id] += 1
@@ -50,9 +58,9 @@ class CallbackService:
     """Intent → call → outcome. A crash in between leaves the claim, and the next worker calls
     again with the same ``webhook-id``."""
 
-    desk: CallbackDesk
+    desk: DeliveryRepository
     sender: CallbackSender
-    lines: Lines
+    lines: CallLimiter
     rng: random.Random
 
     async def handle(self, claim: Claim) -> None:
@@ -63,15 +71,17 @@ class CallbackService:
             Postpone: too many calls are open, or the endpoint is left alone for a while.
             UnreadableCallbackTask: the work names nothing to tell.
         """
-        told = Told.by(claim)
+        told = CallbackSubject.by(claim)
         with self.lines.line(claim.tenant_id):
             callback = await self.desk.begin(claim, told)
             if callback is None:
                 return
-            answered = await self.sender.send(callback.url, headers_of(callback), callback.body)
+            answered = await self.sender.send(callback.url, signed_headers(callback), callback.body)
         again = None
         if answered.error is not None and not answered.final:
-            again = wait_after(callback.failures + 1, asked=answered.retry_after, rng=self.rng)
+            again = retry_delay_after(
+                callback.failures + 1, asked=answered.retry_after, rng=self.rng
+            )
         await self.desk.settle(claim, callback, answered, again=again)
         log.info(
             "callback_attempted",
@@ -86,7 +96,7 @@ class CallbackService:
         )
 
 
-def headers_of(callback: Callback) -> dict[str, str]:
+def signed_headers(callback: Callback) -> dict[str, str]:
     """Standard Webhooks."""
     message_id = str(callback.id)
     return {

@@ -18,7 +18,7 @@ _AS_THEY_ARE: Final = (
 
 def callback_body(event: str, job: Mapping[str, Any]) -> bytes:
     """The bytes that are signed and sent. ``job`` is its row; the moment is that of its end."""
-    told = {"type": event, "timestamp": job["finished_at"], "data": shown(job)}
+    told = {"type": event, "timestamp": job["finished_at"], "data": serialize_job(job)}
     return orjson.dumps(told, default=_plain, option=orjson.OPT_UTC_Z)
 
 
@@ -28,7 +28,7 @@ def event_body(name: str, at: datetime, body: Mapping[str, Any]) -> bytes:
     return orjson.dumps(told, default=_plain, option=orjson.OPT_UTC_Z)
 
 
-def shown(job: Mapping[str, Any]) -> dict[str, Any]:
+def serialize_job(job: Mapping[str, Any]) -> dict[str, Any]:
     """A job's row in the words of REST, whose own schema a test compares."""
     code, detail = job["error_code"], job["error"]
     return {

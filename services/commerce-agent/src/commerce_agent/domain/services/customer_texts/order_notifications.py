@@ -4,19 +4,19 @@ from collections.abc import Mapping
 from enum import StrEnum
 from typing import Final
 
-from commerce_agent.domain.services.text.splitting import HARD_CAP
+from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH
 from commerce_agent.domain.value_objects.text import paragraph
-from llm_worker.domain.services.template_renderer import places, render
+from llm_worker.domain.services.template_renderer import find_placeholders, render
 from shared.kernel.errors import Invalid
 
 
-class UnknownPlace(Invalid):
+class UnknownPlaceholder(Invalid):
     """The template has a place for which there is no value. ``data['known']`` lists them."""
 
     code = "unknown_place"
 
 
-class Occasion(StrEnum):
+class NotificationKind(StrEnum):
     """What is told; most carry the name of the order's event."""
 
     PAID = "order.paid"
@@ -36,10 +36,10 @@ class Occasion(StrEnum):
     @property
     def can_wait(self) -> bool:
         """Whether it is told after the quiet hours: the customer is not waiting for it."""
-        return self in (Occasion.EXPIRED, Occasion.REMINDER)
+        return self in (NotificationKind.EXPIRED, NotificationKind.REMINDER)
 
 
-PLACES: Final[Mapping[str, str]] = {
+PLACEHOLDERS: Final[Mapping[str, str]] = {
     "name": "Sari",
     "shop": "Kopi Braga",
     "number": "KB-2611-0042",
@@ -55,44 +55,44 @@ PLACES: Final[Mapping[str, str]] = {
 
 _NAMELESS: Final = {"id": "Kak", "en": "there"}
 
-USUAL: Final[Mapping[Occasion, Mapping[str, str]]] = {
-    Occasion.PAID: {
+DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
+    NotificationKind.PAID: {
         "id": "✅ Pembayaran *{{ total }}* untuk pesanan *{{ number }}* sudah kami terima. "
         "Terima kasih, {{ name }}! Pesanannya segera kami siapkan.",
         "en": "✅ We have received your payment of *{{ total }}* for order *{{ number }}*. "
         "Thank you, {{ name }}! We are getting it ready.",
     },
-    Occasion.SHIPPED: {
+    NotificationKind.SHIPPED: {
         "id": "📦 Pesanan *{{ number }}* sudah dikirim.\nNomor resi: {{ tracking? }}",
         "en": "📦 Order *{{ number }}* is on its way.\nTracking number: {{ tracking? }}",
     },
-    Occasion.READY: {
+    NotificationKind.READY: {
         "id": "🛍️ Pesanan *{{ number }}* sudah siap diambil. Kami tunggu ya, {{ name }}!",
         "en": "🛍️ Order *{{ number }}* is ready to be picked up. See you soon, {{ name }}!",
     },
-    Occasion.REFUNDED: {
+    NotificationKind.REFUNDED: {
         "id": "Dana *{{ amount }}* untuk pesanan *{{ number }}* sudah kami kembalikan. Waktu "
         "masuknya tergantung bank atau dompet digital yang dipakai.",
         "en": "We have refunded *{{ amount }}* for order *{{ number }}*. When it arrives depends "
         "on your bank or wallet.",
     },
-    Occasion.UNMATCHED: {
+    NotificationKind.UNMATCHED: {
         "id": "Kami menerima *{{ amount }}* untuk pesanan *{{ number }}*, tetapi dana ini tidak "
         "cocok dengan yang perlu dibayar. Tim kami akan mengurusnya dan mengabari di sini.",
         "en": "We have received *{{ amount }}* for order *{{ number }}*, but it does not match "
         "what there is to pay. Our team will see to it and let you know here.",
     },
-    Occasion.EXPIRED: {
+    NotificationKind.EXPIRED: {
         "id": "Pesanan *{{ number }}* belum dibayar sampai batas waktunya, jadi barangnya kami "
         "lepas lagi. Masih berminat? Balas saja di sini ya, {{ name }}.",
         "en": "Order *{{ number }}* was not paid in time, so we no longer hold its items. Still "
         "interested? Just reply here, {{ name }}.",
     },
-    Occasion.CANCELLED: {
+    NotificationKind.CANCELLED: {
         "id": "Pesanan *{{ number }}* sudah dibatalkan sesuai permintaan {{ name }}.",
         "en": "Order *{{ number }}* is cancelled, as you asked.",
     },
-    Occasion.REMINDER: {
+    NotificationKind.REMINDER: {
         "id": "Halo {{ name }}, pesanan *{{ number }}* (*{{ total }}*) kami simpan sampai "
         "{{ held_until }}.\nBayar di sini: {{ payment_link? }}",
         "en": "Hi {{ name }}, we hold order *{{ number }}* (*{{ total }}*) for you until "
@@ -101,31 +101,33 @@ USUAL: Final[Mapping[Occasion, Mapping[str, str]]] = {
 }
 
 
-def checked(template: str) -> str:
+def validate_notification_template(template: str) -> str:
     """A template as it is kept.
 
     Raises:
         BadText: it is empty in effect, too long or cannot be read.
         InvalidTemplate: a place is no name.
-        UnknownPlace: there is no such value.
+        UnknownPlaceholder: there is no such value.
     """
     kept = paragraph(template, field="text", longest=2000)
-    unknown = sorted({place.name for place in places(kept)} - PLACES.keys())
+    unknown = sorted({place.name for place in find_placeholders(kept)} - PLACEHOLDERS.keys())
     if unknown:
-        raise UnknownPlace(f"there is no {', '.join(unknown)}", names=unknown, known=list(PLACES))
+        raise UnknownPlaceholder(
+            f"there is no {', '.join(unknown)}", names=unknown, known=list(PLACEHOLDERS)
+        )
     return kept
 
 
-def filled(template: str, values: Mapping[str, str | None], language: str) -> str:
+def render_notification(template: str, values: Mapping[str, str | None], language: str) -> str:
     """The message. ``{{ tracking? }}`` may be missing, and takes a line with it that has nothing
     else to say; so does every other value that there is not."""
-    known = {name: values.get(name) or None for name in PLACES}
+    known = {name: values.get(name) or None for name in PLACEHOLDERS}
     known["name"] = known["name"] or _NAMELESS[language]
     lines = [line for line in template.split("\n") if _speaks(line, known)]
     text = render("\n".join(lines), {name: value or "" for name, value in known.items()})
-    return text.strip()[:HARD_CAP]
+    return text.strip()[:MAX_PART_LENGTH]
 
 
 def _speaks(line: str, known: Mapping[str, str | None]) -> bool:
-    found = places(line)
+    found = find_placeholders(line)
     return not found or any(known[place.name] for place in found)

@@ -50,7 +50,7 @@ _TEXTS: Final = {
 def payment_text(order: Order, payments: Sequence[Payment], language: str) -> str:
     """How a placed order and all money that ever came for it stand."""
     words = _TEXTS.get(language, _TEXTS["id"])
-    held = [money for each in payments if (money := spare(each))]
+    held = [money for each in payments if (money := unapplied_money(each))]
     unpaid = order.status is OrderStatus.CONFIRMED
     said = []
     if is_being_confirmed(order, payments):
@@ -75,7 +75,7 @@ def is_being_confirmed(order: Order, payments: Sequence[Payment]) -> bool:
     return not order.status.is_paid and any(each.unconfirmed for each in payments)
 
 
-def spare(payment: Payment) -> Money | None:
+def unapplied_money(payment: Payment) -> Money | None:
     """Money of the customer that pays for nothing and is not on its way back."""
     due = payment.refund_due.amount if payment.refund_due else 0
     left = payment.balance.unapplied - due

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from decimal import Decimal
 
-from commerce_agent.domain.services.text.number_words import NumberSeen, find_numbers, read_literal
+from commerce_agent.domain.services.text.number_words import NumberMatch, find_numbers, read_literal
 from commerce_agent.domain.value_objects.currency import minor_digits
 
 _SMALLEST_BARE = 1000
@@ -84,7 +84,7 @@ _RANGE_SCALES = {"rb": 1_000, "ribu": 1_000, "rebu": 1_000, "k": 1_000}
 
 
 @dataclass(frozen=True, slots=True)
-class AmountSeen:
+class AmountMatch:
     """An amount of a text. ``end`` is exclusive."""
 
     start: int
@@ -96,8 +96,8 @@ class AmountSeen:
 
 
 def find_amounts(
-    text: str, currency: str = "IDR", *, numbers: Iterable[NumberSeen] | None = None
-) -> Iterator[AmountSeen]:
+    text: str, currency: str = "IDR", *, numbers: Iterable[NumberMatch] | None = None
+) -> Iterator[AmountMatch]:
     """Every amount of a text that `visible_text` has made plain; ``numbers``, if they are known.
 
     An amount is a number with a currency, a number in thousands ("50rb"), one with separators of
@@ -118,7 +118,7 @@ def minor_units(value: Decimal, currency: str) -> str:
     return str(int(minor)) if minor == minor.to_integral_value() else str(minor.normalize())
 
 
-def _amount(text: str, number: NumberSeen, shop: str) -> AmountSeen | None:
+def _amount(text: str, number: NumberMatch, shop: str) -> AmountMatch | None:
     before = _BEFORE.search(text, max(0, number.start - 12), number.start)
     after = _AFTER.match(text, number.end)
     if after is not None and _NEXT.match(text, after.end()):
@@ -126,7 +126,7 @@ def _amount(text: str, number: NumberSeen, shop: str) -> AmountSeen | None:
     named = _named(before, shop) or _named(after, shop)
     if named is None and not _is_money(text, number):
         return None
-    return AmountSeen(
+    return AmountMatch(
         before.start() if before and named else number.start,
         after.end() if after and named else number.end,
         _value(number.value, named or shop, shop),
@@ -154,7 +154,7 @@ def _value(value: Decimal, named: str, shop: str) -> str:
     return digits if named == shop else f"{named} {digits}"
 
 
-def _is_money(text: str, number: NumberSeen) -> bool:
+def _is_money(text: str, number: NumberMatch) -> bool:
     if number.is_literal and _MEASURE.match(text, number.end):
         return False
     start = max(0, number.start - 40)
@@ -172,21 +172,21 @@ def _is_money(text: str, number: NumberSeen) -> bool:
     return priced and _PRICE_END.match(text, number.end) is not None
 
 
-def _ranges(text: str, currency: str) -> Iterator[AmountSeen]:
+def _ranges(text: str, currency: str) -> Iterator[AmountMatch]:
     """The first of "20-30 ribu": its thousand stands behind the second."""
     for match in _RANGE.finditer(text):
         scale = _RANGE_SCALES.get(match[2].lower(), 1_000_000)
         value = read_literal(match[1], scaled=True) * scale
-        yield AmountSeen(match.start(1), match.end(1), minor_units(value, currency))
+        yield AmountMatch(match.start(1), match.end(1), minor_units(value, currency))
 
 
-def _spaced(text: str, currency: str) -> Iterator[AmountSeen]:
+def _spaced(text: str, currency: str) -> Iterator[AmountMatch]:
     """``5 0 . 0 0 0`` and ``Rp 50 000``."""
     for match in _SPACED.finditer(text):
         digits = "".join(character for character in match[0] if character.isdigit())
         if len(digits) < 8:
-            yield AmountSeen(match.start(), match.end(), minor_units(Decimal(digits), currency))
+            yield AmountMatch(match.start(), match.end(), minor_units(Decimal(digits), currency))
     for match in _SPACE_GROUPED.finditer(text):
         amount = Decimal("".join(match[2].split()))
         value = _value(amount, _CURRENCIES[match[1].lower()], currency)
-        yield AmountSeen(match.start(), match.end(), value)
+        yield AmountMatch(match.start(), match.end(), value)

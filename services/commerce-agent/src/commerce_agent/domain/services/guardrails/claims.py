@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 
-class Promise(StrEnum):
+class ClaimKind(StrEnum):
     """What a sentence promises or claims."""
 
     FREE = "free"
@@ -20,10 +20,10 @@ class Promise(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class PromiseSeen:
+class ClaimMatch:
     """A claim of a text."""
 
-    promise: Promise
+    promise: ClaimKind
     text: str
 
 
@@ -47,8 +47,8 @@ def _has_happened(done: str, doing: str, english: str, *, also: str = "") -> re.
     )
 
 
-_PATTERNS: dict[Promise, re.Pattern[str]] = {
-    Promise.FREE: _pattern(
+_PATTERNS: dict[ClaimKind, re.Pattern[str]] = {
+    ClaimKind.FREE: _pattern(
         r"""
         \b(?: gratis\w* | cuma-cuma | bebas\s(?:biaya|ongkir|ongkos|bayar) | tanpa\sbiaya
             | complimentary | on\sthe\shouse | free\sof\scharge | for\sfree
@@ -62,13 +62,13 @@ _PATTERNS: dict[Promise, re.Pattern[str]] = {
             | (?:no|don't)\sneed\sto\spay )\b
         """
     ),
-    Promise.DISCOUNT: _pattern(
+    ClaimKind.DISCOUNT: _pattern(
         r"""
         \b(?: diskon\w* | discount\w* | potongan(?:\sharga)? | cash\s?back | promo\w* | voucher\w*
             | kupon | coupon | hemat | off | sale | korting )\b
         """
     ),
-    Promise.PAID: _pattern(
+    ClaimKind.PAID: _pattern(
         r"""
         \blunas\b | \b(?-i:PAID)\b
         | \b(?:sudah|telah|udah|berhasil)\s(?:di|ter|mem)?bayar\w*
@@ -79,14 +79,14 @@ _PATTERNS: dict[Promise, re.Pattern[str]] = {
         | \b(?:is|are|been|was|fully|already)\spaid\b | \bpaid\sin\sfull\b
         """
     ),
-    Promise.REFUND: _pattern(
+    ClaimKind.REFUND: _pattern(
         r"""
         \brefund\w* | \bmoney[ -]back\b | \bpengembalian\s(?:dana|uang)\b
         | \b(?:uang|dana)\w*(?:\s\w+){0,2}\s(?:(?:di)?kembali\w*|balik)
         | \bkembalikan\s(?:uang|dana)\w*
         """
     ),
-    Promise.ORDERED: _has_happened(
+    ClaimKind.ORDERED: _has_happened(
         r"dibuat | dicatat | catat | dikonfirmasi | masuk | diterima",
         r"buat | catat | terima | konfirmasi",
         r"placed | confirmed | created | ordered",
@@ -97,21 +97,21 @@ _PATTERNS: dict[Promise, re.Pattern[str]] = {
             |confirmed|placed)\b
         """,
     ),
-    Promise.PREPARED: _has_happened(
+    ClaimKind.PREPARED: _has_happened(
         r"diproses | proses | disiapkan | siap | dikemas",
         r"proses | siap | kemas",
         r"processed | prepared | packed | ready",
     ),
-    Promise.SENT: _has_happened(
+    ClaimKind.SENT: _has_happened(
         r"dikirim | diantar | dalam\sperjalanan | otw | sampai",
         r"kirim | antar",
         r"shipped | sent | dispatched | delivered | on\s(?:its|the)\sway",
         also=r"| \b(?:pesanan|order|orderan|paket)\w*\s(?:otw|shipped)\b",
     ),
-    Promise.CANCELLED: _has_happened(r"dibatalkan | batal", r"batal", r"cancell?ed"),
+    ClaimKind.CANCELLED: _has_happened(r"dibatalkan | batal", r"batal", r"cancell?ed"),
 }
 _HAPPENED = frozenset(
-    {Promise.PAID, Promise.ORDERED, Promise.PREPARED, Promise.SENT, Promise.CANCELLED}
+    {ClaimKind.PAID, ClaimKind.ORDERED, ClaimKind.PREPARED, ClaimKind.SENT, ClaimKind.CANCELLED}
 )
 """Claims of something that was done; to ask after it or to suppose it claims nothing."""
 _OFFER = _pattern(
@@ -167,7 +167,7 @@ _MOST_DENIALS = 10
 _NEEDS_A_NUMBER = frozenset({"off", "sale", "hemat"})
 
 
-def find_promises(text: str) -> Iterator[PromiseSeen]:
+def find_claim_phrases(text: str) -> Iterator[ClaimMatch]:
     """The promises of a text, at most one of a kind per sentence.
 
     A denied one ("belum ada diskon") is none, neither is a refund that people will decide about,
@@ -178,16 +178,16 @@ def find_promises(text: str) -> Iterator[PromiseSeen]:
         for promise, pattern in _PATTERNS.items():
             for count, match in enumerate(pattern.finditer(sentence)):
                 if count >= _MOST_DENIALS or _is_claim(promise, sentence, match):
-                    yield PromiseSeen(promise, match[0])
+                    yield ClaimMatch(promise, match[0])
                     break
 
 
-def _is_claim(promise: Promise, sentence: str, match: re.Match[str]) -> bool:
+def _is_claim(promise: ClaimKind, sentence: str, match: re.Match[str]) -> bool:
     if _is_denied(sentence, match):
         return False
-    if promise is Promise.DISCOUNT:
+    if promise is ClaimKind.DISCOUNT:
         return _is_offer(sentence, match) and not _PEOPLE.search(sentence)
-    if promise is Promise.REFUND:
+    if promise is ClaimKind.REFUND:
         return not _PEOPLE.search(sentence) or _SURELY.search(sentence) is not None
     if promise in _HAPPENED:
         before = sentence[max(0, match.start() - 50) : match.start()]

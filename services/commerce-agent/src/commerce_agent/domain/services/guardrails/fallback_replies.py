@@ -4,7 +4,7 @@ from enum import StrEnum
 from typing import Final
 
 
-class Fault(StrEnum):
+class FallbackReason(StrEnum):
     """Why a turn has only a template to say; the value is what staff and metrics see."""
 
     INVALID_DRAFT = "invalid_draft"
@@ -18,7 +18,7 @@ class Fault(StrEnum):
 
 
 _TEMPLATES: Final = {
-    Fault.INVALID_DRAFT: {
+    FallbackReason.INVALID_DRAFT: {
         "id": (
             "Maaf, Kak, untuk yang itu saya belum bisa memberi jawaban yang pasti. Boleh sebutkan "
             "nama produk yang Kakak cari? Kalau ingin dibantu langsung oleh tim kami, cukup balas "
@@ -30,7 +30,7 @@ _TEMPLATES: Final = {
             "*talk to staff*. 🙏"
         ),
     },
-    Fault.CAPS: {
+    FallbackReason.CAPS: {
         "id": (
             "Maaf, Kak, permintaannya agak panjang untuk saya jawab sekaligus. Boleh dikirim satu "
             "per satu? Atau balas *minta staf* supaya dibantu langsung oleh tim kami. 🙏"
@@ -40,7 +40,7 @@ _TEMPLATES: Final = {
             "Or reply *talk to staff* and our team will help you. 🙏"
         ),
     },
-    Fault.NO_ANSWER: {
+    FallbackReason.NO_ANSWER: {
         "id": (
             "Maaf, Kak, saya belum menangkap maksudnya. Boleh ditulis ulang dengan kata lain? Atau "
             "balas *minta staf* supaya dibantu langsung oleh tim kami. 🙏"
@@ -50,7 +50,7 @@ _TEMPLATES: Final = {
             "to staff* and our team will help you. 🙏"
         ),
     },
-    Fault.REFUSED: {
+    FallbackReason.REFUSED: {
         "id": (
             "Maaf, Kak, untuk yang itu saya tidak bisa membantu. Ada yang ingin ditanyakan tentang "
             "produk kami? Atau balas *minta staf* untuk bicara dengan tim kami. 🙏"
@@ -63,7 +63,7 @@ _TEMPLATES: Final = {
 }
 
 
-def safe_answer(fault: Fault, language: str) -> str:
+def fallback_reply(fault: FallbackReason, language: str) -> str:
     """The template for a fault; languages we do not speak get the Indonesian one."""
     texts = _TEMPLATES[fault]
     return texts.get(language, texts["id"])

@@ -51,7 +51,7 @@ _OF_AN_ACCOUNT = re.compile(
 )
 
 
-class LeadKind(StrEnum):
+class ContactKind(StrEnum):
     """Where a piece of text leads."""
 
     ADDRESS = "address"
@@ -60,17 +60,17 @@ class LeadKind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Lead:
+class ContactMatch:
     """A piece of text that leads away. ``end`` is exclusive."""
 
-    kind: LeadKind
+    kind: ContactKind
     start: int
     end: int
     value: str
     """In the one form under which equal ones are equal."""
 
 
-def find_addresses(text: str) -> Iterator[Lead]:
+def find_addresses(text: str) -> Iterator[ContactMatch]:
     """Web and mail addresses and @names, also bare and disguised ones.
 
     ``text`` has been through `visible_text`, and not through `read_lookalikes`.
@@ -88,7 +88,7 @@ def find_addresses(text: str) -> Iterator[Lead]:
         yield _address(match)
 
 
-def find_long_numbers(text: str) -> Iterator[Lead]:
+def find_long_numbers(text: str) -> Iterator[ContactMatch]:
     """Telephone and account numbers: eight digits or more, also with spaces and dashes; pairs of
     digits, which may be sizes, only where the words before speak of an account.
 
@@ -96,26 +96,28 @@ def find_long_numbers(text: str) -> Iterator[Lead]:
     """
     for match in _DIGITS.finditer(text):
         groups = _GROUP.findall(match[0])
-        value = same_number("".join(groups))
+        value = normalize_number("".join(groups))
         is_phone = match[0].startswith("+") or value.startswith("0")
         single = all(len(group) == 1 for group in groups)
         whole = single or all(len(group) >= 3 for group in groups)
         before = text[max(0, match.start() - 50) : match.start()]
         if is_phone or whole or _OF_AN_ACCOUNT.search(before):
-            kind = LeadKind.PHONE if is_phone else LeadKind.ACCOUNT
-            yield Lead(kind, match.start(), match.end(), value)
+            kind = ContactKind.PHONE if is_phone else ContactKind.ACCOUNT
+            yield ContactMatch(kind, match.start(), match.end(), value)
 
 
-def same_number(digits: str) -> str:
+def normalize_number(digits: str) -> str:
     """One form for a number written with and without its country code."""
     return "0" + digits[2:] if digits.startswith("62") and len(digits) >= 10 else digits
 
 
-def same_address(address: str) -> str:
+def normalize_address(address: str) -> str:
     """One form for an address, with and without scheme and "www."."""
     address = address.strip().rstrip(".,;:!?)]}'\"*_~").lower()
     return re.sub(r"\A(?:https?://)?(?:www\.)?", "", address).rstrip("/")
 
 
-def _address(match: re.Match[str]) -> Lead:
-    return Lead(LeadKind.ADDRESS, match.start(), match.end(), same_address(match[0]))
+def _address(match: re.Match[str]) -> ContactMatch:
+    return ContactMatch(
+        ContactKind.ADDRESS, match.start(), match.end(), normalize_address(match[0])
+    )

@@ -6,18 +6,18 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from functools import lru_cache
 
-from commerce_agent.domain.services.guardrails.amounts import AmountSeen, find_amounts
-from commerce_agent.domain.services.guardrails.claims import find_promises
+from commerce_agent.domain.services.guardrails.amounts import AmountMatch, find_amounts
+from commerce_agent.domain.services.guardrails.claims import find_claim_phrases
 from commerce_agent.domain.services.guardrails.links import (
-    Lead,
-    LeadKind,
+    ContactKind,
+    ContactMatch,
     find_addresses,
     find_long_numbers,
-    same_address,
-    same_number,
+    normalize_address,
+    normalize_number,
 )
 from commerce_agent.domain.services.guardrails.visible_text import read_lookalikes, visible_text
-from commerce_agent.domain.services.text.number_words import NumberSeen, find_numbers
+from commerce_agent.domain.services.text.number_words import NumberMatch, find_numbers
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.facts import Fact, FactKind
 
@@ -61,7 +61,7 @@ _PERCENT = re.compile(
 )
 
 
-LONGEST_DRAFT = 6000
+MAX_DRAFT_LENGTH = 6000
 """Characters. What is longer is no chat reply, and nobody would read it to the end."""
 
 
@@ -93,7 +93,7 @@ def check_draft(draft: str, facts: Collection[Fact], *, currency: str = "IDR") -
     are disguised, and numbers of eight digits or more always; quantities, times, dates, years and
     sizes are free. A problem's text is a piece of the draft in plain characters.
     """
-    if (length := _length(draft)) > LONGEST_DRAFT:
+    if (length := _length(draft)) > MAX_DRAFT_LENGTH:
         return [Problem(FactKind.NUMBER, f"{length} characters are too many")]
     known = {(fact.kind, fact.value) for fact in facts}
     names = [fact.value for fact in facts if fact.kind is FactKind.NAME]
@@ -131,12 +131,12 @@ def name_fact(name: str, *, currency: str = "IDR") -> Fact | None:
 
 
 def link_fact(link: str) -> Fact:
-    return Fact(FactKind.URL, same_address(visible_text(link)))
+    return Fact(FactKind.URL, normalize_address(visible_text(link)))
 
 
 def phone_fact(number: str) -> Fact:
     digits = "".join(character for character in number if character.isdigit())
-    return Fact(FactKind.PHONE, same_number(digits))
+    return Fact(FactKind.PHONE, normalize_number(digits))
 
 
 def find_claims(text: str, *, currency: str = "IDR") -> Iterator[Claim]:
@@ -155,7 +155,7 @@ def find_claims(text: str, *, currency: str = "IDR") -> Iterator[Claim]:
 
 def _length(draft: str) -> int:
     """In the letters that the check would read: one ligature stands for up to eighteen."""
-    return max(len(draft), len(unicodedata.normalize("NFKC", draft[:LONGEST_DRAFT])))
+    return max(len(draft), len(unicodedata.normalize("NFKC", draft[:MAX_DRAFT_LENGTH])))
 
 
 def _is_number(claim: Claim) -> bool:
@@ -176,7 +176,7 @@ def _numbers(words: str, currency: str) -> Iterator[Claim]:
     rest = _DATES.sub(_masked, _mask(words, sure))
     long = [*find_long_numbers(rest), *_spoken_digits(free)]
     for lead in long:
-        kind = FactKind.PHONE if lead.kind is LeadKind.PHONE else FactKind.ACCOUNT
+        kind = FactKind.PHONE if lead.kind is ContactKind.PHONE else FactKind.ACCOUNT
         text = words[lead.start : lead.end]
         yield _claim(kind, lead.value, text, FactKind.PHONE, FactKind.ACCOUNT)
     for amount in amounts:
@@ -186,11 +186,13 @@ def _numbers(words: str, currency: str) -> Iterator[Claim]:
     yield from _stock(words, free)
 
 
-def _spoken_digits(numbers: Iterable[NumberSeen]) -> Iterator[Lead]:
+def _spoken_digits(numbers: Iterable[NumberMatch]) -> Iterator[ContactMatch]:
     """ "nol delapan satu dua …" """
     for number in numbers:
         if len(number.digits) >= 6:
-            yield Lead(LeadKind.PHONE, number.start, number.end, same_number(number.digits))
+            yield ContactMatch(
+                ContactKind.PHONE, number.start, number.end, normalize_number(number.digits)
+            )
 
 
 def _codes(text: str) -> Iterator[Claim]:
@@ -201,7 +203,7 @@ def _codes(text: str) -> Iterator[Claim]:
         yield _claim(FactKind.PRODUCT_CODE, match[0].lower(), match[0])
 
 
-def _stock(text: str, numbers: Iterable[NumberSeen]) -> Iterator[Claim]:
+def _stock(text: str, numbers: Iterable[NumberMatch]) -> Iterator[Claim]:
     for number in numbers:
         before = text[max(0, number.start - 40) : number.start]
         if _STOCK_BEFORE.search(before) or _STOCK_AFTER.match(text, number.end):
@@ -209,7 +211,7 @@ def _stock(text: str, numbers: Iterable[NumberSeen]) -> Iterator[Claim]:
 
 
 def _promises(text: str) -> Iterator[Claim]:
-    for seen in find_promises(text):
+    for seen in find_claim_phrases(text):
         yield _claim(FactKind.PROMISE, seen.promise, seen.text)
     for match in _PERCENT.finditer(text):
         near = text[max(0, match.start() - 40) : match.end() + 25]
@@ -222,11 +224,11 @@ def _claim(kind: FactKind, value: str, text: str, *also: FactKind) -> Claim:
     return Claim(frozenset({kind, *also}), kind, value, text.strip())
 
 
-def _overlap(one: NumberSeen | AmountSeen, other: AmountSeen | Lead) -> bool:
+def _overlap(one: NumberMatch | AmountMatch, other: AmountMatch | ContactMatch) -> bool:
     return one.start < other.end and other.start < one.end
 
 
-def _mask(text: str, spans: Iterable[AmountSeen | Lead]) -> str:
+def _mask(text: str, spans: Iterable[AmountMatch | ContactMatch]) -> str:
     """Cover pieces without moving the rest, so that positions stay true."""
     characters = list(text)
     for span in spans:

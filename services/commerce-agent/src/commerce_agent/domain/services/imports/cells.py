@@ -108,7 +108,7 @@ def read_keyword(cell: Cell) -> str:
     return unicodedata.normalize("NFKC", read_text(cell)).lower().removesuffix(".")
 
 
-def read_yes(cell: Cell) -> bool:
+def read_boolean(cell: Cell) -> bool:
     """``yes`` or ``no`` in either language, or a workbook's own truth. Raises `BadCell`."""
     if isinstance(cell, bool):
         return cell
@@ -133,7 +133,7 @@ def bare_number(text: str, currency: str = "") -> str:
     return inner[1] if inner else plain
 
 
-def readings(number: str) -> dict[str, Decimal]:
+def possible_values(number: str) -> dict[str, Decimal]:
     """The possible values of a bare number by decimal sign: ``1.500`` has two, ``1.5`` has one."""
     if number.isdecimal():
         return dict.fromkeys(_NUMBER, Decimal(number))
@@ -151,10 +151,10 @@ def _number(cell: Cell, currency: str, decimal_sign: str) -> Decimal:
         return cell
     text = read_text(cell)
     bare = bare_number(text, currency)
-    if bare.startswith("-") and readings(bare[1:].strip()):
+    if bare.startswith("-") and possible_values(bare[1:].strip()):
         raise BadCell("it must not be negative")
     scaled = _SCALED.fullmatch(bare) if currency else None
-    values = readings(scaled[1] if scaled else bare)
+    values = possible_values(scaled[1] if scaled else bare)
     if not values or len(text) > _MAX_NUMBER_LENGTH:
         raise BadCell(f"{text[:40]!r} is no number{_advice(bare, currency)}")
     if decimal_sign and decimal_sign not in values:

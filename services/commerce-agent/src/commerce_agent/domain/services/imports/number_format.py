@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Final
 
-from commerce_agent.domain.services.imports.cells import BadCell, Cell, bare_number, readings
+from commerce_agent.domain.services.imports.cells import BadCell, Cell, bare_number, possible_values
 from commerce_agent.domain.value_objects.currency import minor_digits
 
 MIN_RUPIAH_PRICE: Final = 100
@@ -60,7 +60,7 @@ class NumberColumn:
             self._small_integers += 1
             return
         number = bare_number(cell, self.currency).removeprefix("-")
-        values = readings(number)
+        values = possible_values(number)
         if match := _AMBIGUOUS.fullmatch(number):
             sign = match[1]
             self._round_thousands += number.endswith("000")
@@ -99,7 +99,7 @@ class NumberColumn:
             return ""
         if sign := self._infer(match[1], hint):
             return sign
-        low, high = sorted(readings(number).values())
+        low, high = sorted(possible_values(number).values())
         raise AmbiguousNumber(
             f"{cell!r} can mean {low.normalize():f} or {high}: write it without "
             "separators, or set the number format to decimal_point or decimal_comma"

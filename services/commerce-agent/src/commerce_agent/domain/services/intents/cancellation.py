@@ -4,8 +4,11 @@ import re
 from typing import Final
 
 from commerce_agent.domain.services.guardrails.visible_text import visible_text
-from commerce_agent.domain.services.intents.consent import Terms, find_reservation, has_yes
-from commerce_agent.domain.services.intents.order_confirmation import calls_off, unknown_words
+from commerce_agent.domain.services.intents.consent import Terms, find_objection, has_yes
+from commerce_agent.domain.services.intents.order_confirmation import (
+    requests_cancellation,
+    unknown_words,
+)
 from commerce_agent.domain.services.intents.shop_questions import RECAP_SIGN, questions
 
 _EMPTIES: Final = re.compile(
@@ -29,7 +32,7 @@ _EITHER: Final = re.compile(r"\b(?:atau|or)\b")
 
 def empties_basket(text: str) -> bool:
     """Check for a request to drop a basket, which has more wordings than cancelling an order."""
-    return calls_off(_EMPTIES.sub("batal", _plain(text)))
+    return requests_cancellation(_EMPTIES.sub("batal", _plain(text)))
 
 
 def objects_of_request(text: str) -> list[str]:
@@ -56,7 +59,7 @@ def asks_to_cancel(shop_message: str) -> bool:
 def accepts_cancelling(text: str) -> bool:
     """Check whether the answer to "shall I cancel it?" is a yes."""
     said = _EXCUSE.sub(" ", _plain(text))
-    if _GOES_ON.search(said) or find_reservation(said, Terms()) is not None:
+    if _GOES_ON.search(said) or find_objection(said, Terms()) is not None:
         return False
     return has_yes(said, Terms()) or said.strip(" .!") in ("tolong", "please", "please do", "do it")
 

@@ -26,7 +26,7 @@ MAX_LENGTH: Final = 400
 """Characters. A longer message says more than a yes and a few details."""
 
 
-class Reservation(StrEnum):
+class Objection(StrEnum):
     """Why a message is not an unconditional yes."""
 
     REFUSAL = "refusal"
@@ -86,19 +86,19 @@ _IDIOM: Final = _any(
 """Phrases that contain a mark of reservation and express none."""
 
 _MARKS: Final = {
-    Reservation.REFUSAL: _any(
+    Objection.REFUSAL: _any(
         rf"(?:{_NOT})(?:jadi|usah|mau|bisa)?|bukan|belum|blm|jangan|jgn|ogah|males|malas|salah",
         r"lupa(?:kan|in)|(?:tempat|toko) lain|i'll pass|elsewhere",
         r"(?:di)?(?:batal|cancel)\w*|no|nope|not|never|\w+n't|dont|wont|cant|wrong|skip|forget",
     ),
-    Reservation.POSTPONEMENT: _any(
+    Objection.POSTPONEMENT: _any(
         r"dulu|dlu|dl|[tn]unggu|(?:se)?be?nta?r|tunda|tahan|(?:di|ku)?kabar(?:i|in)",
         r"lain (?:kali|waktu|hari)|(?:lihat|liat)(?:2|[- ]liha?a?t)|putus\w*|diskusi\w*|banding\w*",
         r"kapan(?:2|[- ]kapan)|gajian",
         r"wait|hold|let (?:me|you)|lemme|get back|(?:next|another) time",
         r"decide|sleep on|(?:talk|speak) (?:to|with)|check with|a (?:minute|moment|sec(?:ond)?)",
     ),
-    Reservation.CHANGE: _any(
+    Objection.CHANGE: _any(
         r"(?:di|n)?(?:t?ambah|ganti|r?ubah|kurang|hapus|tukar|tuker|pindah)\w*|lagi|lg|juga|jg",
         r"sekalian|tanpa|add|change[ds]?|instead|remove|drop|swap|switch|make (?:it|that)",
         r"more|less",
@@ -106,7 +106,7 @@ _MARKS: Final = {
         r"(?:se)?lusin|dozen|diskon\w*|discount",
         r"gratis|free|nego|potong\w*|ongkir\w*|voucher|promo|\w*murah\w*|cheap\w*",
     ),
-    Reservation.DOUBT: _any(
+    Objection.DOUBT: _any(
         r"^(?:\w+ )?kok|(?:te)?tapi|tp|cuman?|hanya|asal(?:kan)?|kalau|kalo|klo|kl|jika",
         r"kecuali|atau|tergantung",
         r"but|if|unless|except|only|provided|(?:al)?though|as long as|or|depends",
@@ -154,11 +154,11 @@ _CLAUSE_END: Final = re.compile(
 _WORD: Final = re.compile(r"[^\W_]+")
 
 
-def find_reservation(text: str, terms: Terms) -> Reservation | None:
+def find_objection(text: str, terms: Terms) -> Objection | None:
     """Return the first sign that the customer is not agreeing to the recap as it stands."""
     said = _plain(text)
     if len(said) > MAX_LENGTH:
-        return Reservation.DOUBT
+        return Objection.DOUBT
     for clause in _clauses(_PHONE.sub(" ", said)):
         if (found := _reservation_in(clause, terms)) is not None:
             return found
@@ -220,22 +220,22 @@ def other_words(text: str, terms: Terms) -> list[str]:
     return [word for clause in rest for word in unknown_words(clause) if "'" not in word]
 
 
-def _reservation_in(clause: str, terms: Terms) -> Reservation | None:
+def _reservation_in(clause: str, terms: Terms) -> Objection | None:
     is_about_handover = _PICK_UP.search(clause) or _SHIPPING.search(_HOW_TO_PAY.sub(" ", clause))
     is_later = _LATER.search(clause) and not _is_only_a_time(clause, terms)
     if (is_later and not is_about_handover) or (
         _TIME.search(clause) and _DECIDES_LATER.search(clause) and not is_about_handover
     ):
-        return Reservation.POSTPONEMENT
+        return Objection.POSTPONEMENT
     rest = _rest(_TIME.sub(" ", clause), terms)
     for reservation, marks in _MARKS.items():
         if marks.search(rest):
             return reservation
     if _DOUBTING_SIGNS.intersection(rest):
-        return Reservation.DOUBT
+        return Objection.DOUBT
     has_other_number = any(each.value not in terms.numbers for each in find_numbers(rest))
     if has_other_number or _DIGIT_IN_WORD.search(rest) or _moves(clause, rest, terms):
-        return Reservation.CHANGE
+        return Objection.CHANGE
     return None
 
 

@@ -18,7 +18,7 @@ _IN_LINE: Final = {
 }
 
 
-def wants_messages(text: str | None, *, opted_out: bool) -> bool | None:
+def parse_opt_keyword(text: str | None, *, opted_out: bool) -> bool | None:
     """What a message asks for that is such a word and nothing else; ``None``: no such thing.
 
     "Mulai" is an ordinary word to a shop whose messages are welcome.
@@ -29,6 +29,6 @@ def wants_messages(text: str | None, *, opted_out: bool) -> bool | None:
     return True if opted_out and word in _IN else None
 
 
-def opt_line(language: str, *, wanted: bool) -> str:
+def opt_confirmation_text(language: str, *, wanted: bool) -> str:
     """Said once, as the answer to the word."""
     return (_IN_LINE if wanted else _OUT_LINE)[language]

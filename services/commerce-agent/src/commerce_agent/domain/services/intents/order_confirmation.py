@@ -186,7 +186,7 @@ def _unstretched(word: str) -> str:
     return next((each for each in (plain, *shorter) if each in _KNOWN), plain)
 
 
-def calls_off(text: str) -> bool:
+def requests_cancellation(text: str) -> bool:
     """Check for an explicit request to cancel. A question about cancelling is not one."""
     said = re.sub(r"[^\S\n]+", " ", visible_text(text).lower())
     return not _NOT_OFF.search(said) and any(map(_is_request, _SENTENCE.findall(said)))

@@ -4,7 +4,7 @@ import re
 import unicodedata
 from collections.abc import Container
 
-MOST_WORDS = 10
+MAX_QUERY_WORDS = 10
 """A longer question is a story; its first words carry what is asked for."""
 
 _LONGEST_TEXT = 500
@@ -33,7 +33,7 @@ _ENGLISH = """
     cheapest best popular favourite favorite recommend recommendation recommendations items product
     products list catalog catalogue thanks thank im d s m t ve
 """
-SMALL_TALK = frozenset(f"{_INDONESIAN} {_ENGLISH}".split())
+STOP_WORDS = frozenset(f"{_INDONESIAN} {_ENGLISH}".split())
 """Words of chats in Indonesian and English that name no product."""
 
 
@@ -48,7 +48,7 @@ def spellings_of(text: str) -> list[tuple[str, str]]:
     return [(word, plain) for word in written for plain in words_of(word)]
 
 
-def asked_for(query: str, known: Container[str] = frozenset()) -> list[str]:
+def extract_query_terms(query: str, known: Container[str] = frozenset()) -> list[str]:
     """The words of a query that say what is wanted, in order, each once.
 
     ``known`` are words of the catalogue: numbers are kept only if they stand there, and if nothing
@@ -58,12 +58,12 @@ def asked_for(query: str, known: Container[str] = frozenset()) -> list[str]:
     wanted = [
         word
         for word in spoken
-        if word not in SMALL_TALK
+        if word not in STOP_WORDS
         and not _PRICE_TALK.fullmatch(word)
         and (not word.isdigit() or word in known)
     ]
     meant = wanted or [word for word in spoken if word in known]
-    return list(dict.fromkeys(meant))[:MOST_WORDS]
+    return list(dict.fromkeys(meant))[:MAX_QUERY_WORDS]
 
 
 def _singular(word: str, known: Container[str]) -> str:

@@ -12,7 +12,7 @@ Phrase = tuple[str, ...]
 Synonyms = Mapping[Phrase, tuple[Phrase, ...]]
 """From the words of a phrase to the phrases that mean the same."""
 
-LONGEST_PHRASE = 3
+MAX_PHRASE_WORDS = 3
 _HISSING = ("s", "sh", "ch", "x")
 """English shows several of these by "-es"."""
 
@@ -346,7 +346,7 @@ def parse_synonyms(entries: Iterable[tuple[str, Iterable[str]]]) -> Iterator[tup
         phrase = tuple(words_of(said))
         for meaning in meanings:
             means = tuple(words_of(meaning))
-            if 0 < len(phrase) <= LONGEST_PHRASE and len(means) > 0 and means != phrase:
+            if 0 < len(phrase) <= MAX_PHRASE_WORDS and len(means) > 0 and means != phrase:
                 yield phrase, means
 
 

@@ -8,12 +8,12 @@ from dataclasses import dataclass, replace
 from rapidfuzz import fuzz, process
 
 from commerce_agent.domain.services.search.query_terms import (
-    SMALL_TALK,
-    asked_for,
+    STOP_WORDS,
+    extract_query_terms,
     spellings_of,
     words_of,
 )
-from commerce_agent.domain.services.search.synonyms import LONGEST_PHRASE, Phrase, Synonyms
+from commerce_agent.domain.services.search.synonyms import MAX_PHRASE_WORDS, Phrase, Synonyms
 
 _CLOSE = 78.0
 """From this likeness of sound (0 to 100) on a word is taken for a slip of the finger."""
@@ -27,7 +27,7 @@ _WITHIN = 8.0
 _MOST_GUESSES = 3
 _SHORTEST_GUESSED = 4
 """Shorter words are too like each other: "teh" is no slip for "the" or "ted"."""
-SHORTEST_PREFIX = 3
+MIN_PREFIX_LENGTH = 3
 """Shorter beginnings begin too much: "es" is ice and not espresso."""
 _NEGATORS = frozenset({"non", "bukan", "tanpa"})
 
@@ -53,7 +53,7 @@ class Term:
         return replace(self, guesses=())
 
 
-class CatalogueWords:
+class CatalogueVocabulary:
     """Made of the names and categories of what is for sale.
 
     Words that stand in names of variants only, such as "large", refine and do not find.
@@ -86,12 +86,12 @@ class CatalogueWords:
         self._by_sound: defaultdict[str, list[str]] = defaultdict(list)
         for word in self._sorted:
             if len(word) >= _SHORTEST_GUESSED and not word.isdigit():
-                self._by_sound[sound_of(word)].append(word)
+                self._by_sound[phonetic_key(word)].append(word)
         self._sounds = tuple(self._by_sound)
 
     def terms(self, query: str) -> tuple[Term, ...]:
         """What a query asks for, with all it may mean here. Empty: nothing in particular."""
-        asked = asked_for(query, self._words | self._variant_words)
+        asked = extract_query_terms(query, self._words | self._variant_words)
         finding = [word for word in asked if word not in self._variant_words]
         terms = tuple(self._term(phrase) for phrase in self._phrases(self._joined(finding)))
         if not _NEGATORS.isdisjoint(finding):
@@ -103,7 +103,7 @@ class CatalogueWords:
         known, allowed = self._words | self._variant_words, set(words_of(besides))
         for word in words_of(" ".join(words)):
             stem = word if word in known else word.removesuffix("nya")
-            if stem in SMALL_TALK and len(stem) > 1:  # "M" and "S" are sizes
+            if stem in STOP_WORDS and len(stem) > 1:  # "M" and "S" are sizes
                 continue
             meant = {each for phrase in self._term((stem,)).phrases for each in phrase} & known
             if meant and allowed.isdisjoint(meant):
@@ -153,7 +153,7 @@ class CatalogueWords:
         phrases: list[Phrase] = []
         at = 0
         while at < len(words):
-            for length in range(min(LONGEST_PHRASE, len(words) - at), 0, -1):
+            for length in range(min(MAX_PHRASE_WORDS, len(words) - at), 0, -1):
                 phrase = tuple(words[at : at + length])
                 if length == 1 or phrase in self._synonyms:
                     phrases.append(phrase)
@@ -175,11 +175,11 @@ class CatalogueWords:
             return True
         at = bisect_left(self._sorted, word)
         following = self._sorted[at : at + 1]
-        return len(word) >= SHORTEST_PREFIX and any(w.startswith(word) for w in following)
+        return len(word) >= MIN_PREFIX_LENGTH and any(w.startswith(word) for w in following)
 
     def _halves(self, word: str) -> tuple[Phrase, ...]:
         """Cut in two what the catalogue writes as two words: "redvelvet"."""
-        cuts = range(SHORTEST_PREFIX, len(word) - SHORTEST_PREFIX + 1)
+        cuts = range(MIN_PREFIX_LENGTH, len(word) - MIN_PREFIX_LENGTH + 1)
         return tuple(
             (word[:at], word[at:])
             for at in cuts
@@ -189,7 +189,7 @@ class CatalogueWords:
     def _sounding_like(self, word: str, at_least: float = _CLOSE) -> tuple[Phrase, ...]:
         if len(word) < _SHORTEST_GUESSED or word.isdigit():
             return ()
-        sound = sound_of(word)
+        sound = phonetic_key(word)
         if len(sound) <= _SHORT:
             at_least = max(at_least, _CLOSE_IF_SHORT)
         found = process.extract(
@@ -227,7 +227,7 @@ _SOUNDS_LIKE = (
 )
 
 
-def sound_of(word: str) -> str:
+def phonetic_key(word: str) -> str:
     """Roughly how a word sounds to an Indonesian ear, so that spellings of one word meet."""
     sound = word
     for written, heard in _SOUNDS_LIKE:

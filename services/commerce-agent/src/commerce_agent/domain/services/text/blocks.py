@@ -10,7 +10,7 @@ _MARK = re.compile(r"[*_~`\"'“”]*\[\[[ \t]*([^\[\]\n]{1,60}?)[ \t]*\]\][*_~`
 _GAPS = re.compile(r"[ \t]*\n(?:[ \t]*\n)+[ \t]*")
 
 
-def newest(blocks: Iterable[Block]) -> tuple[Block, ...]:
+def latest_blocks(blocks: Iterable[Block]) -> tuple[Block, ...]:
     """Of each name the last, in the order in which they were made; withdrawn ones are gone.
 
     A block that replaces an owed one is owed too: looking an order up must not hide that it was
@@ -41,7 +41,7 @@ def without_mark(text: str, block: Block) -> str:
     return _MARK.sub(lambda match: "\n" if _same(match[1]) == _same(block.name) else match[0], text)
 
 
-def place(text: str, blocks: Sequence[Block]) -> str:
+def insert_blocks(text: str, blocks: Sequence[Block]) -> str:
     """The reply as the customer reads it: every block once, at its mark or else at the end.
 
     A block that is not owed appears only where the text has its mark; unknown marks vanish.

@@ -47,7 +47,7 @@ def describe_attachment(content_type: str, content: Mapping[str, Any]) -> str:
     return ": ".join(filter(None, (_NAMES.get(content_type, content_type), detail)))
 
 
-def heard_text(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
+def text_for_agent(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
     """What the agent reads: the text, after what it answers to if the customer quoted something."""
     said = describe(content_type, body, content)
     quoted = content.get("quoted")
@@ -56,12 +56,12 @@ def heard_text(content_type: str, body: str | None, content: Mapping[str, Any]) 
 
 
 def without_quote(text: str) -> str:
-    """What the customer wrote themselves, of what `heard_text` made."""
+    """What the customer wrote themselves, of what `text_for_agent` made."""
     return _QUOTE.sub("", text, count=1)
 
 
 def quoted_text(text: str) -> str:
-    """Return the start of the message that the customer quoted, of what `heard_text` made."""
+    """Return the start of the message that the customer quoted, of what `text_for_agent` made."""
     match = _QUOTE.match(text)
     return match[1] if match else ""
 

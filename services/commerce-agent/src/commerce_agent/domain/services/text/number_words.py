@@ -76,7 +76,7 @@ _GAP = re.compile(r"[ \t-]{0,3}(?:(?:dan|and|a)[ \t]{1,2})?", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
-class NumberSeen:
+class NumberMatch:
     """A number of a text. ``end`` is exclusive."""
 
     start: int
@@ -100,7 +100,7 @@ class _Token:
     is_literal: bool
 
 
-def find_numbers(text: str) -> Iterator[NumberSeen]:
+def find_numbers(text: str) -> Iterator[NumberMatch]:
     """Every number of a text that `visible_text` has made plain, in order."""
     for run in _runs(text):
         yield from _read(run)
@@ -152,7 +152,7 @@ def _continues(text: str, last: _Token, token: _Token) -> bool:
     return last.text not in ("k", "rb", "jt") or token.text in _SCALES
 
 
-def _read(run: Sequence[_Token]) -> Iterator[NumberSeen]:
+def _read(run: Sequence[_Token]) -> Iterator[NumberMatch]:
     while run and not (run[0].is_literal or run[0].text not in (*_SCALES, *_MULTIPLIERS, _TEEN)):
         run = run[1:]  # "ribuan pelanggan" names no number
     if not run:
@@ -160,9 +160,9 @@ def _read(run: Sequence[_Token]) -> Iterator[NumberSeen]:
     words = [token.text for token in run]
     if len(run) >= 4 and all(_UNITS.get(word, 10) < 10 for word in words):
         digits = "".join(str(_UNITS[word]) for word in words)
-        yield NumberSeen(run[0].start, run[-1].end, Decimal(digits), False, digits=digits)
+        yield NumberMatch(run[0].start, run[-1].end, Decimal(digits), False, digits=digits)
         return
-    yield NumberSeen(
+    yield NumberMatch(
         run[0].start,
         run[-1].end,
         _sum(words),

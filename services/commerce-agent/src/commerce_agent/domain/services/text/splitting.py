@@ -8,10 +8,10 @@ from enum import IntEnum
 
 from commerce_agent.domain.services.text.graphemes import last_boundary
 
-HARD_CAP = 4096
+MAX_PART_LENGTH = 4096
 """No bubble is longer, in characters: WhatsApp's own limit."""
 
-MOST_BUBBLES = 5
+MAX_PARTS = 5
 """Later ones are merged as far as the cap lets them."""
 
 _STRETCH = 1.5
@@ -64,11 +64,11 @@ class _Cuts:
         ]
 
 
-def split_bubbles(text: str, *, limit: int = 600) -> list[str]:
+def split_message(text: str, *, limit: int = 600) -> list[str]:
     """Cut a text into at most five bubbles of about ``limit`` characters.
 
     Cuts fall between paragraphs, else lines, else sentences; lists stay together when they can;
-    links, inline formatting and visible characters stay whole. No bubble is longer than `HARD_CAP`,
+    links, inline formatting and visible characters stay whole. No bubble is longer than `MAX_PART_LENGTH`,
     even where nothing but single characters can be cut; only then there may be more than five.
     Nothing but white space is lost, and no bubble is empty.
     """
@@ -77,7 +77,7 @@ def split_bubbles(text: str, *, limit: int = 600) -> list[str]:
     bubbles: list[str] = []
     start = 0
     while start < len(text):
-        room = limit if len(bubbles) < MOST_BUBBLES - 1 else HARD_CAP
+        room = limit if len(bubbles) < MAX_PARTS - 1 else MAX_PART_LENGTH
         end = _next_cut(text, cuts, start, room)
         if piece := text[start:end].strip():
             bubbles.append(piece)
@@ -102,7 +102,7 @@ def _comfortable(text: str, cuts: _Cuts, start: int, room: int) -> int | None:
 
 
 def _stretched(text: str, cuts: _Cuts, start: int, room: int) -> int | None:
-    end = min(start + int(room * _STRETCH), start + HARD_CAP)
+    end = min(start + int(room * _STRETCH), start + MAX_PART_LENGTH)
     if len(text) <= end:
         return len(text)
     good = [p for p in cuts.between(start + room, end) if cuts.ranks[p] >= _Rank.SENTENCE]
@@ -113,16 +113,16 @@ def _any_natural(text: str, cuts: _Cuts, start: int, room: int) -> int | None:
     within = cuts.between(start, start + room)
     if within:
         return max(within, key=lambda p: (cuts.ranks[p] >= _Rank.ITEM, p))
-    later = cuts.between(start, start + HARD_CAP)
+    later = cuts.between(start, start + MAX_PART_LENGTH)
     if later:
         return later[0]
-    return len(text) if len(text) - start <= HARD_CAP else None
+    return len(text) if len(text) - start <= MAX_PART_LENGTH else None
 
 
 def _forced(text: str, start: int) -> int:
     """At the last space before the cap that separates nothing, else between two characters."""
-    end = start + HARD_CAP
-    for space in reversed(list(_SPACE.finditer(text, start + HARD_CAP // 2, end))):
+    end = start + MAX_PART_LENGTH
+    for space in reversed(list(_SPACE.finditer(text, start + MAX_PART_LENGTH // 2, end))):
         if not _ends_with_abbreviation(text, space.start(), dotted=False):
             return space.end()
     return last_boundary(text, start, end)

@@ -4,10 +4,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final
 
-from llm_worker.domain.services.template_renderer import places, render
+from llm_worker.domain.services.template_renderer import find_placeholders, render
 from shared.kernel.errors import Invalid
 
-KNOWN: Final[Mapping[str, tuple[str, ...]]] = {
+KNOWN_VARIABLES: Final[Mapping[str, tuple[str, ...]]] = {
     "customer": ("name", "phone", "address"),
     "shop": ("name", "address", "hours"),
     "staff": ("name",),
@@ -26,7 +26,7 @@ class UnknownVariable(Invalid):
 
 
 @dataclass(frozen=True, slots=True)
-class Filled:
+class RenderedText:
     """A text with its values in place. Those that are ``missing`` left a gap: look before you
     send it."""
 
@@ -34,21 +34,21 @@ class Filled:
     missing: tuple[str, ...] = ()
 
 
-def checked(text: str) -> str:
+def validate_variables(text: str) -> str:
     """The text, if everything in it can be filled. Raises `UnknownVariable`, `InvalidTemplate`."""
-    for place in places(text):
+    for place in find_placeholders(text):
         group, _, name = place.name.partition(".")
-        if name not in KNOWN.get(group, ()):
+        if name not in KNOWN_VARIABLES.get(group, ()):
             raise UnknownVariable(f"nobody knows {{{{{place.name}}}}}", name=place.name)
     return text
 
 
-def fill(text: str, values: Values) -> Filled:
+def fill(text: str, values: Values) -> RenderedText:
     """Put the values in; what a value says is never read as a template."""
     known = {
         group: {name: values.get(group, {}).get(name) or "" for name in names}
-        for group, names in KNOWN.items()
+        for group, names in KNOWN_VARIABLES.items()
     }
-    wanted = [place.name for place in places(text) if not place.optional]
+    wanted = [place.name for place in find_placeholders(text) if not place.optional]
     missing = [name for name in wanted if not render(f"{{{{{name}}}}}", known)]
-    return Filled(render(text, known), tuple(dict.fromkeys(missing)))
+    return RenderedText(render(text, known), tuple(dict.fromkeys(missing)))

@@ -8,7 +8,7 @@ from sqlalchemy import Table, update
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 
@@ -30,7 +30,7 @@ class Versioned(Protocol):
 A = TypeVar("A", bound=Versioned)
 
 
-class Kept(Generic[A]):
+class IdentityMap(Generic[A]):
     """The aggregates of one unit of work, each with the row it was made from.
 
     One row is one object: asked twice, a repository hands out the same aggregate.
@@ -99,7 +99,7 @@ async def write_changes(
     Only those columns: what other statements keep in the same row is not undone.
 
     Raises:
-        ChangedMeanwhile: somebody else wrote it, or it is gone.
+        VersionConflict: somebody else wrote it, or it is gone.
     """
     own = table.c.id == aggregate.id
     if "tenant_id" in table.c:
@@ -110,11 +110,11 @@ async def write_changes(
         .values(**changes, version=aggregate.version + 1)
     )
     if written.rowcount != 1:
-        raise ChangedMeanwhile
+        raise VersionConflict
     aggregate.version += 1
 
 
-def violated(error: IntegrityError) -> str | None:
+def violated_constraint(error: IntegrityError) -> str | None:
     """The name of the constraint that refused a statement."""
     cause: BaseException | None = error.orig
     while cause is not None:

@@ -6,7 +6,7 @@ from typing import Any, Generic, Protocol, TypeVar
 
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.infrastructure.persistence.base.visibility import Seen
+from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
 
@@ -15,12 +15,12 @@ S = TypeVar("S")
 
 class Unit(Protocol):
     tx: Transaction
-    seen: Seen
+    seen: VisibilityFilter
     stores: dict[str, Any]
     """Those that were asked for in this transaction, by their names."""
 
 
-class OnDemand(Generic[S]):
+class LazyStore(Generic[S]):
     """An attribute of a unit's class."""
 
     def __init__(self, make: Callable[[Unit], S]) -> None:
@@ -39,11 +39,11 @@ class OnDemand(Generic[S]):
         unit.stores[self._name] = store
 
 
-def of_tenant(kind: Callable[[AsyncConnection, TenantId], S]) -> OnDemand[S]:
+def tenant_store(kind: Callable[[AsyncConnection, TenantId], S]) -> LazyStore[S]:
     """A store of all that the tenant has."""
-    return OnDemand(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id))
+    return LazyStore(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id))
 
 
-def of_viewer(kind: Callable[[AsyncConnection, TenantId, Seen], S]) -> OnDemand[S]:
+def viewer_store(kind: Callable[[AsyncConnection, TenantId, VisibilityFilter], S]) -> LazyStore[S]:
     """A store of what the unit sees of it."""
-    return OnDemand(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id, unit.seen))
+    return LazyStore(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id, unit.seen))

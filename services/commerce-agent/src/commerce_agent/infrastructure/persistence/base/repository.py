@@ -11,10 +11,10 @@ from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.infrastructure.persistence.base.identity_map import (
-    Kept,
+    IdentityMap,
     Row,
     Versioned,
-    violated,
+    violated_constraint,
     write_changes,
 )
 from shared.kernel.errors import Conflict, NotFound
@@ -25,7 +25,7 @@ A = TypeVar("A", bound=Versioned)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Mapped(Generic[A]):
+class AggregateMapping(Generic[A]):
     """How one kind of aggregate becomes a row and is read from one."""
 
     table: Table
@@ -39,11 +39,13 @@ class Mapped(Generic[A]):
 class OneRowRepository(Generic[A]):
     """Such aggregates of one tenant, inside its transaction."""
 
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId, how: Mapped[A]) -> None:
+    def __init__(
+        self, connection: AsyncConnection, tenant_id: TenantId, how: AggregateMapping[A]
+    ) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
         self._how = how
-        self._kept: Kept[A] = Kept(how.to_row)
+        self._kept: IdentityMap[A] = IdentityMap(how.to_row)
 
     async def get(self, wanted: UUID) -> A:
         """Raises the kind's own `NotFound`."""
@@ -95,7 +97,7 @@ class OneRowRepository(Generic[A]):
         try:
             yield
         except IntegrityError as error:
-            refusal = self._how.refusals.get(violated(error) or "")
+            refusal = self._how.refusals.get(violated_constraint(error) or "")
             if refusal is None:
                 raise
             raise refusal from error

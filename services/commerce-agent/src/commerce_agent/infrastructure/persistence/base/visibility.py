@@ -9,7 +9,7 @@ from sqlalchemy import TextClause, bindparam, text
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.types import Text
 
-from commerce_agent.domain.value_objects.role import Sight, Viewer
+from commerce_agent.domain.value_objects.role import Viewer, Visibility
 
 # What is asked of other tables is the same for every conversation, so it is asked once.
 _OWN: Final = """
@@ -33,19 +33,19 @@ _TYPES: Final[Mapping[str, Any]] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Seen:
+class VisibilityFilter:
     """A condition on the table ``conversations``, with its values."""
 
     condition: str = "true"
     values: Mapping[str, Any] = field(default_factory=dict)
 
     @classmethod
-    def by(cls, viewer: Viewer | None) -> "Seen":
+    def by(cls, viewer: Viewer | None) -> "VisibilityFilter":
         """``None`` sees everything."""
-        if viewer is None or viewer.sees is Sight.ALL:
+        if viewer is None or viewer.sees is Visibility.ALL:
             return EVERYTHING
         mine = {"viewer": viewer.id, "viewer_tenant": viewer.tenant_id}
-        if viewer.sees is Sight.OWN:
+        if viewer.sees is Visibility.OWN:
             return cls(f"({_OWN})", mine)
         return cls(f"({_TEAM})", mine | {"viewer_team": viewer.team})
 
@@ -66,4 +66,4 @@ class Seen:
         )
 
 
-EVERYTHING: Final = Seen()
+EVERYTHING: Final = VisibilityFilter()

@@ -10,15 +10,15 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.domain.entities.product import ProductNotFound
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.infrastructure.persistence.catalogue.repository import SHOWN
+from commerce_agent.infrastructure.persistence.catalogue.repository import PRODUCT_COLUMNS
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -54,7 +54,7 @@ class SqlProductQueries:
         category: str | None = None,
         active: bool | None = None,
     ) -> Page[ProductRow]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         which = []
         if cursor is not None:
             which.append(products.c.id > decode_cursor(cursor, id=UUID)["id"])
@@ -69,7 +69,7 @@ class SqlProductQueries:
         self, tenant_id: TenantId, *which: ColumnElement[bool], limit: int | None = None
     ) -> Sequence[ProductRow]:
         query = (
-            select(*SHOWN)
+            select(*PRODUCT_COLUMNS)
             .where(products.c.tenant_id == tenant_id, *which)
             .order_by(products.c.id)
             .limit(limit)

@@ -15,17 +15,21 @@ from commerce_agent.domain.entities.product import (
     StockBelowReserved,
     Variant,
 )
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many, of_rows, recordset
-from commerce_agent.infrastructure.persistence.base.identity_map import Kept, Row, violated
-from commerce_agent.infrastructure.persistence.catalogue.stock import note_counts
+from commerce_agent.infrastructure.persistence.base.identity_map import (
+    IdentityMap,
+    Row,
+    violated_constraint,
+)
+from commerce_agent.infrastructure.persistence.catalogue.stock import record_stock_adjustments
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
-SHOWN = [column for column in products.c if column.name != "search"]
+PRODUCT_COLUMNS = [column for column in products.c if column.name != "search"]
 """A product's columns; the search vector is long and says nothing to people."""
 
 
@@ -68,7 +72,7 @@ class SqlProductRepository:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: Kept[Product] = Kept(_to_row)
+        self._kept: IdentityMap[Product] = IdentityMap(_to_row)
 
     async def get(self, product_id: ProductId) -> Product:
         product = await self.find(product_id)
@@ -80,7 +84,7 @@ class SqlProductRepository:
         known = self._kept.find(product_id)
         if known is not None:
             return known
-        query = select(*SHOWN).where(
+        query = select(*PRODUCT_COLUMNS).where(
             products.c.tenant_id == self._tenant_id, products.c.id == product_id
         )
         row = (await self._connection.execute(query)).mappings().one_or_none()
@@ -113,7 +117,7 @@ class SqlProductRepository:
 
     async def _load(self, ids: Sequence[UUID], *, lock: bool) -> tuple[Product, ...]:
         listed = (
-            select(*SHOWN)
+            select(*PRODUCT_COLUMNS)
             .where(products.c.tenant_id == self._tenant_id, products.c.id == func.any(ids))
             .order_by(products.c.id)
         )
@@ -185,7 +189,7 @@ class SqlProductRepository:
             statement, {"tenant": self._tenant_id, "rows": rows}
         )
         if written.rowcount != len(rows):
-            raise ChangedMeanwhile
+            raise VersionConflict
         for product in changed:
             product.version += 1
 
@@ -193,11 +197,11 @@ class SqlProductRepository:
         try:
             await insert_many(self._connection, variants, rows)
         except IntegrityError as error:
-            if violated(error) == "uq_variants_tenant_id_sku":
+            if violated_constraint(error) == "uq_variants_tenant_id_sku":
                 raise SkuTaken([row["sku"] for row in rows]) from error
             raise
         found = {row["id"]: row["on_hand"] for row in rows}
-        await note_counts(self._connection, self._tenant_id, found)
+        await record_stock_adjustments(self._connection, self._tenant_id, found)
 
     async def _write_variants(self, changed: Sequence[tuple[Variant, Variant]]) -> None:
         """Orders change stock without the product's version: a count taken before is refused."""
@@ -213,14 +217,14 @@ class SqlProductRepository:
         for old, new in changed:
             if new.id not in written:
                 await self._refuse(old, new)
-        await note_counts(self._connection, self._tenant_id, found)
+        await record_stock_adjustments(self._connection, self._tenant_id, found)
 
     async def _refuse(self, old: Variant, new: Variant) -> NoReturn:
         mine = (variants.c.tenant_id == self._tenant_id) & (variants.c.id == new.id)
         on_hand = await self._connection.scalar(select(variants.c.on_hand).where(mine))
         if on_hand == old.on_hand:
             raise StockBelowReserved(sku=new.sku, wanted=new.on_hand)
-        raise ChangedMeanwhile
+        raise VersionConflict
 
     def _variant_row(self, product: Product, position: int, variant: Variant) -> Row:
         return {

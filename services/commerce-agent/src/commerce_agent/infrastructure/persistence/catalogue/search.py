@@ -1,6 +1,6 @@
 """Finding products by PostgreSQL's text search, in the words that customers use.
 
-The database finds and ranks; which words to look for is decided by `CatalogueWords`. So prices and
+The database finds and ranks; which words to look for is decided by `CatalogueVocabulary`. So prices and
 stock are always those of the moment, and only the list of a shop's words may be a little old.
 """
 
@@ -17,15 +17,15 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.application.ports.catalogue_search import SearchResult
 from commerce_agent.application.queries.product_queries import VariantRow
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
-from commerce_agent.domain.services.search.vocabulary import CatalogueWords, Term
+from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary, Term
 from commerce_agent.infrastructure.persistence.catalogue.queries import (
     to_product_row,
     to_variant_row,
 )
 from commerce_agent.infrastructure.persistence.catalogue.search_sql import (
     FOR_SALE,
-    browsing,
-    matching,
+    browse_statement,
+    match_statement,
 )
 from commerce_agent.infrastructure.persistence.catalogue.synonyms import synonyms_of
 from shared.kernel.ids import TenantId
@@ -33,7 +33,7 @@ from shared.persistence.database import Database
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
 
-LARGEST_RESULT = 50
+MAX_RESULTS = 50
 _MOST_TENANTS = 256
 
 _NAMES = text(f"SELECT p.name FROM products p WHERE {FOR_SALE}")  # noqa: S608 - constants
@@ -63,12 +63,12 @@ class SqlCatalogueSearch:
         self._database = database
         self._words_ttl = words_ttl.total_seconds()
         self._monotonic = monotonic
-        self._words: dict[TenantId, tuple[float, CatalogueWords]] = {}
+        self._words: dict[TenantId, tuple[float, CatalogueVocabulary]] = {}
 
     async def search(
         self, tenant_id: TenantId, query: str, *, category: str | None = None, limit: int = 8
     ) -> SearchResult:
-        limit = max(1, min(limit, LARGEST_RESULT))
+        limit = max(1, min(limit, MAX_RESULTS))
         async with Transaction(self._database, tenant_id) as tx:
             words = await self._words_of(tx.connection, tenant_id)
             values: dict[str, Any] = {"tenant": tenant_id, "limit": limit}
@@ -80,7 +80,7 @@ class SqlCatalogueSearch:
                     query = f"{query} {category}"
             terms = words.terms(query)
             if not terms:
-                return await _page(tx.connection, browsing("categories" in values), values)
+                return await _page(tx.connection, browse_statement("categories" in values), values)
             return await _find(tx.connection, terms, values)
 
     async def names_product(
@@ -94,7 +94,9 @@ class SqlCatalogueSearch:
         async with Transaction(self._database, tenant_id) as tx:
             return await _categories(tx.connection, tenant_id)
 
-    async def _words_of(self, connection: AsyncConnection, tenant_id: TenantId) -> CatalogueWords:
+    async def _words_of(
+        self, connection: AsyncConnection, tenant_id: TenantId
+    ) -> CatalogueVocabulary:
         known = self._words.get(tenant_id)
         if known is not None and self._monotonic() < known[0]:
             return known[1]
@@ -105,12 +107,12 @@ class SqlCatalogueSearch:
         return words
 
 
-async def _load_words(connection: AsyncConnection, tenant_id: TenantId) -> CatalogueWords:
+async def _load_words(connection: AsyncConnection, tenant_id: TenantId) -> CatalogueVocabulary:
     known = {"tenant": tenant_id}
     named = await connection.execute(_NAMES, known)
     sizes = await connection.execute(_VARIANT_NAMES, known)
     synonyms = await synonyms_of(connection, tenant_id)
-    return CatalogueWords(
+    return CatalogueVocabulary(
         names=named.scalars().all(),
         categories=await _categories(connection, tenant_id),
         variant_names=sizes.scalars().all(),
@@ -129,7 +131,7 @@ async def _find(
     as_said = [term.as_said() for term in terms]
     attempts = ((as_said, True), (terms, True), (terms, False))
     for meant, all_of_them in attempts:
-        statement, own = matching(
+        statement, own = match_statement(
             meant, all_of_them=all_of_them, within_categories="categories" in values
         )
         found = await _page(connection, statement, {**values, **own})

@@ -2,7 +2,7 @@
 
 Written as text and kept by shape (how many terms, which of them are denied somewhere): putting the
 same expressions together for every search costs more than the search. Words come from
-`CatalogueWords` and hold letters and digits only; they are quoted all the same, so that no text of
+`CatalogueVocabulary` and hold letters and digits only; they are quoted all the same, so that no text of
 a customer is ever read as an operator of ``to_tsquery``.
 """
 
@@ -11,7 +11,7 @@ from functools import lru_cache
 from typing import Any, Final
 
 from commerce_agent.domain.services.search.synonyms import Phrase
-from commerce_agent.domain.services.search.vocabulary import SHORTEST_PREFIX, Term
+from commerce_agent.domain.services.search.vocabulary import MIN_PREFIX_LENGTH, Term
 from shared.persistence.driver.prepared import Prepared
 
 FOR_SALE: Final = """p.tenant_id = :tenant AND p.active AND EXISTS (
@@ -36,11 +36,11 @@ _ORDER = """lower(p.name) = ANY(:whole_names) DESC, {occurs} DESC, {where} DESC,
 """The very name first, then how many terms occur and where: in the name, in name or category, in
 the description. At equal rank what is in stock, then the shorter name."""
 
-Shape = tuple[bool, ...]
+QueryShape = tuple[bool, ...]
 """Of every term, whether there are categories that deny it."""
 
 
-def matching(
+def match_statement(
     terms: Sequence[Term], *, all_of_them: bool, within_categories: bool
 ) -> tuple[Prepared, dict[str, Any]]:
     """The statement that finds products in which all terms occur, or any, and its own values.
@@ -55,7 +55,7 @@ def matching(
 
 
 @lru_cache(maxsize=256)
-def _matching(shape: Shape, all_of_them: bool, within_categories: bool) -> Prepared:
+def _matching(shape: QueryShape, all_of_them: bool, within_categories: bool) -> Prepared:
     names = [f"t{number}" for number in range(len(shape))]
     occurs = [_occurs(name, denied) for name, denied in zip(names, shape, strict=True)]
     counted = " + ".join(f"CASE WHEN {each} THEN 1 ELSE 0 END" for each in occurs)
@@ -66,7 +66,7 @@ def _matching(shape: Shape, all_of_them: bool, within_categories: bool) -> Prepa
 
 
 @lru_cache(maxsize=2)
-def browsing(within_categories: bool) -> Prepared:
+def browse_statement(within_categories: bool) -> Prepared:
     """Something of each category in turn, what is in stock first, in the shop's own order."""
     turns = f"""
         SELECT p.*, row_number() OVER (
@@ -128,7 +128,7 @@ def _written(phrases: Sequence[Phrase], part: Callable[[str], str]) -> str:
 
 def _begins_with(weights: str = "") -> Callable[[str], str]:
     def part(word: str) -> str:
-        return _is(word, weights if len(word) < SHORTEST_PREFIX else f"*{weights}")
+        return _is(word, weights if len(word) < MIN_PREFIX_LENGTH else f"*{weights}")
 
     return part
 

@@ -93,7 +93,7 @@ def _sorted(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
     return sorted(wanted.items())
 
 
-async def note_counts(
+async def record_stock_adjustments(
     connection: AsyncConnection, tenant_id: TenantId, added: Mapping[VariantId, int]
 ) -> None:
     """Say that so many more (or fewer) of these were found on the shelf than the rows said."""

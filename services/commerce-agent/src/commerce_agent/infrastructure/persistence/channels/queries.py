@@ -9,10 +9,10 @@ from sqlalchemy import ColumnElement, select
 from commerce_agent.application.queries.channel_queries import ChannelRow
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from commerce_agent.domain.entities.channel import ChannelNotFound
 from shared.kernel.ids import ChannelId, TenantId
@@ -41,7 +41,7 @@ class SqlChannelQueries:
         cursor: str | None = None,
         kind: str | None = None,
     ) -> Page[ChannelRow]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         which = []
         if cursor is not None:
             which.append(channels.c.id > decode_cursor(cursor, id=UUID)["id"])

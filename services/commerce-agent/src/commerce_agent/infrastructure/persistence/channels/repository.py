@@ -16,9 +16,9 @@ from commerce_agent.domain.entities.channel import (
 )
 from commerce_agent.domain.value_objects.phone import Phone
 from commerce_agent.infrastructure.persistence.base.identity_map import (
-    Kept,
+    IdentityMap,
     Row,
-    violated,
+    violated_constraint,
     write_changes,
 )
 from shared.kernel.events import DomainEvent
@@ -32,7 +32,7 @@ class SqlChannelRepository:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: Kept[Channel] = Kept(_to_row)
+        self._kept: IdentityMap[Channel] = IdentityMap(_to_row)
 
     async def get(self, channel_id: ChannelId) -> Channel:
         channel = await self.find(channel_id)
@@ -80,7 +80,7 @@ class SqlChannelRepository:
                     changes=changes,
                 )
         except IntegrityError as error:
-            if violated(error) == "uq_channels_tenant_id_name":
+            if violated_constraint(error) == "uq_channels_tenant_id_name":
                 raise ChannelNameTaken from error
             raise
         return self._kept.settle()

@@ -5,7 +5,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from commerce_agent.domain.services.customer_texts.order_notifications import Occasion
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -31,11 +31,11 @@ _MONEY_MOVED = text(
     """
 )
 _QUERIES: Final = {
-    Occasion.EXPIRED: _HOLD_ENDED,
-    Occasion.CANCELLED: _HOLD_ENDED,
-    Occasion.PAID: _MONEY_MOVED,
-    Occasion.UNMATCHED: _MONEY_MOVED,
-    Occasion.REFUNDED: _MONEY_MOVED,
+    NotificationKind.EXPIRED: _HOLD_ENDED,
+    NotificationKind.CANCELLED: _HOLD_ENDED,
+    NotificationKind.PAID: _MONEY_MOVED,
+    NotificationKind.UNMATCHED: _MONEY_MOVED,
+    NotificationKind.REFUNDED: _MONEY_MOVED,
 }
 
 
@@ -45,7 +45,9 @@ class SqlRestoreGap:
 
     database: Database
 
-    async def covers(self, tenant_id: TenantId, order_id: OrderId, occasion: Occasion) -> bool:
+    async def covers(
+        self, tenant_id: TenantId, order_id: OrderId, occasion: NotificationKind
+    ) -> bool:
         query = _QUERIES.get(occasion)
         if query is None:
             return False

@@ -4,7 +4,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from commerce_agent.application.ports.locations import Place
+from commerce_agent.application.ports.locations import SharedLocation
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.value_objects.delivery import BadLocation, Location
 from shared.kernel.ids import ConversationId, TenantId
@@ -23,13 +23,15 @@ _LATEST: Final = text(
 )
 
 
-class SqlPlaces:
+class SqlLocationFinder:
     """Keeps the promise of `Places`."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
 
-    async def latest(self, tenant_id: TenantId, conversation_id: ConversationId) -> Place | None:
+    async def latest(
+        self, tenant_id: TenantId, conversation_id: ConversationId
+    ) -> SharedLocation | None:
         async with Transaction(self._database, tenant_id) as tx:
             rows = await tx.connection.execute(
                 _LATEST, {"tenant": tenant_id, "conversation": conversation_id}
@@ -38,13 +40,13 @@ class SqlPlaces:
             return next((place for place in found if place is not None), None)
 
 
-def _place(body: str, content: Any) -> Place | None:
+def _place(body: str, content: Any) -> SharedLocation | None:
     if "latitude" not in content:
         link = find_map_link(body)
-        return None if link is None else Place(link)
+        return None if link is None else SharedLocation(link)
     try:
         location = Location(content["latitude"], content["longitude"])
     except BadLocation:
         return None
     named = (str(content.get(key) or "").strip() for key in ("name", "address"))
-    return Place(location, ", ".join(filter(None, named)))
+    return SharedLocation(location, ", ".join(filter(None, named)))

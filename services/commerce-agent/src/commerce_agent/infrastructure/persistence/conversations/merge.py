@@ -116,7 +116,7 @@ _FIRST = (_KEPT_SENDS, _STEPS, _CLOSE_SECOND, _TURNS)
 _STRENGTH = {Owner.AI: 0, Owner.PAUSED: 1, Owner.PERSON: 2}
 
 
-async def fold(
+async def merge_conversations(
     connection: AsyncConnection, tenant_id: TenantId, kept: Conversation, gone: Conversation
 ) -> None:
     """Move everything of ``gone`` into ``kept`` and delete it. Both rows are locked.

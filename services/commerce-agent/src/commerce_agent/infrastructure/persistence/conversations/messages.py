@@ -8,16 +8,16 @@ from sqlalchemy import Row, and_, case, exists, func, literal, or_, select, text
 from sqlalchemy.dialects.postgresql import JSONB, insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.channel_files import WantedFile
+from commerce_agent.application.ports.channel_files import FileReference
 from commerce_agent.application.ports.message_store import (
     AUTOMATIC,
     THROUGH_API,
-    Answered,
-    AnsweredHow,
-    FileOfMessage,
+    MessageResolution,
     NewMessage,
+    PendingAttachment,
+    PendingMessage,
+    ReplyRecord,
     StoredMessage,
-    Waiting,
 )
 from commerce_agent.domain.services.auto_replies import AutoReply, ChatLine, TextUse
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
@@ -53,7 +53,7 @@ _TEXT_USE = text(
 )
 _UNCLAIMED = and_(
     messages.c.direction == "in",
-    messages.c.answered_how == AnsweredHow.AI.value,
+    messages.c.answered_how == MessageResolution.AI.value,
     exists().where(
         sends.c.tenant_id == messages.c.tenant_id,
         sends.c.reply_id == messages.c.answered_by,
@@ -147,7 +147,7 @@ class SqlMessageStore:
             .on_conflict_do_nothing()
         )
 
-    async def present(self, ids: Sequence[MessageId]) -> Mapping[MessageId, Waiting]:
+    async def present(self, ids: Sequence[MessageId]) -> Mapping[MessageId, PendingMessage]:
         if not ids:
             return {}
         rows = await self._connection.execute(
@@ -162,7 +162,7 @@ class SqlMessageStore:
     async def settle(
         self,
         conversation_id: ConversationId,
-        how: AnsweredHow,
+        how: MessageResolution,
         *,
         by: ReplyId | None = None,
         until: datetime | None = None,
@@ -179,7 +179,7 @@ class SqlMessageStore:
 
     async def answer(
         self, conversation_id: ConversationId, ids: Sequence[MessageId], *, by: ReplyId
-    ) -> Answered:
+    ) -> ReplyRecord:
         values = {
             "tenant": self._tenant_id,
             "conversation": conversation_id,
@@ -187,7 +187,7 @@ class SqlMessageStore:
             "reply": by,
         }
         [row] = await _ANSWER.fetch(self._connection, values)
-        return Answered(row["answered"], row["oldest"])
+        return ReplyRecord(row["answered"], row["oldest"])
 
     async def typed_since(
         self, conversation_id: ConversationId, sent_at: datetime
@@ -240,7 +240,9 @@ class SqlMessageStore:
             update(messages)
             .where(*self._of(conversation_id), messages.c.answered_by == message_id)
             .values(
-                answered_how=case((messages.c.revoked_at.is_not(None), AnsweredHow.REVOKED.value)),
+                answered_how=case(
+                    (messages.c.revoked_at.is_not(None), MessageResolution.REVOKED.value)
+                ),
                 answered_by=None,
             )
         )
@@ -265,7 +267,7 @@ class SqlMessageStore:
             message_id,
             revoked_at=func.coalesce(messages.c.revoked_at, at),
             answered_how=case(
-                (_WAITING, literal(AnsweredHow.REVOKED.value)), else_=messages.c.answered_how
+                (_WAITING, literal(MessageResolution.REVOKED.value)), else_=messages.c.answered_how
             ),
         )
 
@@ -286,7 +288,7 @@ class SqlMessageStore:
         )
         return result.rowcount > 0
 
-    async def file_of(self, message_id: MessageId) -> FileOfMessage | None:
+    async def file_of(self, message_id: MessageId) -> PendingAttachment | None:
         query = (
             select(messages, conversations.c.address)
             .join(
@@ -302,10 +304,10 @@ class SqlMessageStore:
         media = row.content.get("media") if row is not None else None
         if row is None or media is None or _FILE in row.content or row.revoked_at is not None:
             return None
-        return FileOfMessage(
+        return PendingAttachment(
             channel_id=row.channel_id,
             conversation_id=row.conversation_id,
-            wanted=WantedFile(
+            wanted=FileReference(
                 chat=row.address,
                 native_id=row.native_id,
                 from_me=row.direction == "out",
@@ -365,8 +367,8 @@ def _line(row: Row[Any]) -> ChatLine:
     )
 
 
-def _waiting(row: Row[Any]) -> Waiting:
-    return Waiting(
+def _waiting(row: Row[Any]) -> PendingMessage:
+    return PendingMessage(
         id=row.id,
         content_type=row.content_type,
         body=row.body,
@@ -386,6 +388,6 @@ def _stored(row: Row[Any]) -> StoredMessage:
         original=row.content.get(_ORIGINAL, row.body),
         body=row.body,
         is_revoked=row.revoked_at is not None,
-        answered_how=AnsweredHow(row.answered_how) if row.answered_how else None,
+        answered_how=MessageResolution(row.answered_how) if row.answered_how else None,
         answered_by=row.answered_by,
     )

@@ -5,7 +5,10 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.note import Note, NoteNotFound
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
-from commerce_agent.infrastructure.persistence.base.repository import Mapped, OneRowRepository
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
 from commerce_agent.infrastructure.persistence.helpdesk.tables import notes
 from shared.kernel.ids import TenantId
 
@@ -38,4 +41,4 @@ def to_note(row: RowMapping) -> Note:
     )
 
 
-_NOTES = Mapped(table=notes, to_row=_to_row, from_row=to_note, missing=NoteNotFound)
+_NOTES = AggregateMapping(table=notes, to_row=_to_row, from_row=to_note, missing=NoteNotFound)

@@ -8,8 +8,8 @@ from sqlalchemy import func, or_, select, text, update
 from sqlalchemy.dialects.postgresql import JSONB
 
 from commerce_agent.application.ports.send_store import (
-    Bubble,
     EchoedSend,
+    MessagePart,
     SendKind,
     UnannouncedOrder,
 )
@@ -105,7 +105,7 @@ class SqlSendStore:
     async def add(
         self,
         conversation: Conversation,
-        bubbles: Sequence[Bubble],
+        bubbles: Sequence[MessagePart],
         *,
         kind: SendKind,
         reply_id: ReplyId,

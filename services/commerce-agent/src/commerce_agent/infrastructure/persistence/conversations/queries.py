@@ -9,12 +9,12 @@ from uuid import UUID
 from sqlalchemy import TextClause, select, text
 
 from commerce_agent.application.queries.conversation_queries import (
-    EVERY,
+    NO_FILTER,
     ActivityRow,
     ConversationFilter,
     ConversationRow,
     DraftRow,
-    LabelMark,
+    LabelSummary,
     MessageRow,
     ParticipantRow,
     ReplyNotFound,
@@ -23,10 +23,10 @@ from commerce_agent.application.queries.conversation_queries import (
 )
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.note import Note
@@ -44,11 +44,11 @@ from commerce_agent.domain.value_objects.ids import (
     UserId,
 )
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.note_repository import to_note
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes
-from commerce_agent.infrastructure.persistence.tables import LATEST
-from commerce_agent.infrastructure.persistence.turns.snapshot import PLACE
+from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL
+from commerce_agent.infrastructure.persistence.turns.snapshot import MESSAGE_ORDER_SQL
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.tables import ACTIVITY
@@ -81,7 +81,7 @@ _THREAD = f"""
 
 def _thread(conversation: str) -> str:
     """Both sides of one conversation; ``place`` orders them."""
-    return _THREAD.format(conversation=conversation, place=PLACE.format(m="m."))
+    return _THREAD.format(conversation=conversation, place=MESSAGE_ORDER_SQL.format(m="m."))
 
 
 _MESSAGES = text(
@@ -113,7 +113,7 @@ _CONVERSATIONS = f"""
     JOIN customers k ON k.tenant_id = c.tenant_id AND k.id = c.customer_id
     LEFT JOIN LATERAL (
         (SELECT {_FROM_CHAT} AS by, m.body, m.content_type, m.content,
-                {PLACE.format(m="m.")} AS place
+                {MESSAGE_ORDER_SQL.format(m="m.")} AS place
          FROM messages m WHERE m.tenant_id = c.tenant_id AND m.conversation_id = c.id
            AND m.kind = 'message' AND m.revoked_at IS NULL
          ORDER BY m.received_at DESC LIMIT 1)
@@ -128,8 +128,8 @@ _CONVERSATIONS = f"""
 """  # noqa: S608 - only our own column names are put in
 _ONE = "SELECT * FROM conversations WHERE tenant_id = :tenant AND id = :conversation AND {seen}"
 _LATEST_FIRST = f"""
-    SELECT * FROM conversations WHERE tenant_id = :tenant AND ({LATEST}, id) < (:at, :id) {{which}}
-    ORDER BY {LATEST} DESC, id DESC LIMIT :limit
+    SELECT * FROM conversations WHERE tenant_id = :tenant AND ({LAST_ACTIVITY_SQL}, id) < (:at, :id) {{which}}
+    ORDER BY {LAST_ACTIVITY_SQL} DESC, id DESC LIMIT :limit
 """  # noqa: S608 - only our own conditions are put in
 # In a subquery of its own: the planner would otherwise search once itself, for its estimate.
 _FOUND = "id = ANY (CAST((SELECT conversations_found(:text, :words)) AS uuid[]))"
@@ -169,7 +169,7 @@ FIRST_PAGE = {"at": datetime(9999, 1, 1, tzinfo=UTC), "id": UUID(int=2**128 - 1)
 class SqlConversationQueries:
     """Answers `ConversationQueries`; what is not ``seen`` is not there."""
 
-    def __init__(self, database: Database, seen: Seen = EVERYTHING) -> None:
+    def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
         self._seen = seen
         self._one = seen.text(_CONVERSATIONS.format(page=_ONE.format(seen=seen.condition)))
@@ -193,12 +193,12 @@ class SqlConversationQueries:
     async def list(
         self,
         tenant_id: TenantId,
-        which: ConversationFilter = EVERY,
+        which: ConversationFilter = NO_FILTER,
         *,
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ConversationRow]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         statement, wanted = page_statement(which, self._seen)
         values = {"tenant": tenant_id, "limit": limit + 1, **wanted, **_position(cursor)}
         async with Transaction(self._database, tenant_id) as tx:
@@ -217,7 +217,7 @@ class SqlConversationQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[MessageRow]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         values = {"tenant": tenant_id, "conversation": conversation_id, "limit": limit + 1}
         position = _position(cursor)
         await self.get(tenant_id, conversation_id)
@@ -236,7 +236,7 @@ class SqlConversationQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ActivityRow]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         before = FIRST_PAGE["id"] if cursor is None else decode_cursor(cursor, id=UUID)["id"]
         values = {"tenant": tenant_id, "conversation": str(conversation_id), "limit": limit + 1}
         await self.get(tenant_id, conversation_id)
@@ -255,7 +255,7 @@ class SqlConversationQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Note]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         query = select(notes).where(
             notes.c.tenant_id == tenant_id, notes.c.conversation_id == conversation_id
         )
@@ -305,7 +305,7 @@ class SqlConversationQueries:
 
 
 def page_statement(
-    which: ConversationFilter, seen: Seen = EVERYTHING
+    which: ConversationFilter, seen: VisibilityFilter = EVERYTHING
 ) -> tuple[TextClause, dict[str, Any]]:
     """The list's SQL for what is asked, without a condition too many, and its values."""
     same = {
@@ -329,7 +329,7 @@ def page_statement(
         values |= {"text": f"%{_literal(which.text)}%", "words": _words(which.text)}
     page = _LATEST_FIRST.format(which="".join(f" AND {each}" for each in wanted))
     shown = _CONVERSATIONS.format(page=page)
-    return seen.text(f"{shown} ORDER BY {LATEST} DESC, c.id DESC"), values
+    return seen.text(f"{shown} ORDER BY {LAST_ACTIVITY_SQL} DESC, c.id DESC"), values
 
 
 def _words(text: str) -> str | None:
@@ -389,7 +389,7 @@ def _conversation(row: Mapping[Any, Any]) -> ConversationRow:
         snoozed_until=row["snoozed_until"],
         ai_returns_at=row["ai_returns_at"],
         labels=tuple(
-            LabelMark(id=LabelId(UUID(label_id)), name=name, color=color)
+            LabelSummary(id=LabelId(UUID(label_id)), name=name, color=color)
             for label_id, name, color in row["labels"] or ()
         ),
     )

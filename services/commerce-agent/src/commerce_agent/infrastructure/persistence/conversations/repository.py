@@ -27,9 +27,9 @@ from commerce_agent.domain.entities.conversation import (
     HandOver,
 )
 from commerce_agent.domain.repositories.conversation_repository import (
-    BegunCommit,
     Lease,
     LeaseTaken,
+    ReplyCommitContext,
 )
 from commerce_agent.domain.value_objects.conversation_state import (
     ConversationState,
@@ -38,7 +38,7 @@ from commerce_agent.domain.value_objects.conversation_state import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tables import conversations
@@ -145,7 +145,7 @@ class SqlConversationRepository:
     not ``seen`` is not found; one that is opened belongs to whoever sees only some."""
 
     def __init__(
-        self, connection: AsyncConnection, tenant_id: TenantId, seen: Seen = EVERYTHING
+        self, connection: AsyncConnection, tenant_id: TenantId, seen: VisibilityFilter = EVERYTHING
     ) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
@@ -276,7 +276,7 @@ class SqlConversationRepository:
 
     async def begin_commit(
         self, lease: Lease, *, owner_epoch: int, inbound_seq: int | None
-    ) -> BegunCommit | None:
+    ) -> ReplyCommitContext | None:
         values = {
             "ai": Owner.AI.value,
             "as_owner": owner_epoch,
@@ -287,7 +287,7 @@ class SqlConversationRepository:
         if not begun:
             return None
         [row] = begun
-        return BegunCommit(self._remember(row), row["now"], inbox_is_behind=row["behind"])
+        return ReplyCommitContext(self._remember(row), row["now"], inbox_is_behind=row["behind"])
 
     async def flush(self) -> list[DomainEvent]:
         events: list[DomainEvent] = []

@@ -89,7 +89,7 @@ _GONE: Final = """
 _FORGET: Final = [text(each) for each in (_RAW, _WORDS, *_ROWS, _SHELL, _GONE)]
 
 
-async def forget(
+async def erase_customer_data(
     connection: AsyncConnection,
     tenant_id: TenantId,
     customer_id: CustomerId,

@@ -10,10 +10,10 @@ from sqlalchemy import ColumnElement, or_, select
 from commerce_agent.application.queries.customer_queries import CustomerRow
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from commerce_agent.domain.entities.customer import CustomerNotFound
 from commerce_agent.domain.value_objects.contact import VipRule
@@ -48,7 +48,7 @@ class SqlCustomerQueries:
         cursor: str | None = None,
         search: str | None = None,
     ) -> Page[CustomerRow]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         which = []
         if cursor is not None:
             which.append(customers.c.id < decode_cursor(cursor, id=UUID)["id"])

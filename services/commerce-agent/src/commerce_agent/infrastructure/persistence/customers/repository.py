@@ -13,7 +13,11 @@ from commerce_agent.domain.entities.customer import AddressTaken, Customer, Cust
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.phone import Phone
-from commerce_agent.infrastructure.persistence.base.identity_map import Kept, Row, write_changes
+from commerce_agent.infrastructure.persistence.base.identity_map import (
+    IdentityMap,
+    Row,
+    write_changes,
+)
 from commerce_agent.infrastructure.persistence.tables import customer_aliases, customers
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
@@ -70,7 +74,7 @@ class SqlCustomerRepository:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: Kept[Customer] = Kept(_to_row)
+        self._kept: IdentityMap[Customer] = IdentityMap(_to_row)
 
     async def get(self, customer_id: CustomerId) -> Customer:
         customer = await self.find(customer_id)

@@ -13,11 +13,14 @@ from commerce_agent.domain.entities.label import (
     LabelNameTaken,
     LabelNotFound,
 )
-from commerce_agent.domain.repositories.label_repository import Standing
+from commerce_agent.domain.repositories.label_repository import LabelAssignment
 from commerce_agent.domain.value_objects.ids import LabelId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
-from commerce_agent.infrastructure.persistence.base.repository import Mapped, OneRowRepository
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.helpdesk.tables import labels
 from shared.kernel.ids import ConversationId, TenantId, new_ids
 
@@ -51,7 +54,7 @@ _UNDO = """
 
 class SqlLabelRepository(OneRowRepository[Label]):
     def __init__(
-        self, connection: AsyncConnection, tenant_id: TenantId, seen: Seen = EVERYTHING
+        self, connection: AsyncConnection, tenant_id: TenantId, seen: VisibilityFilter = EVERYTHING
     ) -> None:
         super().__init__(connection, tenant_id, _LABELS)
         self._seen = seen
@@ -62,7 +65,7 @@ class SqlLabelRepository(OneRowRepository[Label]):
 
     async def apply(
         self, labels: Collection[ConversationLabel], *, batch_id: UUID
-    ) -> Sequence[Standing]:
+    ) -> Sequence[LabelAssignment]:
         rows = [
             {
                 "id": row_id,
@@ -78,7 +81,7 @@ class SqlLabelRepository(OneRowRepository[Label]):
         names = {"tenant": self._tenant_id, "batch": batch_id, "labels": rows}
         statement = self._seen.text(_APPLY.format(seen=self._seen.condition))
         put_on = statement.bindparams(bindparam("labels", type_=JSONB))
-        return [Standing(*row) for row in await self._connection.execute(put_on, names)]
+        return [LabelAssignment(*row) for row in await self._connection.execute(put_on, names)]
 
     async def take_off(
         self, conversation_id: ConversationId, label_id: LabelId, *, actor: str
@@ -91,10 +94,10 @@ class SqlLabelRepository(OneRowRepository[Label]):
         }
         return (await self._connection.execute(self._standing(_TAKE_OFF), names)).rowcount == 1
 
-    async def undo(self, batch_id: UUID, *, actor: str) -> Sequence[Standing]:
+    async def undo(self, batch_id: UUID, *, actor: str) -> Sequence[LabelAssignment]:
         names = {"tenant": self._tenant_id, "batch": batch_id, "actor": actor}
         gone = await self._connection.execute(self._standing(_UNDO), names)
-        return [Standing(*row) for row in gone]
+        return [LabelAssignment(*row) for row in gone]
 
     def _standing(self, statement: str) -> TextClause:
         return self._seen.text(statement.format(beside=self._seen.beside("conversation_labels")))
@@ -121,7 +124,7 @@ def to_label(row: RowMapping) -> Label:
     )
 
 
-_LABELS = Mapped(
+_LABELS = AggregateMapping(
     table=labels,
     to_row=_to_row,
     from_row=to_label,

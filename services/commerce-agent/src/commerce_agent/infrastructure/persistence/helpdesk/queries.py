@@ -4,19 +4,19 @@ import builtins
 
 from sqlalchemy import func, or_, select
 
-from commerce_agent.application.queries.helpdesk_queries import StandingLabel
+from commerce_agent.application.queries.helpdesk_queries import AppliedLabelRow
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.label import AppliedBy, Label, LabelNotFound
 from commerce_agent.domain.entities.quick_reply import QuickReply, QuickReplyNotFound
 from commerce_agent.domain.value_objects.ids import LabelId, QuickReplyId
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import to_label
 from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import to_quick_reply
 from commerce_agent.infrastructure.persistence.helpdesk.tables import (
@@ -40,11 +40,11 @@ _STANDING = """
 """
 
 
-class SqlDeskQueries:
-    """Answers `DeskQueries`, each in a transaction of its own; conversations that are not ``seen``
+class SqlHelpdeskQueries:
+    """Answers `HelpdeskQueries`, each in a transaction of its own; conversations that are not ``seen``
     are not there, and not counted."""
 
-    def __init__(self, database: Database, seen: Seen = EVERYTHING) -> None:
+    def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
         self._standing = seen.text(_STANDING.format(seen=seen.condition))
         self._counted = seen.text(seen.beside("conversation_labels"))
@@ -80,14 +80,14 @@ class SqlDeskQueries:
 
     async def labels_on(
         self, tenant_id: TenantId, conversation_id: ConversationId
-    ) -> builtins.list[StandingLabel]:
+    ) -> builtins.list[AppliedLabelRow]:
         names = {"tenant": tenant_id, "conversation": conversation_id}
         async with Transaction(self._database, tenant_id) as tx:
             rows = (await tx.connection.execute(self._standing, names)).all()
         if not rows:
             raise ConversationNotFound
         return [
-            StandingLabel(
+            AppliedLabelRow(
                 label_id=row.label_id,
                 name=row.name,
                 color=row.color,
@@ -121,7 +121,7 @@ class SqlDeskQueries:
         team: str | None = None,
         search: str | None = None,
     ) -> Page[QuickReply]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         query = select(quick_replies).where(quick_replies.c.tenant_id == tenant_id)
         if cursor is not None:
             after = decode_cursor(cursor, shortcut=str)["shortcut"]

@@ -12,7 +12,10 @@ from commerce_agent.domain.entities.quick_reply import (
     ShortcutTaken,
 )
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
-from commerce_agent.infrastructure.persistence.base.repository import Mapped, OneRowRepository
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
 from commerce_agent.infrastructure.persistence.helpdesk.tables import quick_replies
 from shared.kernel.ids import TenantId
 
@@ -64,7 +67,7 @@ def to_quick_reply(row: RowMapping) -> QuickReply:
     )
 
 
-_REPLIES = Mapped(
+_REPLIES = AggregateMapping(
     table=quick_replies,
     to_row=_to_row,
     from_row=to_quick_reply,

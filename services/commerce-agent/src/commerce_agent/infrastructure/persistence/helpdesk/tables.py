@@ -16,7 +16,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, UUID
 
-from shared.persistence.metadata import metadata, moment, tenant_id
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 labels = Table(
     "labels",
@@ -28,7 +28,7 @@ labels = Table(
     Column("description", Text, nullable=False, server_default=""),
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     UniqueConstraint("tenant_id", "name"),
@@ -47,9 +47,9 @@ conversation_labels = Table(
     Column("reason", Text, nullable=False, server_default=""),
     Column("confidence", Float),
     Column("batch_id", UUID, nullable=False),
-    moment("applied_at", now=True),
+    timestamp_column("applied_at", now=True),
     Column("removed_by", Text),
-    moment("removed_at"),
+    timestamp_column("removed_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(
         ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
@@ -94,7 +94,7 @@ quick_replies = Table(
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("used", Integer, nullable=False, server_default="0"),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     UniqueConstraint("tenant_id", "shortcut"),
@@ -111,7 +111,7 @@ notes = Table(
     Column("body", Text, nullable=False),
     Column("mentions", ARRAY(UUID), nullable=False, server_default="{}"),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(
         ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
@@ -127,7 +127,7 @@ participants = Table(
     Column("conversation_id", UUID, nullable=False),
     Column("member_id", UUID, nullable=False),
     Column("added_by", Text, nullable=False),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "conversation_id", "member_id"),
     ForeignKeyConstraint(
         ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
@@ -144,7 +144,7 @@ drafts = Table(
     Column("conversation_id", UUID, nullable=False),
     Column("member_id", UUID, nullable=False),
     Column("body", Text, nullable=False),
-    moment("updated_at", now=True),
+    timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "conversation_id", "member_id"),
     ForeignKeyConstraint(
         ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]

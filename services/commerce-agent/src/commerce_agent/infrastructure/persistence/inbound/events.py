@@ -9,8 +9,8 @@ from sqlalchemy.dialects.postgresql import insert
 from commerce_agent.application.ports.inbox import (
     GAP_REPAIR,
     ORIGIN_HEADER,
-    Arrival,
     InboxState,
+    ReceivedEvent,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.ids import ChannelId, InboxId, new_id
@@ -47,7 +47,7 @@ class SqlInbox:
     def __init__(self, tx: Transaction) -> None:
         self._tx = tx
 
-    async def find(self, inbox_id: InboxId) -> Arrival | None:
+    async def find(self, inbox_id: InboxId) -> ReceivedEvent | None:
         row = (
             await self._tx.connection.execute(
                 select(inbox_events).where(
@@ -57,7 +57,7 @@ class SqlInbox:
         ).one_or_none()
         if row is None:
             return None
-        return Arrival(
+        return ReceivedEvent(
             id=row.id,
             sequence=row.sequence,
             endpoint_id=row.endpoint_id,

@@ -6,15 +6,15 @@ from sqlalchemy import and_, func, text
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.out_of_order_events import EarlyEvent
+from commerce_agent.application.ports.out_of_order_events import OutOfOrderEvent
 from commerce_agent.infrastructure.persistence.tables import early_events
 from shared.kernel.ids import ChannelId, TenantId
 
 _ALONE = text("SELECT pg_advisory_xact_lock(hashtextextended(:name, 0))")
 
 
-class SqlEarlyEvents:
-    """Keeps the promises of `EarlyEvents`."""
+class SqlOutOfOrderEventStore:
+    """Keeps the promises of `OutOfOrderEventStore`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -24,7 +24,7 @@ class SqlEarlyEvents:
         name = f"early {channel_id} {native_id}"
         await self._connection.execute(_ALONE, {"name": name})
 
-    async def keep(self, channel_id: ChannelId, native_id: str, event: EarlyEvent) -> None:
+    async def keep(self, channel_id: ChannelId, native_id: str, event: OutOfOrderEvent) -> None:
         statement = insert(early_events).values(
             tenant_id=self._tenant_id,
             channel_id=channel_id,
@@ -45,7 +45,7 @@ class SqlEarlyEvents:
             )
         )
 
-    async def take(self, channel_id: ChannelId, native_id: str) -> list[EarlyEvent]:
+    async def take(self, channel_id: ChannelId, native_id: str) -> list[OutOfOrderEvent]:
         await self.alone(channel_id, native_id)
         rows = await self._connection.execute(
             early_events.delete()
@@ -58,7 +58,7 @@ class SqlEarlyEvents:
         )
         # an edit that was revoked afterwards stays revoked, whichever is applied first
         return [
-            EarlyEvent(kind=row.kind, body=body, chat=chat)
+            OutOfOrderEvent(kind=row.kind, body=body, chat=chat)
             for row in rows
             for chat, body in row.body.items()
         ]

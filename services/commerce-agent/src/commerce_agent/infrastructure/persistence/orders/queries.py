@@ -7,10 +7,10 @@ from sqlalchemy import ColumnElement, select
 
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -44,7 +44,7 @@ class SqlOrderQueries:
         customer_id: CustomerId | None = None,
         number: str | None = None,
     ) -> Page[Order]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         which: list[ColumnElement[bool]] = []
         if cursor is not None:
             which.append(orders.c.id < decode_cursor(cursor, id=UUID)["id"])

@@ -9,7 +9,12 @@ from sqlalchemy.dialects.postgresql import insert as upsert
 from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.types import Text
 
-from commerce_agent.domain.entities.order import CallOff, Order, OrderLine, OrderNotFound
+from commerce_agent.domain.entities.order import (
+    CancellationRequest,
+    Order,
+    OrderLine,
+    OrderNotFound,
+)
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
 from commerce_agent.domain.value_objects.ids import (
@@ -21,7 +26,11 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.recap import Recap
-from commerce_agent.infrastructure.persistence.base.identity_map import Kept, Row, write_changes
+from commerce_agent.infrastructure.persistence.base.identity_map import (
+    IdentityMap,
+    Row,
+    write_changes,
+)
 from commerce_agent.infrastructure.persistence.orders.tables import (
     order_lines,
     order_numbers,
@@ -42,7 +51,7 @@ class SqlOrderRepository:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: Kept[Order] = Kept(_to_row)
+        self._kept: IdentityMap[Order] = IdentityMap(_to_row)
 
     async def get(self, order_id: OrderId) -> Order:
         order = await self.find(order_id)
@@ -205,16 +214,18 @@ def _to_row(order: Order) -> Row:
     }
 
 
-def _called_off_row(wish: CallOff | None) -> Row | None:
+def _called_off_row(wish: CancellationRequest | None) -> Row | None:
     if wish is None:
         return None
     return {"actor": wish.actor, "reason": wish.reason, "at": wish.at.isoformat()}
 
 
-def _to_called_off(row: Mapping[str, Any] | None) -> CallOff | None:
+def _to_called_off(row: Mapping[str, Any] | None) -> CancellationRequest | None:
     if row is None:
         return None
-    return CallOff(actor=row["actor"], reason=row["reason"], at=datetime.fromisoformat(row["at"]))
+    return CancellationRequest(
+        actor=row["actor"], reason=row["reason"], at=datetime.fromisoformat(row["at"])
+    )
 
 
 def _delivery_row(delivery: Delivery | None) -> Row | None:

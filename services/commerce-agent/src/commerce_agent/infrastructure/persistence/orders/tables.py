@@ -16,7 +16,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import metadata, moment, tenant_id
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 orders = Table(
     "orders",
@@ -34,16 +34,16 @@ orders = Table(
     Column("delivery", JSONB(none_as_null=True)),
     Column("note", Text, nullable=False, server_default=""),
     Column("shown_digest", Text),
-    moment("shown_at"),
+    timestamp_column("shown_at"),
     Column("asked_in", UUID),
-    moment("confirmed_at"),
-    moment("expires_at"),
+    timestamp_column("confirmed_at"),
+    timestamp_column("expires_at"),
     Column("called_off", JSONB(none_as_null=True)),
     Column("tracking", Text, nullable=False, server_default=""),
     Column("is_reversed", Boolean, nullable=False, server_default="false"),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
-    moment("updated_at", now=True),
+    timestamp_column("created_at", now=True),
+    timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),
     UniqueConstraint("tenant_id", "number"),
@@ -118,7 +118,7 @@ stock_movements = Table(
     Column("on_hand", Integer, nullable=False),
     Column("reserved", Integer, nullable=False),
     Column("order_id", UUID),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "variant_id"], ["variants.tenant_id", "variants.id"]),
     ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),

@@ -13,13 +13,13 @@ from commerce_agent.domain.entities.payment_account import (
     PaymentAccountNameTaken,
     PaymentAccountNotFound,
 )
-from commerce_agent.domain.services.optimistic_lock import ChangedMeanwhile
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.persistence.base.identity_map import (
-    Kept,
+    IdentityMap,
     Row,
-    violated,
+    violated_constraint,
     write_changes,
 )
 from commerce_agent.infrastructure.persistence.payments.tables import payment_accounts
@@ -33,7 +33,7 @@ class SqlPaymentAccountRepository:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: Kept[PaymentAccount] = Kept(_to_row)
+        self._kept: IdentityMap[PaymentAccount] = IdentityMap(_to_row)
 
     async def get(self, account_id: PaymentAccountId) -> PaymentAccount:
         account = await self.find(account_id)
@@ -93,11 +93,11 @@ class SqlPaymentAccountRepository:
                     )
                 )
         except IntegrityError as error:
-            match violated(error):
+            match violated_constraint(error):
                 case "uq_payment_accounts_tenant_id_name":
                     raise PaymentAccountNameTaken from error
                 case "uq_payment_accounts_default":
-                    raise ChangedMeanwhile from error
+                    raise VersionConflict from error
             raise
         return self._kept.settle()
 

@@ -9,10 +9,10 @@ from sqlalchemy import ColumnElement, select
 from commerce_agent.application.ports.reconciliations import Reconciliation
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
@@ -48,7 +48,7 @@ class SqlPaymentQueries:
         reference: str | None = None,
         unapplied: bool = False,
     ) -> Page[Payment]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         which: list[ColumnElement[bool]] = []
         if cursor is not None:
             which.append(payments.c.id < decode_cursor(cursor, id=UUID)["id"])
@@ -66,7 +66,7 @@ class SqlPaymentQueries:
     async def reconciliations(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[Reconciliation]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         query = select(reconciliations).where(reconciliations.c.tenant_id == tenant_id)
         if cursor is not None:
             query = query.where(

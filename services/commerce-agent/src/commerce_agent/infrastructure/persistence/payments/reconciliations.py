@@ -11,7 +11,11 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.reconciliations import Books, Difference, Reconciliation
+from commerce_agent.application.ports.reconciliations import (
+    Difference,
+    PaymentSnapshot,
+    Reconciliation,
+)
 from commerce_agent.domain.value_objects.ids import PaymentId
 from shared.kernel.ids import TenantId
 
@@ -86,8 +90,8 @@ def to_reconciliation(row: Mapping[Any, Any]) -> Reconciliation:
                 payment_id=PaymentId(UUID(each["payment_id"])),
                 reference=each["reference"],
                 currency=each["currency"],
-                ours=Books(**each["ours"]),
-                theirs=Books(**each["theirs"]),
+                ours=PaymentSnapshot(**each["ours"]),
+                theirs=PaymentSnapshot(**each["theirs"]),
             )
             for each in row["differences"]
         ),

@@ -9,12 +9,16 @@ from sqlalchemy import Select, func, insert, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.payment_gateway import TransactionStatus
-from commerce_agent.application.ports.payment_record import Question
+from commerce_agent.application.ports.payment_record import ProviderOperation
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound, ReportedSettlement
 from commerce_agent.domain.value_objects.balance import Balance, Posting
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from commerce_agent.infrastructure.persistence.base.identity_map import Kept, Row, write_changes
+from commerce_agent.infrastructure.persistence.base.identity_map import (
+    IdentityMap,
+    Row,
+    write_changes,
+)
 from commerce_agent.infrastructure.persistence.payments.tables import (
     ledger_entries,
     payment_events,
@@ -35,7 +39,7 @@ class SqlPaymentRepository:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: Kept[Payment] = Kept(_to_row)
+        self._kept: IdentityMap[Payment] = IdentityMap(_to_row)
 
     async def get(self, payment_id: PaymentId) -> Payment:
         payment = await self.find(payment_id)
@@ -122,8 +126,8 @@ class SqlPaymentRepository:
             await self._connection.execute(insert(ledger_entries), entries)
 
 
-class SqlPaymentRecord:
-    """Keeps the promises of `PaymentRecord`."""
+class SqlPaymentAuditLog:
+    """Keeps the promises of `PaymentAuditLog`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -132,7 +136,7 @@ class SqlPaymentRecord:
     async def keep(
         self,
         payment_id: PaymentId,
-        question: Question,
+        question: ProviderOperation,
         answer: TransactionStatus,
         *,
         asked_at: datetime,

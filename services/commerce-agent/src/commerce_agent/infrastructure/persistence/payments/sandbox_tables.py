@@ -13,7 +13,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import metadata, moment, tenant_id
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 sandbox_payments = Table(
     "sandbox_payments",
@@ -28,12 +28,12 @@ sandbox_payments = Table(
     Column("items", JSONB, nullable=False, server_default=text("'[]'")),
     Column("description", Text, nullable=False, server_default=""),
     Column("return_url", Text),
-    moment("closes_at", required=True),
+    timestamp_column("closes_at", required=True),
     Column("state", Text, nullable=False, server_default="open"),
     Column("paid", BigInteger),
     Column("refunds", JSONB, nullable=False, server_default=text("'{}'")),
-    moment("changed_at", now=True),
-    moment("created_at", now=True),
+    timestamp_column("changed_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(
         ["tenant_id", "account_id"],

@@ -18,7 +18,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import metadata, moment, tenant_id
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 payment_accounts = Table(
     "payment_accounts",
@@ -34,7 +34,7 @@ payment_accounts = Table(
     Column("is_default", Boolean, nullable=False, server_default=text("false")),
     Column("simulated_only", Boolean, nullable=False, server_default=text("false")),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     UniqueConstraint("tenant_id", "name"),
@@ -60,9 +60,9 @@ payments = Table(
     Column("is_production", Boolean, nullable=False),
     Column("reference", Text, nullable=False),
     Column("status", Text, nullable=False, server_default="starting"),
-    moment("status_at", required=True),
-    moment("check_at"),
-    moment("closes_at", required=True),
+    timestamp_column("status_at", required=True),
+    timestamp_column("check_at"),
+    timestamp_column("closes_at", required=True),
     Column("amount", BigInteger, nullable=False),
     Column("currency", Text, nullable=False),
     Column("url", Text, nullable=False, server_default=""),
@@ -82,11 +82,11 @@ payments = Table(
     Column("page_token", Text, nullable=False, server_default=""),
     Column("transaction_ids", JSONB, nullable=False, server_default=text("'[]'")),
     Column("unconfirmed_id", Text, nullable=False, server_default=""),
-    moment("unconfirmed_at"),
+    timestamp_column("unconfirmed_at"),
     Column("customer_fee", BigInteger, nullable=False, server_default="0"),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
-    moment("updated_at", now=True),
+    timestamp_column("created_at", now=True),
+    timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
     ForeignKeyConstraint(
@@ -130,7 +130,7 @@ payment_events = Table(
     Column("id", UUID, nullable=False),
     Column("payment_id", UUID, nullable=False),
     Column("question", Text, nullable=False),
-    moment("asked_at", required=True),
+    timestamp_column("asked_at", required=True),
     Column("reference", Text, nullable=False),
     Column("state", Text, nullable=False),
     Column("amount", BigInteger),
@@ -140,7 +140,7 @@ payment_events = Table(
     Column("is_production", Boolean, nullable=False),
     Column("raw", Text, nullable=False),
     Column("is_reference_inferred", Boolean, nullable=False, server_default=text("false")),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "payment_id"], ["payments.tenant_id", "payments.id"]),
     Index("ix_payment_events_payment", "tenant_id", "payment_id"),
@@ -158,7 +158,7 @@ ledger_entries = Table(
     Column("account", Text, nullable=False),
     Column("amount", BigInteger, nullable=False),
     Column("currency", Text, nullable=False),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "payment_id"], ["payments.tenant_id", "payments.id"]),
     CheckConstraint(
@@ -180,8 +180,8 @@ reconciliations = Table(
     Column("checked", Integer, nullable=False, server_default="0"),
     Column("differences", JSONB, nullable=False, server_default=text("'[]'")),
     Column("last_id", UUID),
-    moment("done_at"),
-    moment("created_at", now=True),
+    timestamp_column("done_at"),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "day"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
 )

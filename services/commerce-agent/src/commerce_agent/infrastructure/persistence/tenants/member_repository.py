@@ -7,15 +7,18 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.types import Text
 
 from commerce_agent.domain.entities.member import (
-    ONLINE_FOR,
+    ONLINE_WINDOW,
     AlreadyMember,
     Member,
     MemberNotFound,
 )
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Sight
+from commerce_agent.domain.value_objects.role import Role, Visibility
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
-from commerce_agent.infrastructure.persistence.base.repository import Mapped, OneRowRepository
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
 from commerce_agent.infrastructure.persistence.tenants.tables import memberships
 from shared.kernel.ids import TenantId
 
@@ -61,7 +64,7 @@ class SqlMemberRepository(OneRowRepository[Member]):
 
     async def next_in_turn(self, team: str | None = None) -> Member | None:
         await self._connection.execute(_ALONE, {"tenant": str(self._tenant_id)})
-        names = {"tenant": self._tenant_id, "team": team, "online": ONLINE_FOR}
+        names = {"tenant": self._tenant_id, "team": team, "online": ONLINE_WINDOW}
         row = (await self._connection.execute(_IN_TURN, names)).mappings().one_or_none()
         return None if row is None else self._kept.load(to_member(row))
 
@@ -87,7 +90,7 @@ def to_member(row: RowMapping) -> Member:
         email=row["email"],
         role=Role(row["role"]),
         team=row["team"],
-        sees=Sight(row["sees"]),
+        sees=Visibility(row["sees"]),
         available=row["available"],
         active=row["active"],
         password_hash=row["password_hash"],
@@ -96,7 +99,7 @@ def to_member(row: RowMapping) -> Member:
     )
 
 
-_MEMBERS = Mapped(
+_MEMBERS = AggregateMapping(
     table=memberships,
     to_row=_to_row,
     from_row=to_member,

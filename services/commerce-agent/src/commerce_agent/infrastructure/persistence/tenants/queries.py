@@ -8,10 +8,10 @@ from sqlalchemy import ColumnElement, select
 
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.domain.entities.tenant import TenantNotFound
@@ -38,7 +38,7 @@ class SqlTenantQueries:
             return await self._one(tenants.c.slug == slug_or_id.replace("\0", ""))
 
     async def list(self, *, limit: int = 50, cursor: str | None = None) -> Page[TenantRow]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         which = []
         if cursor is not None:
             which.append(tenants.c.id > decode_cursor(cursor, id=UUID)["id"])

@@ -22,9 +22,9 @@ from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.base.identity_map import (
-    Kept,
+    IdentityMap,
     Row,
-    violated,
+    violated_constraint,
     write_changes,
 )
 from commerce_agent.infrastructure.persistence.tenants.service_rules import service_row, to_service
@@ -41,7 +41,7 @@ class SqlTenantRepository:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: Kept[Tenant] = Kept(_to_row)
+        self._kept: IdentityMap[Tenant] = IdentityMap(_to_row)
 
     async def get(self, tenant_id: TenantId) -> Tenant:
         if tenant_id != self._tenant_id:
@@ -82,7 +82,7 @@ class SqlTenantRegistry:
                     insert(tenants).values(id=tenant.id, version=tenant.version, **_to_row(tenant))
                 )
             except IntegrityError as error:
-                if violated(error) == "uq_tenants_slug":
+                if violated_constraint(error) == "uq_tenants_slug":
                     raise SlugTaken(slug=tenant.slug) from error
                 raise
             await tx.connection.execute(text("SET LOCAL ROLE NONE"))

@@ -15,7 +15,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import UUID
 
-from shared.persistence.metadata import metadata, moment, tenant_id
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 memberships = Table(
     "memberships",
@@ -30,10 +30,10 @@ memberships = Table(
     Column("available", Boolean, nullable=False, server_default=text("true")),
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("password_hash", Text),
-    moment("seen_at"),
-    moment("given_at"),
+    timestamp_column("seen_at"),
+    timestamp_column("given_at"),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     UniqueConstraint("tenant_id", "email"),

@@ -18,7 +18,10 @@ from commerce_agent.domain.entities.ticket_template import (
 )
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
-from commerce_agent.infrastructure.persistence.base.repository import Mapped, OneRowRepository
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
 from commerce_agent.infrastructure.persistence.tickets.tables import ticket_boards, ticket_templates
 from shared.kernel.ids import TenantId
 from shared.persistence.database import database_now
@@ -115,7 +118,7 @@ def to_template(row: RowMapping) -> TicketTemplate:
     )
 
 
-_BOARDS = Mapped(
+_BOARDS = AggregateMapping(
     table=ticket_boards,
     to_row=_board_row,
     from_row=to_board,
@@ -126,7 +129,7 @@ _BOARDS = Mapped(
         "fk_ticket_templates_tenant_id_board_id_ticket_boards": BoardInUse,
     },
 )
-_TEMPLATES = Mapped(
+_TEMPLATES = AggregateMapping(
     table=ticket_templates,
     to_row=_template_row,
     from_row=to_template,

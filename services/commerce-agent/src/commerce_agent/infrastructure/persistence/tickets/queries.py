@@ -10,18 +10,18 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
-from commerce_agent.application.queries.ticket_queries import Change, TicketFilter
+from commerce_agent.application.queries.ticket_queries import TicketFilter, TicketHistoryEntry
 from commerce_agent.domain.entities.ticket import Comment, Ticket, TicketNotFound
 from commerce_agent.domain.entities.ticket_board import BoardNotFound, TicketBoard
 from commerce_agent.domain.entities.ticket_template import TicketTemplate, TicketTemplateNotFound
 from commerce_agent.domain.value_objects.ids import BoardId, TicketId, TicketTemplateId
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.tickets.boards import to_board, to_template
 from commerce_agent.infrastructure.persistence.tickets.repository import to_ticket
 from commerce_agent.infrastructure.persistence.tickets.tables import (
@@ -40,7 +40,7 @@ class SqlTicketQueries:
     """Answers `TicketQueries`, each in a transaction of its own; tickets of a conversation that is
     not ``seen`` are not there."""
 
-    def __init__(self, database: Database, seen: Seen = EVERYTHING) -> None:
+    def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
         self._seen = seen.text(seen.beside("tickets"))
 
@@ -58,7 +58,7 @@ class SqlTicketQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Ticket]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         wanted = _wanted(which)
         if cursor is not None:
             wanted.append(tickets.c.id < decode_cursor(cursor, id=UUID)["id"])
@@ -81,7 +81,7 @@ class SqlTicketQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Ticket]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         board = await self.board(tenant_id, board_id)
         wanted = [tickets.c.board_id == board_id]
         if column is not None:
@@ -114,7 +114,7 @@ class SqlTicketQueries:
         *,
         limit: int = 50,
         cursor: str | None = None,
-    ) -> Page[Change]:
+    ) -> Page[TicketHistoryEntry]:
         page = await self._told(tenant_id, ticket_events, ticket_id, limit, cursor)
         return Page(tuple(_change(row) for row in page.data), page.next_cursor)
 
@@ -156,7 +156,7 @@ class SqlTicketQueries:
         self, tenant_id: TenantId, table: Any, ticket_id: TicketId, limit: int, cursor: str | None
     ) -> Page[RowMapping]:
         """What a table says of one ticket, in order."""
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         query = select(table).where(table.c.tenant_id == tenant_id, table.c.ticket_id == ticket_id)
         if cursor is not None:
             query = query.where(table.c.id > decode_cursor(cursor, id=UUID)["id"])
@@ -226,8 +226,8 @@ def _comment(row: RowMapping) -> Comment:
     )
 
 
-def _change(row: RowMapping) -> Change:
-    return Change(
+def _change(row: RowMapping) -> TicketHistoryEntry:
+    return TicketHistoryEntry(
         id=row["id"],
         name=row["name"],
         actor=row["actor"],

@@ -22,8 +22,12 @@ from commerce_agent.domain.value_objects.ticket_status import (
     TicketPriority,
     TicketStatus,
 )
-from commerce_agent.infrastructure.persistence.base.identity_map import Kept, Row, write_changes
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, Seen
+from commerce_agent.infrastructure.persistence.base.identity_map import (
+    IdentityMap,
+    Row,
+    write_changes,
+)
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.tickets.tables import (
     ticket_comments,
     ticket_events,
@@ -70,12 +74,12 @@ class SqlTicketRepository:
     """The tickets of one tenant, inside its transaction; those of a conversation that is not
     ``seen`` are not found."""
 
-    def __init__(self, tx: Transaction, seen: Seen = EVERYTHING) -> None:
+    def __init__(self, tx: Transaction, seen: VisibilityFilter = EVERYTHING) -> None:
         self._tx = tx
         self._connection = tx.connection
         self._tenant_id = tx.tenant_id
         self._seen = seen
-        self._kept: Kept[Ticket] = Kept(_to_row)
+        self._kept: IdentityMap[Ticket] = IdentityMap(_to_row)
 
     async def get(self, ticket_id: TicketId) -> Ticket:
         ticket = await self.find(ticket_id)

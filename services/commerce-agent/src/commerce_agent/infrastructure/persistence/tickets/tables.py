@@ -18,17 +18,17 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, INTERVAL, JSONB, UUID
 
-from shared.persistence.metadata import metadata, moment, tenant_id
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 
 def _clock(name: str) -> tuple[Any, ...]:
     """An `SlaClock`: with a target it either runs or stands."""
     return (
         Column(f"{name}_target", INTERVAL),
-        moment(f"{name}_due_at"),
+        timestamp_column(f"{name}_due_at"),
         Column(f"{name}_left", INTERVAL),
-        moment(f"{name}_warned_at"),
-        moment(f"{name}_breached_at"),
+        timestamp_column(f"{name}_warned_at"),
+        timestamp_column(f"{name}_breached_at"),
         CheckConstraint(
             f"num_nonnulls({name}_due_at, {name}_left) = num_nonnulls({name}_target)", name=name
         ),
@@ -44,7 +44,7 @@ ticket_boards = Table(
     Column("columns", JSONB, nullable=False),
     Column("is_default", Boolean, nullable=False, server_default=text("false")),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     UniqueConstraint("tenant_id", "name"),
@@ -70,8 +70,8 @@ tickets = Table(
     Column("order_id", UUID),
     Column("payment_id", UUID),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
-    moment("updated_at", now=True),
+    timestamp_column("created_at", now=True),
+    timestamp_column("updated_at", now=True),
     Column("board_id", UUID, nullable=False),
     Column("rank", Numeric, nullable=False),
     Column("assignee", UUID),
@@ -79,10 +79,10 @@ tickets = Table(
     Column("checklist", JSONB, nullable=False, server_default="[]"),
     *_clock("first_reply"),
     *_clock("resolution"),
-    moment("replied_at"),
-    moment("resolved_at"),
-    moment("closed_at"),
-    moment("next_at"),
+    timestamp_column("replied_at"),
+    timestamp_column("resolved_at"),
+    timestamp_column("closed_at"),
+    timestamp_column("next_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     ForeignKeyConstraint(
@@ -133,7 +133,7 @@ ticket_events = Table(
     Column("name", Text, nullable=False),
     Column("actor", Text, nullable=False),
     Column("body", JSONB, nullable=False),
-    moment("occurred_at", required=True),
+    timestamp_column("occurred_at", required=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "ticket_id"], ["tickets.tenant_id", "tickets.id"]),
     Index("ix_ticket_events_ticket", "tenant_id", "ticket_id", "id"),
@@ -149,7 +149,7 @@ ticket_comments = Table(
     Column("author", Text, nullable=False),
     Column("body", Text, nullable=False),
     Column("public", Boolean, nullable=False),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "ticket_id"], ["tickets.tenant_id", "tickets.id"]),
     Index("ix_ticket_comments_ticket", "tenant_id", "ticket_id", "id"),
@@ -167,7 +167,7 @@ ticket_templates = Table(
     Column("board_id", UUID),
     Column("checklist", JSONB, nullable=False, server_default="[]"),
     Column("version", Integer, nullable=False, server_default="1"),
-    moment("created_at", now=True),
+    timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     ForeignKeyConstraint(

@@ -7,17 +7,17 @@ from uuid import UUID
 from commerce_agent.application.ports.shop_agent import (
     AnyHandle,
     Block,
-    Checked,
-    Discarded,
+    CustomerMessageStep,
+    DraftDiscardedStep,
+    DraftRejectedStep,
     Fact,
     FactKind,
     Handle,
-    Heard,
     JournalStep,
+    ModelResponseStep,
     OrderHandle,
-    Spoken,
-    ToolDone,
     ToolRequest,
+    ToolResultStep,
 )
 from commerce_agent.domain.value_objects.block import Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
@@ -25,11 +25,11 @@ from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ProductI
 from commerce_agent.domain.value_objects.recap import Recap
 
 _KINDS: dict[type[JournalStep], str] = {
-    Heard: "read",
-    Spoken: "model",
-    ToolDone: "tool",
-    Checked: "check",
-    Discarded: "discard",
+    CustomerMessageStep: "read",
+    ModelResponseStep: "model",
+    ToolResultStep: "tool",
+    DraftRejectedStep: "check",
+    DraftDiscardedStep: "discard",
 }
 
 
@@ -40,7 +40,7 @@ def kind_of(step: JournalStep) -> str:
 
 def to_json(step: JournalStep) -> dict[str, Any]:
     """Everything the step holds, as plain values."""
-    if isinstance(step, Heard):
+    if isinstance(step, CustomerMessageStep):
         return {
             "message_id": str(step.message_id),
             "text": step.text,
@@ -49,7 +49,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "reply_to": step.reply_to,
             "picture": step.picture,
         }
-    if isinstance(step, Spoken):
+    if isinstance(step, ModelResponseStep):
         return {
             "text": step.text,
             "tool_calls": [_request(call) for call in step.tool_calls],
@@ -64,7 +64,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             # only where there is any: the version before this one refuses unknown keys
             **({"provider_data": step.provider_data} if step.provider_data else {}),
         }
-    if isinstance(step, ToolDone):
+    if isinstance(step, ToolResultStep):
         return {
             "request": _request(step.request),
             "result": step.result,
@@ -74,7 +74,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "blocks": [_block_to_json(block) for block in step.blocks],
             "images": list(step.images),
         }
-    if isinstance(step, Checked):
+    if isinstance(step, DraftRejectedStep):
         return {"problems": list(step.problems)}
     return {"draft": step.draft}
 
@@ -86,7 +86,7 @@ def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
         ValueError: no step is of this kind.
     """
     if kind == "read":
-        return Heard(
+        return CustomerMessageStep(
             message_id=MessageId(UUID(body["message_id"])),
             text=body["text"],
             at=datetime.fromisoformat(body["at"]),
@@ -97,9 +97,9 @@ def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
     if kind == "model":
         calls = tuple(ToolRequest(**call) for call in body["tool_calls"])
         failures = tuple(body.get("failures", ()))
-        return Spoken(**{**body, "tool_calls": calls, "failures": failures})
+        return ModelResponseStep(**{**body, "tool_calls": calls, "failures": failures})
     if kind == "tool":
-        return ToolDone(
+        return ToolResultStep(
             request=ToolRequest(**body["request"]),
             result=body["result"],
             facts=tuple(Fact(FactKind(fact), value) for fact, value in body["facts"]),
@@ -109,9 +109,9 @@ def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
             images=tuple(body.get("images", ())),
         )
     if kind == "check":
-        return Checked(problems=tuple(body["problems"]))
+        return DraftRejectedStep(problems=tuple(body["problems"]))
     if kind == "discard":
-        return Discarded(draft=body["draft"])
+        return DraftDiscardedStep(draft=body["draft"])
     raise ValueError(f"no journal step is of kind {kind!r}")
 
 

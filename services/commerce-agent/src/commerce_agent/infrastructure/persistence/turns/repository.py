@@ -8,8 +8,13 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.shop_agent import AnyHandle, JournalStep, Spoken, ToolDone
-from commerce_agent.application.ports.turn_store import Entry, OpenTurn, TurnOutcome
+from commerce_agent.application.ports.shop_agent import (
+    AnyHandle,
+    JournalStep,
+    ModelResponseStep,
+    ToolResultStep,
+)
+from commerce_agent.application.ports.turn_store import JournalEntry, OpenTurn, TurnOutcome
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from commerce_agent.infrastructure.persistence.tables import turn_steps, turns
@@ -19,11 +24,11 @@ from commerce_agent.infrastructure.persistence.turns.journal_codec import (
     kind_of,
     to_json,
 )
-from llm_worker.infrastructure.persistence.llm_usage import counted
+from llm_worker.infrastructure.persistence.llm_usage import add_usage_sql
 from shared.kernel.ids import ConversationId, TenantId, new_id
 from shared.persistence.driver.prepared import Prepared, Record
 
-MOST_HANDLES: Final = 200
+MAX_HANDLES: Final = 200
 """What was shown longer ago is no longer meant by "the second one"."""
 
 _STEPS = """
@@ -55,7 +60,7 @@ _COUNTED = """
                      tokens_in = tokens_in + :tokens_in, tokens_out = tokens_out + :tokens_out
     FROM held WHERE turns.tenant_id = :tenant AND turns.id = :turn
 """
-_USED = counted(
+_USED = add_usage_sql(
     "SELECT CAST(:tenant AS uuid) AS tenant_id, :tokens_in + :tokens_out AS tokens,"
     " :cost_nanos AS cost_nanos, 1 AS calls FROM held WHERE :model <> ''"
 )
@@ -125,7 +130,7 @@ class SqlTurnStore:
         conversation_id: ConversationId,
         *,
         llm_config_name: str,
-        entries: Sequence[Entry],
+        entries: Sequence[JournalEntry],
         lease_epoch: int,
     ) -> OpenTurn:
         turn_id = TurnId(new_id())
@@ -139,21 +144,24 @@ class SqlTurnStore:
         )
         return OpenTurn(id=turn_id, discards=0)
 
-    async def entries(self, turn_id: TurnId) -> list[Entry]:
+    async def entries(self, turn_id: TurnId) -> list[JournalEntry]:
         rows = await self._connection.execute(
             select(turn_steps)
             .where(turn_steps.c.tenant_id == self._tenant_id, turn_steps.c.turn_id == turn_id)
             .order_by(turn_steps.c.step, turn_steps.c.call)
         )
         return [
-            Entry(step=row.step, call=row.call, body=from_json(row.kind, row.body)) for row in rows
+            JournalEntry(step=row.step, call=row.call, body=from_json(row.kind, row.body))
+            for row in rows
         ]
 
-    async def append(self, turn_id: TurnId, entries: Sequence[Entry], *, lease_epoch: int) -> None:
+    async def append(
+        self, turn_id: TurnId, entries: Sequence[JournalEntry], *, lease_epoch: int
+    ) -> None:
         steps = [_step(entry) for entry in entries]
         await self._execute(_APPEND, turn=turn_id, steps=steps, epoch=lease_epoch)
 
-    async def keep(self, turn_id: TurnId, entry: Entry, lease: Lease) -> bool:
+    async def keep(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
         statement, more = _kept_with(entry)
         kept = await self._execute(
             statement,
@@ -165,7 +173,7 @@ class SqlTurnStore:
         )
         return bool(kept)
 
-    async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolDone | None:
+    async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolResultStep | None:
         found = await self._connection.execute(
             select(turn_steps.c.kind, turn_steps.c.body).where(
                 turn_steps.c.tenant_id == self._tenant_id,
@@ -176,7 +184,7 @@ class SqlTurnStore:
         )
         row = found.one_or_none()
         step_done = None if row is None else from_json(row.kind, row.body)
-        return step_done if isinstance(step_done, ToolDone) else None
+        return step_done if isinstance(step_done, ToolResultStep) else None
 
     async def count_discard(self, turn_id: TurnId) -> None:
         await self._connection.execute(
@@ -212,23 +220,23 @@ class SqlTurnStore:
         return await statement.fetch(self._connection, {"tenant": self._tenant_id, **values})
 
 
-def _kept_with(entry: Entry) -> tuple[Prepared, dict[str, Any]]:
+def _kept_with(entry: JournalEntry) -> tuple[Prepared, dict[str, Any]]:
     """The statement that keeps a step with what follows from it, and that one's values."""
     step = entry.body
-    if isinstance(step, Spoken):
+    if isinstance(step, ModelResponseStep):
         used = ("model", "tokens_in", "tokens_out", "cost_nanos")
         return _KEEP_ANSWER, {name: getattr(step, name) for name in used}
-    if isinstance(step, ToolDone) and (step.state or step.handles):
+    if isinstance(step, ToolResultStep) and (step.state or step.handles):
         state = step.state.value if step.state else None
         return _KEEP_RESULT, {"state": state, **_shown(step.handles)}
     return _KEEP, {}
 
 
 def _shown(handles: Sequence[AnyHandle]) -> dict[str, Any]:
-    return {"shown": [handle_to_json(handle) for handle in handles], "most": MOST_HANDLES}
+    return {"shown": [handle_to_json(handle) for handle in handles], "most": MAX_HANDLES}
 
 
-def _step(entry: Entry) -> dict[str, Any]:
+def _step(entry: JournalEntry) -> dict[str, Any]:
     step = entry.body
     return {
         "step": entry.step,
@@ -236,12 +244,12 @@ def _step(entry: Entry) -> dict[str, Any]:
         "kind": kind_of(step),
         "name": _name(step),
         "body": to_json(step),
-        "result": step.result if isinstance(step, ToolDone) else None,
-        "milliseconds": step.milliseconds if isinstance(step, Spoken) else None,
+        "result": step.result if isinstance(step, ToolResultStep) else None,
+        "milliseconds": step.milliseconds if isinstance(step, ModelResponseStep) else None,
     }
 
 
 def _name(step: JournalStep) -> str | None:
-    if isinstance(step, ToolDone):
+    if isinstance(step, ToolResultStep):
         return step.request.name
-    return step.model or None if isinstance(step, Spoken) else None
+    return step.model or None if isinstance(step, ModelResponseStep) else None

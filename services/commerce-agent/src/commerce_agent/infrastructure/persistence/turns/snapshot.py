@@ -8,9 +8,14 @@ from uuid import UUID
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.message_store import Waiting
-from commerce_agent.application.ports.shop_agent import Asked, CustomerCard, Question, Said
-from commerce_agent.application.ports.turn_snapshot import Scene
+from commerce_agent.application.ports.message_store import PendingMessage
+from commerce_agent.application.ports.shop_agent import (
+    CustomerInfo,
+    HistoryMessage,
+    PendingRecap,
+    Question,
+)
+from commerce_agent.application.ports.turn_snapshot import TurnSnapshot
 from commerce_agent.application.ports.turn_store import OpenTurn
 from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
 from commerce_agent.domain.services.intents.shop_questions import (
@@ -19,20 +24,20 @@ from commerce_agent.domain.services.intents.shop_questions import (
     asks_something_else,
 )
 from commerce_agent.domain.services.text.message_text import describe
-from commerce_agent.domain.services.turn_rules import REPLIES_WITHIN
+from commerce_agent.domain.services.turn_rules import REPLY_LIMIT_WINDOW
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId, TurnId
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant
 from commerce_agent.infrastructure.persistence.turns.journal_codec import handle_from_json
-from llm_worker.infrastructure.persistence.llm_usage import IS_SPENT
+from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL
 from shared.kernel.ids import TenantId
 from shared.persistence.driver.prepared import Prepared, Record
 from shared.persistence.tables import ACTIVITY
 
 _TURNS_WITHIN: Final = timedelta(hours=1)
 
-PLACE = "least({m}sent_at + interval '999 ms', greatest({m}sent_at, {m}received_at))"
+MESSAGE_ORDER_SQL = "least({m}sent_at + interval '999 ms', greatest({m}sent_at, {m}received_at))"
 """When a customer's message was said, among our own: WhatsApp tells whole seconds, so within that
 second the moment of arrival decides."""
 
@@ -41,7 +46,7 @@ _HISTORY = f"""
     FROM (
         SELECT * FROM (
             (SELECT CASE direction WHEN 'in' THEN 'customer' ELSE 'staff' END AS by, content_type,
-                    body, content, {PLACE.format(m="")} AS at, coalesce(inbox_sequence, 0) AS tie
+                    body, content, {MESSAGE_ORDER_SQL.format(m="")} AS at, coalesce(inbox_sequence, 0) AS tie
              FROM messages
              WHERE tenant_id = :tenant AND conversation_id = :conversation AND kind = 'message'
                AND revoked_at IS NULL AND (direction = 'out' OR answered_how IS NOT NULL)
@@ -74,7 +79,7 @@ _STAMP = """
 """
 _WAITING = f"""
     SELECT jsonb_agg(jsonb_build_array(id, content_type, body, content, reply_to,
-                                       {PLACE.format(m="")})
+                                       {MESSAGE_ORDER_SQL.format(m="")})
                      ORDER BY sent_at, inbox_sequence, id)
     FROM messages
     WHERE tenant_id = :tenant AND conversation_id = :conversation
@@ -85,7 +90,7 @@ _FOLLOWED_AT = f"""
         (SELECT min(CASE s.kind WHEN 'ai' THEN recap.at ELSE s.created_at END) FROM sends s
          WHERE s.tenant_id = c.tenant_id AND s.conversation_id = c.id AND s.seq > recap.seq
            AND s.state NOT IN ('failed', 'cancelled')),
-        (SELECT min({PLACE.format(m="m.")}) FROM messages m
+        (SELECT min({MESSAGE_ORDER_SQL.format(m="m.")}) FROM messages m
          WHERE m.tenant_id = c.tenant_id AND m.conversation_id = c.id AND m.direction = 'out'
            AND m.kind = 'message' AND m.received_at > recap.at))
 """  # noqa: S608 - only our own column names are put in
@@ -126,7 +131,7 @@ _RECENT_TURNS = """
 _IS_OVER_BUDGET = f"""
     SELECT FROM llm_budgets b LEFT JOIN llm_usage u ON u.tenant_id = b.tenant_id
         AND u.day = CAST(moment.now AT TIME ZONE shop.timezone AS date)
-    WHERE b.tenant_id = c.tenant_id AND {IS_SPENT}
+    WHERE b.tenant_id = c.tenant_id AND {BUDGET_SPENT_SQL}
 """
 _SCENE = Prepared(
     f"""
@@ -157,7 +162,7 @@ _SEES = text(
 )
 
 
-class SqlScenes:
+class SqlTurnSnapshotReader:
     """Keeps the promises of `Scenes`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
@@ -166,23 +171,23 @@ class SqlScenes:
 
     async def read(
         self, conversation: Conversation, *, known_stamp: str | None, history: int
-    ) -> Scene:
+    ) -> TurnSnapshot:
         values = {
             "tenant": self._tenant_id,
             "conversation": conversation.id,
             "known": known_stamp,
             "limit": history,
-            "replies_within": REPLIES_WITHIN,
+            "replies_within": REPLY_LIMIT_WINDOW,
             "turns_within": _TURNS_WITHIN,
         }
         found = await _SCENE.fetch(self._connection, values)
         if not found:
             raise ConversationNotFound(conversation=str(conversation.id))
         [row] = found
-        return Scene(
+        return TurnSnapshot(
             now=row["now"],
             tenant=to_tenant(row),
-            customer=CustomerCard(
+            customer=CustomerInfo(
                 name=row["customer_name"],
                 language=row["customer_language"],
                 has_address=row["has_address"],
@@ -210,13 +215,13 @@ def _open_turn(row: Record) -> OpenTurn | None:
     return OpenTurn(id=TurnId(row["turn_id"]), discards=row["discards"])
 
 
-def _asked(row: Mapping[str, Any]) -> Asked:
+def _asked(row: Mapping[str, Any]) -> PendingRecap:
     recap, at = Recap(row["digest"]), datetime.fromisoformat(row["at"])
     reply = "\n".join(body for _, body, is_current in row["bubbles"] if is_current)
     superseded_at = row["followed_at"] and datetime.fromisoformat(row["followed_at"])
     if asks_something_else(after_recap(reply, recap.code) or ""):
         superseded_at = at
-    return Asked(
+    return PendingRecap(
         question=Question(order_id=OrderId(UUID(row["order"])), recap=recap),
         at=at,
         native_ids=tuple(
@@ -241,8 +246,8 @@ def _shows_only_recap(body: str, recap: Recap, *, is_current: bool) -> bool:
 
 def _waiting(
     message_id: str, content_type: str, body: str, content: Any, reply_to: str, sent_at: str
-) -> Waiting:
-    return Waiting(
+) -> PendingMessage:
+    return PendingMessage(
         id=MessageId(UUID(message_id)),
         content_type=content_type,
         body=body,
@@ -252,6 +257,6 @@ def _waiting(
     )
 
 
-def _history(said: Any) -> tuple[Said, ...]:
+def _history(said: Any) -> tuple[HistoryMessage, ...]:
     told = ((by, describe(*what), datetime.fromisoformat(at)) for by, *what, at in said)
-    return tuple(Said(by=by, text=text, at=at) for by, text, at in told if text)
+    return tuple(HistoryMessage(by=by, text=text, at=at) for by, text, at in told if text)

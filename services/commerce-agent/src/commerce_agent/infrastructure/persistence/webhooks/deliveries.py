@@ -12,16 +12,16 @@ from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 
 from commerce_agent.application.ports.callbacks import (
     GONE,
-    Answered,
     Callback,
-    Told,
+    CallbackResult,
+    CallbackSubject,
     UnreadableCallbackTask,
 )
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.services.webhooks.payloads import callback_body, event_body
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.events.webhook_events import WebhookEndpointStopped
-from commerce_agent.domain.services.callback_rules import STOPS_AFTER, rest_after
+from commerce_agent.domain.services.callback_rules import DISABLE_AFTER, cooldown_after
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import endpoint_secrets
@@ -145,13 +145,13 @@ _STOP = text(
 
 
 @dataclass(frozen=True, slots=True)
-class SqlCallbackDesk:
-    """Keeps the promises of `CallbackDesk`."""
+class SqlDeliveryRepository:
+    """Keeps the promises of `DeliveryRepository`."""
 
     database: Database
     keys: KeyRing
 
-    async def begin(self, claim: Claim, told: Told) -> Callback | None:
+    async def begin(self, claim: Claim, told: CallbackSubject) -> Callback | None:
         about = {"tenant": claim.tenant_id, "job": told.job_id, "delivery": told.delivery_id}
         async with Transaction(self.database, claim.tenant_id) as tx:
             if told.job_id is not None:
@@ -180,7 +180,7 @@ class SqlCallbackDesk:
         return endpoint_secrets(cipher, endpoint)
 
     async def settle(
-        self, claim: Claim, callback: Callback, answered: Answered, *, again: timedelta | None
+        self, claim: Claim, callback: Callback, answered: CallbackResult, *, again: timedelta | None
     ) -> None:
         about = {"tenant": claim.tenant_id, "id": callback.id, "number": callback.number}
         seen = {"status": answered.status, "error": answered.error}
@@ -200,14 +200,14 @@ class SqlCallbackDesk:
             settled = await tx.connection.execute(_SETTLE, about | seen | changes)
             if again is not None and settled.rowcount:
                 # the same row again: its generation rises, so that finishing leaves it planned
-                await tx.enqueue(task_of(callback.job_id, callback.id, delay=again))
+                await tx.enqueue(webhook_delivery_task(callback.job_id, callback.id, delay=again))
             tx.finish_with_commit(claim)
             await tx.commit()
 
     @staticmethod
     async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
         try:
-            told = Told.by(claim)
+            told = CallbackSubject.by(claim)
         except UnreadableCallbackTask:
             return  # it names nothing, so nothing waits for it
         about = {"tenant": claim.tenant_id, "job": told.job_id, "delivery": told.delivery_id}
@@ -220,7 +220,7 @@ async def _finish(tx: Transaction, claim: Claim) -> None:
     await tx.commit()
 
 
-async def _endpoint(tx: Transaction, told: Told) -> Row[Any] | None:
+async def _endpoint(tx: Transaction, told: CallbackSubject) -> Row[Any] | None:
     """Whom this delivery is for, if not for a job's address. Raises `Postpone` while it rests."""
     if told.delivery_id is None:
         return None
@@ -243,7 +243,7 @@ async def _body(tx: Transaction, begun: Row[Any]) -> bytes:
     return event_body(begun.type, event.occurred_at, event.body)
 
 
-async def _judge(tx: Transaction, endpoint_id: UUID, answered: Answered) -> None:
+async def _judge(tx: Transaction, endpoint_id: UUID, answered: CallbackResult) -> None:
     """What an answer means for the endpoint: it is well, is left alone for a while, or has been
     silent for so long that staff are told."""
     about = {"tenant": tx.tenant_id, "endpoint": endpoint_id}
@@ -253,10 +253,10 @@ async def _judge(tx: Transaction, endpoint_id: UUID, answered: Answered) -> None
     endpoint = (await tx.connection.execute(_DID_NOT, about)).one_or_none()
     if endpoint is None:
         return
-    if answered.status == GONE or endpoint.failing >= STOPS_AFTER:
+    if answered.status == GONE or endpoint.failing >= DISABLE_AFTER:
         await tx.connection.execute(_STOP, about | {"reason": answered.error})
         await _alert(tx, endpoint_id, endpoint.url, answered.error)
-    elif rest := rest_after(endpoint.failures):
+    elif rest := cooldown_after(endpoint.failures):
         await tx.connection.execute(_REST, about | {"rest": rest})
 
 
@@ -280,7 +280,9 @@ async def _alert(tx: Transaction, endpoint_id: UUID, url: str, reason: str) -> N
     log.warning("webhook_endpoint_stopped", endpoint_id=str(endpoint_id), reason=reason)
 
 
-def task_of(job_id: UUID | None, delivery_id: UUID, *, delay: timedelta = timedelta(0)) -> Task:
+def webhook_delivery_task(
+    job_id: UUID | None, delivery_id: UUID, *, delay: timedelta = timedelta(0)
+) -> Task:
     """The work of a delivery, whoever it is for."""
     if job_id is not None:
         return callback_task(job_id, delay=delay)

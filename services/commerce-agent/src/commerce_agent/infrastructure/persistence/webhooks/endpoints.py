@@ -18,13 +18,13 @@ from commerce_agent.application.ports.webhook_endpoints import (
     TooManyEndpoints,
     WebhookEndpointNotFound,
 )
-from commerce_agent.application.ports.webhook_secrets import OVERLAP
+from commerce_agent.application.ports.webhook_secrets import ROTATION_OVERLAP
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.value_objects.event_names import wanted_events
+from commerce_agent.domain.value_objects.event_names import parse_event_filter
 from commerce_agent.infrastructure.persistence.tables import webhook_deliveries, webhook_endpoints
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
-from shared.jobs import delivery_task, news_task
+from shared.jobs import delivery_task, dispatch_events_task
 from shared.kernel.ids import TenantId, new_id, new_ids
 from shared.messaging.port import Claim
 from shared.persistence.database import Database
@@ -124,7 +124,7 @@ class SqlWebhookEndpoints:
             "id": endpoint_id,
             "url": _https(url, self.hosts),
             "description": description,
-            "events": wanted_events([*events]),
+            "events": parse_event_filter([*events]),
             "nothing": UUID(int=0),
         }
         async with Transaction(self.database, tenant_id) as tx:
@@ -149,7 +149,7 @@ class SqlWebhookEndpoints:
         wanted = {
             "url": None if changes.url is None else _https(changes.url, self.hosts),
             "description": changes.description,
-            "events": None if changes.events is None else wanted_events([*changes.events]),
+            "events": None if changes.events is None else parse_event_filter([*changes.events]),
             "active": changes.active,
         }
         async with Transaction(self.database, tenant_id) as tx:
@@ -197,7 +197,7 @@ class SqlWebhookEndpoints:
                     previous_secret_ciphertext=cipher.seal(
                         present, table=TABLE, column=PREVIOUS, row=endpoint_id
                     ),
-                    previous_valid_until=func.platform_now() + OVERLAP,
+                    previous_valid_until=func.platform_now() + ROTATION_OVERLAP,
                 )
             )
             endpoint = await _read(tx, endpoint_id)
@@ -259,7 +259,7 @@ class SqlWebhookEndpoints:
 
 
 @dataclass(frozen=True, slots=True)
-class SqlEventNews:
+class SqlEventFanOut:
     """Work of the kind ``webhook.news``: the deliveries are made in the transaction that notes how
     far the events were read."""
 
@@ -283,7 +283,7 @@ class SqlEventNews:
                     place = {"tx": news[-1].tx, "event": news[-1].id}
                     await tx.connection.execute(_SEEN, about | place)
                 if len(news) == _MOST_AT_ONCE:
-                    await tx.enqueue(news_task(endpoint_id))
+                    await tx.enqueue(dispatch_events_task(endpoint_id))
             tx.finish_with_commit(claim)
             await tx.commit()
 

@@ -8,10 +8,10 @@ from sqlalchemy import ColumnElement, Row, select, update
 
 from commerce_agent.application.queries.page import (
     Page,
-    checked_limit,
     decode_cursor,
     encode_cursor,
     page_of,
+    validate_limit,
 )
 from commerce_agent.application.queries.webhook_delivery_queries import (
     DeliveryAttemptRow,
@@ -19,7 +19,7 @@ from commerce_agent.application.queries.webhook_delivery_queries import (
     WebhookDeliveryNotFound,
 )
 from commerce_agent.infrastructure.persistence.tables import webhook_attempts, webhook_deliveries
-from commerce_agent.infrastructure.persistence.webhooks.deliveries import task_of
+from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.metadata import NOW
@@ -46,7 +46,7 @@ class SqlWebhookDeliveries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[DeliveryRow]:
-        limit = checked_limit(limit)
+        limit = validate_limit(limit)
         which: list[ColumnElement[bool]] = [webhook_deliveries.c.tenant_id == tenant_id]
         if state is not None:
             which.append(webhook_deliveries.c.state == state)
@@ -103,7 +103,7 @@ class SqlWebhookDeliveries:
             row = (await tx.connection.execute(again)).one_or_none()
             if row is None:
                 raise WebhookDeliveryNotFound
-            await tx.enqueue(task_of(row.job_id, row.id))
+            await tx.enqueue(webhook_delivery_task(row.job_id, row.id))
             await tx.commit()
         return _delivery(row)
 

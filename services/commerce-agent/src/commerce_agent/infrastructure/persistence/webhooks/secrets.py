@@ -7,7 +7,7 @@ from sqlalchemy import bindparam, text
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.webhook_secrets import OVERLAP, WebhookSecretStatus
+from commerce_agent.application.ports.webhook_secrets import ROTATION_OVERLAP, WebhookSecretStatus
 from commerce_agent.domain.entities.tenant import TenantNotFound
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -68,7 +68,7 @@ class SqlWebhookSecrets:
                     row.secret_ciphertext, table=_TABLE, column=_SECRET, row=tenant_id
                 )
                 previous = cipher.seal(present, table=_TABLE, column=_PREVIOUS, row=tenant_id)
-                changes = {"secret": sealed, "previous": previous, "overlap": OVERLAP}
+                changes = {"secret": sealed, "previous": previous, "overlap": ROTATION_OVERLAP}
                 await tx.connection.execute(_ROTATE, about | changes)
             status = await _status(tx.connection, tenant_id)
             await tx.commit()

@@ -6,8 +6,8 @@ from datetime import datetime
 
 from pydantic import SecretStr
 
-from gateway.application.ports.api_keys import ApiKeyStore, KeyRow, NewKey
-from gateway.domain.entities.api_key import checked_scopes
+from gateway.application.ports.api_keys import ApiKeyStore, KeyRow, NewApiKey
+from gateway.domain.entities.api_key import validate_scopes
 from shared.kernel.ids import TenantId, new_id
 from shared.security import api_keys
 
@@ -33,10 +33,10 @@ class ApiKeyService:
             UnknownScope: a scope does not exist, or does not fit.
             NotFound: there is no such tenant.
         """
-        granted = checked_scopes(scopes, operator=tenant_id is None)
+        granted = validate_scopes(scopes, operator=tenant_id is None)
         minted = api_keys.mint(self.pepper)
         await self.store.add(
-            NewKey(
+            NewApiKey(
                 id=new_id(),
                 tenant_id=tenant_id,
                 name=name,

@@ -11,12 +11,12 @@ from pydantic import SecretStr
 from gateway.application.ports.api_keys import ApiKeyStore, StoredKey
 from gateway.application.services.auth.api_keys import ApiKeyService
 from gateway.application.services.auth.login import StaffLogin, caller_of
-from gateway.application.ttl_cache import Recent
+from gateway.application.ttl_cache import TtlCache
 from gateway.domain.entities.api_key import Caller, Scope
 from shared.kernel.errors import Forbidden, Unauthorized
 from shared.security import api_keys
 
-KEYS_STAY = timedelta(seconds=10)
+KEY_CACHE_TTL = timedelta(seconds=10)
 """How long a key that was revoked elsewhere may still work here."""
 
 
@@ -41,9 +41,11 @@ class Authentication:
         self.api_keys = ApiKeyService(store, pepper)
         self._pepper = pepper
         self._staff = staff
-        self._keys: Recent[str, StoredKey | None] = Recent(store.find, ttl=KEYS_STAY, now=now)
+        self._keys: TtlCache[str, StoredKey | None] = TtlCache(
+            store.find, ttl=KEY_CACHE_TTL, now=now
+        )
 
-    async def caller(self, authorization: str | None, max_age: timedelta = KEYS_STAY) -> Caller:
+    async def caller(self, authorization: str | None, max_age: timedelta = KEY_CACHE_TTL) -> Caller:
         """Identify the sender of an ``Authorization`` header, from data at most ``max_age`` old.
 
         Raises:

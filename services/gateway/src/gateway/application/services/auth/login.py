@@ -12,14 +12,14 @@ from time import monotonic
 import structlog
 from pydantic import SecretStr
 
-from commerce_agent.domain.entities.member import BadEmail, normal_email
-from commerce_agent.domain.value_objects.role import Role, Sight, Viewer
+from commerce_agent.domain.entities.member import BadEmail, normalize_email
+from commerce_agent.domain.value_objects.role import Role, Viewer, Visibility
 from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session, Sessions
 from gateway.application.services.auth.passwords import Passwords
-from gateway.application.ttl_cache import Recent
+from gateway.application.ttl_cache import TtlCache
 from gateway.domain.entities.api_key import Caller
 from gateway.domain.entities.staff import (
-    SCOPES_OF,
+    ROLE_SCOPES,
     NoShop,
     PasswordNotSet,
     TooManyLogins,
@@ -33,7 +33,7 @@ log = structlog.get_logger()
 
 _MAX_PARALLEL_CHECKS = 2
 """Further sign-ins wait here, so that a flood of them cannot take all database connections."""
-SESSIONS_STAY = timedelta(seconds=10)
+SESSION_CACHE_TTL = timedelta(seconds=10)
 """How long a session that was ended elsewhere may still work here."""
 
 
@@ -60,8 +60,8 @@ class StaffLogin:
         self._passwords = passwords
         self._checks = asyncio.Semaphore(_MAX_PARALLEL_CHECKS)
         self._key = read_secret_key(pepper, "API_KEY_PEPPER")
-        self._sessions: Recent[bytes, Session | None] = Recent(
-            store.find, ttl=SESSIONS_STAY, now=now
+        self._sessions: TtlCache[bytes, Session | None] = TtlCache(
+            store.find, ttl=SESSION_CACHE_TTL, now=now
         )
 
     async def sign_in(
@@ -111,7 +111,7 @@ class StaffLogin:
         self.clear_cache()
 
     async def session(
-        self, token: str | None, max_age: timedelta = SESSIONS_STAY
+        self, token: str | None, max_age: timedelta = SESSION_CACHE_TTL
     ) -> Session | None:
         """Return the token's session, if it was valid at most ``max_age`` ago."""
         return await self._sessions.get_newer(self._digest(token), max_age) if token else None
@@ -139,7 +139,7 @@ class StaffLogin:
     ) -> Membership:
         async with self._checks:
             try:
-                account = await self._store.find_account(normal_email(email))
+                account = await self._store.find_account(normalize_email(email))
             except BadEmail:
                 account = None
             attempt = LoginAttempt(
@@ -196,7 +196,7 @@ def _log_failure(attempt: LoginAttempt, code: str) -> None:
 def caller_of(session: Session) -> Caller:
     """Staff act like the holder of a key with their role's scopes; agents see the conversations
     that they are to see."""
-    sees_all = session.role is not Role.AGENT or session.sees is Sight.ALL
+    sees_all = session.role is not Role.AGENT or session.sees is Visibility.ALL
     me = Viewer(
         tenant_id=session.tenant_id, id=session.user_id, team=session.team, sees=session.sees
     )
@@ -205,7 +205,7 @@ def caller_of(session: Session) -> Caller:
         name=session.name,
         tenant_id=session.tenant_id,
         tenant_slug=session.tenant_slug,
-        scopes=SCOPES_OF[session.role],
+        scopes=ROLE_SCOPES[session.role],
         member_id=session.user_id,
         viewer=None if sees_all else me,
     )

@@ -4,9 +4,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.member import LastOwner, Member, normal_email
+from commerce_agent.domain.entities.member import LastOwner, Member, normalize_email
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Sight
+from commerce_agent.domain.value_objects.role import Role, Visibility
 from gateway.application.ports.staff import Accounts
 from gateway.application.services.auth.passwords import Passwords
 from gateway.domain.entities.api_key import Caller, Scope
@@ -38,7 +38,7 @@ class StaffService:
         password: str,
         role: Role,
         team: str = "",
-        sees: Sight = Sight.ALL,
+        sees: Visibility = Visibility.ALL,
         by: Caller | None = None,
     ) -> Member:
         """Add a member. The password opens this shop only.
@@ -50,7 +50,7 @@ class StaffService:
         """
         _only_owners(by, role)
         hashed = await self.passwords.hash(check_password(password))
-        user_id = await self.accounts.ensure(normal_email(email), hashed)
+        user_id = await self.accounts.ensure(normalize_email(email), hashed)
         async with self.uow(tenant_id) as uow:
             await uow.tenants.get(tenant_id)
             at = await uow.now()
@@ -77,7 +77,7 @@ class StaffService:
         name: str | None = None,
         role: Role | None = None,
         team: str | None = None,
-        sees: Sight | None = None,
+        sees: Visibility | None = None,
         available: bool | None = None,
         active: bool | None = None,
         password: str | None = None,
@@ -126,7 +126,7 @@ class StaffService:
             BadPassword, MemberNotFound: nothing has changed.
         """
         hashed = await self.passwords.hash(check_password(password))
-        return await self.accounts.set_password(normal_email(email), hashed, tenant_id)
+        return await self.accounts.set_password(normalize_email(email), hashed, tenant_id)
 
 
 def _check_may_reset_password(by: Caller | None, user_id: UserId) -> None:

@@ -9,7 +9,7 @@ from commerce_agent.application.queries.conversation_queries import Conversation
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
-from commerce_agent.application.services.inbound.attachments import keep_file
+from commerce_agent.application.services.inbound.attachments import store_attachment
 from commerce_agent.domain.value_objects.ids import UserId
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import ConversationId, SendId, TenantId, new_id
@@ -31,7 +31,7 @@ class ChatFile:
     filename: str | None
 
 
-class FilesOfMessages(Protocol):
+class MessageFileReader(Protocol):
     async def find(
         self, tenant_id: TenantId, conversation_id: ConversationId, message: UUID
     ) -> Mapping[str, Any] | None:
@@ -42,7 +42,7 @@ class FilesOfMessages(Protocol):
 @dataclass(frozen=True, slots=True)
 class ChatFiles:
     store: MediaStore
-    messages: FilesOfMessages
+    messages: MessageFileReader
     conversations: ConversationQueries
     speaking: ConversationService
 
@@ -65,7 +65,7 @@ class ChatFiles:
             Unavailable: there is no place for it.
         """
         await self.conversations.get(tenant_id, conversation_id)  # before a word about the file
-        file = await keep_file(self.store, tenant_id, new_id(), data, name=name)
+        file = await store_attachment(self.store, tenant_id, new_id(), data, name=name)
         return await self.speaking.send_as_staff(
             tenant_id,
             conversation_id,

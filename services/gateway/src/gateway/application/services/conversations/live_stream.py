@@ -15,14 +15,14 @@ import orjson
 
 from commerce_agent.application.ports.change_notifier import shop_topic
 from commerce_agent.domain.value_objects.role import Viewer
-from gateway.application.ports.event_stream import EventStream, Place, Told
+from gateway.application.ports.event_stream import EventStream, StreamCursor, StreamEvent
 from gateway.application.services.conversations.presence import DRAFT, PRESENCE
 from gateway.domain.entities.api_key import Caller, Scope
 from shared.cache.port import Cache
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ConversationId, TenantId
 
-POLL: Final = timedelta(seconds=2)
+POLL_INTERVAL: Final = timedelta(seconds=2)
 _ASSIGNED: Final = "conversation.assigned"
 _SCOPES: Final = {
     "conversation": Scope.CONVERSATIONS_READ,
@@ -39,7 +39,7 @@ _SCOPES: Final = {
 
 
 @dataclass(frozen=True, slots=True)
-class Passing:
+class TransientEvent:
     """Who is at a conversation, or that the listener's own draft has changed on another screen."""
 
     kind: str
@@ -53,11 +53,11 @@ class LiveStream:
     events: EventStream
     cache: Cache
     stopping: asyncio.Event
-    poll: timedelta = POLL
+    poll: timedelta = POLL_INTERVAL
 
     async def news(
-        self, tenant_id: TenantId, caller: Caller, *, seen: Place | None, lasting: timedelta
-    ) -> AsyncIterator[Place | Told | Passing]:
+        self, tenant_id: TenantId, caller: Caller, *, seen: StreamCursor | None, lasting: timedelta
+    ) -> AsyncIterator[StreamCursor | StreamEvent | TransientEvent]:
         """The place where it begins, then every event that the caller may read: from the one behind
         ``seen``, else from now on. What only the cache tells comes in between, and is not repeated.
         """
@@ -71,13 +71,13 @@ class LiveStream:
                 for event in told:
                     place = event.place
                     shown = _without_a_trace(event) if event.hidden else event
-                    if shown is not None and caller.may(scope_of(event.name)):
+                    if shown is not None and caller.may(required_scope(event.name)):
                         yield shown
                 passing = None if told else _passing(await heard.next(self.poll))
                 if passing is not None and await self._concerns(tenant_id, caller, passing):
                     yield passing
 
-    async def _concerns(self, tenant_id: TenantId, caller: Caller, passing: Passing) -> bool:
+    async def _concerns(self, tenant_id: TenantId, caller: Caller, passing: TransientEvent) -> bool:
         if not caller.may(Scope.CONVERSATIONS_READ):
             return False
         if passing.kind == DRAFT:
@@ -89,27 +89,27 @@ class LiveStream:
             return False
 
     async def _next(
-        self, tenant_id: TenantId, place: Place, viewer: Viewer | None
-    ) -> Sequence[Told]:
+        self, tenant_id: TenantId, place: StreamCursor, viewer: Viewer | None
+    ) -> Sequence[StreamEvent]:
         try:
             return await self.events.after(tenant_id, place, viewer)
         except Unavailable:  # the stream outlives the database's restart
             return ()
 
 
-def _passing(message: bytes | None) -> Passing | None:
+def _passing(message: bytes | None) -> TransientEvent | None:
     told = orjson.loads(message) if message else {}
     if told.get("type") not in (PRESENCE, DRAFT):
         return None
-    return Passing(told.pop("type"), told)
+    return TransientEvent(told.pop("type"), told)
 
 
-def _without_a_trace(hidden: Told) -> Told | None:
+def _without_a_trace(hidden: StreamEvent) -> StreamEvent | None:
     """A conversation that was given to others may have stood in the viewer's list until now: that
     something was assigned is told, but not what."""
     return replace(hidden, body={}) if hidden.name == _ASSIGNED else None
 
 
-def scope_of(event: str) -> Scope:
+def required_scope(event: str) -> Scope:
     """What a key needs to hear of this event."""
     return _SCOPES.get(event.partition(".")[0], Scope.TENANT_READ)

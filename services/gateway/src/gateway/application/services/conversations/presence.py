@@ -16,25 +16,25 @@ from shared.cache.port import Cache
 from shared.kernel.clock import Clock
 from shared.kernel.ids import ConversationId, TenantId
 
-STAYS: Final = timedelta(seconds=30)
+PRESENCE_TTL: Final = timedelta(seconds=30)
 """Who has not said so again for so long is gone."""
 PRESENCE: Final = "presence"
 DRAFT: Final = "draft"
 
 
-class Doing(StrEnum):
+class PresenceActivity(StrEnum):
     VIEWING = "viewing"
     TYPING = "typing"
     GONE = "gone"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Present:
+class PresentMember:
     """A member who is at a conversation, as long as they do not say otherwise ``until`` then."""
 
     member_id: UserId
     name: str
-    doing: Doing
+    doing: PresenceActivity
     until: datetime
 
 
@@ -46,7 +46,9 @@ class Presence:
     cache: Cache
     now: Clock
 
-    async def at(self, tenant_id: TenantId, conversation_id: ConversationId) -> Sequence[Present]:
+    async def at(
+        self, tenant_id: TenantId, conversation_id: ConversationId
+    ) -> Sequence[PresentMember]:
         """Who is there, by name."""
         kept = await self.cache.get(_key(tenant_id, conversation_id))
         now = self.now()
@@ -58,18 +60,21 @@ class Presence:
         conversation_id: ConversationId,
         member_id: UserId,
         name: str,
-        doing: Doing,
-    ) -> Sequence[Present]:
+        doing: PresenceActivity,
+    ) -> Sequence[PresentMember]:
         """Say that somebody is there, which holds for half a minute. Returns all who are; streams
         are told when that is news."""
         before = await self.at(tenant_id, conversation_id)
         others = [each for each in before if each.member_id != member_id]
-        me = Present(member_id=member_id, name=name, doing=doing, until=self.now() + STAYS)
+        me = PresentMember(
+            member_id=member_id, name=name, doing=doing, until=self.now() + PRESENCE_TTL
+        )
         there = sorted(
-            others if doing is Doing.GONE else [*others, me], key=lambda each: each.name.lower()
+            others if doing is PresenceActivity.GONE else [*others, me],
+            key=lambda each: each.name.lower(),
         )
         people = [asdict(each) for each in there]
-        await self.cache.set(_key(tenant_id, conversation_id), _json(people), STAYS)
+        await self.cache.set(_key(tenant_id, conversation_id), _json(people), PRESENCE_TTL)
         if [(p.member_id, p.doing) for p in before] != [(p.member_id, p.doing) for p in there]:
             await self._tell(tenant_id, PRESENCE, conversation_id, people=people)
         return there
@@ -95,10 +100,10 @@ def _key(tenant_id: TenantId, conversation_id: ConversationId) -> str:
     return f"presence:{tenant_id}:{conversation_id}"
 
 
-def _present(kept: dict[str, str]) -> Present:
-    return Present(
+def _present(kept: dict[str, str]) -> PresentMember:
+    return PresentMember(
         member_id=UserId(UUID(kept["member_id"])),
         name=kept["name"],
-        doing=Doing(kept["doing"]),
+        doing=PresenceActivity(kept["doing"]),
         until=datetime.fromisoformat(kept["until"]),
     )

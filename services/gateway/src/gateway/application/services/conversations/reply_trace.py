@@ -13,15 +13,15 @@ from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.kernel.ids import ConversationId, TenantId
 
 
-class Replies(Protocol):
+class ReplyTraceReader(Protocol):
     async def find(
         self, tenant_id: TenantId, conversation_id: ConversationId, bubble: UUID
     ) -> ReplyId | None: ...
 
 
 @dataclass(frozen=True, slots=True)
-class Explanations:
-    replies: Replies
+class ReplyTraceService:
+    replies: ReplyTraceReader
     conversations: ConversationQueries
 
     async def why(

@@ -5,15 +5,15 @@ from datetime import timedelta
 from typing import TypeAlias
 
 from gateway.application.dto.job_dto import JobDTO
-from gateway.application.ttl_cache import Recent
+from gateway.application.ttl_cache import TtlCache
 from gateway.domain.entities.job import Pipeline
-from llm_worker.application.ports.llm_settings import SetupNames
+from llm_worker.application.ports.llm_settings import LLMSettingNames
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import TenantId
 
 _STAYS = timedelta(seconds=10)
 
-NamesOf: TypeAlias = Callable[[TenantId], Awaitable[SetupNames]]
+LLMNamesLoader: TypeAlias = Callable[[TenantId], Awaitable[LLMSettingNames]]
 
 
 class UnknownModel(Invalid):
@@ -28,13 +28,13 @@ class UnknownTemplate(Invalid):
     code = "unknown_prompt_template"
 
 
-class JobNames:
+class JobNameChecker:
     """One for the process. What it remembers costs a job nothing; what it does not know it looks
     up anew, so that a name can be used as soon as it is there. One that has gone meanwhile is the
     worker's to find."""
 
-    def __init__(self, read: NamesOf) -> None:
-        self._names: Recent[TenantId, SetupNames] = Recent(read, ttl=_STAYS)
+    def __init__(self, read: LLMNamesLoader) -> None:
+        self._names: TtlCache[TenantId, LLMSettingNames] = TtlCache(read, ttl=_STAYS)
 
     async def check(self, tenant_id: TenantId, dto: JobDTO) -> None:
         """Raises `UnknownModel`, `UnknownTemplate`; ``data['field']`` names the field."""
@@ -45,7 +45,7 @@ class JobNames:
             raise unknown
 
 
-def _unknown(dto: JobDTO, names: SetupNames) -> Invalid | None:
+def _unknown(dto: JobDTO, names: LLMSettingNames) -> Invalid | None:
     if dto.config_name not in names.models:
         return UnknownModel(field="config_name")
     # the agents of the other pipeline have templates of their own

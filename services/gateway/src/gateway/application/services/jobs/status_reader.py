@@ -4,35 +4,39 @@ from collections.abc import Callable, Sequence
 
 from gateway.application.dto.job_dto import JobStatusDTO
 from gateway.application.ports.cache_client import CacheClient
-from gateway.application.services.job_service import OpenJobWork
+from gateway.application.services.job_service import JobUnitOfWorkFactory
 from gateway.domain.entities.job import JobNotFound
 from gateway.domain.value_objects.job_id import JobId
-from shared.kernel.batcher import LARGE, Gathered
+from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.ids import TenantId
 
 
-class JobLooks:
+class JobStatusReader:
     """One for the process. The cache is asked before, never while a connection is held."""
 
-    def __init__(self, open_work: OpenJobWork, cache_of: Callable[[TenantId], CacheClient]) -> None:
+    def __init__(
+        self, open_work: JobUnitOfWorkFactory, cache_of: Callable[[TenantId], CacheClient]
+    ) -> None:
         self._open_work = open_work
         self._cache_of = cache_of
         # reading a hundred jobs costs little more than reading one
-        self._gathered: Gathered[TenantId, JobId, JobStatusDTO] = Gathered(self._look, small=LARGE)
+        self._gathered: Batcher[TenantId, JobId, JobStatusDTO] = Batcher(
+            self._look, small=MAX_BATCH_SIZE
+        )
 
     async def get(self, tenant_id: TenantId, job_id: JobId) -> JobStatusDTO:
         """How it stands. Raises `JobNotFound`."""
         finished = self._cache_of(tenant_id)
         job = await finished.get(job_id)
         if job is None:
-            job = await self.get_going(tenant_id, job_id)
+            job = await self.get_uncached(tenant_id, job_id)
             if job.status.is_final:
                 await finished.set(job)
         return job
 
-    async def get_going(self, tenant_id: TenantId, job_id: JobId) -> JobStatusDTO:
+    async def get_uncached(self, tenant_id: TenantId, job_id: JobId) -> JobStatusDTO:
         """The same for one that went on a moment ago: the cache cannot know it yet."""
-        return await self._gathered.one(tenant_id, job_id)
+        return await self._gathered.submit(tenant_id, job_id)
 
     async def _look(
         self, tenant_id: TenantId, job_ids: Sequence[JobId]

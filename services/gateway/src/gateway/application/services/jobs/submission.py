@@ -4,16 +4,16 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any, TypeAlias
 
 from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
-from gateway.application.services.job_service import InvalidBatch, OpenJobWork
-from gateway.application.services.jobs.name_check import JobNames
+from gateway.application.services.job_service import InvalidBatch, JobUnitOfWorkFactory
+from gateway.application.services.jobs.name_check import JobNameChecker
 from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, InvalidJob, Job
-from shared.kernel.batcher import Gathered
+from shared.kernel.batcher import Batcher
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.ids import TenantId
 from shared.security.addresses import AllowedHosts
 
-AcceptFreely: TypeAlias = Callable[[TenantId, Sequence[Job]], Awaitable[bool]]
+JobInserter: TypeAlias = Callable[[TenantId, Sequence[Job]], Awaitable[bool]]
 """Commits new jobs with their events and their work, without a unit of work's round trips. False:
 their tenant's budget has a say, and nothing is written."""
 
@@ -23,9 +23,9 @@ class JobSubmissions:
 
     def __init__(
         self,
-        open_work: OpenJobWork,
-        names: JobNames,
-        accept_freely: AcceptFreely,
+        open_work: JobUnitOfWorkFactory,
+        names: JobNameChecker,
+        accept_freely: JobInserter,
         *,
         default_max_retries: int = DEFAULT_MAX_RETRIES,
         now: Clock = utc_now,
@@ -37,15 +37,15 @@ class JobSubmissions:
         self._now = now
         self._open_work = open_work
         self._names = names
-        self._gathered: Gathered[TenantId, JobDTO, JobStatusDTO] = Gathered(self._submit)
+        self._gathered: Batcher[TenantId, JobDTO, JobStatusDTO] = Batcher(self._submit)
 
     async def submit(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO:
         """Accept a job and give it to the workers; committed when this returns.
 
-        Raises: as `JobNames.check` and `JobService.submit_job`.
+        Raises: as `JobNameChecker.check` and `JobService.submit_job`.
         """
         await self._check(tenant_id, dto)
-        return await self._gathered.one(tenant_id, dto)
+        return await self._gathered.submit(tenant_id, dto)
 
     async def submit_batch(
         self, tenant_id: TenantId, dtos: Sequence[JobDTO], metadata: Mapping[str, Any]

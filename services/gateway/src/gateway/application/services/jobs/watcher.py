@@ -16,32 +16,32 @@ from typing import TypeAlias
 import orjson
 
 from gateway.application.dto.job_dto import JobStatusDTO
-from gateway.application.services.jobs.status_reader import JobLooks
+from gateway.application.services.jobs.status_reader import JobStatusReader
 from gateway.domain.value_objects.job_id import JobId
 from shared.cache.port import Cache
-from shared.cache.subscription import Heard
+from shared.cache.subscription import SubscriptionBuffer
 from shared.jobs import ENDED, progress_topic, topic, topics_of_ids
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id_numbers
 
-POLL = timedelta(seconds=2)
+POLL_INTERVAL = timedelta(seconds=2)
 _MARK_BITS = 16
 _MARK = secrets.randbits(_MARK_BITS)
 """Ends the ids of jobs that this process waits for from their beginning. Should another process
 have the same, each hears a little more than it needs."""
-AWAITED = topics_of_ids(f"{_MARK:04x}")
+AWAITED_JOB_TOPICS = topics_of_ids(f"{_MARK:04x}")
 """Heard all the time, because to subscribe for each job cost a tenth of the gateway's work."""
 
 
 @dataclass(frozen=True, slots=True)
-class StatusNews:
+class StatusUpdate:
     """The job as it stands now; of states that pass quickly some may not be seen."""
 
     job: JobStatusDTO
 
     @property
     def stamp(self) -> str:
-        return stamp_of(self.job)
+        return status_event_id(self.job)
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,23 +61,23 @@ class TextDelta:
     text: str
 
 
-News: TypeAlias = StatusNews | TextReset | TextDelta
+JobUpdate: TypeAlias = StatusUpdate | TextReset | TextDelta
 
 
-def stamp_of(job: JobStatusDTO) -> str:
+def status_event_id(job: JobStatusDTO) -> str:
     """Names a state of a job: no job is twice in the same state of the same run."""
     return f"{job.run}-{job.status}"
 
 
-class JobWatch:
+class JobWatcher:
     """``stopping`` is set when the process ends: whoever waits is answered at once."""
 
     def __init__(
         self,
-        looks: JobLooks,
+        looks: JobStatusReader,
         cache: Cache,
         stopping: asyncio.Event,
-        poll: timedelta = POLL,
+        poll: timedelta = POLL_INTERVAL,
     ) -> None:
         self._looks = looks
         self._cache = cache
@@ -89,12 +89,18 @@ class JobWatch:
         [number] = new_id_numbers(1)
         return JobId(int=number >> _MARK_BITS << _MARK_BITS | _MARK)
 
-    def hearing(self, tenant_id: TenantId, job_id: JobId) -> AbstractAsyncContextManager[Heard]:
+    def hearing(
+        self, tenant_id: TenantId, job_id: JobId
+    ) -> AbstractAsyncContextManager[SubscriptionBuffer]:
         """What is told of a job from now on, for `until_ended`."""
         return self._cache.subscribe(topic(tenant_id, job_id))
 
     async def until_ended(
-        self, tenant_id: TenantId, job: JobStatusDTO, within: timedelta, heard: Heard | None = None
+        self,
+        tenant_id: TenantId,
+        job: JobStatusDTO,
+        within: timedelta,
+        heard: SubscriptionBuffer | None = None,
     ) -> JobStatusDTO:
         """The job when it has ended, or as it stands when the time is over.
 
@@ -111,7 +117,7 @@ class JobWatch:
             return await self._until_ended(tenant_id, job, ends, heard)
 
     async def _until_ended(
-        self, tenant_id: TenantId, job: JobStatusDTO, ends: float, heard: Heard
+        self, tenant_id: TenantId, job: JobStatusDTO, ends: float, heard: SubscriptionBuffer
     ) -> JobStatusDTO:
         loop = asyncio.get_running_loop()
         while not (job.status.is_final or self._stopping.is_set()) and (now := loop.time()) < ends:
@@ -124,7 +130,7 @@ class JobWatch:
 
     async def news(
         self, tenant_id: TenantId, job: JobStatusDTO, *, seen: str | None, lasting: timedelta
-    ) -> AsyncIterator[News]:
+    ) -> AsyncIterator[JobUpdate]:
         """How a job goes on: its state at once, unless its stamp is the one that was ``seen``, and
         each later one, with the text between them; until it has ended or the time is over. The last
         word of a job that has ended is its final state, seen or not.
@@ -136,9 +142,9 @@ class JobWatch:
         async with self._cache.subscribe(*topics) as heard:
             while True:
                 job = await self._look(tenant_id, job)
-                if stamp_of(job) != seen or job.status.is_final:
-                    seen = stamp_of(job)
-                    yield StatusNews(job)
+                if status_event_id(job) != seen or job.status.is_final:
+                    seen = status_event_id(job)
+                    yield StatusUpdate(job)
                 while True:
                     if job.status.is_final or loop.time() >= ends or self._stopping.is_set():
                         return
@@ -156,7 +162,7 @@ class JobWatch:
 
     async def _look(self, tenant_id: TenantId, known: JobStatusDTO) -> JobStatusDTO:
         try:
-            return await self._looks.get_going(tenant_id, known.job_id)
+            return await self._looks.get_uncached(tenant_id, known.job_id)
         except Unavailable:  # watching outlives the database's restart
             return known
 

@@ -4,8 +4,8 @@ from dataclasses import dataclass
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from gateway.application.ports.llm_work import OpenSetupWork
-from gateway.application.services.llm.pagination import newest_first, page_by
+from gateway.application.ports.llm_work import LLMSettingsUnitOfWorkFactory
+from gateway.application.services.llm.pagination import newest_first_key, paginate_by_key
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from shared.kernel.ids import TenantId
 
@@ -18,7 +18,7 @@ class AgentConfigs:
     Raises, where a name and a type are given: `AgentConfigNotFound`.
     """
 
-    open: OpenSetupWork
+    open: LLMSettingsUnitOfWorkFactory
 
     async def list(
         self, tenant_id: TenantId | None, *, limit: int, cursor: str | None
@@ -26,7 +26,7 @@ class AgentConfigs:
         """The published version of every agent, by name and type."""
         async with self.open(tenant_id) as work:
             found = await work.agents.list()
-        return page_by(
+        return paginate_by_key(
             found, lambda agent: f"{agent.name}\n{agent.type}", limit=limit, cursor=cursor
         )
 
@@ -47,7 +47,9 @@ class AgentConfigs:
         """The newest first: the tenant's, or the platform's where the tenant has none."""
         async with self.open(tenant_id) as work:
             found = await work.agents.versions(name, kind)
-        return page_by(found, lambda agent: newest_first(agent.version), limit=limit, cursor=cursor)
+        return paginate_by_key(
+            found, lambda agent: newest_first_key(agent.version), limit=limit, cursor=cursor
+        )
 
     async def save(
         self,
@@ -60,7 +62,7 @@ class AgentConfigs:
         """The next version of an agent, the first one where the tenant has none yet.
 
         Raises:
-            ChangedMeanwhile: what answers now is not the version that was expected.
+            VersionConflict: what answers now is not the version that was expected.
         """
         async with self.open(tenant_id) as work:
             if expected_version is not None:

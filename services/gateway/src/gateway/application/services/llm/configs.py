@@ -9,8 +9,12 @@ import orjson
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from gateway.application.ports.llm_work import OpenLLMWork, OpenSetupWork, SetupWork
-from gateway.application.services.llm.pagination import newest_first, page_by
+from gateway.application.ports.llm_work import (
+    LLMSettingsUnitOfWork,
+    LLMSettingsUnitOfWorkFactory,
+    LLMUnitOfWorkFactory,
+)
+from gateway.application.services.llm.pagination import newest_first_key, paginate_by_key
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import (
@@ -23,7 +27,7 @@ from shared.kernel.errors import Conflict, Unavailable
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Queue, Task
 
-PROBE_PATIENCE = timedelta(seconds=30)
+PROBE_TIMEOUT = timedelta(seconds=30)
 _LOOK = timedelta(seconds=0.5)
 """How often the cache is asked for an outcome of which the word was lost."""
 
@@ -34,13 +38,13 @@ class LLMConfigExists(Conflict):
     code = "llm_config_exists"
 
 
-class ProbeUnanswered(Unavailable):
+class ProbeTimedOut(Unavailable):
     """No worker has tried the model within 30 s."""
 
     code = "llm_probe_unanswered"
 
 
-ConfigOf = Callable[[LLMConfig | None], LLMConfig]
+LLMConfigBuilder = Callable[[LLMConfig | None], LLMConfig]
 """Makes a configuration, with the key of this one."""
 
 
@@ -52,8 +56,8 @@ class LLMConfigs:
     Raises, where a name is given: `LLMConfigNotFound`.
     """
 
-    open: OpenSetupWork
-    open_for_tenant: OpenLLMWork
+    open: LLMSettingsUnitOfWorkFactory
+    open_for_tenant: LLMUnitOfWorkFactory
     cache: Cache
 
     async def list(
@@ -62,7 +66,7 @@ class LLMConfigs:
         """Every model that the tenant may use, by name; ``inactive`` adds those out of use."""
         async with self.open(tenant_id) as work:
             found = await work.models.list(inactive=inactive)
-        return page_by(found, lambda config: config.name, limit=limit, cursor=cursor)
+        return paginate_by_key(found, lambda config: config.name, limit=limit, cursor=cursor)
 
     async def get(self, tenant_id: TenantId | None, name: str) -> LLMConfig:
         """The one that answers under that name now."""
@@ -75,7 +79,9 @@ class LLMConfigs:
         """The newest first: the tenant's, or the platform's where the tenant has none."""
         async with self.open(tenant_id) as work:
             found = await work.models.versions(name)
-        return page_by(found, lambda saved: newest_first(saved.version), limit=limit, cursor=cursor)
+        return paginate_by_key(
+            found, lambda saved: newest_first_key(saved.version), limit=limit, cursor=cursor
+        )
 
     async def create(self, tenant_id: TenantId | None, config: LLMConfig) -> LLMConfig:
         """A model of one's own, in front of the platform's of that name if there is one.
@@ -92,7 +98,7 @@ class LLMConfigs:
         self,
         tenant_id: TenantId | None,
         name: str,
-        config: ConfigOf,
+        config: LLMConfigBuilder,
         *,
         expected_version: int | None,
     ) -> LLMConfig:
@@ -102,7 +108,7 @@ class LLMConfigs:
         change a model need not be one who may read its key.
 
         Raises:
-            ChangedMeanwhile: what answers now is not the version that was expected.
+            VersionConflict: what answers now is not the version that was expected.
             KeyNotAllowed, InvalidLLMConfig: the rules of models.
         """
         async with self.open(tenant_id) as work:
@@ -124,7 +130,7 @@ class LLMConfigs:
         """Let a worker ask the model one short question.
 
         Raises:
-            ProbeUnanswered: no worker did within 30 s.
+            ProbeTimedOut: no worker did within 30 s.
         """
         probe_id = str(new_id())
         topic = probe_handler.topic(probe_id)
@@ -143,16 +149,18 @@ class LLMConfigs:
                 )
                 await work.commit()
             try:
-                async with asyncio.timeout(PROBE_PATIENCE.total_seconds()):
+                async with asyncio.timeout(PROBE_TIMEOUT.total_seconds()):
                     while True:
                         answer = await heard.next(_LOOK) or await self.cache.get(topic)
                         if answer is not None:
                             return ProbeOutcome(**orjson.loads(answer))
             except TimeoutError as error:
-                raise ProbeUnanswered from error
+                raise ProbeTimedOut from error
 
 
-async def _own(work: SetupWork, tenant_id: TenantId | None, name: str) -> LLMConfig | None:
+async def _own(
+    work: LLMSettingsUnitOfWork, tenant_id: TenantId | None, name: str
+) -> LLMConfig | None:
     """The tenant's active model of that name."""
     try:
         present = await work.models.get(name)
@@ -161,7 +169,7 @@ async def _own(work: SetupWork, tenant_id: TenantId | None, name: str) -> LLMCon
     return present if present.tenant_id == tenant_id else None
 
 
-async def _save(work: SetupWork, config: LLMConfig) -> LLMConfig:
+async def _save(work: LLMSettingsUnitOfWork, config: LLMConfig) -> LLMConfig:
     version = await work.models.save(config)
     await work.commit()
     return replace(config, version=version)

@@ -6,8 +6,8 @@ from typing import Any
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from gateway.application.ports.llm_work import OpenSetupWork, SetupWork
-from gateway.application.services.llm.pagination import newest_first, page_by
+from gateway.application.ports.llm_work import LLMSettingsUnitOfWork, LLMSettingsUnitOfWorkFactory
+from gateway.application.services.llm.pagination import newest_first_key, paginate_by_key
 from llm_worker.domain.entities.prompt_template import PromptTemplate
 from llm_worker.domain.repositories.prompt_template_repository import PromptTemplateNotFound
 from shared.kernel.errors import Conflict
@@ -28,7 +28,7 @@ class PromptTemplates:
     Raises, where a name is given: `PromptTemplateNotFound`.
     """
 
-    open: OpenSetupWork
+    open: LLMSettingsUnitOfWorkFactory
 
     async def list(
         self, tenant_id: TenantId | None, *, limit: int, cursor: str | None
@@ -36,7 +36,7 @@ class PromptTemplates:
         """The published version of every name, by name."""
         async with self.open(tenant_id) as work:
             found = await work.templates.list()
-        return page_by(found, lambda template: template.name, limit=limit, cursor=cursor)
+        return paginate_by_key(found, lambda template: template.name, limit=limit, cursor=cursor)
 
     async def get(self, tenant_id: TenantId | None, name: str) -> PromptTemplate:
         """The published version."""
@@ -49,8 +49,8 @@ class PromptTemplates:
         """The newest first: the tenant's, or the platform's where the tenant has none."""
         async with self.open(tenant_id) as work:
             found = await work.templates.versions(name)
-        return page_by(
-            found, lambda template: newest_first(template.version), limit=limit, cursor=cursor
+        return paginate_by_key(
+            found, lambda template: newest_first_key(template.version), limit=limit, cursor=cursor
         )
 
     async def create(
@@ -85,7 +85,7 @@ class PromptTemplates:
         """The next version of a name, the first one where the tenant has none yet.
 
         Raises:
-            ChangedMeanwhile: what answers now is not the version that was expected.
+            VersionConflict: what answers now is not the version that was expected.
             InvalidTemplate, InvalidPromptTemplate: it cannot be kept.
         """
         template = PromptTemplate(
@@ -144,7 +144,7 @@ class PromptTemplates:
 
 
 async def _newest_own(
-    work: SetupWork, tenant_id: TenantId | None, name: str
+    work: LLMSettingsUnitOfWork, tenant_id: TenantId | None, name: str
 ) -> PromptTemplate | None:
     try:
         newest = (await work.templates.versions(name))[0]

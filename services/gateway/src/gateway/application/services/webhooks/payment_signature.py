@@ -7,12 +7,12 @@ from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from gateway.application.ports.payment_endpoints import PaymentEndpoint, PaymentEndpointSource
 from gateway.application.services.webhooks.whatsapp_signature import (
-    SECRETS_REREAD,
-    SECRETS_STAY,
+    SECRET_CACHE_TTL,
+    SECRET_RELOAD_INTERVAL,
     BadSignature,
     UnknownEndpoint,
 )
-from gateway.application.ttl_cache import Recent
+from gateway.application.ttl_cache import TtlCache
 from shared.kernel.ids import TenantId
 
 
@@ -22,8 +22,8 @@ class PaymentWebhookAccess:
     def __init__(
         self, source: PaymentEndpointSource, *, now: Callable[[], float] = monotonic
     ) -> None:
-        self._endpoints: Recent[TenantId, Sequence[PaymentEndpoint]] = Recent(
-            source.of_tenant, ttl=SECRETS_STAY, now=now
+        self._endpoints: TtlCache[TenantId, Sequence[PaymentEndpoint]] = TtlCache(
+            source.of_tenant, ttl=SECRET_CACHE_TTL, now=now
         )
 
     async def admit(
@@ -33,7 +33,7 @@ class PaymentWebhookAccess:
         if _choose(await self._endpoints.get(tenant_id), provider, account_id):
             return
         # it may have been made a moment ago
-        present = await self._endpoints.get_newer(tenant_id, SECRETS_REREAD)
+        present = await self._endpoints.get_newer(tenant_id, SECRET_RELOAD_INTERVAL)
         if not _choose(present, provider, account_id):
             raise UnknownEndpoint
 
@@ -53,7 +53,7 @@ class PaymentWebhookAccess:
         known = await self._endpoints.get(tenant_id)
         sender = _sender(_choose(known, provider, account_id), headers, body)
         if sender is None:
-            present = await self._endpoints.get_newer(tenant_id, SECRETS_REREAD)
+            present = await self._endpoints.get_newer(tenant_id, SECRET_RELOAD_INTERVAL)
             if present is not known:
                 sender = _sender(_choose(present, provider, account_id), headers, body)
         if sender is None:

@@ -5,13 +5,13 @@ from datetime import timedelta
 from time import monotonic
 
 from gateway.application.ports.webhook_endpoints import Endpoint, EndpointSource
-from gateway.application.ttl_cache import Recent
+from gateway.application.ttl_cache import TtlCache
 from shared.kernel.errors import NotFound, Unauthorized
 from shared.kernel.ids import ChannelId, TenantId
 from shared.security.signatures import hmac_sha512_matches
 
-SECRETS_STAY = timedelta(seconds=10)
-SECRETS_REREAD = timedelta(seconds=1)
+SECRET_CACHE_TTL = timedelta(seconds=10)
+SECRET_RELOAD_INTERVAL = timedelta(seconds=1)
 """A signature that fits nothing makes us look again, but no more often than this per tenant."""
 
 SIGNATURE_LENGTH = 128
@@ -34,8 +34,8 @@ class WebhookAccess:
     """Holds every tenant's webhook secrets for ten seconds and judges signatures by them."""
 
     def __init__(self, source: EndpointSource, *, now: Callable[[], float] = monotonic) -> None:
-        self._endpoints: Recent[TenantId, Sequence[Endpoint] | None] = Recent(
-            source.of_tenant, ttl=SECRETS_STAY, now=now
+        self._endpoints: TtlCache[TenantId, Sequence[Endpoint] | None] = TtlCache(
+            source.of_tenant, ttl=SECRET_CACHE_TTL, now=now
         )
 
     async def admit(
@@ -92,7 +92,7 @@ class WebhookAccess:
         return found[0]
 
     async def _reread(self, tenant_id: TenantId) -> Sequence[Endpoint] | None:
-        return await self._endpoints.get_newer(tenant_id, SECRETS_REREAD)
+        return await self._endpoints.get_newer(tenant_id, SECRET_RELOAD_INTERVAL)
 
 
 def _choose(

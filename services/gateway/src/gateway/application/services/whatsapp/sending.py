@@ -11,14 +11,14 @@ from shared.kernel.errors import Invalid
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 
 
-class ChannelNeeded(Invalid):
+class ChannelRequired(Invalid):
     """Say which channel sends: the shop has none that is active, or several."""
 
     code = "channel_needed"
 
 
 @dataclass(frozen=True, slots=True)
-class WhatsAppSending:
+class WhatsAppSender:
     """Notices: who answers in the conversation stays who it was."""
 
     conversations: ConversationService
@@ -30,8 +30,8 @@ class WhatsAppSending:
         """Send to a number; customer and conversation are made if there are none.
 
         Raises:
-            ChannelNeeded: no channel is named and not exactly one is active.
-            WantsNoMessages: the customer has opted out.
+            ChannelRequired: no channel is named and not exactly one is active.
+            RecipientOptedOut: the customer has opted out.
             ChannelNotFound, BadPhone, NothingToSend: as they say.
         """
         channel = via or await self._only_channel(tenant_id)
@@ -49,5 +49,5 @@ class WhatsAppSending:
         page = await self.channels.list(tenant_id, limit=200)
         active = [channel.id for channel in page.data if channel.active]
         if len(active) != 1:
-            raise ChannelNeeded(active=len(active))
+            raise ChannelRequired(active=len(active))
         return active[0]

@@ -19,7 +19,7 @@ from shared.waha.client import SessionState, WahaClient
 from shared.waha.errors import WahaRefused, WahaUnavailable
 from shared.waha.session_config import WebhookTarget, completed, new_config
 
-OpenWaha = Callable[[Channel, str | None], AbstractAsyncContextManager[WahaClient]]
+WahaClientFactory = Callable[[Channel, str | None], AbstractAsyncContextManager[WahaClient]]
 """A client for a channel's server, given the channel and its key."""
 
 _NEXT_STEPS: Final = {
@@ -66,7 +66,7 @@ class WhatsAppSessions:
 
     uow: UnitOfWorkFactory
     keys: KeyRing
-    open_waha: OpenWaha
+    open_waha: WahaClientFactory
     addresses: PublicAddresses
 
     async def status(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:

@@ -8,24 +8,24 @@ from dataclasses import dataclass, replace
 from typing import Any, TypeAlias
 
 from gateway.application.ports.simulated_phone import (
-    AnswerState,
     Chat,
+    ReplyState,
     SentFile,
     SimulatedCustomer,
     SimulatedPhones,
     SimulatedShop,
 )
 from gateway.application.services.whatsapp import simulator_payloads as waha_shapes
-from gateway.application.services.whatsapp.simulator_payloads import Attached, Said
+from gateway.application.services.whatsapp.simulator_payloads import MediaAttachment, MessageContent
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Invalid, NotFound
 from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore
-from shared.media.kinds import file_type, kind_of, picture_type
+from shared.media.kinds import file_type, image_type, kind_of
 from shared.waha.addresses import ChatAddress, of_phone, phone_of
 
-PICTURE_BYTES = 2_000_000
-FILE_BYTES = 5_000_000
+MAX_IMAGE_BYTES = 2_000_000
+MAX_FILE_BYTES = 5_000_000
 _SHOWN = 200
 """Messages of a chat that a phone loads."""
 
@@ -51,7 +51,7 @@ class BadPhoneNumber(Invalid):
     code = "bad_phone"
 
 
-class BadPicture(Invalid):
+class InvalidSimulatorImage(Invalid):
     """A picture is JPEG, PNG, WebP or GIF, in base64, of at most 2 MB."""
 
     code = "bad_picture"
@@ -91,7 +91,7 @@ class File:
     caption: str = ""
 
 
-Sent: TypeAlias = Text | Location | Photo | File
+SimulatedContent: TypeAlias = Text | Location | Photo | File
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,19 +138,21 @@ class SimulatorService:
         await self._name(shop, address)
         return await self.phones.chat(shop, address, after=after, limit=_SHOWN)
 
-    async def send(self, shop: SimulatedShop, address: str, sent: Sent, deliver: Deliver) -> str:
+    async def send(
+        self, shop: SimulatedShop, address: str, sent: SimulatedContent, deliver: Deliver
+    ) -> str:
         """Send as the customer; returns the message's native id once the shop has accepted it.
 
         Raises:
             NoSuchPhone: the simulator has no such customer.
-            BadPicture, BadFile: it is none.
+            InvalidSimulatorImage, BadFile: it is none.
             Unavailable: the webhook did not accept it; nothing is left behind.
         """
         name = await self._name(shop, address)
         native_id = self._native_id()
         said, content = self._told(shop, native_id, sent)
         await self.phones.put(shop, address, native_id, said.body or "", content)
-        event = waha_shapes.message(
+        event = waha_shapes.message_event(
             said,
             shop=shop,
             address=address,
@@ -171,7 +173,7 @@ class SimulatorService:
         await self._name(shop, address)
         fresh = await self.phones.see(shop, address)
         for native_id in fresh:
-            event = waha_shapes.read(
+            event = waha_shapes.read_receipt_event(
                 shop=shop,
                 address=address,
                 native_id=native_id,
@@ -192,7 +194,7 @@ class SimulatorService:
             raise NoSuchPhone("there is no such file")
         return replace(found, data=data, mimetype=mimetype)
 
-    async def answer(self, shop: SimulatedShop, address: str, native_id: str) -> AnswerState:
+    async def answer(self, shop: SimulatedShop, address: str, native_id: str) -> ReplyState:
         """What became of a message. Raises NoSuchPhone."""
         found = await self.phones.answer(shop, address, native_id)
         if found is None:
@@ -200,11 +202,11 @@ class SimulatorService:
         return found
 
     def _told(
-        self, shop: SimulatedShop, native_id: str, sent: Sent
-    ) -> tuple[Said, Mapping[str, Any]]:
+        self, shop: SimulatedShop, native_id: str, sent: SimulatedContent
+    ) -> tuple[MessageContent, Mapping[str, Any]]:
         """As WAHA would tell it, and as the phone remembers it."""
         if isinstance(sent, Text):
-            return Said(body=sent.text), {"type": "text"}
+            return MessageContent(body=sent.text), {"type": "text"}
         if isinstance(sent, Location):
             place = {
                 "latitude": sent.latitude,
@@ -212,17 +214,17 @@ class SimulatorService:
                 "name": sent.name,
                 "address": sent.address,
             }
-            return Said(location=place), {"type": "location", **place}
+            return MessageContent(location=place), {"type": "location", **place}
         data, name = sent.data, sent.name if isinstance(sent, File) else None
         decoded = _decoded(sent)
-        mimetype = file_type(decoded) if isinstance(sent, File) else picture_type(decoded)
+        mimetype = file_type(decoded) if isinstance(sent, File) else image_type(decoded)
         if mimetype is None:
             raise _refusal(sent)
         content: dict[str, Any] = {"type": kind_of(mimetype), "mimetype": mimetype, "data": data}
         if name:
             content |= {"filename": name, "size": len(decoded)}
-        media = Attached(self.media_url(shop, native_id), mimetype, name)
-        return Said(body=sent.caption or None, media=media), content
+        media = MediaAttachment(self.media_url(shop, native_id), mimetype, name)
+        return MessageContent(body=sent.caption or None, media=media), content
 
     async def _name(self, shop: SimulatedShop, address: str) -> str:
         name = await self.phones.name_of(shop, address)
@@ -247,7 +249,7 @@ def _international(phone: str) -> str:
 
 
 def _decoded(sent: Photo | File) -> bytes:
-    limit = FILE_BYTES if isinstance(sent, File) else PICTURE_BYTES
+    limit = MAX_FILE_BYTES if isinstance(sent, File) else MAX_IMAGE_BYTES
     if len(sent.data) > 2 * limit:  # not worth the memory of decoding
         raise _refusal(sent)
     try:
@@ -262,7 +264,7 @@ def _decoded(sent: Photo | File) -> bytes:
 
 
 def _refusal(sent: Photo | File, detail: str = "") -> Invalid:
-    return BadFile(detail) if isinstance(sent, File) else BadPicture(detail)
+    return BadFile(detail) if isinstance(sent, File) else InvalidSimulatorImage(detail)
 
 
 _GIVEN_NAMES = (

@@ -14,23 +14,23 @@ _SHOP_ADDRESS = "628000000000@c.us"
 
 
 @dataclass(frozen=True, slots=True)
-class Attached:
+class MediaAttachment:
     url: str
     mimetype: str
     filename: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Said:
+class MessageContent:
     """The parts of a message that differ by its kind."""
 
     body: str | None = None
-    media: Attached | None = None
+    media: MediaAttachment | None = None
     location: Mapping[str, Any] | None = None
 
 
-def message(
-    said: Said,
+def message_event(
+    said: MessageContent,
     *,
     shop: SimulatedShop,
     address: str,
@@ -64,7 +64,7 @@ def message(
     return _envelope("message", payload, shop, event_id, at)
 
 
-def read(
+def read_receipt_event(
     *, shop: SimulatedShop, address: str, native_id: str, event_id: str, at: datetime
 ) -> bytes:
     """The customer has read a bubble of the shop."""

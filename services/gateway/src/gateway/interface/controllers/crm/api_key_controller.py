@@ -4,28 +4,28 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from gateway.crm.dependencies import TenantFor, container_of
+from gateway.crm.dependencies import PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.schemas.api_keys import ApiKeyAnswer
+from gateway.interface.schemas.api_keys import ApiKeyResponse
 from gateway.interface.schemas.common import PageOf
 from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}/keys", tags=["keys"])
 
-Owner = Annotated[TenantId, Depends(TenantFor(Scope.ALL))]
+Owner = Annotated[TenantId, Depends(PathTenant(Scope.ALL))]
 
 
 @router.get("")
-async def list_api_keys(tenant: Owner, request: Request) -> PageOf[ApiKeyAnswer]:
+async def list_api_keys(tenant: Owner, request: Request) -> PageOf[ApiKeyResponse]:
     """List all of the shop's API keys, oldest first, including revoked ones."""
-    keys = await container_of(request).authentication.api_keys.list(tenant)
-    return PageOf(data=[ApiKeyAnswer.model_validate(key) for key in keys])
+    keys = await get_container(request).authentication.api_keys.list(tenant)
+    return PageOf(data=[ApiKeyResponse.model_validate(key) for key in keys])
 
 
 @router.delete("/{key_id}", status_code=204)
 async def revoke_api_key(key_id: str, tenant: Owner, request: Request) -> Response:
     """Revoke an API key by its id or prefix. It and its streams stop within ten seconds."""
-    authentication = container_of(request).authentication
+    authentication = get_container(request).authentication
     await authentication.api_keys.revoke(tenant, key_id)
     authentication.clear_cache()
     return Response(status_code=204)

@@ -5,14 +5,14 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Response
 
 from commerce_agent.domain.entities.channel import ChannelKind
-from gateway.crm.dependencies import Addresses, ChannelList, Channels, TenantFor
+from gateway.crm.dependencies import Addresses, ChannelList, Channels, PathTenant
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.channels import (
-    ChannelAnswer,
     ChannelCreate,
     ChannelCreated,
+    ChannelResponse,
     ChannelUpdate,
     NewSecret,
 )
@@ -22,7 +22,7 @@ from gateway.interface.schemas.common import (
     PageOf,
     expected_version,
     page_of,
-    tagged,
+    set_etag,
 )
 from shared.kernel.ids import ChannelId, TenantId
 
@@ -30,9 +30,9 @@ router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/channels", tags=["channels"], route_class=ApiRoute
 )
 
-Reader = Annotated[TenantId, Depends(TenantFor(Scope.CHANNELS_READ))]
-Writer = Annotated[TenantId, Depends(TenantFor(Scope.CHANNELS_WRITE))]
-Expected = Annotated[int | None, Depends(expected_version)]
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, responses=errors(409))
@@ -48,10 +48,10 @@ async def create_channel(
     fields = body.model_dump(exclude={"kind"})
     channel, secret = await channels.create(tenant, kind=ChannelKind(body.kind), **fields)
     row = await rows.get(tenant, channel.id)
-    tagged(response, row.version)
+    set_etag(response, row.version)
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/channels/{channel.id}"
     return ChannelCreated(
-        **vars(ChannelAnswer.model_validate(row))
+        **vars(ChannelResponse.model_validate(row))
         | {"webhook_url": addresses.webhook(tenant, channel.id), "webhook_secret": secret}
     )
 
@@ -63,7 +63,7 @@ async def list_channels(
     addresses: Addresses,
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[ChannelAnswer]:
+) -> PageOf[ChannelResponse]:
     """The shop's numbers, oldest first."""
     page = await rows.list(tenant, limit=limit, cursor=cursor)
     return page_of(page, lambda row: _answer(row, addresses.webhook(tenant, row.id)))
@@ -76,10 +76,10 @@ async def get_channel(
     rows: ChannelList,
     addresses: Addresses,
     response: Response,
-) -> ChannelAnswer:
+) -> ChannelResponse:
     """One number, and whether it works."""
     row = await rows.get(tenant, channel_id)
-    tagged(response, row.version)
+    set_etag(response, row.version)
     return _answer(row, addresses.webhook(tenant, channel_id))
 
 
@@ -91,16 +91,16 @@ async def update_channel(
     channels: Channels,
     rows: ChannelList,
     addresses: Addresses,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
-) -> ChannelAnswer:
+) -> ChannelResponse:
     """Change a number's settings; `active: false` closes its webhook."""
     await channels.update(tenant, channel_id, **body.changes(), expected_version=expected)
     return await get_channel(channel_id, tenant, rows, addresses, response)
 
 
 @router.post("/{channel_id}/rotate-secret")
-async def rotate_secret(
+async def rotate_channel_secret(
     channel_id: ChannelId, tenant: Writer, channels: Channels, addresses: Addresses
 ) -> NewSecret:
     """Make a new webhook secret. Both are accepted until `end-rotation`."""
@@ -109,18 +109,18 @@ async def rotate_secret(
 
 
 @router.post("/{channel_id}/end-rotation")
-async def end_rotation(
+async def end_channel_secret_rotation(
     channel_id: ChannelId,
     tenant: Writer,
     channels: Channels,
     rows: ChannelList,
     addresses: Addresses,
     response: Response,
-) -> ChannelAnswer:
+) -> ChannelResponse:
     """Refuse the secret before the present one from now on."""
     await channels.end_rotation(tenant, channel_id)
     return await get_channel(channel_id, tenant, rows, addresses, response)
 
 
-def _answer(row: object, webhook_url: str) -> ChannelAnswer:
-    return ChannelAnswer.model_validate(row).model_copy(update={"webhook_url": webhook_url})
+def _answer(row: object, webhook_url: str) -> ChannelResponse:
+    return ChannelResponse.model_validate(row).model_copy(update={"webhook_url": webhook_url})

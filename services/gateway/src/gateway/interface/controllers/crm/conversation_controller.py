@@ -15,41 +15,41 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.ids import LabelId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.crm.dependencies import (
+    ChatFilesDep,
     ConversationList,
     Conversations,
     CurrentCaller,
-    EveryConversation,
-    Explained,
-    FilesInChats,
     Inbox,
-    TenantFor,
+    PathTenant,
+    ReplyTraces,
+    UnfilteredConversations,
 )
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.http.files import file_answer
-from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, tagged
+from gateway.interface.http.files import file_response
+from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, set_etag
 from gateway.interface.schemas.conversations import (
-    ActivityAnswer,
-    BulkAnswer,
+    ActivityResponse,
     BulkUpdate,
-    ConversationAnswer,
+    BulkUpdateResponse,
+    ConversationResponse,
     ConversationUpdate,
-    MessageAnswer,
-    NoteAnswer,
+    MessageResponse,
     NoteCreate,
+    NoteResponse,
+    ReplyTraceResponse,
     StaffMessage,
-    WhyAnswer,
 )
-from gateway.interface.schemas.whatsapp import SentAnswer
+from gateway.interface.schemas.whatsapp import SentMessageResponse
 from shared.kernel.ids import ConversationId, TenantId
 
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/conversations", tags=["conversations"], route_class=ApiRoute
 )
 
-Reader = Annotated[TenantId, Depends(TenantFor(Scope.CONVERSATIONS_READ))]
-Writer = Annotated[TenantId, Depends(TenantFor(Scope.CONVERSATIONS_WRITE))]
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 
 
 @router.get("")
@@ -69,7 +69,7 @@ async def list_conversations(
         str | None,
         Query(max_length=100, description="In messages, the customer's name, an order's number."),
     ] = None,
-) -> PageOf[ConversationAnswer]:
+) -> PageOf[ConversationResponse]:
     """The shop's conversations, the latest message first."""
     which = ConversationFilter(
         owner=owner,
@@ -82,38 +82,38 @@ async def list_conversations(
         text=search,
     )
     page = await rows.list(tenant, which, limit=limit, cursor=cursor)
-    return page_of(page, ConversationAnswer.model_validate)
+    return page_of(page, ConversationResponse.model_validate)
 
 
 @router.post("/bulk")
 async def update_conversations(
     body: BulkUpdate, tenant: Writer, caller: CurrentCaller, inbox: Inbox
-) -> BulkAnswer:
+) -> BulkUpdateResponse:
     """The same change for up to a hundred, each by itself."""
     changed = await inbox.change_all(
         tenant, body.conversation_ids, body.wanted(), actor=caller.name
     )
-    return BulkAnswer(changed=list(changed))
+    return BulkUpdateResponse(changed=list(changed))
 
 
-@router.get("/{conversation_id}", response_model=ConversationAnswer)
+@router.get("/{conversation_id}", response_model=ConversationResponse)
 async def get_conversation(
     conversation_id: ConversationId, tenant: Reader, rows: ConversationList, response: Response
 ) -> ConversationRow:
     """One conversation: who answers, and what waits."""
     conversation = await rows.get(tenant, conversation_id)
-    tagged(response, conversation.version)
+    set_etag(response, conversation.version)
     return conversation
 
 
-@router.patch("/{conversation_id}", response_model=ConversationAnswer)
+@router.patch("/{conversation_id}", response_model=ConversationResponse)
 async def update_conversation(
     conversation_id: ConversationId,
     body: ConversationUpdate,
     tenant: Writer,
     caller: CurrentCaller,
     inbox: Inbox,
-    rows: EveryConversation,
+    rows: UnfilteredConversations,
 ) -> ConversationRow:
     """Status, priority, whose it is, and that staff have seen it. Who gives it to others may see it
     in this answer for the last time."""
@@ -121,8 +121,8 @@ async def update_conversation(
     return await rows.get(tenant, conversation_id)
 
 
-@router.post("/{conversation_id}/notes", status_code=201, response_model=NoteAnswer)
-async def write_note(
+@router.post("/{conversation_id}/notes", status_code=201, response_model=NoteResponse)
+async def create_note(
     conversation_id: ConversationId,
     body: NoteCreate,
     tenant: Writer,
@@ -140,10 +140,10 @@ async def list_notes(
     rows: ConversationList,
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[NoteAnswer]:
+) -> PageOf[NoteResponse]:
     """What staff wrote to each other, the latest first."""
     page = await rows.notes(tenant, conversation_id, limit=limit, cursor=cursor)
-    return page_of(page, NoteAnswer.model_validate)
+    return page_of(page, NoteResponse.model_validate)
 
 
 @router.get("/{conversation_id}/activity")
@@ -153,10 +153,10 @@ async def list_activity(
     rows: ConversationList,
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[ActivityAnswer]:
+) -> PageOf[ActivityResponse]:
     """What happened between the messages, the latest first."""
     page = await rows.activity(tenant, conversation_id, limit=limit, cursor=cursor)
-    return page_of(page, ActivityAnswer.model_validate)
+    return page_of(page, ActivityResponse.model_validate)
 
 
 @router.get("/{conversation_id}/messages")
@@ -166,10 +166,10 @@ async def list_messages(
     rows: ConversationList,
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[MessageAnswer]:
+) -> PageOf[MessageResponse]:
     """Both sides of the thread, the latest first."""
     page = await rows.messages(tenant, conversation_id, limit=limit, cursor=cursor)
-    return page_of(page, MessageAnswer.model_validate)
+    return page_of(page, MessageResponse.model_validate)
 
 
 @router.post("/{conversation_id}/messages", status_code=202)
@@ -179,8 +179,8 @@ async def send_message(
     tenant: Writer,
     caller: CurrentCaller,
     conversations: Conversations,
-    files: FilesInChats,
-) -> SentAnswer:
+    files: ChatFilesDep,
+) -> SentMessageResponse:
     """Answer as a person. This takes the conversation over: the AI is silent until it is returned.
     A long text becomes several bubbles."""
     if body.file is None:
@@ -203,7 +203,7 @@ async def send_message(
             reply_to=body.reply_to,
             member_id=caller.member_id,
         )
-    return SentAnswer(conversation_id=conversation_id, send_ids=list(sent))
+    return SentMessageResponse(conversation_id=conversation_id, send_ids=list(sent))
 
 
 @router.get(
@@ -211,19 +211,19 @@ async def send_message(
     response_class=Response,
     responses={200: {"content": {"*/*": {}}}},
 )
-async def get_file(
+async def get_message_file(
     conversation_id: ConversationId,
     message_id: UUID,
     tenant: Reader,
-    files: FilesInChats,
+    files: ChatFilesDep,
     range: Annotated[str | None, Header(max_length=100)] = None,
 ) -> Response:
     """What came or went with a message. A customer's file is there a moment after its message."""
     found = await files.get(tenant, conversation_id, message_id)
-    return file_answer(found.data, found.mimetype, found.filename, wanted=range)
+    return file_response(found.data, found.mimetype, found.filename, wanted=range)
 
 
-@router.post("/{conversation_id}/take-over", response_model=ConversationAnswer)
+@router.post("/{conversation_id}/take-over", response_model=ConversationResponse)
 async def take_over(
     conversation_id: ConversationId,
     tenant: Writer,
@@ -240,7 +240,7 @@ async def take_over(
 
 
 @router.post(
-    "/{conversation_id}/return-to-ai", response_model=ConversationAnswer, responses=errors(409)
+    "/{conversation_id}/return-to-ai", response_model=ConversationResponse, responses=errors(409)
 )
 async def return_to_ai(
     conversation_id: ConversationId,
@@ -254,9 +254,9 @@ async def return_to_ai(
     return await rows.get(tenant, conversation_id)
 
 
-@router.get("/{conversation_id}/messages/{message_id}/why", response_model=WhyAnswer)
-async def why(
-    conversation_id: ConversationId, message_id: UUID, tenant: Reader, explanations: Explained
+@router.get("/{conversation_id}/messages/{message_id}/why", response_model=ReplyTraceResponse)
+async def get_reply_trace(
+    conversation_id: ConversationId, message_id: UUID, tenant: Reader, explanations: ReplyTraces
 ) -> TurnRow:
     """Why the AI wrote this bubble: what it read, what its tools said, model, prompt, tokens."""
     return await explanations.why(tenant, conversation_id, message_id)

@@ -5,12 +5,12 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends
 
-from gateway.crm.dependencies import DeadLetters, TenantFor
+from gateway.crm.dependencies import DeadLetters, PathTenant
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
-from gateway.interface.schemas.work import DeadLetterAnswer
+from gateway.interface.schemas.work import DeadLetterResponse
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -20,20 +20,20 @@ router = APIRouter(
 
 @router.get("")
 async def list_dead_letters(
-    tenant: Annotated[TenantId, Depends(TenantFor(Scope.WORK_READ))],
+    tenant: Annotated[TenantId, Depends(PathTenant(Scope.WORK_READ))],
     letters: DeadLetters,
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[DeadLetterAnswer]:
+) -> PageOf[DeadLetterResponse]:
     """What was given up, newest first, and why."""
     page = await letters.list(tenant, limit=limit, cursor=cursor)
-    return page_of(page, DeadLetterAnswer.model_validate)
+    return page_of(page, DeadLetterResponse.model_validate)
 
 
 @router.post("/{dead_letter_id}/redrive", status_code=204, responses=errors(409, 429))
-async def redrive(
+async def redrive_dead_letter(
     dead_letter_id: UUID,
-    tenant: Annotated[TenantId, Depends(TenantFor(Scope.WORK_WRITE))],
+    tenant: Annotated[TenantId, Depends(PathTenant(Scope.WORK_WRITE))],
     letters: DeadLetters,
 ) -> None:
     """Put the work back into its queue, due now. A job has failed with its work: it is done again

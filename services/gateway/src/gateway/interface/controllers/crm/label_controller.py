@@ -6,130 +6,134 @@ from fastapi import APIRouter, Depends, Response
 
 from commerce_agent.domain.entities.label import Label
 from commerce_agent.domain.value_objects.ids import LabelId
-from gateway.crm.dependencies import CurrentCaller, DeskReads, KeyFor, Labels, TenantFor
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, HelpdeskReader, Labels, PathTenant
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import PageOf, expected_version, tagged
+from gateway.interface.schemas.common import PageOf, expected_version, set_etag
 from gateway.interface.schemas.labels import (
-    AppliedAnswer,
+    AppliedLabelResponse,
     BatchApply,
     BatchUndo,
-    CountedLabelAnswer,
-    LabelAnswer,
     LabelApply,
     LabelCreate,
+    LabelLinkResponse,
+    LabelResponse,
+    LabelsAppliedResponse,
+    LabelsUndoneResponse,
     LabelUpdate,
-    StandingAnswer,
-    StandingLabelAnswer,
-    UndoneAnswer,
+    LabelWithCountResponse,
 )
 from shared.kernel.ids import ConversationId, TenantId
 
 router = APIRouter(prefix="/v1/crm", tags=["labels"], route_class=ApiRoute)
 
-Reader = Annotated[TenantId, Depends(TenantFor(Scope.DESK_READ))]
-Arranger = Annotated[TenantId, Depends(TenantFor(Scope.DESK_WRITE))]
-Looker = Annotated[TenantId, Depends(KeyFor(Scope.CONVERSATIONS_READ))]
-Labeller = Annotated[TenantId, Depends(KeyFor(Scope.CONVERSATIONS_WRITE))]
-Expected = Annotated[int | None, Depends(expected_version)]
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.DESK_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.DESK_WRITE))]
+ConversationReader = Annotated[TenantId, Depends(CallerTenant(Scope.CONVERSATIONS_READ))]
+ConversationWriter = Annotated[TenantId, Depends(CallerTenant(Scope.CONVERSATIONS_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post(
     "/tenants/{tenant_id}/labels",
     status_code=201,
-    response_model=LabelAnswer,
+    response_model=LabelResponse,
     responses=errors(409),
 )
 async def create_label(
-    body: LabelCreate, tenant: Arranger, labels: Labels, response: Response
+    body: LabelCreate, tenant: Writer, labels: Labels, response: Response
 ) -> Label:
     """A new label; its name is the only one of the shop."""
     label = await labels.create(
         tenant, name=body.name, color=body.color, description=body.description
     )
-    tagged(response, label.version)
+    set_etag(response, label.version)
     return label
 
 
 @router.get("/tenants/{tenant_id}/labels")
-async def list_labels(tenant: Reader, desk: DeskReads) -> PageOf[LabelAnswer]:
+async def list_labels(tenant: Reader, desk: HelpdeskReader) -> PageOf[LabelResponse]:
     """All labels, by name."""
-    return PageOf(data=[LabelAnswer.model_validate(each) for each, _ in await desk.labels(tenant)])
+    return PageOf(
+        data=[LabelResponse.model_validate(each) for each, _ in await desk.labels(tenant)]
+    )
 
 
 @router.get("/tenants/{tenant_id}/labels/with-counts")
-async def count_labels(tenant: Reader, desk: DeskReads) -> PageOf[CountedLabelAnswer]:
+async def list_labels_with_counts(
+    tenant: Reader, desk: HelpdeskReader
+) -> PageOf[LabelWithCountResponse]:
     """All labels, each with the number of conversations that it stands on."""
     counted = [
-        CountedLabelAnswer(
-            **LabelAnswer.model_validate(label).model_dump(), conversations=conversations
+        LabelWithCountResponse(
+            **LabelResponse.model_validate(label).model_dump(), conversations=conversations
         )
         for label, conversations in await desk.labels(tenant)
     ]
     return PageOf(data=counted)
 
 
-@router.get("/tenants/{tenant_id}/labels/{label_id}", response_model=LabelAnswer)
+@router.get("/tenants/{tenant_id}/labels/{label_id}", response_model=LabelResponse)
 async def get_label(
-    label_id: LabelId, tenant: Reader, desk: DeskReads, response: Response
+    label_id: LabelId, tenant: Reader, desk: HelpdeskReader, response: Response
 ) -> Label:
     """One label."""
     label = await desk.label(tenant, label_id)
-    tagged(response, label.version)
+    set_etag(response, label.version)
     return label
 
 
 @router.patch(
     "/tenants/{tenant_id}/labels/{label_id}",
-    response_model=LabelAnswer,
+    response_model=LabelResponse,
     responses=errors(409, 412),
 )
 async def update_label(
     label_id: LabelId,
     body: LabelUpdate,
-    tenant: Arranger,
+    tenant: Writer,
     labels: Labels,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
 ) -> Label:
     """Change what is given. Where the label stands it changes with it."""
     label = await labels.change(tenant, label_id, **body.changes(), expected_version=expected)
-    tagged(response, label.version)
+    set_etag(response, label.version)
     return label
 
 
 @router.get("/conversations/{conversation_id}/labels")
 async def list_conversation_labels(
-    conversation_id: ConversationId, tenant: Looker, desk: DeskReads
-) -> PageOf[StandingLabelAnswer]:
+    conversation_id: ConversationId, tenant: ConversationReader, desk: HelpdeskReader
+) -> PageOf[AppliedLabelResponse]:
     """What stands on a conversation, with who put it there and why."""
     standing = await desk.labels_on(tenant, conversation_id)
-    return PageOf(data=[StandingLabelAnswer.model_validate(each) for each in standing])
+    return PageOf(data=[AppliedLabelResponse.model_validate(each) for each in standing])
 
 
 @router.post("/conversations/{conversation_id}/labels", responses=errors(409))
 async def label_conversation(
     conversation_id: ConversationId,
     body: LabelApply,
-    tenant: Labeller,
+    tenant: ConversationWriter,
     caller: CurrentCaller,
     labels: Labels,
-    desk: DeskReads,
-) -> AppliedAnswer:
+    desk: HelpdeskReader,
+) -> LabelsAppliedResponse:
     """Put labels on a conversation."""
     await desk.labels_on(tenant, conversation_id)
     applied = await labels.apply(
         tenant, [conversation_id], body.label_ids, actor=caller.name, reason=body.reason
     )
-    return AppliedAnswer.of(applied)
+    return LabelsAppliedResponse.of(applied)
 
 
 @router.delete("/conversations/{conversation_id}/labels/{label_id}", status_code=204)
 async def unlabel_conversation(
     conversation_id: ConversationId,
     label_id: LabelId,
-    tenant: Labeller,
+    tenant: ConversationWriter,
     caller: CurrentCaller,
     labels: Labels,
 ) -> None:
@@ -139,20 +143,20 @@ async def unlabel_conversation(
 
 @router.post("/labels/batch/apply", responses=errors(409))
 async def apply_labels(
-    body: BatchApply, tenant: Labeller, caller: CurrentCaller, labels: Labels
-) -> AppliedAnswer:
+    body: BatchApply, tenant: ConversationWriter, caller: CurrentCaller, labels: Labels
+) -> LabelsAppliedResponse:
     """Put all of these labels on all of these conversations. One that does not exist is passed
     over."""
     applied = await labels.apply(
         tenant, body.conversation_ids, body.label_ids, actor=caller.name, reason=body.reason
     )
-    return AppliedAnswer.of(applied)
+    return LabelsAppliedResponse.of(applied)
 
 
 @router.post("/labels/batch/undo")
 async def undo_labels(
-    body: BatchUndo, tenant: Labeller, caller: CurrentCaller, labels: Labels
-) -> UndoneAnswer:
+    body: BatchUndo, tenant: ConversationWriter, caller: CurrentCaller, labels: Labels
+) -> LabelsUndoneResponse:
     """Take off what `apply` has put on, but for what somebody has taken off since."""
     gone = await labels.undo(tenant, body.batch_id, actor=caller.name)
-    return UndoneAnswer(removed=[StandingAnswer.model_validate(each) for each in gone])
+    return LabelsUndoneResponse(removed=[LabelLinkResponse.model_validate(each) for each in gone])

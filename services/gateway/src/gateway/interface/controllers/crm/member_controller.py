@@ -6,28 +6,28 @@ from fastapi import APIRouter, Depends
 
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.crm.dependencies import CurrentCaller, Staff, TenantFor
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Staff
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.members import MemberAnswer, MemberCreate, MemberUpdate
+from gateway.interface.schemas.members import MemberCreate, MemberResponse, MemberUpdate
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/members", tags=["members"], route_class=ApiRoute
 )
 
-Reader = Annotated[TenantId, Depends(TenantFor(Scope.MEMBERS_READ))]
-Writer = Annotated[TenantId, Depends(TenantFor(Scope.MEMBERS_WRITE))]
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_WRITE))]
 
 
 @router.get("")
-async def list_members(tenant: Reader, staff: Staff) -> list[MemberAnswer]:
+async def list_members(tenant: Reader, staff: Staff) -> list[MemberResponse]:
     """Everybody by name, also those who have left."""
-    return [MemberAnswer.model_validate(member) for member in await staff.list(tenant)]
+    return [MemberResponse.model_validate(member) for member in await staff.list(tenant)]
 
 
-@router.post("", status_code=201, response_model=MemberAnswer, responses=errors(403, 409))
+@router.post("", status_code=201, response_model=MemberResponse, responses=errors(403, 409))
 async def add_member(
     body: MemberCreate, tenant: Writer, staff: Staff, caller: CurrentCaller
 ) -> Member:
@@ -35,8 +35,8 @@ async def add_member(
     return await staff.add(tenant, **dict(body), by=caller)
 
 
-@router.patch("/{user_id}", response_model=MemberAnswer, responses=errors(403, 409))
-async def change_member(
+@router.patch("/{user_id}", response_model=MemberResponse, responses=errors(403, 409))
+async def update_member(
     user_id: UserId,
     body: MemberUpdate,
     tenant: Writer,

@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Query, Response
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from gateway.crm.dependencies import CurrentCaller, OrderList, Orders, TenantFor
+from gateway.crm.dependencies import CurrentCaller, OrderList, Orders, PathTenant
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -17,7 +17,7 @@ from gateway.interface.schemas.common import (
     PageOf,
     expected_version,
     page_of,
-    tagged,
+    set_etag,
 )
 from gateway.interface.schemas.orders import (
     Cancellation,
@@ -25,10 +25,10 @@ from gateway.interface.schemas.orders import (
     DeliveryBody,
     ItemAdd,
     ItemQuantity,
-    OrderAnswer,
     OrderCreate,
+    OrderRecapResponse,
+    OrderResponse,
     Shipment,
-    ShownAnswer,
 )
 from shared.kernel.ids import TenantId
 
@@ -36,19 +36,19 @@ router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/orders", tags=["orders"], route_class=ApiRoute
 )
 
-Reader = Annotated[TenantId, Depends(TenantFor(Scope.ORDERS_READ))]
-Writer = Annotated[TenantId, Depends(TenantFor(Scope.ORDERS_WRITE))]
-Expected = Annotated[int | None, Depends(expected_version)]
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
-@router.post("", response_model=OrderAnswer)
-async def open_order(
+@router.post("", response_model=OrderResponse)
+async def create_order(
     body: OrderCreate, tenant: Writer, orders: Orders, response: Response
 ) -> Order:
     """The customer's open basket; a new one when there is none."""
     order = await orders.open_draft(tenant, body.customer_id)
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/orders/{order.id}"
-    tagged(response, order.version)
+    set_etag(response, order.version)
     return order
 
 
@@ -61,26 +61,26 @@ async def list_orders(
     status: OrderStatus | None = None,
     customer_id: CustomerId | None = None,
     number: Annotated[str | None, Query(max_length=30)] = None,
-) -> PageOf[OrderAnswer]:
+) -> PageOf[OrderResponse]:
     """Orders, the newest first."""
     page = await orders.list(
         tenant, limit=limit, cursor=cursor, status=status, customer_id=customer_id, number=number
     )
-    return page_of(page, OrderAnswer.model_validate)
+    return page_of(page, OrderResponse.model_validate)
 
 
-@router.get("/{order_id}", response_model=OrderAnswer)
+@router.get("/{order_id}", response_model=OrderResponse)
 async def get_order(
     order_id: OrderId, tenant: Reader, orders: OrderList, response: Response
 ) -> Order:
     """One order with its lines."""
     order = await orders.get(tenant, order_id)
-    tagged(response, order.version)
+    set_etag(response, order.version)
     return order
 
 
-@router.post("/{order_id}/items", response_model=OrderAnswer, responses=errors(409))
-async def add_item(order_id: OrderId, body: ItemAdd, tenant: Writer, orders: Orders) -> Order:
+@router.post("/{order_id}/items", response_model=OrderResponse, responses=errors(409))
+async def add_order_item(order_id: OrderId, body: ItemAdd, tenant: Writer, orders: Orders) -> Order:
     """Put so many more into the basket, at today's price."""
     return await orders.add_item(
         tenant,
@@ -91,29 +91,31 @@ async def add_item(order_id: OrderId, body: ItemAdd, tenant: Writer, orders: Ord
     )
 
 
-@router.put("/{order_id}/items/{variant_id}", response_model=OrderAnswer, responses=errors(409))
-async def set_item(
+@router.put("/{order_id}/items/{variant_id}", response_model=OrderResponse, responses=errors(409))
+async def set_order_item(
     order_id: OrderId, variant_id: VariantId, body: ItemQuantity, tenant: Writer, orders: Orders
 ) -> Order:
     """Have exactly so many of what is in the basket."""
     return await orders.set_quantity(tenant, order_id, variant_id, body.quantity)
 
 
-@router.put("/{order_id}/delivery", response_model=OrderAnswer, responses=errors(409))
-async def set_delivery(
+@router.put("/{order_id}/delivery", response_model=OrderResponse, responses=errors(409))
+async def set_order_delivery(
     order_id: OrderId, body: DeliveryBody, tenant: Writer, orders: Orders
 ) -> Order:
     """Say how the order reaches its customer."""
     return await orders.deliver_by(tenant, order_id, body.delivery(), note=body.note)
 
 
-@router.post("/{order_id}/show", response_model=ShownAnswer, responses=errors(409))
-async def show_order(order_id: OrderId, tenant: Writer, orders: Orders) -> ShownAnswer:
+@router.post("/{order_id}/show", response_model=OrderRecapResponse, responses=errors(409))
+async def create_order_recap(
+    order_id: OrderId, tenant: Writer, orders: Orders
+) -> OrderRecapResponse:
     """Take over today's prices, work out the fees, and fix what the customer agrees to."""
-    return ShownAnswer.of(await orders.show(tenant, order_id))
+    return OrderRecapResponse.of(await orders.show(tenant, order_id))
 
 
-@router.post("/{order_id}/confirm", response_model=OrderAnswer, responses=errors(409))
+@router.post("/{order_id}/confirm", response_model=OrderResponse, responses=errors(409))
 async def confirm_order(
     order_id: OrderId, body: Confirmation, tenant: Writer, orders: Orders
 ) -> Order:
@@ -121,14 +123,14 @@ async def confirm_order(
     return await orders.confirm(tenant, order_id, body.agreed())
 
 
-@router.post("/{order_id}/cancel", response_model=OrderAnswer, responses=errors(409, 412))
+@router.post("/{order_id}/cancel", response_model=OrderResponse, responses=errors(409, 412))
 async def cancel_order(
     order_id: OrderId,
     body: Cancellation,
     tenant: Writer,
     orders: Orders,
     caller: CurrentCaller,
-    expected: Expected,
+    expected: ExpectedVersion,
 ) -> Order:
     """Call off an order that is not paid; what it held is free again.
 
@@ -140,19 +142,19 @@ async def cancel_order(
     )
 
 
-@router.post("/{order_id}/prepare", response_model=OrderAnswer, responses=errors(409))
+@router.post("/{order_id}/prepare", response_model=OrderResponse, responses=errors(409))
 async def prepare_order(order_id: OrderId, tenant: Writer, orders: Orders) -> Order:
     """The shop packs it."""
     return await orders.prepare(tenant, order_id)
 
 
-@router.post("/{order_id}/ship", response_model=OrderAnswer, responses=errors(409))
+@router.post("/{order_id}/ship", response_model=OrderResponse, responses=errors(409))
 async def ship_order(order_id: OrderId, body: Shipment, tenant: Writer, orders: Orders) -> Order:
     """It is on its way."""
     return await orders.ship(tenant, order_id, tracking=body.tracking)
 
 
-@router.post("/{order_id}/deliver", response_model=OrderAnswer, responses=errors(409))
+@router.post("/{order_id}/deliver", response_model=OrderResponse, responses=errors(409))
 async def deliver_order(order_id: OrderId, tenant: Writer, orders: Orders) -> Order:
     """It has arrived."""
     return await orders.deliver(tenant, order_id)

@@ -8,23 +8,23 @@ from fastapi import APIRouter, Depends
 
 from commerce_agent.application.queries.conversation_queries import DraftRow, ParticipantRow
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.services.conversations.presence import Present
+from gateway.application.services.conversations.presence import PresentMember
 from gateway.crm.dependencies import (
-    AtHand,
     ConversationList,
     CurrentCaller,
     Inbox,
+    PathTenant,
+    PresenceDep,
     SignedInMember,
-    TenantFor,
 )
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.participants import (
-    DraftAnswer,
+    DraftResponse,
     DraftUpdate,
-    ParticipantAnswer,
+    ParticipantResponse,
+    PresenceResponse,
     PresenceUpdate,
-    PresentAnswer,
 )
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -34,11 +34,11 @@ router = APIRouter(
     route_class=ApiRoute,
 )
 
-Reader = Annotated[TenantId, Depends(TenantFor(Scope.CONVERSATIONS_READ))]
-Writer = Annotated[TenantId, Depends(TenantFor(Scope.CONVERSATIONS_WRITE))]
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 
 
-@router.get("/participants", response_model=list[ParticipantAnswer])
+@router.get("/participants", response_model=list[ParticipantResponse])
 async def list_participants(
     conversation_id: ConversationId, tenant: Reader, rows: ConversationList
 ) -> Sequence[ParticipantRow]:
@@ -46,7 +46,7 @@ async def list_participants(
     return await rows.participants(tenant, conversation_id)
 
 
-@router.put("/participants/{user_id}", response_model=list[ParticipantAnswer])
+@router.put("/participants/{user_id}", response_model=list[ParticipantResponse])
 async def add_participant(
     conversation_id: ConversationId,
     user_id: UserId,
@@ -72,46 +72,46 @@ async def remove_participant(
     await inbox.remove_participant(tenant, conversation_id, user_id, actor=caller.name)
 
 
-@router.get("/presence", response_model=list[PresentAnswer])
-async def list_present(
-    conversation_id: ConversationId, tenant: Reader, rows: ConversationList, presence: AtHand
-) -> Sequence[Present]:
+@router.get("/presence", response_model=list[PresenceResponse])
+async def list_presence(
+    conversation_id: ConversationId, tenant: Reader, rows: ConversationList, presence: PresenceDep
+) -> Sequence[PresentMember]:
     """Who looks at it or writes at the moment, by name."""
     await rows.get(tenant, conversation_id)
     return await presence.at(tenant, conversation_id)
 
 
-@router.put("/presence", response_model=list[PresentAnswer])
-async def be_present(
+@router.put("/presence", response_model=list[PresenceResponse])
+async def update_presence(
     conversation_id: ConversationId,
     body: PresenceUpdate,
     tenant: Reader,
     member: SignedInMember,
     caller: CurrentCaller,
     rows: ConversationList,
-    presence: AtHand,
-) -> Sequence[Present]:
+    presence: PresenceDep,
+) -> Sequence[PresentMember]:
     """Say that you look at it or write. It holds for half a minute: say it again in time."""
     await rows.get(tenant, conversation_id)
     return await presence.note(tenant, conversation_id, member, caller.name, body.doing)
 
 
-@router.get("/draft", response_model=DraftAnswer)
+@router.get("/draft", response_model=DraftResponse)
 async def get_draft(
     conversation_id: ConversationId, tenant: Reader, member: SignedInMember, rows: ConversationList
-) -> DraftRow | DraftAnswer:
+) -> DraftRow | DraftResponse:
     """What you have begun to write; nobody else sees it."""
-    return await rows.draft(tenant, conversation_id, member) or DraftAnswer()
+    return await rows.draft(tenant, conversation_id, member) or DraftResponse()
 
 
 @router.put("/draft", status_code=204)
-async def keep_draft(
+async def save_draft(
     conversation_id: ConversationId,
     body: DraftUpdate,
     tenant: Writer,
     member: SignedInMember,
     inbox: Inbox,
-    presence: AtHand,
+    presence: PresenceDep,
 ) -> None:
     """Keep it, instead of what was kept before. An empty text, or answering, forgets it."""
     await inbox.keep_draft(tenant, conversation_id, member, body.text)

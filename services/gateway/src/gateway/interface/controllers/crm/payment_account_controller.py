@@ -5,15 +5,15 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Response
 
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from gateway.crm.dependencies import Addresses, KeyFor, PaymentAccounts, PaymentProbe
+from gateway.crm.dependencies import Addresses, CallerTenant, PaymentAccounts, PaymentProbe
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import PageOf, expected_version, tagged
+from gateway.interface.schemas.common import PageOf, expected_version, set_etag
 from gateway.interface.schemas.payment_accounts import (
-    AccountTested,
-    PaymentAccountAnswer,
+    AccountTestResponse,
     PaymentAccountCreate,
+    PaymentAccountResponse,
     PaymentAccountUpdate,
 )
 from shared.kernel.ids import TenantId
@@ -22,9 +22,9 @@ router = APIRouter(
     prefix="/v1/crm/payment-accounts", tags=["payment accounts"], route_class=ApiRoute
 )
 
-Reader = Annotated[TenantId, Depends(KeyFor(Scope.PAYMENT_ACCOUNTS_READ))]
-Writer = Annotated[TenantId, Depends(KeyFor(Scope.PAYMENT_ACCOUNTS_WRITE))]
-Expected = Annotated[int | None, Depends(expected_version)]
+Reader = Annotated[TenantId, Depends(CallerTenant(Scope.PAYMENT_ACCOUNTS_READ))]
+Writer = Annotated[TenantId, Depends(CallerTenant(Scope.PAYMENT_ACCOUNTS_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, responses=errors(409))
@@ -34,22 +34,22 @@ async def create_payment_account(
     accounts: PaymentAccounts,
     addresses: Addresses,
     response: Response,
-) -> PaymentAccountAnswer:
+) -> PaymentAccountResponse:
     """Connect an account. For Xendit, put `webhook_url` into its dashboard."""
     account = await accounts.create(tenant, **body.model_dump())
     response.headers["location"] = f"/v1/crm/payment-accounts/{account.id}"
-    tagged(response, account.version)
-    return PaymentAccountAnswer.of(account, addresses.payment_webhook(account))
+    set_etag(response, account.version)
+    return PaymentAccountResponse.of(account, addresses.payment_webhook(account))
 
 
 @router.get("")
 async def list_payment_accounts(
     tenant: Reader, accounts: PaymentAccounts, addresses: Addresses
-) -> PageOf[PaymentAccountAnswer]:
+) -> PageOf[PaymentAccountResponse]:
     """All accounts, oldest first."""
     return PageOf(
         data=[
-            PaymentAccountAnswer.of(account, addresses.payment_webhook(account))
+            PaymentAccountResponse.of(account, addresses.payment_webhook(account))
             for account in await accounts.list(tenant)
         ]
     )
@@ -62,11 +62,11 @@ async def get_payment_account(
     accounts: PaymentAccounts,
     addresses: Addresses,
     response: Response,
-) -> PaymentAccountAnswer:
+) -> PaymentAccountResponse:
     """One account."""
     account = await accounts.get(tenant, account_id)
-    tagged(response, account.version)
-    return PaymentAccountAnswer.of(account, addresses.payment_webhook(account))
+    set_etag(response, account.version)
+    return PaymentAccountResponse.of(account, addresses.payment_webhook(account))
 
 
 @router.patch("/{account_id}", responses=errors(409, 412))
@@ -76,13 +76,13 @@ async def update_payment_account(
     tenant: Writer,
     accounts: PaymentAccounts,
     addresses: Addresses,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
-) -> PaymentAccountAnswer:
+) -> PaymentAccountResponse:
     """Give it another name or key, switch it off, or let new payments go to it."""
     account = await accounts.update(tenant, account_id, **body.changes(), expected_version=expected)
-    tagged(response, account.version)
-    return PaymentAccountAnswer.of(account, addresses.payment_webhook(account))
+    set_etag(response, account.version)
+    return PaymentAccountResponse.of(account, addresses.payment_webhook(account))
 
 
 @router.delete("/{account_id}", status_code=204, responses=errors(409))
@@ -96,9 +96,9 @@ async def delete_payment_account(
 @router.post("/{account_id}/test")
 async def test_payment_account(
     account_id: PaymentAccountId, tenant: Writer, probe: PaymentProbe
-) -> AccountTested:
+) -> AccountTestResponse:
     """Ask the provider with the account's key. No money moves."""
     problem = await probe.ask(tenant, account_id)
     if problem is None:
-        return AccountTested(ok=True)
-    return AccountTested(ok=False, code=problem.code, detail=problem.detail)
+        return AccountTestResponse(ok=True)
+    return AccountTestResponse(ok=False, code=problem.code, detail=problem.detail)

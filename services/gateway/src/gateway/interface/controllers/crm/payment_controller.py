@@ -6,30 +6,30 @@ from fastapi import APIRouter, Depends, Query
 
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from gateway.crm.dependencies import CurrentCaller, KeyFor, PaymentList, Payments
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, PaymentList, Payments
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
-from gateway.interface.schemas.payments import PaymentAnswer, ReconciliationAnswer, Refund
+from gateway.interface.schemas.payments import PaymentResponse, ReconciliationResponse, Refund
 from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/crm", tags=["payments"], route_class=ApiRoute)
 
-Reader = Annotated[TenantId, Depends(KeyFor(Scope.ORDERS_READ))]
-Writer = Annotated[TenantId, Depends(KeyFor(Scope.ORDERS_WRITE))]
+Reader = Annotated[TenantId, Depends(CallerTenant(Scope.ORDERS_READ))]
+Writer = Annotated[TenantId, Depends(CallerTenant(Scope.ORDERS_WRITE))]
 
 
 @router.post("/orders/{order_id}/payment", responses=errors(409, 503))
-async def start_payment(order_id: OrderId, tenant: Writer, payments: Payments) -> PaymentAnswer:
+async def start_payment(order_id: OrderId, tenant: Writer, payments: Payments) -> PaymentResponse:
     """The order's one live link; a new page when there is none."""
-    return PaymentAnswer.of(await payments.start(tenant, order_id))
+    return PaymentResponse.of(await payments.start(tenant, order_id))
 
 
 @router.post("/orders/{order_id}/refund", responses=errors(409, 503))
 async def refund_order(
     order_id: OrderId, body: Refund, tenant: Writer, payments: Payments, caller: CurrentCaller
-) -> PaymentAnswer:
+) -> PaymentResponse:
     """Send the money of a paid order back; the order is refunded when nothing of it is left."""
     paid = await payments.that_paid(tenant, order_id)
     return await refund_payment(paid, body, tenant, payments, caller)
@@ -47,7 +47,7 @@ async def list_payments(
     unapplied: Annotated[
         bool, Query(description="Only those with money that pays for nothing.")
     ] = False,
-) -> PageOf[PaymentAnswer]:
+) -> PageOf[PaymentResponse]:
     """Payments, the newest first."""
     page = await payments.list(
         tenant,
@@ -58,15 +58,15 @@ async def list_payments(
         reference=reference,
         unapplied=unapplied,
     )
-    return page_of(page, PaymentAnswer.of)
+    return page_of(page, PaymentResponse.of)
 
 
 @router.get("/payments/{payment_id}")
 async def get_payment(
     payment_id: PaymentId, tenant: Reader, payments: PaymentList
-) -> PaymentAnswer:
+) -> PaymentResponse:
     """One payment."""
-    return PaymentAnswer.of(await payments.get(tenant, payment_id))
+    return PaymentResponse.of(await payments.get(tenant, payment_id))
 
 
 @router.post("/payments/{payment_id}/refund", responses=errors(409, 503))
@@ -76,7 +76,7 @@ async def refund_payment(
     tenant: Writer,
     payments: Payments,
     caller: CurrentCaller,
-) -> PaymentAnswer:
+) -> PaymentResponse:
     """Send money back to the customer."""
     refunded = await payments.refund(
         tenant,
@@ -86,13 +86,13 @@ async def refund_payment(
         actor=caller.name,
         by_hand=body.by_hand,
     )
-    return PaymentAnswer.of(refunded)
+    return PaymentResponse.of(refunded)
 
 
 @router.get("/reconciliations")
 async def list_reconciliations(
     tenant: Reader, payments: PaymentList, limit: Limit = 50, cursor: Cursor = None
-) -> PageOf[ReconciliationAnswer]:
+) -> PageOf[ReconciliationResponse]:
     """Days whose payments were compared with the providers' books, the latest first."""
     page = await payments.reconciliations(tenant, limit=limit, cursor=cursor)
-    return page_of(page, ReconciliationAnswer.model_validate)
+    return page_of(page, ReconciliationResponse.model_validate)

@@ -10,10 +10,10 @@ from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
 from gateway.container import Container
 from gateway.interface.http.webhook_endpoint import (
-    HEADER_LENGTH,
+    MAX_HEADER_LENGTH,
     UUID_PATTERN,
-    Address,
-    WebhookDoor,
+    WebhookEndpoint,
+    WebhookTarget,
 )
 from shared.inbox import InboxEvent
 
@@ -25,16 +25,16 @@ _LONGEST_PROOF = 4096
 _KEPT_HEADERS = frozenset({"content-type", "user-agent", "x-request-id", "webhook-id"})
 
 
-class PaymentWebhook(WebhookDoor):
+class PaymentWebhook(WebhookEndpoint):
     """``POST /v1/crm/webhook/payments/{provider}/{tenant_id}[/{account_id}]``."""
 
     route = PREFIX + "{provider}/{tenant_id}"
 
-    def address(self, path: str) -> Address:
+    def address(self, path: str) -> WebhookTarget:
         match = _PATH.match(path)
         if match is None:
             raise UnknownEndpoint
-        return Address.of(match[2], match[1], match[3])
+        return WebhookTarget.of(match[2], match[1], match[3])
 
     def headers(self, given: Sequence[tuple[bytes, bytes]]) -> dict[str, str]:
         """All of them: each provider has its own to sign with. The last of each name counts."""
@@ -44,14 +44,14 @@ class PaymentWebhook(WebhookDoor):
         }
 
     def admit(
-        self, container: Container, to: Address, headers: Mapping[str, str]
+        self, container: Container, to: WebhookTarget, headers: Mapping[str, str]
     ) -> Awaitable[None]:
         return container.payment_webhook_access.admit(
             to.tenant_id, PaymentProvider(to.source), _account(to)
         )
 
     async def event(
-        self, container: Container, to: Address, headers: dict[str, str], body: bytes
+        self, container: Container, to: WebhookTarget, headers: dict[str, str], body: bytes
     ) -> InboxEvent:
         account_id = await container.payment_webhook_access.verify(
             to.tenant_id, PaymentProvider(to.source), _account(to), headers, body
@@ -62,10 +62,10 @@ class PaymentWebhook(WebhookDoor):
             endpoint_id=account_id,
             body=body,
             headers={
-                name: headers[name][:HEADER_LENGTH] for name in _KEPT_HEADERS & headers.keys()
+                name: headers[name][:MAX_HEADER_LENGTH] for name in _KEPT_HEADERS & headers.keys()
             },
         )
 
 
-def _account(to: Address) -> PaymentAccountId | None:
+def _account(to: WebhookTarget) -> PaymentAccountId | None:
     return None if to.endpoint_id is None else PaymentAccountId(to.endpoint_id)

@@ -8,8 +8,8 @@ from commerce_agent.application.ports.catalogue_search import SearchResult
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from gateway.application.services.product_images import PICTURE_TYPES
-from gateway.crm.dependencies import Catalogue, Pictures, Products, Search, TenantFor
+from gateway.application.services.product_images import IMAGE_TYPES
+from gateway.crm.dependencies import Catalogue, PathTenant, ProductImages, Products, Search
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -20,12 +20,12 @@ from gateway.interface.schemas.common import (
     PageOf,
     expected_version,
     page_of,
-    tagged,
+    set_etag,
 )
 from gateway.interface.schemas.products import (
-    ProductAnswer,
     ProductCreate,
-    ProductsFound,
+    ProductResponse,
+    ProductSearchResponse,
     ProductUpdate,
     VariantCreate,
     VariantUpdate,
@@ -37,19 +37,19 @@ router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/products", tags=["products"], route_class=ApiRoute
 )
 
-Reader = Annotated[TenantId, Depends(TenantFor(Scope.PRODUCTS_READ))]
-Writer = Annotated[TenantId, Depends(TenantFor(Scope.PRODUCTS_WRITE))]
-Expected = Annotated[int | None, Depends(expected_version)]
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
-@router.post("", status_code=201, response_model=ProductAnswer, responses=errors(409))
+@router.post("", status_code=201, response_model=ProductResponse, responses=errors(409))
 async def create_product(
     body: ProductCreate, tenant: Writer, products: Products, response: Response
 ) -> Product:
     """Add a product with its variants; prices are in the shop's currency."""
     product = await products.create(tenant, body.draft())
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/products/{product.id}"
-    tagged(response, product.version)
+    set_etag(response, product.version)
     return product
 
 
@@ -61,15 +61,15 @@ async def list_products(
     cursor: Cursor = None,
     category: Annotated[str | None, Query(max_length=100)] = None,
     active: bool | None = None,
-) -> PageOf[ProductAnswer]:
+) -> PageOf[ProductResponse]:
     """The catalogue in the order of creation, products out of sale included."""
     page = await catalogue.list(
         tenant, limit=limit, cursor=cursor, category=category, active=active
     )
-    return page_of(page, ProductAnswer.model_validate)
+    return page_of(page, ProductResponse.model_validate)
 
 
-@router.get("/search", response_model=ProductsFound)
+@router.get("/search", response_model=ProductSearchResponse)
 async def search_products(
     tenant: Reader,
     catalogue: Search,
@@ -81,51 +81,55 @@ async def search_products(
     return await catalogue.search(tenant, query, category=category, limit=limit)
 
 
-@router.get("/{product_id}", response_model=ProductAnswer)
+@router.get("/{product_id}", response_model=ProductResponse)
 async def get_product(
     product_id: ProductId, tenant: Reader, catalogue: Catalogue, response: Response
 ) -> ProductRow:
     """One product with all its variants."""
     product = await catalogue.get(tenant, product_id)
-    tagged(response, product.version)
+    set_etag(response, product.version)
     return product
 
 
-@router.patch("/{product_id}", response_model=ProductAnswer, responses=errors(409, 412))
+@router.patch("/{product_id}", response_model=ProductResponse, responses=errors(409, 412))
 async def update_product(
     product_id: ProductId,
     body: ProductUpdate,
     tenant: Writer,
     products: Products,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
 ) -> Product:
     """Change a product; `active: false` takes it out of sale."""
     product = await products.update(tenant, product_id, **body.changes(), expected_version=expected)
-    tagged(response, product.version)
+    set_etag(response, product.version)
     return product
 
 
 @router.post(
     "/{product_id}/images",
     status_code=201,
-    response_model=ProductAnswer,
+    response_model=ProductResponse,
     responses=errors(409),
-    openapi_extra=file_body(*PICTURE_TYPES),
+    openapi_extra=file_body(*IMAGE_TYPES),
 )
-async def add_image(
-    product_id: ProductId, request: Request, tenant: Writer, pictures: Pictures, response: Response
+async def add_product_image(
+    product_id: ProductId,
+    request: Request,
+    tenant: Writer,
+    pictures: ProductImages,
+    response: Response,
 ) -> Product:
     """Add a picture: the body is the file. PATCH the product's `images` to sort or remove some."""
     product = await pictures.add(tenant, product_id, await request.body())
-    tagged(response, product.version)
+    set_etag(response, product.version)
     return product
 
 
 @router.post(
     "/{product_id}/variants",
     status_code=201,
-    response_model=ProductAnswer,
+    response_model=ProductResponse,
     responses=errors(409, 412),
 )
 async def add_variant(
@@ -133,20 +137,20 @@ async def add_variant(
     body: VariantCreate,
     tenant: Writer,
     products: Products,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
 ) -> Product:
     """Offer a product another way."""
     product, _ = await products.add_variant(
         tenant, product_id, body.draft(), expected_version=expected
     )
-    tagged(response, product.version)
+    set_etag(response, product.version)
     return product
 
 
 @router.patch(
     "/{product_id}/variants/{variant_id}",
-    response_model=ProductAnswer,
+    response_model=ProductResponse,
     responses=errors(409, 412),
 )
 async def update_variant(
@@ -155,7 +159,7 @@ async def update_variant(
     body: VariantUpdate,
     tenant: Writer,
     products: Products,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
 ) -> Product:
     """Set a variant's price, stock on hand, name, attributes, or whether it is sold."""
@@ -168,5 +172,5 @@ async def update_variant(
     product = await products.update_variant(
         tenant, product_id, variant_id, **changes, expected_version=expected
     )
-    tagged(response, product.version)
+    set_etag(response, product.version)
     return product

@@ -5,7 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query, Response
 
 from commerce_agent.domain.value_objects.ids import QuickReplyId
-from gateway.crm.dependencies import CurrentCaller, DeskReads, QuickReplies, TenantFor
+from gateway.crm.dependencies import CurrentCaller, HelpdeskReader, PathTenant, QuickReplies
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -15,13 +15,13 @@ from gateway.interface.schemas.common import (
     PageOf,
     expected_version,
     page_of,
-    tagged,
+    set_etag,
 )
 from gateway.interface.schemas.quick_replies import (
     ExpandBody,
-    ExpandedAnswer,
-    QuickReplyAnswer,
+    ExpandedTextResponse,
     QuickReplyCreate,
+    QuickReplyResponse,
     QuickReplyUpdate,
 )
 from shared.kernel.ids import TenantId
@@ -32,25 +32,25 @@ router = APIRouter(
     route_class=ApiRoute,
 )
 
-Reader = Annotated[TenantId, Depends(TenantFor(Scope.DESK_READ))]
-Arranger = Annotated[TenantId, Depends(TenantFor(Scope.DESK_WRITE))]
-Expected = Annotated[int | None, Depends(expected_version)]
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.DESK_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.DESK_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_quick_reply(
-    body: QuickReplyCreate, tenant: Arranger, replies: QuickReplies, response: Response
-) -> QuickReplyAnswer:
+    body: QuickReplyCreate, tenant: Writer, replies: QuickReplies, response: Response
+) -> QuickReplyResponse:
     """A new one; its shortcut is the only one of the shop."""
     reply = await replies.create(tenant, body.draft())
-    tagged(response, reply.version)
-    return QuickReplyAnswer.of(reply)
+    set_etag(response, reply.version)
+    return QuickReplyResponse.of(reply)
 
 
 @router.get("")
 async def list_quick_replies(
     tenant: Reader,
-    desk: DeskReads,
+    desk: HelpdeskReader,
     limit: Limit = 50,
     cursor: Cursor = None,
     category: Annotated[str | None, Query(max_length=60)] = None,
@@ -58,12 +58,12 @@ async def list_quick_replies(
         str | None, Query(max_length=80, description="Theirs, and everybody's.")
     ] = None,
     search: Annotated[str | None, Query(max_length=100)] = None,
-) -> PageOf[QuickReplyAnswer]:
+) -> PageOf[QuickReplyResponse]:
     """Quick replies, by shortcut."""
     page = await desk.quick_replies(
         tenant, limit=limit, cursor=cursor, category=category, team=team, search=search
     )
-    return page_of(page, QuickReplyAnswer.of)
+    return page_of(page, QuickReplyResponse.of)
 
 
 @router.get("/suggestions")
@@ -74,57 +74,57 @@ async def suggest_quick_replies(
     typed: Annotated[
         str, Query(max_length=33, description="What staff have typed: the shortcut's beginning.")
     ] = "",
-) -> PageOf[QuickReplyAnswer]:
+) -> PageOf[QuickReplyResponse]:
     """Up to five that staff may be looking for, the best first."""
     found = await replies.suggest(tenant, heard=heard, typed=typed)
-    return PageOf(data=[QuickReplyAnswer.of(reply) for reply in found])
+    return PageOf(data=[QuickReplyResponse.of(reply) for reply in found])
 
 
 @router.post("/expand")
 async def expand_quick_reply(
     body: ExpandBody, tenant: Reader, caller: CurrentCaller, replies: QuickReplies
-) -> ExpandedAnswer:
+) -> ExpandedTextResponse:
     """What a message would say: the shortcut that it begins with written out, the rest kept."""
     expanded = await replies.expand(
         tenant, body.text, staff=caller.name, conversation_id=body.conversation_id
     )
-    return ExpandedAnswer.model_validate(expanded)
+    return ExpandedTextResponse.model_validate(expanded)
 
 
 @router.get("/shortcut/{shortcut}")
-async def get_by_shortcut(shortcut: str, tenant: Reader, replies: QuickReplies) -> QuickReplyAnswer:
+async def get_quick_reply_by_shortcut(
+    shortcut: str, tenant: Reader, replies: QuickReplies
+) -> QuickReplyResponse:
     """The active one behind a shortcut, with or without its slash."""
-    return QuickReplyAnswer.of(await replies.behind(tenant, shortcut))
+    return QuickReplyResponse.of(await replies.behind(tenant, shortcut))
 
 
 @router.get("/{reply_id}")
 async def get_quick_reply(
-    reply_id: QuickReplyId, tenant: Reader, desk: DeskReads, response: Response
-) -> QuickReplyAnswer:
+    reply_id: QuickReplyId, tenant: Reader, desk: HelpdeskReader, response: Response
+) -> QuickReplyResponse:
     """One quick reply."""
     reply = await desk.quick_reply(tenant, reply_id)
-    tagged(response, reply.version)
-    return QuickReplyAnswer.of(reply)
+    set_etag(response, reply.version)
+    return QuickReplyResponse.of(reply)
 
 
 @router.patch("/{reply_id}", responses=errors(409, 412))
 async def update_quick_reply(
     reply_id: QuickReplyId,
     body: QuickReplyUpdate,
-    tenant: Arranger,
+    tenant: Writer,
     replies: QuickReplies,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
-) -> QuickReplyAnswer:
+) -> QuickReplyResponse:
     """Change what is given."""
     reply = await replies.change(tenant, reply_id, **body.wanted(), expected_version=expected)
-    tagged(response, reply.version)
-    return QuickReplyAnswer.of(reply)
+    set_etag(response, reply.version)
+    return QuickReplyResponse.of(reply)
 
 
 @router.delete("/{reply_id}", status_code=204)
-async def delete_quick_reply(
-    reply_id: QuickReplyId, tenant: Arranger, replies: QuickReplies
-) -> None:
+async def delete_quick_reply(reply_id: QuickReplyId, tenant: Writer, replies: QuickReplies) -> None:
     """Remove one."""
     await replies.remove(tenant, reply_id)

@@ -12,12 +12,12 @@ from commerce_agent.application.services.imports.customer_service import Custome
 from commerce_agent.application.services.imports.options import ImportOptions, parse_mapping
 from commerce_agent.application.services.imports.runner import ImportReport
 from commerce_agent.domain.services.imports.number_format import NumberFormat
-from gateway.crm.dependencies import TenantFor, get_catalogue_sheets, get_customer_sheets
+from gateway.crm.dependencies import PathTenant, get_catalogue_sheets, get_customer_sheets
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.http.uploads import file_body, received
-from gateway.interface.schemas.sheets import ImportAnswer
+from gateway.interface.http.uploads import file_body, spooled_body
+from gateway.interface.schemas.sheets import ImportResponse
 from shared.kernel.ids import TenantId
 
 Sheets: TypeAlias = CatalogueSheets | CustomerSheets
@@ -74,19 +74,19 @@ def _routes(
         name=f"import_{name}",
         tags=[name],
         description=f"Import {name} from a file with one row for each {row}.",
-        response_model=ImportAnswer,
+        response_model=ImportResponse,
         responses=errors(409),
         openapi_extra=_FILE,
     )
     async def take_in(
         request: Request,
-        tenant: Annotated[TenantId, Depends(TenantFor(write))],
+        tenant: Annotated[TenantId, Depends(PathTenant(write))],
         files: Annotated[Sheets, Depends(sheets)],
         options: Annotated[ImportOptions, Depends(_import_options)],
         dry_run: DryRun = False,
         all_or_nothing: AllOrNothing = False,
     ) -> ImportReport:
-        async with received(request) as file:
+        async with spooled_body(request) as file:
             return await files.take_in(
                 tenant, file, dry_run=dry_run, all_or_nothing=all_or_nothing, options=options
             )
@@ -100,7 +100,7 @@ def _routes(
         responses=_DOWNLOAD,
     )
     async def give_out(
-        tenant: Annotated[TenantId, Depends(TenantFor(read))],
+        tenant: Annotated[TenantId, Depends(PathTenant(read))],
         files: Annotated[Sheets, Depends(sheets)],
         format: SheetFormat = SheetFormat.CSV,
     ) -> StreamingResponse:

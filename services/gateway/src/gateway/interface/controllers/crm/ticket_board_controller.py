@@ -7,8 +7,8 @@ from fastapi import APIRouter, Depends, Query, Response
 from commerce_agent.domain.entities.ticket_board import TicketBoard
 from commerce_agent.domain.value_objects.ids import BoardId, TicketTemplateId
 from gateway.crm.dependencies import (
+    CallerTenant,
     CurrentCaller,
-    KeyFor,
     TicketBoards,
     TicketList,
     TicketTemplates,
@@ -22,63 +22,63 @@ from gateway.interface.schemas.common import (
     PageOf,
     expected_version,
     page_of,
-    tagged,
+    set_etag,
 )
 from gateway.interface.schemas.tickets import (
-    AppliedTemplateAnswer,
-    BoardAnswer,
+    AppliedTemplateResponse,
     BoardCreate,
+    BoardResponse,
     BoardUpdate,
     LinksBody,
-    TemplateAnswer,
     TemplateBody,
-    TicketAnswer,
+    TicketResponse,
+    TicketTemplateResponse,
 )
 from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/crm", tags=["tickets"], route_class=ApiRoute)
 
-Reader = Annotated[TenantId, Depends(KeyFor(Scope.TICKETS_READ))]
-Opener = Annotated[TenantId, Depends(KeyFor(Scope.TICKETS_WRITE))]
-Arranger = Annotated[TenantId, Depends(KeyFor(Scope.DESK_WRITE))]
-Expected = Annotated[int | None, Depends(expected_version)]
+Reader = Annotated[TenantId, Depends(CallerTenant(Scope.TICKETS_READ))]
+TicketWriter = Annotated[TenantId, Depends(CallerTenant(Scope.TICKETS_WRITE))]
+Writer = Annotated[TenantId, Depends(CallerTenant(Scope.DESK_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
-@router.post("/ticket-boards", status_code=201, response_model=BoardAnswer, responses=errors(409))
+@router.post("/ticket-boards", status_code=201, response_model=BoardResponse, responses=errors(409))
 async def create_board(
-    body: BoardCreate, tenant: Arranger, boards: TicketBoards, response: Response
+    body: BoardCreate, tenant: Writer, boards: TicketBoards, response: Response
 ) -> TicketBoard:
     """Another board with its own columns."""
     board = await boards.create(tenant, name=body.name, columns=body.wanted())
     response.headers["location"] = f"/v1/crm/ticket-boards/{board.id}"
-    tagged(response, board.version)
+    set_etag(response, board.version)
     return board
 
 
 @router.get("/ticket-boards")
-async def list_boards(tenant: Reader, tickets: TicketList) -> PageOf[BoardAnswer]:
+async def list_boards(tenant: Reader, tickets: TicketList) -> PageOf[BoardResponse]:
     """All boards, the default one first. The first ticket makes it."""
     boards = await tickets.boards(tenant)
-    return PageOf(data=[BoardAnswer.model_validate(board) for board in boards])
+    return PageOf(data=[BoardResponse.model_validate(board) for board in boards])
 
 
-@router.get("/ticket-boards/{board_id}", response_model=BoardAnswer)
+@router.get("/ticket-boards/{board_id}", response_model=BoardResponse)
 async def get_board(
     board_id: BoardId, tenant: Reader, tickets: TicketList, response: Response
 ) -> TicketBoard:
     """One board."""
     board = await tickets.board(tenant, board_id)
-    tagged(response, board.version)
+    set_etag(response, board.version)
     return board
 
 
-@router.patch("/ticket-boards/{board_id}", response_model=BoardAnswer, responses=errors(409, 412))
+@router.patch("/ticket-boards/{board_id}", response_model=BoardResponse, responses=errors(409, 412))
 async def update_board(
     board_id: BoardId,
     body: BoardUpdate,
-    tenant: Arranger,
+    tenant: Writer,
     boards: TicketBoards,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
 ) -> TicketBoard:
     """Name it otherwise, give it other columns, or make it the default one."""
@@ -90,12 +90,12 @@ async def update_board(
         make_default=body.make_default,
         expected_version=expected,
     )
-    tagged(response, board.version)
+    set_etag(response, board.version)
     return board
 
 
 @router.delete("/ticket-boards/{board_id}", status_code=204, responses=errors(409))
-async def delete_board(board_id: BoardId, tenant: Arranger, boards: TicketBoards) -> None:
+async def delete_board(board_id: BoardId, tenant: Writer, boards: TicketBoards) -> None:
     """Remove a board without tickets."""
     await boards.remove(tenant, board_id)
 
@@ -108,78 +108,85 @@ async def list_board_tickets(
     limit: Limit = 50,
     cursor: Cursor = None,
     column: Annotated[str | None, Query(max_length=80, description="A column's name.")] = None,
-) -> PageOf[TicketAnswer]:
+) -> PageOf[TicketResponse]:
     """A board's tickets in its order, or one column from the top."""
     page = await tickets.on_board(tenant, board_id, column=column, limit=limit, cursor=cursor)
-    return page_of(page, TicketAnswer.model_validate)
+    return page_of(page, TicketResponse.model_validate)
 
 
 @router.post(
-    "/ticket-templates", status_code=201, response_model=TemplateAnswer, responses=errors(409)
+    "/ticket-templates",
+    status_code=201,
+    response_model=TicketTemplateResponse,
+    responses=errors(409),
 )
-async def create_template(
-    body: TemplateBody, tenant: Arranger, templates: TicketTemplates, response: Response
-) -> TemplateAnswer:
+async def create_ticket_template(
+    body: TemplateBody, tenant: Writer, templates: TicketTemplates, response: Response
+) -> TicketTemplateResponse:
     """Write once what is opened often."""
     template = await templates.create(tenant, body.content())
     response.headers["location"] = f"/v1/crm/ticket-templates/{template.id}"
-    tagged(response, template.version)
-    return TemplateAnswer.of(template)
+    set_etag(response, template.version)
+    return TicketTemplateResponse.of(template)
 
 
 @router.get("/ticket-templates")
-async def list_templates(tenant: Reader, tickets: TicketList) -> PageOf[TemplateAnswer]:
+async def list_ticket_templates(
+    tenant: Reader, tickets: TicketList
+) -> PageOf[TicketTemplateResponse]:
     """All templates, by name."""
-    return PageOf(data=[TemplateAnswer.of(each) for each in await tickets.templates(tenant)])
+    return PageOf(
+        data=[TicketTemplateResponse.of(each) for each in await tickets.templates(tenant)]
+    )
 
 
 @router.get("/ticket-templates/{template_id}")
-async def get_template(
+async def get_ticket_template(
     template_id: TicketTemplateId, tenant: Reader, tickets: TicketList, response: Response
-) -> TemplateAnswer:
+) -> TicketTemplateResponse:
     """One template."""
     template = await tickets.template(tenant, template_id)
-    tagged(response, template.version)
-    return TemplateAnswer.of(template)
+    set_etag(response, template.version)
+    return TicketTemplateResponse.of(template)
 
 
 @router.put("/ticket-templates/{template_id}", responses=errors(409, 412))
-async def replace_template(
+async def replace_ticket_template(
     template_id: TicketTemplateId,
     body: TemplateBody,
-    tenant: Arranger,
+    tenant: Writer,
     templates: TicketTemplates,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
-) -> TemplateAnswer:
+) -> TicketTemplateResponse:
     """Have the template say this. Tickets that were made from it stay as they are."""
     template = await templates.change(
         tenant, template_id, body.content(), expected_version=expected
     )
-    tagged(response, template.version)
-    return TemplateAnswer.of(template)
+    set_etag(response, template.version)
+    return TicketTemplateResponse.of(template)
 
 
 @router.delete("/ticket-templates/{template_id}", status_code=204)
-async def delete_template(
-    template_id: TicketTemplateId, tenant: Arranger, templates: TicketTemplates
+async def delete_ticket_template(
+    template_id: TicketTemplateId, tenant: Writer, templates: TicketTemplates
 ) -> None:
     """Remove a template."""
     await templates.remove(tenant, template_id)
 
 
 @router.post(
-    "/ticket-templates/{template_id}/apply", status_code=201, response_model=AppliedTemplateAnswer
+    "/ticket-templates/{template_id}/apply", status_code=201, response_model=AppliedTemplateResponse
 )
-async def apply_template(
+async def apply_ticket_template(
     template_id: TicketTemplateId,
     body: LinksBody,
-    tenant: Opener,
+    tenant: TicketWriter,
     caller: CurrentCaller,
     templates: TicketTemplates,
-) -> AppliedTemplateAnswer:
+) -> AppliedTemplateResponse:
     """Open a ticket from a template, about a conversation, customer or order."""
     applied = await templates.apply(tenant, template_id, body.links(), actor=caller.name)
-    return AppliedTemplateAnswer(
-        ticket=TicketAnswer.model_validate(applied.ticket), missing=list(applied.missing)
+    return AppliedTemplateResponse(
+        ticket=TicketResponse.model_validate(applied.ticket), missing=list(applied.missing)
     )

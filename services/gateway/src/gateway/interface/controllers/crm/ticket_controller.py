@@ -8,7 +8,7 @@ from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.domain.entities.ticket import Comment, Ticket
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, TicketId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
-from gateway.crm.dependencies import CurrentCaller, KeyFor, TicketList, Tickets
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, TicketList, Tickets
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -18,35 +18,35 @@ from gateway.interface.schemas.common import (
     PageOf,
     expected_version,
     page_of,
-    tagged,
+    set_etag,
 )
 from gateway.interface.schemas.tickets import (
     Assignment,
-    ChangeAnswer,
-    CommentAnswer,
     CommentCreate,
+    CommentResponse,
     Move,
-    TicketAnswer,
     TicketCreate,
+    TicketEventResponse,
+    TicketResponse,
     TicketUpdate,
 )
 from shared.kernel.ids import ConversationId, TenantId
 
 router = APIRouter(prefix="/v1/crm/tickets", tags=["tickets"], route_class=ApiRoute)
 
-Reader = Annotated[TenantId, Depends(KeyFor(Scope.TICKETS_READ))]
-Writer = Annotated[TenantId, Depends(KeyFor(Scope.TICKETS_WRITE))]
-Expected = Annotated[int | None, Depends(expected_version)]
+Reader = Annotated[TenantId, Depends(CallerTenant(Scope.TICKETS_READ))]
+Writer = Annotated[TenantId, Depends(CallerTenant(Scope.TICKETS_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
-@router.post("", status_code=201, response_model=TicketAnswer)
-async def open_ticket(
+@router.post("", status_code=201, response_model=TicketResponse)
+async def create_ticket(
     body: TicketCreate, tenant: Writer, caller: CurrentCaller, tickets: Tickets, response: Response
 ) -> Ticket:
     """Open a ticket; its clocks begin to run."""
     ticket = await tickets.open(tenant, body.draft(), actor=caller.name)
     response.headers["location"] = f"/v1/crm/tickets/{ticket.id}"
-    tagged(response, ticket.version)
+    set_etag(response, ticket.version)
     return ticket
 
 
@@ -68,7 +68,7 @@ async def list_tickets(
     search: Annotated[
         str | None, Query(max_length=100, description="Part of the subject, or the number.")
     ] = None,
-) -> PageOf[TicketAnswer]:
+) -> PageOf[TicketResponse]:
     """Tickets, the newest first."""
     which = TicketFilter(
         status=status,
@@ -83,38 +83,38 @@ async def list_tickets(
         text=search,
     )
     page = await tickets.list(tenant, which, limit=limit, cursor=cursor)
-    return page_of(page, TicketAnswer.model_validate)
+    return page_of(page, TicketResponse.model_validate)
 
 
-@router.get("/{ticket_id}", response_model=TicketAnswer)
+@router.get("/{ticket_id}", response_model=TicketResponse)
 async def get_ticket(
     ticket_id: TicketId, tenant: Reader, tickets: TicketList, response: Response
 ) -> Ticket:
     """One ticket with its clocks."""
     ticket = await tickets.get(tenant, ticket_id)
-    tagged(response, ticket.version)
+    set_etag(response, ticket.version)
     return ticket
 
 
-@router.patch("/{ticket_id}", response_model=TicketAnswer, responses=errors(409, 412))
+@router.patch("/{ticket_id}", response_model=TicketResponse, responses=errors(409, 412))
 async def update_ticket(
     ticket_id: TicketId,
     body: TicketUpdate,
     tenant: Writer,
     caller: CurrentCaller,
     tickets: Tickets,
-    expected: Expected,
+    expected: ExpectedVersion,
     response: Response,
 ) -> Ticket:
     """Change what is given. Another priority promises other times."""
     ticket = await tickets.change(
         tenant, ticket_id, body.wanted(), actor=caller.name, expected_version=expected
     )
-    tagged(response, ticket.version)
+    set_etag(response, ticket.version)
     return ticket
 
 
-@router.post("/{ticket_id}/assign", response_model=TicketAnswer, responses=errors(409))
+@router.post("/{ticket_id}/assign", response_model=TicketResponse, responses=errors(409))
 async def assign_ticket(
     ticket_id: TicketId, body: Assignment, tenant: Writer, caller: CurrentCaller, tickets: Tickets
 ) -> Ticket:
@@ -122,14 +122,14 @@ async def assign_ticket(
     return await tickets.assign(tenant, ticket_id, body.assignee, actor=caller.name)
 
 
-@router.post("/{ticket_id}/move", response_model=TicketAnswer, responses=errors(409, 412))
+@router.post("/{ticket_id}/move", response_model=TicketResponse, responses=errors(409, 412))
 async def move_ticket(
     ticket_id: TicketId,
     body: Move,
     tenant: Writer,
     caller: CurrentCaller,
     tickets: Tickets,
-    expected: Expected,
+    expected: ExpectedVersion,
 ) -> Ticket:
     """Give it another status, or drop it into a column of its board."""
     if body.status is not None:
@@ -153,9 +153,9 @@ async def move_ticket(
 
 
 @router.post(
-    "/{ticket_id}/comments", status_code=201, response_model=CommentAnswer, responses=errors(409)
+    "/{ticket_id}/comments", status_code=201, response_model=CommentResponse, responses=errors(409)
 )
-async def add_comment(
+async def add_ticket_comment(
     ticket_id: TicketId,
     body: CommentCreate,
     tenant: Writer,
@@ -169,26 +169,26 @@ async def add_comment(
 
 
 @router.get("/{ticket_id}/comments")
-async def list_comments(
+async def list_ticket_comments(
     ticket_id: TicketId,
     tenant: Reader,
     tickets: TicketList,
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[CommentAnswer]:
+) -> PageOf[CommentResponse]:
     """What was said, the oldest first."""
     page = await tickets.comments(tenant, ticket_id, limit=limit, cursor=cursor)
-    return page_of(page, CommentAnswer.model_validate)
+    return page_of(page, CommentResponse.model_validate)
 
 
 @router.get("/{ticket_id}/history")
-async def list_history(
+async def list_ticket_history(
     ticket_id: TicketId,
     tenant: Reader,
     tickets: TicketList,
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[ChangeAnswer]:
+) -> PageOf[TicketEventResponse]:
     """Every change, the oldest first."""
     page = await tickets.history(tenant, ticket_id, limit=limit, cursor=cursor)
-    return page_of(page, ChangeAnswer.model_validate)
+    return page_of(page, TicketEventResponse.model_validate)

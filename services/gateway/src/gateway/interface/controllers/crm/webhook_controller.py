@@ -10,11 +10,11 @@ from functools import lru_cache
 from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
 from gateway.container import Container
 from gateway.interface.http.webhook_endpoint import (
-    HEADER_LENGTH,
-    LENGTH,
+    CONTENT_LENGTH,
+    MAX_HEADER_LENGTH,
     UUID_PATTERN,
-    Address,
-    WebhookDoor,
+    WebhookEndpoint,
+    WebhookTarget,
 )
 from shared.inbox import InboxEvent
 from shared.kernel.ids import ChannelId
@@ -24,46 +24,46 @@ PREFIX = "/v1/crm/webhook/whatsapp/"
 _PATH = re.compile(rf"{PREFIX}({UUID_PATTERN})(?:/({UUID_PATTERN}))?\Z")
 _KEPT_HEADERS = ("user-agent", "x-request-id", "x-webhook-request-id", "x-webhook-timestamp")
 SIGNATURE_HEADER = "x-webhook-hmac"
-_READ_HEADERS = {name.encode(): name for name in (*_KEPT_HEADERS, SIGNATURE_HEADER, LENGTH)}
+_READ_HEADERS = {name.encode(): name for name in (*_KEPT_HEADERS, SIGNATURE_HEADER, CONTENT_LENGTH)}
 
 
-class WhatsAppWebhook(WebhookDoor):
+class WhatsAppWebhook(WebhookEndpoint):
     """``POST /v1/crm/webhook/whatsapp/{tenant_id}[/{channel_id}]``."""
 
     route = PREFIX + "{tenant_id}"
 
-    def address(self, path: str) -> Address:
+    def address(self, path: str) -> WebhookTarget:
         return _address(path)
 
     def headers(self, given: Reversible[tuple[bytes, bytes]]) -> dict[str, str]:
         """The first of each name counts."""
         return {
-            read: value[:HEADER_LENGTH].decode("latin-1")  # which reads any bytes
+            read: value[:MAX_HEADER_LENGTH].decode("latin-1")  # which reads any bytes
             for name, value in reversed(given)
             if (read := _READ_HEADERS.get(name.lower()))
         }
 
     def admit(
-        self, container: Container, to: Address, headers: Mapping[str, str]
+        self, container: Container, to: WebhookTarget, headers: Mapping[str, str]
     ) -> Awaitable[None]:
         signature = headers.get(SIGNATURE_HEADER)
         return container.webhook_access.admit(to.tenant_id, channel_of(to), signature)
 
     async def event(
-        self, container: Container, to: Address, headers: dict[str, str], body: bytes
+        self, container: Container, to: WebhookTarget, headers: dict[str, str], body: bytes
     ) -> InboxEvent:
         signature, channel_id = headers.pop(SIGNATURE_HEADER, None), channel_of(to)
         signed_by = await container.webhook_access.verify(to.tenant_id, channel_id, body, signature)
         return InboxEvent(to.tenant_id, to.source, signed_by, body, headers)
 
 
-def channel_of(to: Address) -> ChannelId | None:
+def channel_of(to: WebhookTarget) -> ChannelId | None:
     return None if to.endpoint_id is None else ChannelId(to.endpoint_id)
 
 
 @lru_cache(maxsize=10_000)
-def _address(path: str) -> Address:
+def _address(path: str) -> WebhookTarget:
     match = _PATH.match(path)
     if match is None:
         raise UnknownEndpoint
-    return Address.of(match[1], "waha", match[2])
+    return WebhookTarget.of(match[1], "waha", match[2])

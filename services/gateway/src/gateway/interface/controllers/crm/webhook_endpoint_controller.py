@@ -11,7 +11,7 @@ from commerce_agent.application.ports.webhook_endpoints import (
     EndpointRow,
 )
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
-from gateway.crm.dependencies import Deliveries, KeyFor, Listeners
+from gateway.crm.dependencies import CallerTenant, Deliveries, WebhookEndpointsDep
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -21,86 +21,90 @@ from gateway.interface.schemas.common import (
     PageOf,
     expected_version,
     page_of,
-    tagged,
+    set_etag,
 )
 from gateway.interface.schemas.webhooks import (
-    DeliveryAnswer,
+    DeliveryResponse,
     DeliveryState,
-    EndpointAnswer,
     EndpointCreate,
+    EndpointResponse,
     EndpointUpdate,
-    NewEndpointAnswer,
-    Replayed,
+    NewEndpointResponse,
+    ReplayResponse,
     ReplaySince,
 )
 from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/crm/webhook-endpoints", tags=["webhooks"], route_class=ApiRoute)
 
-Reader = Annotated[TenantId, Depends(KeyFor(Scope.WEBHOOKS_READ))]
-Writer = Annotated[TenantId, Depends(KeyFor(Scope.WEBHOOKS_WRITE))]
+Reader = Annotated[TenantId, Depends(CallerTenant(Scope.WEBHOOKS_READ))]
+Writer = Annotated[TenantId, Depends(CallerTenant(Scope.WEBHOOKS_WRITE))]
 
 
-@router.get("", response_model=list[EndpointAnswer])
-async def list_endpoints(tenant: Reader, endpoints: Listeners) -> Sequence[EndpointRow]:
+@router.get("", response_model=list[EndpointResponse])
+async def list_endpoints(tenant: Reader, endpoints: WebhookEndpointsDep) -> Sequence[EndpointRow]:
     """All of them, the oldest first."""
     return await endpoints.list(tenant)
 
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_endpoint(
-    body: EndpointCreate, tenant: Writer, endpoints: Listeners, response: Response
-) -> NewEndpointAnswer:
+    body: EndpointCreate, tenant: Writer, endpoints: WebhookEndpointsDep, response: Response
+) -> NewEndpointResponse:
     """Tell an address of what happens from now on. The answer holds the secret, this once."""
     secret, endpoint = await endpoints.create(
         tenant, url=body.url, events=body.events, description=body.description
     )
-    tagged(response, endpoint.version)
-    return NewEndpointAnswer.of(secret, endpoint)
+    set_etag(response, endpoint.version)
+    return NewEndpointResponse.of(secret, endpoint)
 
 
-@router.get("/{endpoint_id}", response_model=EndpointAnswer)
+@router.get("/{endpoint_id}", response_model=EndpointResponse)
 async def get_endpoint(
-    endpoint_id: UUID, tenant: Reader, endpoints: Listeners, response: Response
+    endpoint_id: UUID, tenant: Reader, endpoints: WebhookEndpointsDep, response: Response
 ) -> EndpointRow:
     """One: what it wants to hear of, and how it is."""
     endpoint = await endpoints.get(tenant, endpoint_id)
-    tagged(response, endpoint.version)
+    set_etag(response, endpoint.version)
     return endpoint
 
 
-@router.patch("/{endpoint_id}", response_model=EndpointAnswer, responses=errors(412))
-async def change_endpoint(
+@router.patch("/{endpoint_id}", response_model=EndpointResponse, responses=errors(412))
+async def update_endpoint(
     endpoint_id: UUID,
     body: EndpointUpdate,
     tenant: Writer,
-    endpoints: Listeners,
+    endpoints: WebhookEndpointsDep,
     expected: Annotated[int | None, Depends(expected_version)],
     response: Response,
 ) -> EndpointRow:
     """Change what is given. One that is switched on again hears of what happens from then on."""
     changes = EndpointChanges(**body.changes())
     endpoint = await endpoints.change(tenant, endpoint_id, changes, expected_version=expected)
-    tagged(response, endpoint.version)
+    set_etag(response, endpoint.version)
     return endpoint
 
 
 @router.delete("/{endpoint_id}", status_code=204)
-async def remove_endpoint(endpoint_id: UUID, tenant: Writer, endpoints: Listeners) -> None:
+async def delete_endpoint(
+    endpoint_id: UUID, tenant: Writer, endpoints: WebhookEndpointsDep
+) -> None:
     """Tell it nothing more, and forget what it was told."""
     await endpoints.remove(tenant, endpoint_id)
 
 
 @router.post("/{endpoint_id}/rotate-secret")
 async def rotate_endpoint_secret(
-    endpoint_id: UUID, tenant: Writer, endpoints: Listeners
-) -> NewEndpointAnswer:
+    endpoint_id: UUID, tenant: Writer, endpoints: WebhookEndpointsDep
+) -> NewEndpointResponse:
     """Make a new secret, shown this once. For a day the one before signs too."""
-    return NewEndpointAnswer.of(*await endpoints.rotate_secret(tenant, endpoint_id))
+    return NewEndpointResponse.of(*await endpoints.rotate_secret(tenant, endpoint_id))
 
 
-@router.post("/{endpoint_id}/ping", status_code=202, response_model=DeliveryAnswer)
-async def ping_endpoint(endpoint_id: UUID, tenant: Writer, endpoints: Listeners) -> DeliveryRow:
+@router.post("/{endpoint_id}/ping", status_code=202, response_model=DeliveryResponse)
+async def ping_endpoint(
+    endpoint_id: UUID, tenant: Writer, endpoints: WebhookEndpointsDep
+) -> DeliveryRow:
     """Send it a `webhook.ping`; what came of it stands in the log."""
     return await endpoints.ping(tenant, endpoint_id)
 
@@ -109,25 +113,25 @@ async def ping_endpoint(endpoint_id: UUID, tenant: Writer, endpoints: Listeners)
 async def list_endpoint_deliveries(
     endpoint_id: UUID,
     tenant: Reader,
-    endpoints: Listeners,
+    endpoints: WebhookEndpointsDep,
     deliveries: Deliveries,
     limit: Limit = 50,
     cursor: Cursor = None,
     state: DeliveryState | None = None,
-) -> PageOf[DeliveryAnswer]:
+) -> PageOf[DeliveryResponse]:
     """What it was told, newest first."""
     await endpoints.get(tenant, endpoint_id)
     page = await deliveries.list(
         tenant, endpoint_id=endpoint_id, state=state, limit=limit, cursor=cursor
     )
-    return page_of(page, DeliveryAnswer.model_validate)
+    return page_of(page, DeliveryResponse.model_validate)
 
 
 @router.post("/{endpoint_id}/replay", status_code=202)
 async def replay_endpoint(
-    endpoint_id: UUID, body: ReplaySince, tenant: Writer, endpoints: Listeners
-) -> Replayed:
+    endpoint_id: UUID, body: ReplaySince, tenant: Writer, endpoints: WebhookEndpointsDep
+) -> ReplayResponse:
     """Tell it what it has not taken since then, and what happened while it was switched off. At
     most a thousand of each; the rest by asking again."""
     replayed = await endpoints.replay_failed(tenant, endpoint_id, since=body.since)
-    return Replayed(replayed=replayed)
+    return ReplayResponse(replayed=replayed)

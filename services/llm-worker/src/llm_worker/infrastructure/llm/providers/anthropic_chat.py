@@ -25,9 +25,9 @@ from langchain_core.messages.tool import default_tool_parser, tool_call_chunk
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
-from llm_worker.infrastructure.llm.completions import mend_arguments
-from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_answer
-from llm_worker.infrastructure.llm.prompt_prefix import lasting_and_changing
+from llm_worker.infrastructure.llm.completions import repair_arguments
+from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_response
+from llm_worker.infrastructure.llm.prompt_prefix import split_cacheable_prefix
 from llm_worker.infrastructure.llm.provider_data import Replayed
 from llm_worker.infrastructure.llm.providers.chat_model import (
     Json,
@@ -90,7 +90,7 @@ class Messages:
         response = await self._messages.with_raw_response.create(**body)
         answer = json.loads(await response.read())
         if answer.get("error"):
-            raise error_in_answer(answer["error"])
+            raise error_in_response(answer["error"])
         blocks = answer["content"]
         valid, invalid = default_tool_parser(list(_calls(blocks)))
         message = AIMessage(
@@ -125,7 +125,7 @@ def _system(request: Request) -> str | list[Json] | None:
     prompts = [each.message for each in request.messages if isinstance(each.message, SystemMessage)]
     if not prompts or not is_at_provider(request.config):
         return "\n\n".join(prompt.text for prompt in prompts) or None
-    lasting, changing = lasting_and_changing(prompts[0])
+    lasting, changing = split_cacheable_prefix(prompts[0])
     blocks: list[Json] = [
         {"type": "text", "text": lasting, "cache_control": _CACHED},
         *({"type": "text", "text": text} for text in (changing, *(p.text for p in prompts[1:]))),
@@ -195,7 +195,7 @@ def _user_blocks(message: BaseMessage) -> Iterator[Json]:
 def _calls(blocks: list[Json]) -> Iterator[Json]:
     for block in blocks:
         if block["type"] == "tool_use":
-            function = {"name": block["name"], "arguments": mend_arguments(block.get("input"))}
+            function = {"name": block["name"], "arguments": repair_arguments(block.get("input"))}
             yield {"id": block["id"], "function": function}
 
 

@@ -18,8 +18,8 @@ from langchain_core.messages import (
 )
 from langchain_core.messages.tool import default_tool_parser, tool_call_chunk
 
-from llm_worker.infrastructure.llm.completions import mend_arguments
-from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_answer
+from llm_worker.infrastructure.llm.completions import repair_arguments
+from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_response
 from llm_worker.infrastructure.llm.provider_data import Replayed
 from llm_worker.infrastructure.llm.providers.chat_model import Json, Request, present
 from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks
@@ -134,12 +134,12 @@ def _write_message(replayed: Replayed, quirks: Quirks) -> Json:
 
 def _first_choice(answer: Json) -> Json:
     if answer.get("error"):
-        raise error_in_answer(answer["error"])
+        raise error_in_response(answer["error"])
     if not answer.get("choices"):
         raise ModelUnavailable("The model's provider answered without choices")
     choice: Json = answer["choices"][0]
     if choice.get("error"):  # OpenRouter, when the provider behind it fails
-        raise error_in_answer(choice["error"])
+        raise error_in_response(choice["error"])
     if not isinstance(choice.get("message"), dict):
         raise ModelUnavailable("The model's provider answered without a message")
     return choice
@@ -155,7 +155,7 @@ def _calls(message: Json) -> Iterator[Json]:
         if call_id in seen:
             call_id = f"{call_id}_{position}"
         seen.add(call_id)
-        name, arguments = function.get("name") or "", mend_arguments(function.get("arguments"))
+        name, arguments = function.get("name") or "", repair_arguments(function.get("arguments"))
         yield {**call, "id": call_id, "function": {"name": name, "arguments": arguments}}
 
 
@@ -164,7 +164,7 @@ def _call_chunk(call: Json) -> ToolCallChunk:
     arguments = function.get("arguments")
     return tool_call_chunk(
         name=function.get("name"),
-        args=arguments if isinstance(arguments, str | None) else mend_arguments(arguments),
+        args=arguments if isinstance(arguments, str | None) else repair_arguments(arguments),
         id=call.get("id"),
         index=call.get("index"),
     )

@@ -17,12 +17,12 @@ from langchain_core.utils.function_calling import convert_to_openai_tool
 from pydantic import Field, InstanceOf
 
 from llm_worker.domain.entities.llm_config import LLMConfig
-from llm_worker.infrastructure.llm.completions import MAX_ANSWER_CHARACTERS
+from llm_worker.infrastructure.llm.completions import MAX_COMPLETION_CHARACTERS
 from llm_worker.infrastructure.llm.errors import (
     ContextTooLong,
     ModelRequestInvalid,
     as_platform_error,
-    error_in_answer,
+    error_in_response,
 )
 from llm_worker.infrastructure.llm.provider_data import Replayed, carrying, encode, replay
 from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks, quirks_for_refusal
@@ -133,7 +133,7 @@ class ProviderChatModel(BaseChatModel):
         request = replace(self._request(**kwargs), is_stream=True)
         chunk, rest = await self._negotiate(_open_stream, messages, request)
         # LangChain holds every chunk until the end, so it gets no more than can be used
-        room = MAX_ANSWER_CHARACTERS
+        room = MAX_COMPLETION_CHARACTERS
         async with aclosing(rest):
             while chunk is not None:
                 size = len(chunk.text) + len(chunk.tool_call_chunks)
@@ -241,4 +241,4 @@ def _reading() -> Iterator[None]:
     except DomainError:
         raise
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError) as error:
-        raise error_in_answer(str(error)) from error
+        raise error_in_response(str(error)) from error
