@@ -93,6 +93,7 @@ class InboxUnavailable(Unavailable):
     """The event could not be stored; the sender should try again."""
 
     code = "inbox_unavailable"
+    message = "The event could not be stored; the sender should try again."
 
 
 class InboxEvent(NamedTuple):

@@ -21,9 +21,16 @@ class DomainError(Exception):
     """An outcome the caller must know about, with a stable code and the data that explains it."""
 
     code: ClassVar[str] = "error"
+    message: ClassVar[str] = "Something went wrong."
+    """The text for the user, unless the caller passes a more specific one."""
+
+    def __init_subclass__(cls) -> None:
+        # Subclasses written against earlier releases give their message as a docstring.
+        if "message" not in vars(cls) and cls.__doc__:
+            cls.message = cls.__doc__.strip().split("\n")[0]
 
     def __init__(self, detail: str = "", /, **data: Any) -> None:
-        self.detail = detail or (type(self).__doc__ or "").strip().split("\n")[0]
+        self.detail = detail or self.message
         self.data = data
         super().__init__(self.detail)
 
@@ -32,36 +39,42 @@ class Invalid(DomainError):
     """The request is not valid."""
 
     code = "invalid"
+    message = "The request is not valid."
 
 
 class Unauthorized(Invalid):
     """Credentials are missing or not known."""
 
     code = "unauthorized"
+    message = "Credentials are missing or not known."
 
 
 class Forbidden(DomainError):
     """This is not allowed."""
 
     code = "forbidden"
+    message = "This is not allowed."
 
 
 class NotFound(DomainError):
     """It does not exist."""
 
     code = "not_found"
+    message = "It does not exist."
 
 
 class Conflict(DomainError):
     """It does not fit the present state."""
 
     code = "conflict"
+    message = "It does not fit the present state."
 
 
 class TooMany(DomainError):
     """A limit is spent."""
 
     code = "too_many_requests"
+    message = "A limit is spent."
 
     def __init__(self, detail: str = "", /, *, retry_after: timedelta, **data: Any) -> None:
         super().__init__(detail, **data)
@@ -72,6 +85,7 @@ class Unavailable(DomainError):
     """Something this depends on is away for the moment."""
 
     code = "unavailable"
+    message = "Something this depends on is away for the moment."
 
     def __init__(
         self, detail: str = "", /, *, retry_after: timedelta | None = None, **data: Any

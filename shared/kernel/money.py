@@ -9,6 +9,7 @@ class CurrencyMismatch(Invalid):
     """Amounts of different currencies do not add up."""
 
     code = "currency_mismatch"
+    message = "Amounts of different currencies do not add up."
 
 
 @dataclass(frozen=True, slots=True, order=False)

@@ -12,12 +12,14 @@ class NoMediaFolder(Unavailable):
     """MEDIA_DIR names no folder, so there is no place for files."""
 
     code = "no_media_folder"
+    message = "MEDIA_DIR names no folder, so there is no place for files."
 
 
 class MediaNotWritten(Unavailable):
     """The folder that MEDIA_DIR names could not be written to."""
 
     code = "media_not_written"
+    message = "The folder that MEDIA_DIR names could not be written to."
 
 
 class MediaStore(Protocol):

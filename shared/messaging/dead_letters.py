@@ -22,12 +22,14 @@ class DeadLetterNotFound(NotFound):
     """There is no such dead letter."""
 
     code = "dead_letter_not_found"
+    message = "There is no such dead letter."
 
 
 class AlreadyRedriven(Conflict):
     """This dead letter is back in its queue already."""
 
     code = "dead_letter_already_redriven"
+    message = "This dead letter is back in its queue already."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -41,16 +41,20 @@ class DatabaseUnavailable(Unavailable):
     """The database does not answer."""
 
     code = "database_unavailable"
+    message = "The database does not answer."
 
 
 class CommitUnclear(DatabaseUnavailable):
     """The connection broke during COMMIT: whether it happened, only another look can tell."""
+
+    message = "The connection broke during COMMIT: whether it happened, only another look can tell."
 
 
 class Contended(Unavailable):
     """Another transaction was in the way and this one is undone; the same again will do."""
 
     code = "contended"
+    message = "Another transaction was in the way and this one is undone; the same again will do."
 
 
 class UnsafeRole(Exception):

@@ -19,12 +19,14 @@ class ProvisioningRefused(Forbidden):
     """The administrator's role lacks a privilege."""
 
     code = "provisioning_refused"
+    message = "The administrator's role lacks a privilege."
 
 
 class UnsupportedServer(Invalid):
     """The server is too old."""
 
     code = "unsupported_server"
+    message = "The server is too old."
 
 
 async def provision(

@@ -14,6 +14,7 @@ class AddressRefused(Forbidden):
     """This address is not public; OUTBOUND_ALLOW_HOSTS may allow it."""
 
     code = "address_refused"
+    message = "This address is not public; OUTBOUND_ALLOW_HOSTS may allow it."
 
 
 class AllowedHosts:

@@ -25,6 +25,7 @@ class DecryptionFailed(DomainError):
     """A stored secret does not open with this key at this place."""
 
     code = "undecipherable"
+    message = "A stored secret does not open with this key at this place."
 
 
 class WeakKey(ValueError):

@@ -14,6 +14,9 @@ class InvalidProxy(Invalid):
     """HTTPS_PROXY must be an http:// or https:// address, such as http://proxy.example:3128."""
 
     code = "invalid_proxy"
+    message = (
+        "HTTPS_PROXY must be an http:// or https:// address, such as http://proxy.example:3128."
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -47,6 +47,8 @@ class SessionState:
 class _EngineError(WahaUnavailable):
     """A 500. Its body echoes the request, so it stays out of ``detail`` and ``data``."""
 
+    message = "A 500. Its body echoes the request, so it stays out of ``detail`` and ``data``."
+
     def __init__(self, body: bytes) -> None:
         super().__init__("WAHA answered 500", status=500)
         try:

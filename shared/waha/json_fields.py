@@ -23,6 +23,7 @@ class Unreadable(Invalid):
     """The body is not an event of WAHA."""
 
     code = "unreadable"
+    message = "The body is not an event of WAHA."
 
 
 def read_json(body: bytes) -> dict[str, Any]:

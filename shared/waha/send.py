@@ -42,24 +42,28 @@ class SendRefused(Invalid):
     """WhatsApp or WAHA will never take this message; it was not sent."""
 
     code = "send_refused"
+    message = "WhatsApp or WAHA will never take this message; it was not sent."
 
 
 class NotSent(Unavailable):
     """The message was certainly not sent; another try may succeed."""
 
     code = "not_sent"
+    message = "The message was certainly not sent; another try may succeed."
 
 
 class SessionNotReady(NotSent):
     """The number is not connected; ``data['status']`` says how it stands, in lower case."""
 
     code = "session_not_ready"
+    message = "The number is not connected; ``data['status']`` says how it stands, in lower case."
 
 
 class SendUnknown(Unavailable):
     """The message may have been sent, or may not."""
 
     code = "unknown_outcome"
+    message = "The message may have been sent, or may not."
 
 
 class WahaSender:

@@ -78,6 +78,7 @@ class TenantHidden(NotFound):
     """There is no such tenant, for this caller."""
 
     code = "tenant_not_found"
+    message = "There is no such tenant, for this caller."
 
 
 def get_container(connection: HTTPConnection) -> Container:

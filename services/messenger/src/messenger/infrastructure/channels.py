@@ -32,6 +32,7 @@ class ChannelClosed(NotSent):
     """The channel is switched off, or its shop is."""
 
     code = "channel_closed"
+    message = "The channel is switched off, or its shop is."
 
 
 @dataclass(slots=True, kw_only=True)

@@ -31,6 +31,7 @@ class MediaNotSupported(SendRefused):
     """This kind of attachment cannot be sent."""
 
     code = "media_not_supported"
+    message = "This kind of attachment cannot be sent."
 
 
 class WahaChannel:

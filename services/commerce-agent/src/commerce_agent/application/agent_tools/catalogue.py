@@ -32,6 +32,7 @@ class NotForSale(Conflict):
     """This product is not for sale at the moment."""
 
     code = "not_for_sale"
+    message = "This product is not for sale at the moment."
 
 
 @dataclass(frozen=True, slots=True)

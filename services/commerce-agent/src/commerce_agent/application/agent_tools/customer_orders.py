@@ -16,6 +16,7 @@ class NoOrder(NotFound):
     """There is no such order to act on."""
 
     code = "no_order"
+    message = "There is no such order to act on."
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,6 +17,7 @@ class UnsafeFreeText(Invalid):
     """Pass on the customer's own words only: no link, no amount, no number of your own."""
 
     code = "not_their_words"
+    message = "Pass on the customer's own words only: no link, no amount, no number of your own."
 
 
 def validate_free_text(context: AgentContext, text: str) -> str:

@@ -16,12 +16,14 @@ class UnknownHandle(NotFound):
     """No product was shown under this code in this conversation. Search for it first."""
 
     code = "unknown_product"
+    message = "No product was shown under this code in this conversation. Search for it first."
 
 
 class UnknownOrder(NotFound):
     """No order of this number was shown here. List the customer's orders first."""
 
     code = "unknown_order"
+    message = "No order of this number was shown here. List the customer's orders first."
 
 
 class HandleRegistry:

@@ -35,6 +35,9 @@ class VariantRequired(Invalid):
     """This product has several variants. Ask which one, or take the one that the customer named."""
 
     code = "which_variant"
+    message = (
+        "This product has several variants. Ask which one, or take the one that the customer named."
+    )
 
 
 class CancellationNotRequested(Conflict):
@@ -43,6 +46,10 @@ class CancellationNotRequested(Conflict):
     cancel_order again after their yes."""
 
     code = "not_called_off"
+    message = (
+        "Not cancelled: the customer has not clearly asked for it. End your "
+        "reply with one yes-or-no"
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -43,11 +43,18 @@ class NotAgreed(Conflict):
     """The customer has not said yes to the present recap. Show it with quote_total and wait."""
 
     code = "not_agreed"
+    message = (
+        "The customer has not said yes to the present recap. Show it with quote_total and wait."
+    )
 
 
 class AnswersSomethingElse(NotAgreed):
     """Not placed: the recap was not the last thing asked, so this yes may answer something else.
     If it does, do what they said yes to. Otherwise end your reply with the block and wait."""
+
+    message = (
+        "Not placed: the recap was not the last thing asked, so this yes may answer something else."
+    )
 
 
 @dataclass(frozen=True, slots=True)

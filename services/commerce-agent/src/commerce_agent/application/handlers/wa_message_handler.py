@@ -58,6 +58,7 @@ class StoreConflict(Unavailable):
     """Others wrote the same customer or channel all the time."""
 
     code = "store_contended"
+    message = "Others wrote the same customer or channel all the time."
 
 
 @dataclass(frozen=True, slots=True)

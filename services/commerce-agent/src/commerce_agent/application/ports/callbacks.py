@@ -19,6 +19,7 @@ class UnreadableCallbackTask(Invalid):
     """The work names neither a job nor a delivery."""
 
     code = "unreadable_callback_task"
+    message = "The work names neither a job nor a delivery."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

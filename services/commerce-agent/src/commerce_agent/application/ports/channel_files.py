@@ -12,6 +12,7 @@ class FileGone(NotFound):
     """The channel's server has this file no more, or it is larger than we take."""
 
     code = "file_gone"
+    message = "The channel's server has this file no more, or it is larger than we take."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -15,6 +15,7 @@ class NoHistory(Invalid):
     """The engine of this channel keeps no history, so gaps cannot be repaired."""
 
     code = "gap_repair_unavailable"
+    message = "The engine of this channel keeps no history, so gaps cannot be repaired."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -19,30 +19,35 @@ class ProviderUnavailable(Unavailable):
     """The payment provider does not answer. What was asked may have happened or not."""
 
     code = "payment_provider_unavailable"
+    message = "The payment provider does not answer. What was asked may have happened or not."
 
 
 class ProviderRefused(Invalid):
     """The payment provider does not accept this. ``data['reason']`` is what it said."""
 
     code = "payment_refused"
+    message = "The payment provider does not accept this. ``data['reason']`` is what it said."
 
 
 class BadPage(ProviderRefused):
     """No provider would make this page."""
 
     code = "bad_payment_page"
+    message = "No provider would make this page."
 
 
 class AccountRefused(Conflict):
     """The payment provider does not know this key, or the account may not do this."""
 
     code = "payment_account_refused"
+    message = "The payment provider does not know this key, or the account may not do this."
 
 
 class ReferenceTaken(Conflict):
     """The provider already has a payment under this reference: ask for its status."""
 
     code = "payment_reference_taken"
+    message = "The provider already has a payment under this reference: ask for its status."
 
 
 MIN_PAGE_LIFETIME: Final = timedelta(minutes=5, seconds=15)

@@ -21,12 +21,14 @@ class NoSandboxPayment(NotFound):
     """There is no such payment page."""
 
     code = "no_sandbox_payment"
+    message = "There is no such payment page."
 
 
 class SandboxPaymentEnded(Conflict):
     """Nobody can pay on this page any more."""
 
     code = "sandbox_payment_ended"
+    message = "Nobody can pay on this page any more."
 
 
 class SandboxState(StrEnum):

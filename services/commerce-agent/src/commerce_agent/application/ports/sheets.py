@@ -22,6 +22,7 @@ class UnreadableFile(Invalid):
     """This is not a CSV file, a workbook (.xlsx, .xls, .ods) or a vCard file."""
 
     code = "unreadable_file"
+    message = "This is not a CSV file, a workbook (.xlsx, .xls, .ods) or a vCard file."
 
 
 @dataclass(frozen=True, slots=True)

@@ -326,6 +326,9 @@ class AgentUnavailable(Unavailable):
     """No model can answer at the moment, so the turn waits; ``data["cause"]`` tells staff why."""
 
     code = "agent_unavailable"
+    message = (
+        'No model can answer at the moment, so the turn waits; ``data["cause"]`` tells staff why.'
+    )
 
 
 class AgentMisconfigured(AgentUnavailable):
@@ -333,6 +336,8 @@ class AgentMisconfigured(AgentUnavailable):
 
     The detail tells staff what to fix. ``may_pass``: the cause is unclear, so one more try is made.
     """
+
+    message = "No model can answer until someone fixes a key, an account or a model's settings."
 
     def __init__(self, detail: str, /, *, cause: str, may_pass: bool = False) -> None:
         super().__init__(detail, cause=cause)

@@ -10,6 +10,9 @@ class OutOfStock(Conflict):
     """There is not as much as was ordered. ``data`` holds ``sku``, ``wanted``, ``available``."""
 
     code = "out_of_stock"
+    message = (
+        "There is not as much as was ordered. ``data`` holds ``sku``, ``wanted``, ``available``."
+    )
 
 
 class Stock(Protocol):

@@ -16,18 +16,21 @@ class WebhookEndpointNotFound(NotFound):
     """There is no such endpoint."""
 
     code = "webhook_endpoint_not_found"
+    message = "There is no such endpoint."
 
 
 class BadWebhookUrl(Invalid):
     """An endpoint has an http or https address."""
 
     code = "bad_webhook_url"
+    message = "An endpoint has an http or https address."
 
 
 class TooManyEndpoints(Conflict):
     """A shop has twenty endpoints at most."""
 
     code = "too_many_webhook_endpoints"
+    message = "A shop has twenty endpoints at most."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -24,6 +24,7 @@ class ReplyNotFound(NotFound):
     """No turn made this reply."""
 
     code = "reply_not_found"
+    message = "No turn made this reply."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -19,12 +19,14 @@ class BadCursor(Invalid):
     """This cursor was not made by this list."""
 
     code = "bad_cursor"
+    message = "This cursor was not made by this list."
 
 
 class BadLimit(Invalid):
     """A page holds 1 to 200 entries."""
 
     code = "bad_limit"
+    message = "A page holds 1 to 200 entries."
 
 
 @dataclass(frozen=True, slots=True)

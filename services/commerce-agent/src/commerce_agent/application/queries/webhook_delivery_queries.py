@@ -15,6 +15,7 @@ class WebhookDeliveryNotFound(NotFound):
     """There is no such delivery."""
 
     code = "webhook_delivery_not_found"
+    message = "There is no such delivery."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -28,6 +28,7 @@ class ReplyIncomplete(Conflict):
     """This quick reply names something that is empty here. ``data['missing']`` says what."""
 
     code = "quick_reply_incomplete"
+    message = "This quick reply names something that is empty here. ``data['missing']`` says what."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

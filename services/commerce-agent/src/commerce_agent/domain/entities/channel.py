@@ -24,18 +24,21 @@ class ChannelNotFound(NotFound):
     """There is no such channel."""
 
     code = "channel_not_found"
+    message = "There is no such channel."
 
 
 class ChannelNameTaken(Conflict):
     """Another channel of this shop has this name."""
 
     code = "channel_name_taken"
+    message = "Another channel of this shop has this name."
 
 
 class BadChannel(Invalid):
     """These settings do not make a channel."""
 
     code = "bad_channel"
+    message = "These settings do not make a channel."
 
 
 class ChannelKind(StrEnum):

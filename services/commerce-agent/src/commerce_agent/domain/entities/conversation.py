@@ -34,12 +34,14 @@ class ConversationNotFound(NotFound):
     """There is no such conversation."""
 
     code = "conversation_not_found"
+    message = "There is no such conversation."
 
 
 class NotOwnedByPerson(Conflict):
     """The AI answers in this conversation already."""
 
     code = "already_with_ai"
+    message = "The AI answers in this conversation already."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

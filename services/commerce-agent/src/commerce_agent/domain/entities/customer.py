@@ -22,36 +22,42 @@ class CustomerNotFound(NotFound):
     """There is no such customer."""
 
     code = "customer_not_found"
+    message = "There is no such customer."
 
 
 class AddressTaken(Conflict):
     """This WhatsApp address belongs to another customer."""
 
     code = "address_taken"
+    message = "This WhatsApp address belongs to another customer."
 
 
 class SameCustomer(Invalid):
     """These are not two customers."""
 
     code = "same_customer"
+    message = "These are not two customers."
 
 
 class CustomerBusy(Conflict):
     """An order of theirs is not finished, or a message is on its way to them."""
 
     code = "customer_busy"
+    message = "An order of theirs is not finished, or a message is on its way to them."
 
 
 class RecipientOptedOut(Conflict):
     """This customer wants no messages that they did not ask for."""
 
     code = "customer_opted_out"
+    message = "This customer wants no messages that they did not ask for."
 
 
 class BadAddress(Invalid):
     """This is no WhatsApp address such as ``628123456789@c.us``."""
 
     code = "bad_whatsapp_address"
+    message = "This is no WhatsApp address such as ``628123456789@c.us``."
 
 
 @dataclass(eq=False, kw_only=True)

@@ -18,30 +18,35 @@ class LabelNotFound(NotFound):
     """There is no such label."""
 
     code = "label_not_found"
+    message = "There is no such label."
 
 
 class LabelNameTaken(Conflict):
     """Another label of this shop has this name."""
 
     code = "label_name_taken"
+    message = "Another label of this shop has this name."
 
 
 class LabelInactive(Conflict):
     """This label is not in use any more."""
 
     code = "label_inactive"
+    message = "This label is not in use any more."
 
 
 class BadColor(Invalid):
     """A color is written as ``#e74c3c``."""
 
     code = "bad_color"
+    message = "A color is written as ``#e74c3c``."
 
 
 class BadConfidence(Invalid):
     """A confidence lies between 0 and 1, and only the AI has one."""
 
     code = "bad_confidence"
+    message = "A confidence lies between 0 and 1, and only the AI has one."
 
 
 @dataclass(eq=False, kw_only=True)

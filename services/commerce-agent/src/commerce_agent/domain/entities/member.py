@@ -23,24 +23,28 @@ class MemberNotFound(NotFound):
     """Nobody in this shop has this id."""
 
     code = "member_not_found"
+    message = "Nobody in this shop has this id."
 
 
 class AlreadyMember(Conflict):
     """This person works here already."""
 
     code = "already_member"
+    message = "This person works here already."
 
 
 class LastOwner(Conflict):
     """A shop needs an owner: make somebody else one first."""
 
     code = "last_owner"
+    message = "A shop needs an owner: make somebody else one first."
 
 
 class BadEmail(Invalid):
     """This is no e-mail address."""
 
     code = "bad_email"
+    message = "This is no e-mail address."
 
 
 @dataclass(eq=False, kw_only=True)

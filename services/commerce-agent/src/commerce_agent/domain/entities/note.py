@@ -17,6 +17,7 @@ class NoteNotFound(NotFound):
     """There is no such note."""
 
     code = "note_not_found"
+    message = "There is no such note."
 
 
 @dataclass(eq=False, kw_only=True)

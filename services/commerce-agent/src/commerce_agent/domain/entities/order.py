@@ -53,54 +53,67 @@ class OrderNotFound(NotFound):
     """There is no such order."""
 
     code = "order_not_found"
+    message = "There is no such order."
 
 
 class BadOrder(Invalid):
     """An order cannot be like this."""
 
     code = "bad_order"
+    message = "An order cannot be like this."
 
 
 class BadQuantity(Invalid):
     """One orders at least one, and no more than the shop allows. ``data['most']`` says how many."""
 
     code = "bad_quantity"
+    message = (
+        "One orders at least one, and no more than the shop allows. ``data['most']`` says how many."
+    )
 
 
 class LineNotFound(NotFound):
     """This order holds no such thing."""
 
     code = "order_line_not_found"
+    message = "This order holds no such thing."
 
 
 class NotForSale(Conflict):
     """This product is not on sale."""
 
     code = "not_for_sale"
+    message = "This product is not on sale."
 
 
 class OrderNotOpen(Conflict):
     """This order cannot be changed any more. ``data['status']`` says why."""
 
     code = "order_not_open"
+    message = "This order cannot be changed any more. ``data['status']`` says why."
 
 
 class OrderIncomplete(Conflict):
     """Something is missing before this order can be confirmed. ``data['missing']`` names it."""
 
     code = "order_incomplete"
+    message = (
+        "Something is missing before this order can be confirmed. ``data['missing']`` names it."
+    )
 
 
 class RecapOutdated(Conflict):
     """The order is not what the customer was shown, or they were shown it too long ago."""
 
     code = "recap_outdated"
+    message = "The order is not what the customer was shown, or they were shown it too long ago."
 
 
 class IllegalOrderTransition(Conflict):
     """An order in this state cannot become that."""
 
     code = "illegal_order_transition"
+    message = "An order in this state cannot become that."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -44,24 +44,28 @@ class PaymentNotFound(NotFound):
     """There is no such payment."""
 
     code = "payment_not_found"
+    message = "There is no such payment."
 
 
 class IllegalPaymentTransition(Conflict):
     """A payment in this state cannot become that."""
 
     code = "illegal_payment_transition"
+    message = "A payment in this state cannot become that."
 
 
 class BadRefund(Invalid):
     """One refunds at least one, and no more than is left: ``data['left']``."""
 
     code = "bad_refund"
+    message = "One refunds at least one, and no more than is left: ``data['left']``."
 
 
 class RefundInProgress(Conflict):
     """An earlier refund of this payment has not ended yet."""
 
     code = "refund_under_way"
+    message = "An earlier refund of this payment has not ended yet."
 
 
 @dataclass(frozen=True, slots=True)

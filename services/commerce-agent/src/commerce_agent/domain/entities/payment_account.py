@@ -19,30 +19,35 @@ class PaymentAccountNotFound(NotFound):
     """There is no such payment account."""
 
     code = "payment_account_not_found"
+    message = "There is no such payment account."
 
 
 class PaymentAccountNameTaken(Conflict):
     """Another payment account of this shop has this name."""
 
     code = "payment_account_name_taken"
+    message = "Another payment account of this shop has this name."
 
 
 class PaymentAccountInUse(Conflict):
     """Payments were made through this account: switch it off instead."""
 
     code = "payment_account_in_use"
+    message = "Payments were made through this account: switch it off instead."
 
 
 class PaymentAccountOff(Conflict):
     """This payment account is switched off."""
 
     code = "payment_account_off"
+    message = "This payment account is switched off."
 
 
 class BadPaymentAccount(Invalid):
     """These settings do not make a payment account."""
 
     code = "bad_payment_account"
+    message = "These settings do not make a payment account."
 
 
 @dataclass(eq=False, kw_only=True)

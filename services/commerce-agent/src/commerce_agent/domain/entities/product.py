@@ -28,18 +28,21 @@ class ProductNotFound(NotFound):
     """There is no such product."""
 
     code = "product_not_found"
+    message = "There is no such product."
 
 
 class VariantNotFound(NotFound):
     """This product has no such variant."""
 
     code = "variant_not_found"
+    message = "This product has no such variant."
 
 
 class SkuTaken(Conflict):
     """Another variant of this shop has this SKU. ``data['skus']`` names it."""
 
     code = "sku_taken"
+    message = "Another variant of this shop has this SKU. ``data['skus']`` names it."
 
     def __init__(self, skus: Sequence[str]) -> None:
         super().__init__(f"already in use: {', '.join(skus[:5])}", skus=list(skus))
@@ -49,12 +52,14 @@ class StockBelowReserved(Conflict):
     """More is promised to customers than that."""
 
     code = "stock_below_reserved"
+    message = "More is promised to customers than that."
 
 
 class BadProduct(Invalid):
     """A product cannot be like this."""
 
     code = "bad_product"
+    message = "A product cannot be like this."
 
 
 MAX_VARIANTS = 100

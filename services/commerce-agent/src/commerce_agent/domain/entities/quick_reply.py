@@ -19,18 +19,23 @@ class QuickReplyNotFound(NotFound):
     """There is no such quick reply."""
 
     code = "quick_reply_not_found"
+    message = "There is no such quick reply."
 
 
 class ShortcutTaken(Conflict):
     """Another quick reply of this shop has this shortcut."""
 
     code = "shortcut_taken"
+    message = "Another quick reply of this shop has this shortcut."
 
 
 class BadShortcut(Invalid):
     """A shortcut is a slash and 1 to 32 letters, digits, hyphens or underscores: ``/hello``."""
 
     code = "bad_shortcut"
+    message = (
+        "A shortcut is a slash and 1 to 32 letters, digits, hyphens or underscores: ``/hello``."
+    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -30,30 +30,39 @@ class TenantNotFound(NotFound):
     """There is no such tenant."""
 
     code = "tenant_not_found"
+    message = "There is no such tenant."
 
 
 class SlugTaken(Conflict):
     """Another tenant has this slug."""
 
     code = "slug_taken"
+    message = "Another tenant has this slug."
 
 
 class BadSlug(Invalid):
     """A slug is 1 to 63 lower-case letters, digits and hyphens, not beginning with a hyphen."""
 
     code = "bad_slug"
+    message = (
+        "A slug is 1 to 63 lower-case letters, digits and hyphens, not beginning with a hyphen."
+    )
 
 
 class UnknownTimezone(Invalid):
     """This is no time zone of the IANA database, such as ``Asia/Jakarta``."""
 
     code = "unknown_timezone"
+    message = "This is no time zone of the IANA database, such as ``Asia/Jakarta``."
 
 
 class BadLink(Invalid):
     """A link is an ``https://`` or ``http://`` address with a host, and no blank or backslash."""
 
     code = "bad_link"
+    message = (
+        "A link is an ``https://`` or ``http://`` address with a host, and no blank or backslash."
+    )
 
 
 class TenantStatus(StrEnum):

@@ -41,18 +41,21 @@ class TicketNotFound(NotFound):
     """There is no such ticket."""
 
     code = "ticket_not_found"
+    message = "There is no such ticket."
 
 
 class IllegalTicketTransition(Conflict):
     """A ticket in this state cannot become that."""
 
     code = "illegal_ticket_transition"
+    message = "A ticket in this state cannot become that."
 
 
 class TicketClosed(Conflict):
     """This ticket is closed for good."""
 
     code = "ticket_closed"
+    message = "This ticket is closed for good."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

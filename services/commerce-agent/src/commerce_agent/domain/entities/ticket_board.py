@@ -17,30 +17,37 @@ class BoardNotFound(NotFound):
     """There is no such board."""
 
     code = "ticket_board_not_found"
+    message = "There is no such board."
 
 
 class BoardNameTaken(Conflict):
     """Another board of this shop has this name."""
 
     code = "ticket_board_name_taken"
+    message = "Another board of this shop has this name."
 
 
 class BoardInUse(Conflict):
     """The default board stays, and so does one that holds tickets or that a template names."""
 
     code = "ticket_board_in_use"
+    message = (
+        "The default board stays, and so does one that holds tickets or that a template names."
+    )
 
 
 class ColumnNotFound(NotFound):
     """This board has no such column."""
 
     code = "ticket_column_not_found"
+    message = "This board has no such column."
 
 
 class BadBoard(Invalid):
     """Every status stands in exactly one column; columns have names of their own."""
 
     code = "bad_ticket_board"
+    message = "Every status stands in exactly one column; columns have names of their own."
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,12 +18,14 @@ class TicketTemplateNotFound(NotFound):
     """There is no such template."""
 
     code = "ticket_template_not_found"
+    message = "There is no such template."
 
 
 class TicketTemplateNameTaken(Conflict):
     """Another template of this shop has this name."""
 
     code = "ticket_template_name_taken"
+    message = "Another template of this shop has this name."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,6 +7,7 @@ class VersionConflict(Conflict):
     """It was changed by somebody else in the meantime: read it again."""
 
     code = "changed_meanwhile"
+    message = "It was changed by somebody else in the meantime: read it again."
 
 
 def expect_version(actual: int, expected: int | None) -> None:

@@ -17,18 +17,21 @@ class BadShippingRule(Invalid):
     """Nobody could charge by this rule."""
 
     code = "bad_shipping_rule"
+    message = "Nobody could charge by this rule."
 
 
 class LocationNeeded(Invalid):
     """The shop charges by distance, and nobody knows where the order goes."""
 
     code = "location_needed"
+    message = "The shop charges by distance, and nobody knows where the order goes."
 
 
 class TooFar(Invalid):
     """The shop does not deliver that far. ``data['kilometres']`` is its limit."""
 
     code = "too_far"
+    message = "The shop does not deliver that far. ``data['kilometres']`` is its limit."
 
 
 class ChargeKind(StrEnum):

@@ -18,6 +18,7 @@ class BadBusinessHours(Invalid):
     """These are no opening hours."""
 
     code = "bad_business_hours"
+    message = "These are no opening hours."
 
 
 @dataclass(frozen=True, slots=True, order=True)

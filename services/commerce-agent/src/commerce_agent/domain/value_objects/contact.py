@@ -10,6 +10,7 @@ class BadVipRule(Invalid):
     """A customer becomes a VIP by at least one order or some money."""
 
     code = "bad_vip_rule"
+    message = "A customer becomes a VIP by at least one order or some money."
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,6 +11,7 @@ class UnknownCurrency(Invalid):
     """This is no ISO 4217 currency code."""
 
     code = "unknown_currency"
+    message = "This is no ISO 4217 currency code."
 
 
 _NO_MINOR_UNIT = frozenset({"IDR"})

@@ -15,12 +15,14 @@ class BadLocation(Invalid):
     """This is no place on Earth."""
 
     code = "bad_location"
+    message = "This is no place on Earth."
 
 
 class BadDelivery(Invalid):
     """Nobody could deliver like this."""
 
     code = "bad_delivery"
+    message = "Nobody could deliver like this."
 
 
 @dataclass(frozen=True, slots=True)

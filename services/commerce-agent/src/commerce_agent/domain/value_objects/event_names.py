@@ -35,6 +35,7 @@ class UnknownEvent(Invalid):
     """There is no such event."""
 
     code = "unknown_event"
+    message = "There is no such event."
 
 
 def parse_event_filter(names: list[str]) -> list[str]:

@@ -9,6 +9,7 @@ class UnknownLanguage(Invalid):
     """Shops speak ``id`` and ``en``."""
 
     code = "unknown_language"
+    message = "Shops speak ``id`` and ``en``."
 
 
 class Language(StrEnum):

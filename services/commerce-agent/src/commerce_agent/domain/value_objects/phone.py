@@ -19,6 +19,7 @@ class BadPhone(Invalid):
     """This is not a phone number."""
 
     code = "bad_phone"
+    message = "This is not a phone number."
 
 
 def parse_phone(text: str, *, region: str = "ID") -> Phone:

@@ -15,6 +15,7 @@ class BadSellingRules(Invalid):
     """Nobody could sell by these rules."""
 
     code = "bad_selling_rules"
+    message = "Nobody could sell by these rules."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -16,6 +16,7 @@ class BadServiceRules(Invalid):
     """Nobody could keep these promises."""
 
     code = "bad_service_rules"
+    message = "Nobody could keep these promises."
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,6 +11,7 @@ class BadText(Invalid):
     """This text cannot be kept. ``data['field']`` names it."""
 
     code = "bad_text"
+    message = "This text cannot be kept. ``data['field']`` names it."
 
 
 NAME_LENGTH = 200

@@ -42,12 +42,14 @@ class UnknownTool(NotFound):
     """There is no such tool in this state of the conversation."""
 
     code = "unknown_tool"
+    message = "There is no such tool in this state of the conversation."
 
 
 class BadArguments(Invalid):
     """These arguments cannot be used."""
 
     code = "bad_arguments"
+    message = "These arguments cannot be used."
 
 
 class ToolCalls:

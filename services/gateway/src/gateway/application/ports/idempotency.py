@@ -13,18 +13,23 @@ class IdempotencyKeyReused(Invalid):
     """This Idempotency-Key was used for another request."""
 
     code = "idempotency_key_reused"
+    message = "This Idempotency-Key was used for another request."
 
 
 class RequestInProgress(Conflict):
     """The first request with this Idempotency-Key is still running."""
 
     code = "request_in_progress"
+    message = "The first request with this Idempotency-Key is still running."
 
 
 class OutcomeUnknown(Conflict):
     """The first request with this Idempotency-Key broke off; look whether it had its effect."""
 
     code = "outcome_unknown"
+    message = (
+        "The first request with this Idempotency-Key broke off; look whether it had its effect."
+    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -35,6 +35,7 @@ class InvalidBatch(Invalid):
     """A batch has 1 to 1000 jobs, and every one of them can be accepted."""
 
     code = "invalid_job_batch"
+    message = "A batch has 1 to 1000 jobs, and every one of them can be accepted."
 
     @classmethod
     def by(cls, error: Invalid, index: int) -> "InvalidBatch":
@@ -46,6 +47,7 @@ class InvalidTimestamp(Invalid):
     """A moment has a zone and lies in the years 1 to 9999. ``data['field']`` names it."""
 
     code = "invalid_moment"
+    message = "A moment has a zone and lies in the years 1 to 9999. ``data['field']`` names it."
 
 
 class JobService:

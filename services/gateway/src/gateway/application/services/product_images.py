@@ -21,12 +21,14 @@ class InvalidProductImage(Invalid):
     """A picture is JPEG, PNG or WebP, and has at most 5 MB."""
 
     code = "bad_picture"
+    message = "A picture is JPEG, PNG or WebP, and has at most 5 MB."
 
 
 class ImageNotFound(NotFound):
     """There is no such picture."""
 
     code = "no_such_picture"
+    message = "There is no such picture."
 
 
 @dataclass(frozen=True, slots=True)

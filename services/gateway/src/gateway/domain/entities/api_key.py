@@ -54,12 +54,14 @@ class UnknownScope(Invalid):
     """There is no such scope."""
 
     code = "unknown_scope"
+    message = "There is no such scope."
 
 
 class ScopeMissing(Forbidden):
     """This key may not do that."""
 
     code = "scope_missing"
+    message = "This key may not do that."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -28,30 +28,35 @@ class JobNotFound(NotFound):
     """There is no such job."""
 
     code = "job_not_found"
+    message = "There is no such job."
 
 
 class InvalidJob(Invalid):
     """The job cannot be accepted as it stands. ``data['field']`` names what is wrong."""
 
     code = "invalid_job"
+    message = "The job cannot be accepted as it stands. ``data['field']`` names what is wrong."
 
 
 class IllegalJobTransition(Conflict):
     """The job's state does not allow that."""
 
     code = "illegal_job_transition"
+    message = "The job's state does not allow that."
 
 
 class RetriesExhausted(Conflict):
     """The job was tried again as often as it may be."""
 
     code = "job_retries_spent"
+    message = "The job was tried again as often as it may be."
 
 
 class JobNotFinished(Conflict):
     """The job has not ended: only what has ended can be done again."""
 
     code = "job_not_finished"
+    message = "The job has not ended: only what has ended can be done again."
 
 
 class Pipeline(StrEnum):

@@ -17,12 +17,14 @@ class JobVersionConflict(Conflict):
     """The job has moved on in the meantime: read it again."""
 
     code = "job_changed_meanwhile"
+    message = "The job has moved on in the meantime: read it again."
 
 
 class BatchNotFound(NotFound):
     """There is no such batch."""
 
     code = "job_batch_not_found"
+    message = "There is no such batch."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,6 +12,7 @@ class InvalidJobId(Invalid):
     """This is no id of a job."""
 
     code = "invalid_job_id"
+    message = "This is no id of a job."
 
 
 class JobId(UUID):

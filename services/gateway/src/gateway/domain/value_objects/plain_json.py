@@ -16,6 +16,7 @@ class InvalidData(Invalid):
     """This is no JSON object that can be kept. ``data['field']`` names it."""
 
     code = "invalid_job_data"
+    message = "This is no JSON object that can be kept. ``data['field']`` names it."
 
 
 def is_storable(text: str) -> bool:

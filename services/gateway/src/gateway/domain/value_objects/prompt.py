@@ -12,6 +12,7 @@ class InvalidPrompt(Invalid, ValueError):
     """A prompt has 1 to 100000 characters and is not blank."""
 
     code = "invalid_prompt"
+    message = "A prompt has 1 to 100000 characters and is not blank."
 
 
 @dataclass(frozen=True, slots=True)

@@ -28,6 +28,7 @@ class CsrfCheckFailed(Forbidden):
     """This did not come from the console's own page. Load it again."""
 
     code = "foreign_form"
+    message = "This did not come from the console's own page. Load it again."
 
 
 class SignedOut(Exception):

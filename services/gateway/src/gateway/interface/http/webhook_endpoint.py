@@ -37,6 +37,7 @@ class TooBusy(Unavailable):
     """Too many events are being stored at this moment."""
 
     code = "too_busy"
+    message = "Too many events are being stored at this moment."
 
 
 class ClientGone(Exception):

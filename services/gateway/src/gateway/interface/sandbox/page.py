@@ -32,6 +32,7 @@ class BadForm(Invalid):
     """This form was not filled in on the payment page."""
 
     code = "bad_form"
+    message = "This form was not filled in on the payment page."
 
 
 async def sandbox_page(request: Request) -> SandboxPage:

@@ -18,6 +18,7 @@ class SimulatorOff(NotFound):
     """There is no simulator here."""
 
     code = "no_simulator"
+    message = "There is no simulator here."
 
 
 def is_open(request: Request) -> bool:

@@ -18,6 +18,7 @@ class NotDelivered(Unavailable):
     """The shop's webhook did not accept the message."""
 
     code = "not_delivered"
+    message = "The shop's webhook did not accept the message."
 
 
 def webhook_delivery(request: Request) -> Deliver:

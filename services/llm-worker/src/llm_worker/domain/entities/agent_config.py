@@ -28,6 +28,7 @@ class InvalidAgentConfig(Invalid, ValueError):
     """A number of this agent is out of range."""
 
     code = "invalid_agent_config"
+    message = "A number of this agent is out of range."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -14,12 +14,14 @@ class InvalidLLMBudget(Invalid, ValueError):
     """A limit is out of range."""
 
     code = "invalid_llm_budget"
+    message = "A limit is out of range."
 
 
 class LLMBudgetSpent(TooMany):
     """The day's budget for models is spent."""
 
     code = "llm_budget_spent"
+    message = "The day's budget for models is spent."
 
 
 class OverBudget(StrEnum):

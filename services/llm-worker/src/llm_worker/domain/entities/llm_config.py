@@ -24,12 +24,14 @@ class InvalidLLMConfig(Invalid, ValueError):
     """The settings of this model contradict each other."""
 
     code = "invalid_llm_config"
+    message = "The settings of this model contradict each other."
 
 
 class KeyNotAllowed(Forbidden):
     """This configuration may not use that key."""
 
     code = "llm_key_not_allowed"
+    message = "This configuration may not use that key."
 
 
 DEFAULT_MAX_TOKENS = 4096

@@ -17,6 +17,7 @@ class InvalidPromptTemplate(Invalid, ValueError):
     """The template cannot be kept as it stands."""
 
     code = "invalid_prompt_template"
+    message = "The template cannot be kept as it stands."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

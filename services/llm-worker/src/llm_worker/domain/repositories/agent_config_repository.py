@@ -11,6 +11,7 @@ class AgentConfigNotFound(NotFound):
     """No published agent has this name and type."""
 
     code = "agent_config_not_found"
+    message = "No published agent has this name and type."
 
 
 class AgentConfigRepository(Protocol):

@@ -13,12 +13,14 @@ class LLMConfigNotFound(NotFound):
     """No active model has this name."""
 
     code = "llm_config_not_found"
+    message = "No active model has this name."
 
 
 class LLMConfigChanged(Conflict):
     """Somebody else saved this model at the same moment."""
 
     code = "llm_config_changed"
+    message = "Somebody else saved this model at the same moment."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

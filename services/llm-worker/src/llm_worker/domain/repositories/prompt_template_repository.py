@@ -11,6 +11,7 @@ class PromptTemplateNotFound(NotFound):
     """No published template has this name."""
 
     code = "prompt_template_not_found"
+    message = "No published template has this name."
 
 
 class PromptTemplateRepository(Protocol):

@@ -19,6 +19,7 @@ class NoModelFits(Invalid):
     """No model that is active takes a prompt of this size."""
 
     code = "llm_prompt_too_large"
+    message = "No model that is active takes a prompt of this size."
 
 
 def estimated_tokens(texts: Iterable[str]) -> int:

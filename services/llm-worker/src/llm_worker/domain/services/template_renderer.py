@@ -24,24 +24,28 @@ class InvalidTemplate(Invalid, ValueError):
     """The template has a place that is no name."""
 
     code = "invalid_template"
+    message = "The template has a place that is no name."
 
 
 class TemplateValuesMissing(Invalid):
     """Values of the template are missing. ``data['names']`` lists them."""
 
     code = "template_values_missing"
+    message = "Values of the template are missing. ``data['names']`` lists them."
 
 
 class TemplateValueInvalid(Invalid):
     """A value is no plain JSON. ``data['name']`` says which."""
 
     code = "template_value_invalid"
+    message = "A value is no plain JSON. ``data['name']`` says which."
 
 
 class RenderedTooLong(Invalid):
     """With these values the template is longer than 200000 characters."""
 
     code = "rendered_template_too_long"
+    message = "With these values the template is longer than 200000 characters."
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,7 @@ class InvalidModelName(Invalid, ValueError):
     """A model name is 1 to 200 printable characters without spaces around it."""
 
     code = "invalid_model_name"
+    message = "A model name is 1 to 200 printable characters without spaces around it."
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,7 @@ class InvalidName(Invalid, ValueError):
     """A name has 1 to 100 printable characters without spaces around it."""
 
     code = "invalid_name"
+    message = "A name has 1 to 100 printable characters without spaces around it."
 
 
 def checked_name(name: str) -> str:

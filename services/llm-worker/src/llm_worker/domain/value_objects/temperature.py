@@ -9,6 +9,7 @@ class InvalidTemperature(Invalid, ValueError):
     """Temperature must be between 0.0 and 2.0."""
 
     code = "invalid_temperature"
+    message = "Temperature must be between 0.0 and 2.0."
 
 
 @dataclass(frozen=True, slots=True)

@@ -46,6 +46,7 @@ class CircuitOpenError(ModelNotCalled):
     """This model is left alone for a while because it has been failing."""
 
     code = "model_circuit_open"
+    message = "This model is left alone for a while because it has been failing."
 
     def __init__(
         self,

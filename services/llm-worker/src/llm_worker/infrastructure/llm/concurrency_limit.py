@@ -20,6 +20,7 @@ class ModelAtCapacity(ModelNotCalled):
     """As many calls to this model as are allowed were under way all the time."""
 
     code = "model_at_capacity"
+    message = "As many calls to this model as are allowed were under way all the time."
 
 
 @dataclass(slots=True)

@@ -21,6 +21,7 @@ class ModelUnavailable(Unavailable):
     """The model does not answer for the moment."""
 
     code = "model_unavailable"
+    message = "The model does not answer for the moment."
     blames_provider: ClassVar[bool] = True
     """Whether a circuit breaker may count it: a wait that we cut short proves nothing."""
 
@@ -30,6 +31,10 @@ class ModelNotCalled(ModelUnavailable):
     makes no sense, and there is nothing to count as a retry."""
 
     code = "model_not_called"
+    message = (
+        "No call was made: a circuit is open, or too many are under way. "
+        "Trying again within the call"
+    )
     blames_provider = False
 
 
@@ -37,48 +42,56 @@ class ModelRefused(Invalid):
     """The provider refuses to answer this content."""
 
     code = "model_refused"
+    message = "The provider refuses to answer this content."
 
 
 class ModelKeyInvalid(Invalid):
     """The provider does not accept this key."""
 
     code = "model_key_invalid"
+    message = "The provider does not accept this key."
 
 
 class ModelQuotaSpent(ModelKeyInvalid):
     """The provider's account behind this key is out of credit."""
 
     code = "model_quota_spent"
+    message = "The provider's account behind this key is out of credit."
 
 
 class ModelRequestInvalid(Invalid):
     """The provider does not understand this request."""
 
     code = "model_request_invalid"
+    message = "The provider does not understand this request."
 
 
 class ModelNotFound(ModelRequestInvalid):
     """The provider has no model of this name."""
 
     code = "model_not_found"
+    message = "The provider has no model of this name."
 
 
 class ContextTooLong(ModelRequestInvalid):
     """The conversation is longer than the model can read."""
 
     code = "model_context_too_long"
+    message = "The conversation is longer than the model can read."
 
 
 class MalformedToolCall(InvalidResponse):
     """The model wrote a tool call or JSON that its provider could not parse."""
 
     code = "model_tool_call_malformed"
+    message = "The model wrote a tool call or JSON that its provider could not parse."
 
 
 class ModelCallFailed(DomainError):
     """The call failed in a way nobody has met before; the cause is attached."""
 
     code = "model_call_failed"
+    message = "The call failed in a way nobody has met before; the cause is attached."
 
 
 def _any_of(*patterns: str) -> re.Pattern[str]:

@@ -39,6 +39,9 @@ class NoToolCall(Invalid):
     """The model answered but did not call the tool it was given, so it cannot serve a chat."""
 
     code = "model_no_tool_call"
+    message = (
+        "The model answered but did not call the tool it was given, so it cannot serve a chat."
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -36,24 +36,28 @@ class InvalidResponse(Invalid):
     """The model answered with something that is no answer."""
 
     code = "model_answer_invalid"
+    message = "The model answered with something that is no answer."
 
 
 class AnswerTruncated(InvalidResponse):
     """The answer is cut off: it is longer than max_tokens lets it be."""
 
     code = "model_answer_truncated"
+    message = "The answer is cut off: it is longer than max_tokens lets it be."
 
 
 class AnswerTooLarge(InvalidResponse):
     """The model's provider sent more than any answer needs."""
 
     code = "model_answer_too_large"
+    message = "The model's provider sent more than any answer needs."
 
 
 class AnswerRefused(InvalidResponse):
     """The model refused to answer."""
 
     code = "model_refused"
+    message = "The model refused to answer."
 
 
 _INVISIBLE = re.compile(r"[\s\u00ad\u200b-\u200f\u2060-\u2064\ufeff]+")

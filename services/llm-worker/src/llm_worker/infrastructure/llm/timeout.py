@@ -14,6 +14,7 @@ class LLMTimeoutError(ModelUnavailable):
     """The model took too long; trying again may work."""
 
     code = "model_timeout"
+    message = "The model took too long; trying again may work."
 
     def __init__(self, timeout_seconds: float, operation: str = "LLM call") -> None:
         super().__init__(f"{operation} took more than {timeout_seconds:g} seconds")
@@ -25,6 +26,7 @@ class DeadlineExceeded(LLMTimeoutError):
     """Our own time ran out before the model had a fair chance to answer."""
 
     code = "model_deadline_passed"
+    message = "Our own time ran out before the model had a fair chance to answer."
     blames_provider = False
 
 

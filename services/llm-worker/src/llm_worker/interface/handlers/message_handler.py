@@ -51,6 +51,7 @@ class UnreadableJobTask(Invalid):
     """The work names no job."""
 
     code = "unreadable_job_task"
+    message = "The work names no job."
 
 
 @dataclass(slots=True)

@@ -21,6 +21,7 @@ class UnreadableProbe(Invalid):
     """The payload of a probe names no configuration, or nobody to answer."""
 
     code = "unreadable_probe"
+    message = "The payload of a probe names no configuration, or nobody to answer."
 
 
 def topic(probe_id: str) -> str:

@@ -31,6 +31,7 @@ class BadSnooze(Invalid):
     """One snoozes until a time that is still to come."""
 
     code = "bad_snooze"
+    message = "One snoozes until a time that is still to come."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -44,12 +44,14 @@ class RepeatedRow(Conflict):
     """An earlier row speaks of the same."""
 
     code = "repeated_row"
+    message = "An earlier row speaks of the same."
 
 
 class GeneratedSkuTaken(Conflict):
     """The SKU made from this row's name belongs to another product."""
 
     code = "sku_taken"
+    message = "The SKU made from this row's name belongs to another product."
 
 
 @dataclass(slots=True)

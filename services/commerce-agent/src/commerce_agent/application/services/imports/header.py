@@ -41,6 +41,7 @@ class MissingColumn(Invalid):
     """The list lacks a column that it cannot do without. ``data['column']`` names it."""
 
     code = "missing_column"
+    message = "The list lacks a column that it cannot do without. ``data['column']`` names it."
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,6 +16,7 @@ class BadImportOption(Invalid):
     """The column mapping, sheet or encoding does not fit this file."""
 
     code = "bad_import_option"
+    message = "The column mapping, sheet or encoding does not fit this file."
 
 
 class ListKind(StrEnum):

@@ -37,6 +37,7 @@ class MissingCell(Invalid):
     """This row cannot do without that cell."""
 
     code = "missing_cell"
+    message = "This row cannot do without that cell."
 
 
 @dataclass(slots=True)

@@ -29,6 +29,9 @@ class BadFile(Invalid):
     """A file is a picture, sound, film, PDF, office document or text, and has at most 16 MB."""
 
     code = "bad_file"
+    message = (
+        "A file is a picture, sound, film, PDF, office document or text, and has at most 16 MB."
+    )
 
 
 async def store_attachment(

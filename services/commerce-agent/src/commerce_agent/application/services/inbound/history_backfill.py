@@ -41,6 +41,7 @@ class ChannelConflict(Unavailable):
     """The channel was changed meanwhile; it is looked at again."""
 
     code = "channel_contended"
+    message = "The channel was changed meanwhile; it is looked at again."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -15,6 +15,7 @@ class NothingToSend(Invalid):
     """The text is empty."""
 
     code = "nothing_to_send"
+    message = "The text is empty."
 
 
 async def notify(

@@ -35,6 +35,7 @@ class TooManyUnpaidOrders(Conflict):
     """This customer has as many unpaid orders as the shop allows: ``data['most']``."""
 
     code = "too_many_holds"
+    message = "This customer has as many unpaid orders as the shop allows: ``data['most']``."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -42,24 +42,30 @@ class NoPaymentAccount(Conflict):
     """This shop has no default payment account for real customers. Connect Midtrans or Xendit."""
 
     code = "no_payment_account"
+    message = (
+        "This shop has no default payment account for real customers. Connect Midtrans or Xendit."
+    )
 
 
 class NothingToPay(Conflict):
     """Nobody has to pay for this order. ``data['status']`` says why."""
 
     code = "nothing_to_pay"
+    message = "Nobody has to pay for this order. ``data['status']`` says why."
 
 
 class NotPaid(Conflict):
     """No money pays for this order, so none can go back."""
 
     code = "not_paid"
+    message = "No money pays for this order, so none can go back."
 
 
 class PaymentTooLate(Conflict):
     """The order's time is over before anybody could pay: it has to be ordered anew."""
 
     code = "payment_too_late"
+    message = "The order's time is over before anybody could pay: it has to be ordered anew."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -59,6 +59,7 @@ class PaymentConflict(Unavailable):
     """Others were changing this payment all the time; it is asked about again."""
 
     code = "payment_contended"
+    message = "Others were changing this payment all the time; it is asked about again."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -37,6 +37,7 @@ class TicketHasNoConversation(Conflict):
     """This ticket belongs to no conversation: there is nobody to tell."""
 
     code = "ticket_without_conversation"
+    message = "This ticket belongs to no conversation: there is nobody to tell."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

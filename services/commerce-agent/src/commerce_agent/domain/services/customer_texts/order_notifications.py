@@ -14,6 +14,7 @@ class UnknownPlaceholder(Invalid):
     """The template has a place for which there is no value. ``data['known']`` lists them."""
 
     code = "unknown_place"
+    message = "The template has a place for which there is no value. ``data['known']`` lists them."
 
 
 class NotificationKind(StrEnum):

@@ -17,6 +17,7 @@ class BadCell(Invalid):
     """This cell cannot be read."""
 
     code = "bad_cell"
+    message = "This cell cannot be read."
 
 
 _NUMBER: Final = {

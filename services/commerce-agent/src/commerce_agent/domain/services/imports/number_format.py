@@ -29,6 +29,7 @@ class AmbiguousNumber(BadCell):
     """The column does not show whether this separator groups thousands or starts decimals."""
 
     code = "ambiguous_number"
+    message = "The column does not show whether this separator groups thousands or starts decimals."
 
 
 @dataclass(slots=True)

@@ -23,6 +23,7 @@ class UnknownVariable(Invalid):
     """A text names something that nobody knows. ``data['name']`` says what."""
 
     code = "unknown_variable"
+    message = "A text names something that nobody knows. ``data['name']`` says what."
 
 
 @dataclass(frozen=True, slots=True)

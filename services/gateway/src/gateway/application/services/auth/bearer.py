@@ -24,6 +24,7 @@ class TenantSuspended(Forbidden):
     """This tenant is suspended."""
 
     code = "tenant_suspended"
+    message = "This tenant is suspended."
 
 
 class Authentication:

@@ -21,6 +21,7 @@ class NoSuchFile(NotFound):
     """No file came or went with this message, or it is not here yet."""
 
     code = "no_such_file"
+    message = "No file came or went with this message, or it is not here yet."
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,12 +20,14 @@ class UnknownModel(Invalid):
     """There is no model of this name."""
 
     code = "unknown_llm_config"
+    message = "There is no model of this name."
 
 
 class UnknownTemplate(Invalid):
     """There is no published template of this name."""
 
     code = "unknown_prompt_template"
+    message = "There is no published template of this name."
 
 
 class JobNameChecker:

@@ -36,12 +36,14 @@ class LLMConfigExists(Conflict):
     """There is a model of yours by this name already: save its next version."""
 
     code = "llm_config_exists"
+    message = "There is a model of yours by this name already: save its next version."
 
 
 class ProbeTimedOut(Unavailable):
     """No worker has tried the model within 30 s."""
 
     code = "llm_probe_unanswered"
+    message = "No worker has tried the model within 30 s."
 
 
 LLMConfigBuilder = Callable[[LLMConfig | None], LLMConfig]

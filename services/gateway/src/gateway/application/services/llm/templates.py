@@ -18,6 +18,7 @@ class PromptTemplateExists(Conflict):
     """There is a template of yours by this name already: save its next version."""
 
     code = "prompt_template_exists"
+    message = "There is a template of yours by this name already: save its next version."
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,12 +22,14 @@ class UnknownEndpoint(NotFound):
     """There is no webhook at this address."""
 
     code = "unknown_webhook"
+    message = "There is no webhook at this address."
 
 
 class BadSignature(Unauthorized):
     """The signature fits none of this address's secrets."""
 
     code = "bad_signature"
+    message = "The signature fits none of this address's secrets."
 
 
 class WebhookAccess:

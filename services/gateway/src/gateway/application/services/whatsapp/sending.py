@@ -15,6 +15,7 @@ class ChannelRequired(Invalid):
     """Say which channel sends: the shop has none that is active, or several."""
 
     code = "channel_needed"
+    message = "Say which channel sends: the shop has none that is active, or several."
 
 
 @dataclass(frozen=True, slots=True)

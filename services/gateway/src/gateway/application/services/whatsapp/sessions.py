@@ -48,6 +48,7 @@ class NothingToPair(Conflict):
     """A simulated number has no session."""
 
     code = "nothing_to_pair"
+    message = "A simulated number has no session."
 
 
 @dataclass(frozen=True, slots=True)

@@ -37,30 +37,37 @@ class NoSimulator(NotFound):
     """This tenant has no simulated number."""
 
     code = "no_simulator"
+    message = "This tenant has no simulated number."
 
 
 class NoSuchPhone(NotFound):
     """The simulator has no such customer or message."""
 
     code = "no_such_phone"
+    message = "The simulator has no such customer or message."
 
 
 class BadPhoneNumber(Invalid):
     """A simulated customer needs a phone number such as +62 812 3456 7890."""
 
     code = "bad_phone"
+    message = "A simulated customer needs a phone number such as +62 812 3456 7890."
 
 
 class InvalidSimulatorImage(Invalid):
     """A picture is JPEG, PNG, WebP or GIF, in base64, of at most 2 MB."""
 
     code = "bad_picture"
+    message = "A picture is JPEG, PNG, WebP or GIF, in base64, of at most 2 MB."
 
 
 class BadFile(Invalid):
     """A file is a picture, sound, film, PDF, office document or text, and has at most 5 MB."""
 
     code = "bad_file"
+    message = (
+        "A file is a picture, sound, film, PDF, office document or text, and has at most 5 MB."
+    )
 
 
 @dataclass(frozen=True, slots=True)
