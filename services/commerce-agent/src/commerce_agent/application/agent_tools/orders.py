@@ -90,7 +90,8 @@ class OrderTools:
         quantity: int,
         replace_with: str | None = None,
     ) -> None:
-        """Raises `NoOrder`, `UnknownHandle`, `VariantRequired`, and as `OrderService.set_quantity`."""
+        """Raises `NoOrder`, `UnknownHandle`, `VariantRequired`, and as
+        `OrderService.set_quantity`."""
         draft = await self._draft(context)
         line = _line(context, draft, product)
         effect = context.change(partial(tell.basket, context))

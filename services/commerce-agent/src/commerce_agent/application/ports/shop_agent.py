@@ -246,7 +246,8 @@ class EffectKey:
 @dataclass(frozen=True, slots=True)
 class Effect(Generic[T]):
     """An effect of which the journal says more than a word: what ``tell`` makes of its outcome is
-    committed with it. Opening a unit of work for one that has happened raises `EffectAlreadyApplied`."""
+    committed with it. Opening a unit of work for one that has happened raises
+    `EffectAlreadyApplied`."""
 
     key: EffectKey
     tell: Callable[[T], ToolResultStep]

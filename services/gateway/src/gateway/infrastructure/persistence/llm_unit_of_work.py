@@ -62,7 +62,8 @@ class SqlLLMUnitOfWork:
 
 @dataclass(frozen=True, slots=True)
 class PlatformLLMSettingsUnitOfWork:
-    """Keeps the promises of `LLMSettingsUnitOfWork` for the platform's own rows, in the operator's role: no
+    """Keeps the promises of `LLMSettingsUnitOfWork` for the platform's own rows, in the operator's
+    role: no
     tenant's are seen in it, and no tenant's role may write these."""
 
     connection: AsyncConnection

@@ -96,7 +96,8 @@ def delete_session_cookie(request: Request, response: Response) -> None:
 
 @controls_access
 async def require_console_session(request: Request) -> ConsoleSession:
-    """Raises `SignedOut`; and `CsrfCheckFailed` when something is to change and the page's own token
+    """Raises `SignedOut`; and `CsrfCheckFailed` when something is to change and the page's own
+    token
     is missing."""
     login = get_container(request).login
     token = request.cookies.get(cookie_name(request))

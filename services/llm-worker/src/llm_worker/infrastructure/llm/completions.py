@@ -3,7 +3,8 @@
 OpenAI-compatible servers differ most here. Reasoning arrives inside the text, tool calls arrive as
 JSON in the text, arguments arrive as an object, as ``"null"`` or encoded twice. Whatever comes,
 neither reasoning nor raw JSON of a tool call is left in ``Answer.text``, and everything in an
-`Completion` can be written down: PostgreSQL keeps no NUL, and nothing encodes half a surrogate pair or
+`Completion` can be written down: PostgreSQL keeps no NUL, and nothing encodes half a surrogate pair
+or
 a number of a hundred digits.
 """
 
@@ -151,7 +152,8 @@ def read_arguments(value: Any) -> list[dict[str, Any]]:
 def repair_arguments(value: Any) -> str:
     """The same arguments as LangChain reads them: JSON text of one object.
 
-    What cannot be read becomes text that is no JSON at all, for `read_completion` to report: a list or
+    What cannot be read becomes text that is no JSON at all, for `read_completion` to report: a list
+    or
     a number would end the whole answer with an error.
     """
     try:

@@ -11,7 +11,7 @@ from commerce_agent.application.services.imports.rows import MissingCell
 from commerce_agent.domain.services.imports.cells import Cell, read_text
 from shared.kernel.errors import DomainError
 
-__all__ = ["Columns", "MissingCell", "MissingColumn", "Readers", "checked_text"]
+__all__ = ["Columns", "MissingCell", "MissingColumn", "Readers", "cell_text"]
 
 Readers: TypeAlias = Mapping[str, Callable[[Cell], Any]]
 """What turns a column's cells into values."""

@@ -274,7 +274,8 @@ class OrderService:
         """Call it off; what it held is free again.
 
         While somebody may be paying, the wish is committed and their provider is asked first. If
-        that does not answer, the order comes back confirmed and ``called_off``, and `ReservationExpiry`
+        that does not answer, the order comes back confirmed and ``called_off``, and
+        `ReservationExpiry`
         goes on asking.
 
         Raises:

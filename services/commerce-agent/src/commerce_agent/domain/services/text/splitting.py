@@ -68,7 +68,8 @@ def split_message(text: str, *, limit: int = 600) -> list[str]:
     """Cut a text into at most five bubbles of about ``limit`` characters.
 
     Cuts fall between paragraphs, else lines, else sentences; lists stay together when they can;
-    links, inline formatting and visible characters stay whole. No bubble is longer than `MAX_PART_LENGTH`,
+    links, inline formatting and visible characters stay whole. No bubble is longer than
+    `MAX_PART_LENGTH`,
     even where nothing but single characters can be cut; only then there may be more than five.
     Nothing but white space is lost, and no bubble is empty.
     """

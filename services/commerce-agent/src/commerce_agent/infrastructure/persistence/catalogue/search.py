@@ -1,6 +1,7 @@
 """Finding products by PostgreSQL's text search, in the words that customers use.
 
-The database finds and ranks; which words to look for is decided by `CatalogueVocabulary`. So prices and
+The database finds and ranks; which words to look for is decided by `CatalogueVocabulary`. So prices
+and
 stock are always those of the moment, and only the list of a shop's words may be a little old.
 """
 

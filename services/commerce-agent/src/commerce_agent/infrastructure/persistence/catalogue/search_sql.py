@@ -2,7 +2,8 @@
 
 Written as text and kept by shape (how many terms, which of them are denied somewhere): putting the
 same expressions together for every search costs more than the search. Words come from
-`CatalogueVocabulary` and hold letters and digits only; they are quoted all the same, so that no text of
+`CatalogueVocabulary` and hold letters and digits only; they are quoted all the same, so that no
+text of
 a customer is ever read as an operator of ``to_tsquery``.
 """
 

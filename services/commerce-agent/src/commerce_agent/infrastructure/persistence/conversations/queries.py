@@ -128,7 +128,8 @@ _CONVERSATIONS = f"""
 """  # noqa: S608 - only our own column names are put in
 _ONE = "SELECT * FROM conversations WHERE tenant_id = :tenant AND id = :conversation AND {seen}"
 _LATEST_FIRST = f"""
-    SELECT * FROM conversations WHERE tenant_id = :tenant AND ({LAST_ACTIVITY_SQL}, id) < (:at, :id) {{which}}
+    SELECT * FROM conversations WHERE tenant_id = :tenant AND ({LAST_ACTIVITY_SQL}, id) < (:at, :id)
+    {{which}}
     ORDER BY {LAST_ACTIVITY_SQL} DESC, id DESC LIMIT :limit
 """  # noqa: S608 - only our own conditions are put in
 # In a subquery of its own: the planner would otherwise search once itself, for its estimate.

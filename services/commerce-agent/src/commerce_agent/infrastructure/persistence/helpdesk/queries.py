@@ -41,7 +41,8 @@ _STANDING = """
 
 
 class SqlHelpdeskQueries:
-    """Answers `HelpdeskQueries`, each in a transaction of its own; conversations that are not ``seen``
+    """Answers `HelpdeskQueries`, each in a transaction of its own; conversations that are not
+    ``seen``
     are not there, and not counted."""
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:

@@ -46,7 +46,8 @@ _HISTORY = f"""
     FROM (
         SELECT * FROM (
             (SELECT CASE direction WHEN 'in' THEN 'customer' ELSE 'staff' END AS by, content_type,
-                    body, content, {MESSAGE_ORDER_SQL.format(m="")} AS at, coalesce(inbox_sequence, 0) AS tie
+                    body, content, {MESSAGE_ORDER_SQL.format(m="")} AS at, coalesce(inbox_sequence,
+                    0) AS tie
              FROM messages
              WHERE tenant_id = :tenant AND conversation_id = :conversation AND kind = 'message'
                AND revoked_at IS NULL AND (direction = 'out' OR answered_how IS NOT NULL)
