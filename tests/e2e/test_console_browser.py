@@ -267,7 +267,7 @@ async def test_files_go_both_ways(stack: Stack, browser: Browser) -> None:
 
         await desk.locator("#picked").set_input_files(a_file("program.exe", b"MZ\0\0"))
         await desk.locator(".send").click()
-        await desk.get_by_text("A file is a picture, sound").wait_for()
+        await desk.get_by_text("The file must be an image, audio").wait_for()
         assert await desk.locator("#files li").count() == 1
 
 

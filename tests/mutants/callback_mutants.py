@@ -62,7 +62,7 @@ CALLBACKS = (
         name="callback-retry-dropped",
         breaks="a receiver in trouble is never told",
         file=SERVICE,
-        old="if answered.error is not None and not answered.final:",
+        old="if result.error is not None and not result.final:",
         new="if False:",
         tests=(f"{TESTS}::test_a_receiver_in_trouble_is_told_again_with_the_same_id",),
         says='assert (delivery["state"], delivery["last_status"]) == ("pending", 500)',

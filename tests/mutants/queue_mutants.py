@@ -42,9 +42,9 @@ QUEUE = (
         name="row-deleted-before-the-handlers-commit",
         breaks="the turn's row goes with the lease, not with the reply",
         file="services/commerce-agent/src/commerce_agent/application/services/turns/context_loader.py",
-        old="await uow.commit()\n        return reading",
+        old="await uow.commit()\n        return context",
         new="uow.tx.finish_with_commit(self.claim)\n        await uow.commit()\n"
-        "        return reading",
+        "        return context",
         tests=(f"{RULES}::test_earlydelete_work_lives_until_the_transaction_that_did_it",),
         says='assert [row["kind"] for row in await desk.queued(CRM)] == [TURN]',
         rule="EARLYDELETE",

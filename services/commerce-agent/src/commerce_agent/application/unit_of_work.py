@@ -1,4 +1,4 @@
-"""One tenant, one transaction: what the application's services open, use and commit.
+"""The unit of work: one transaction of one tenant, which services open, use and commit.
 
     async with uow(tenant_id) as work:
         conversation = await work.conversations.get(conversation_id)   # the first lock
@@ -50,10 +50,10 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class UnitOfWork(Protocol):
-    """Repositories over one transaction.
+    """All repositories, sharing one transaction.
 
-    Opened with an effect it first locks the effect's conversation and compares both epochs, so a
-    worker that lost the conversation, or an owner who changed, stops it there (``Fenced``).
+    When opened with an effect, it first locks the effect's conversation and compares the lease and
+    owner epochs. It raises ``Fenced`` if the worker lost the lease or the owner changed.
     """
 
     tenants: TenantRepository
@@ -86,7 +86,7 @@ class UnitOfWork(Protocol):
     tx: Transaction
 
     replayed: str | None
-    """What this effect said when it happened; then it has happened, and the body is skipped."""
+    """The stored result if the effect was applied before. The caller then skips its work."""
 
     async def __aenter__(self) -> Self: ...
 
@@ -98,41 +98,42 @@ class UnitOfWork(Protocol):
     ) -> None: ...
 
     async def now(self) -> datetime:
-        """The moment by the database's clock."""
+        """Return the current time by the database's clock."""
         ...
 
     async def merge_customers(self, kept: Customer, gone: Customer) -> None:
-        """Make two customers one, with all their conversations, under both's locks in id order.
+        """Merge ``gone`` into ``kept`` and delete it. Both are locked in id order.
 
-        On a channel where both have a conversation, the messages, bubbles and the turn of the one
-        go into the other. ``gone`` exists no more afterwards.
+        On a channel where both have a conversation, the messages, sends and turn of one move into
+        the other.
         """
         ...
 
     async def forget_customer(self, customer: Customer) -> None:
-        """Delete all that was said with them, now, and its files after the commit. Of finished
-        orders only what the books need stays, without name and address.
+        """Erase a customer's conversations now, and their files after the commit.
+
+        Finished orders keep only what accounting needs, without name and address.
 
         Raises:
-            CustomerBusy: something is under way.
+            CustomerBusy: an order or an outgoing message is in progress.
         """
         ...
 
     async def flush(self) -> None:
-        """Write what changed so far, for statements that need to see it; commits nothing."""
+        """Write pending changes without committing, for statements that must see them."""
         ...
 
     async def commit(self, effect_done: ToolResultStep | None = None) -> None:
-        """Write what changed, its events and its work; with an effect also its journal step."""
+        """Commit the changes with their events and tasks, and with an effect's journal step."""
         ...
 
 
 class UnitOfWorkFactory(Protocol):
-    """Opens a unit of work for a tenant; HTTP gives no effect, a tool that changes things does.
+    """Opens a tenant's unit of work. Tools that change state pass an effect; HTTP routes do not.
 
     Raises (on entry):
-        Fenced: another worker or another owner has the effect's conversation.
-        Happened: this `Effect` was committed before.
+        Fenced: the effect's conversation has another worker or another owner.
+        EffectAlreadyApplied: this `Effect` was committed before.
     """
 
     def __call__(

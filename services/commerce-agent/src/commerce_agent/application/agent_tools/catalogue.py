@@ -1,4 +1,4 @@
-"""What the agent can find out about the catalogue."""
+"""Agent tools that read the catalogue."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -19,25 +19,23 @@ from commerce_agent.domain.value_objects.ids import VariantId
 from shared.kernel.errors import Conflict
 
 MAX_PRODUCTS = 8
-"""More in one reply reads like a price list; the rest is a question away."""
+"""More products in one reply read like a price list; the customer can ask for the rest."""
 
-_SHORT_DESCRIPTION = 160
-_VARIANTS_IN_A_LIST = 8
-_BROWSES = frozenset(
+_MAX_SUMMARY_LENGTH = 160
+_MAX_LISTED_VARIANTS = 8
+_STATES_BEFORE_BROWSING = frozenset(
     {ConversationState.GREETING, ConversationState.COMPLETED, ConversationState.SUPPORT}
 )
 
 
 class NotForSale(Conflict):
-    """This product is not for sale at the moment."""
-
     code = "not_for_sale"
     message = "This product is not for sale at the moment."
 
 
 @dataclass(frozen=True, slots=True)
 class CatalogueTools:
-    """Reads of one shop's catalogue, as tools answer them."""
+    """Executors of the catalogue tools."""
 
     search: CatalogueSearch
     products: ProductQueries
@@ -45,16 +43,16 @@ class CatalogueTools:
     async def search_products(
         self, context: AgentContext, *, query: str, category: str | None = None
     ) -> ToolOutcome:
-        """At most `MAX_PRODUCTS`; when there are none, the shop's categories instead."""
+        """Return up to `MAX_PRODUCTS` matches, or the shop's categories if nothing matches."""
         found = await self.search.search(
             context.tenant_id, query, category=category, limit=MAX_PRODUCTS
         )
         rows = [
-            replace(row, variants=row.variants[:_VARIANTS_IN_A_LIST])
+            replace(row, variants=row.variants[:_MAX_LISTED_VARIANTS])
             for row in found.products[:MAX_PRODUCTS]
         ]
         data: dict[str, Any] = {
-            "products": [_card(context, row, short=True) for row in rows],
+            "products": [_product_data(context, row, short=True) for row in rows],
             "total": found.total,
         }
         if found.near and rows:
@@ -65,17 +63,17 @@ class CatalogueTools:
         return _outcome(context, data, rows, numbers)
 
     async def get_product_details(self, context: AgentContext, *, product: str) -> ToolOutcome:
-        """The whole description and every variant of one product.
+        """Return a product's full description and all its variants.
 
         Raises:
-            UnknownHandle: nothing was shown under this code.
-            NotForSale: it was taken out of sale since.
+            UnknownHandle: no product was shown under this code.
+            NotForSale: it has been taken off sale since.
         """
         row = await self._row(context, product)
-        return _outcome(context, {"product": _card(context, row)}, [row])
+        return _outcome(context, {"product": _product_data(context, row)}, [row])
 
     async def check_stock(self, context: AgentContext, *, product: str) -> ToolOutcome:
-        """How many there are right now. Raises as `get_product_details`."""
+        """Return the current stock. Raises as `get_product_details` does."""
         handle = context.handles.get(product)
         row = await self._row(context, product)
         wanted = tuple(v for v in row.variants if handle.variant_id in (None, v.id))
@@ -88,12 +86,12 @@ class CatalogueTools:
             "code": codes[handle.variant_id] if handle.variant_id else code,
             "name": row.name,
             "variants": [_variant(context, codes[v.id], v) for v in wanted],
-            **_count(stock),
+            **_stock_data(stock),
         }
         return _outcome(context, data, [row], [Fact(FactKind.NUMBER, str(stock))])
 
     async def send_product_image(self, context: AgentContext, *, product: str) -> ToolOutcome:
-        """Have the reply take the product's first picture with it.
+        """Attach the product's first image to the reply.
 
         Raises:
             UnknownHandle, NotForSale: as `get_product_details`.
@@ -112,7 +110,7 @@ class CatalogueTools:
         raise NotForSale
 
 
-def _card(context: AgentContext, row: ProductRow, *, short: bool = False) -> dict[str, Any]:
+def _product_data(context: AgentContext, row: ProductRow, *, short: bool = False) -> dict[str, Any]:
     code, codes = _codes(context, row)
     description = _shortened(row.description) if short else row.description
     return {
@@ -129,12 +127,12 @@ def _variant(context: AgentContext, code: str, variant: VariantRow) -> dict[str,
         "code": code,
         **({"name": variant.name} if variant.name else {}),
         "price": format_money(variant.price, context.language),
-        **_count(max(variant.stock, 0)),
+        **_stock_data(max(variant.stock, 0)),
     }
 
 
-def _count(stock: int) -> dict[str, Any]:
-    """That something is gone is said in so many words; that it is there, the number says."""
+def _stock_data(stock: int) -> dict[str, Any]:
+    """Describe the stock level, with an explicit flag if it is sold out."""
     return {"stock": stock} if stock else {"stock": stock, "available": False}
 
 
@@ -143,9 +141,9 @@ def _codes(context: AgentContext, row: ProductRow) -> tuple[str, dict[VariantId,
 
 
 def _shortened(text: str) -> str:
-    if len(text) <= _SHORT_DESCRIPTION:
+    if len(text) <= _MAX_SUMMARY_LENGTH:
         return text
-    return text[:_SHORT_DESCRIPTION].rsplit(" ", 1)[0] + " …"
+    return text[:_MAX_SUMMARY_LENGTH].rsplit(" ", 1)[0] + " …"
 
 
 def _outcome(
@@ -159,7 +157,9 @@ def _outcome(
         result=as_result(data),
         facts=tuple(dict.fromkeys([*facts, *more])),
         handles=context.handles.take_new(),
-        state=ConversationState.BROWSING if context.state in _BROWSES and rows else None,
+        state=ConversationState.BROWSING
+        if context.state in _STATES_BEFORE_BROWSING and rows
+        else None,
     )
 
 

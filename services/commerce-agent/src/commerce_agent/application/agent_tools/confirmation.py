@@ -21,8 +21,8 @@ from commerce_agent.domain.services.intents.shop_questions import (
 )
 from commerce_agent.domain.services.text.message_text import quoted_text, without_quote
 
-_ONE_REPLY: Final = timedelta(seconds=1)
-"""The bubbles of one reply are stored together."""
+_SAME_REPLY_WINDOW: Final = timedelta(seconds=1)
+"""Messages stored within this interval are parts of one reply."""
 
 
 def confirmed_recap(
@@ -31,8 +31,8 @@ def confirmed_recap(
     """Return the recap if the messages are an unconditional yes to it. Code places that order."""
     if asked is None or not replies_to_recap(asked, heard):
         return None
-    said = unquoted_customer_text(heard)
-    is_yes = agrees(said, asked.question.recap.code, asked.delivery, asked.address)
+    text = unquoted_customer_text(heard)
+    is_yes = agrees(text, asked.question.recap.code, asked.delivery, asked.address)
     return asked.question if is_yes else None
 
 
@@ -71,7 +71,9 @@ def agrees_to_cancel(
         return False
     last = messages[-1]
     reply = "\n".join(
-        each.text for each in messages if each.by == last.by and last.at - each.at < _ONE_REPLY
+        each.text
+        for each in messages
+        if each.by == last.by and last.at - each.at < _SAME_REPLY_WINDOW
     )
     for each in heard:
         quote = quoted_text(each.text).rsplit(" ", 1)[0]  # its last word may be cut off

@@ -1,4 +1,4 @@
-"""What a tool knows besides the model's arguments, and what it gives back."""
+"""The context passed to every tool call, and the types that tools return."""
 
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
@@ -28,7 +28,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AgentContext:
-    """Who asks and in which conversation. Set by the runner's loop, invisible to the model."""
+    """The tenant, customer and conversation of a tool call. Set by the runner, not the model."""
 
     tenant_id: TenantId
     customer_id: CustomerId
@@ -41,15 +41,15 @@ class AgentContext:
     shipping: ShippingRule
     handles: HandleRegistry
     said: str
-    """What the customer wrote and nobody has answered, in their own words."""
+    """The text of the customer's unanswered messages, without quotes."""
     written: str
-    """The same with what they wrote before, as far as the model sees it."""
+    """``said`` plus the customer's earlier messages that the model can see."""
     agreed: Question | None
-    """The recap that the customer's waiting messages agree to, as code has decided."""
+    """The recap that the pending messages confirm, as decided by code."""
     effect: Callable[[], EffectKey]
-    """The key under which a tool that changes something commits, made when it is asked for."""
+    """Returns the key under which a tool that changes state commits."""
     change: "EffectFactory"
-    """The same with what the journal says of the outcome: the tool itself returns ``None``."""
+    """Builds an `Effect`, which also journals the outcome. The tool then returns ``None``."""
     asked: PendingRecap | None = None
     """The current recap, if it has reached the customer."""
     heard: tuple[CustomerMessageStep, ...] = ()
@@ -60,7 +60,7 @@ class AgentContext:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ToolOutcome:
-    """What a tool answers, and what a draft may say because of it."""
+    """A tool's result, and the facts that a draft may state because of it."""
 
     result: str
     """JSON, as `as_result` writes it."""
@@ -69,25 +69,28 @@ class ToolOutcome:
     state: ConversationState | None = None
     blocks: tuple[Block, ...] = ()
     images: tuple[str, ...] = ()
-    """Pictures that the reply takes with it, by their paths in the media store."""
+    """The media store paths of images to attach to the reply."""
     committed: bool = False
-    """The journal step was written with the effect, by the service that caused it."""
+    """True if the service already committed the journal step with the change."""
 
 
 class EffectFactory(Protocol):
-    """Makes the effect of a tool call out of what the tool tells of its outcome."""
+    """Builds a tool call's `Effect` from a function that describes its outcome."""
 
     def __call__(self, tell: Callable[[T], ToolOutcome], /) -> Effect[T]: ...
 
 
 ToolExecutor: TypeAlias = Callable[..., Awaitable[ToolOutcome | None]]
-"""Called with an `AgentContext` and the model's checked arguments as keywords. ``None``: the
-`Effect` that it caused has told what there is to tell."""
+"""A tool's implementation, called with an `AgentContext` and the validated arguments as keywords.
+
+It returns ``None`` if its `Effect` has already journaled the result.
+"""
 
 
 def as_result(data: Mapping[str, Any]) -> str:
-    """One JSON object without ``<``, so that no catalogue text can end or open a section of a
-    prompt."""
+    """Serialize a tool result as JSON with ``<`` escaped, so data cannot open or close a prompt
+    tag.
+    """
     return orjson.dumps(data).decode().replace("<", "\\u003c")
 
 

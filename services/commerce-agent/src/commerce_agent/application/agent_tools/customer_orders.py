@@ -1,4 +1,4 @@
-"""Which order a tool means: one of the customer who writes, and of nobody else."""
+"""Resolves the order that a tool call refers to, among the current customer's only."""
 
 from dataclasses import dataclass
 
@@ -9,31 +9,30 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import NotFound
 
-_MOST = 5
+_MAX_ORDERS = 5
 
 
 class NoOrder(NotFound):
-    """There is no such order to act on."""
-
     code = "no_order"
     message = "There is no such order to act on."
 
 
 @dataclass(frozen=True, slots=True)
 class CustomerOrders:
-    """Finds orders by what was shown in this conversation, or by what fits."""
+    """Finds the customer's orders by a number shown in this conversation, or by status."""
 
     orders: OrderQueries
 
     async def find(
         self, context: AgentContext, number: str | None, *statuses: OrderStatus | None
     ) -> Order:
-        """The order of that number. Without one the latest in the first of ``statuses`` that has
-        any, where ``None`` is any of them; empty baskets are none.
+        """Return the order with this number or, without one, the latest that matches a status.
+
+        ``statuses`` are tried in turn, and ``None`` matches any. Empty baskets are skipped.
 
         Raises:
-            UnknownOrder: no order of theirs was shown under this number.
-            NoOrder: nothing fits.
+            UnknownOrder: no order of this customer was shown under this number.
+            NoOrder: no order matches.
         """
         if number is not None:
             order = await self.orders.get(context.tenant_id, context.handles.order(number))
@@ -50,8 +49,8 @@ class CustomerOrders:
         raise NoOrder
 
     async def placed(self, context: AgentContext) -> list[Order]:
-        """The latest ones that have a number."""
+        """List the customer's latest placed orders."""
         page = await self.orders.list(
-            context.tenant_id, customer_id=context.customer_id, limit=2 * _MOST
+            context.tenant_id, customer_id=context.customer_id, limit=2 * _MAX_ORDERS
         )
-        return [order for order in page.data if order.number][:_MOST]
+        return [order for order in page.data if order.number][:_MAX_ORDERS]

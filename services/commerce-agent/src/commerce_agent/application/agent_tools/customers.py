@@ -1,4 +1,4 @@
-"""What the agent knows of the customer, and may write down for them."""
+"""Agent tools that read and update the customer's profile."""
 
 import re
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ _SHORT_NUMBER = re.compile(r"(?<!\d)\d{4,6}(?!\d)")
 
 @dataclass(frozen=True, slots=True)
 class CustomerTools:
-    """The profile of the customer who writes, and of nobody else."""
+    """Executors of the profile tools. They reach only the conversation's own customer."""
 
     customers: CustomerService
 
@@ -37,11 +37,11 @@ class CustomerTools:
         address: str | None = None,
         note: str | None = None,
     ) -> ToolOutcome:
-        """Keep what the customer said of themselves.
+        """Save the details that the customer gave about themselves.
 
         Raises:
             BadText, UnknownLanguage, UnsafeFreeText: nothing was changed.
-            Fenced: the conversation is another worker's.
+            Fenced: the worker has lost the conversation's lease.
         """
         result = await self.customers.update_profile(
             context.tenant_id,
@@ -56,6 +56,6 @@ class CustomerTools:
 
 
 def _postcodes(address: str) -> tuple[Fact, ...]:
-    """A customer wrote the address, so it backs no amount and no account: short numbers only."""
+    """Extract short numbers as facts. A customer's text must not back amounts or accounts."""
     numbers = _SHORT_NUMBER.findall(visible_text(address))
     return tuple(Fact(FactKind.NUMBER, number) for number in dict.fromkeys(numbers))

@@ -1,4 +1,4 @@
-"""Where an order goes: what was said now or before, a pin or map link in the chat, the profile."""
+"""Resolves an order's delivery from tool arguments, shared locations and the customer's profile."""
 
 import re
 from dataclasses import dataclass
@@ -24,7 +24,7 @@ from commerce_agent.domain.value_objects.delivery import (
 
 @dataclass(frozen=True, slots=True)
 class DeliveryResolver:
-    """Puts the pieces together that customers give one by one."""
+    """Combines the delivery details that a customer gives over several messages."""
 
     customers: CustomerService
     places: LocationFinder
@@ -38,11 +38,13 @@ class DeliveryResolver:
         method: str | None,
         address: str | None,
     ) -> Delivery | None:
-        """``None``: nobody has said anything of it yet. Makes network calls for short links.
+        """Return the order's delivery details, or ``None`` if none were given yet.
+
+        Makes network calls to resolve short map links.
 
         Raises:
             UnsafeFreeText: the model made up part of the address.
-            OrderIncomplete: it should be shipped, and nobody said where.
+            OrderIncomplete: the order is to be shipped but has no address.
         """
         if method == DeliveryMethod.PICK_UP:
             return PICK_UP
@@ -54,31 +56,38 @@ class DeliveryResolver:
             return None
         text = validate_free_text(context, address) if address else old
         point = await self._point(place)
-        if point is not None and before and point == before.location and not _extends(text, old):
-            point = None  # that is where the other address was
-        text = text or await self._home(context) or _name(context, place)
+        if (
+            point is not None
+            and before
+            and point == before.location
+            and not _is_same_address(text, old)
+        ):
+            point = None  # the pin belongs to the previous address
+        text = text or await self._profile_address(context) or _pin_label(context, place)
         if not text:
-            raise OrderIncomplete("nobody said where the order goes", missing="address")
+            raise OrderIncomplete(
+                "the customer has not given a delivery address", missing="address"
+            )
         return Delivery(method=DeliveryMethod.SHIPPING, address=text, location=point)
 
     async def _point(self, place: SharedLocation | None) -> Location | None:
         point = place.location if place else None
         return await self.map_links.follow(point) if isinstance(point, ShortLink) else point
 
-    async def _home(self, context: AgentContext) -> str:
+    async def _profile_address(self, context: AgentContext) -> str:
         customer = await self.customers.get(context.tenant_id, context.customer_id)
         return customer.address or ""
 
 
-def _name(context: AgentContext, place: SharedLocation | None) -> str:
-    """What a place without an address is called."""
+def _pin_label(context: AgentContext, place: SharedLocation | None) -> str:
+    """Return the label for a pin that has no address."""
     if place is None or isinstance(place.location, ShortLink):
         return ""
     harmless = is_harmless(place.name, context.written, currency=context.currency)
     return place.name if place.name and harmless else point_text(context.language)
 
 
-def _extends(new: str, old: str) -> bool:
-    """Whether it is the same address, told more or less completely."""
+def _is_same_address(new: str, old: str) -> bool:
+    """Check whether two addresses are the same, one perhaps more complete than the other."""
     ours, theirs = (set(re.findall(r"\w+", each.lower())) for each in (new, old))
     return ours <= theirs or theirs <= ours

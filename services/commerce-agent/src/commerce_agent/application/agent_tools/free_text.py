@@ -1,5 +1,8 @@
-"""Texts that a model passes on for the customer, and that come back in the shop's own words: an
-address, a note. What a draft may not say must not take this way round."""
+"""Validation of free text that the model passes on for the customer, such as an address or note.
+
+The platform repeats this text in its own messages, so it must not become a way around the reply
+check.
+"""
 
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.domain.services.guardrails.reply_check import find_claims
@@ -7,36 +10,37 @@ from commerce_agent.domain.services.guardrails.visible_text import visible_text
 from commerce_agent.domain.value_objects.facts import FactKind
 from shared.kernel.errors import Invalid
 
-_NEVER = frozenset({FactKind.URL, FactKind.PROMISE})
-_DIGITS = frozenset({FactKind.NUMBER, FactKind.PHONE, FactKind.ACCOUNT})
-_TELLING = 8
-"""So many last digits say whose number it is, whatever stands before them."""
+_FORBIDDEN_KINDS = frozenset({FactKind.URL, FactKind.PROMISE})
+_NUMBER_KINDS = frozenset({FactKind.NUMBER, FactKind.PHONE, FactKind.ACCOUNT})
+_SIGNIFICANT_DIGITS = 8
+"""This many trailing digits identify a number, whatever its prefix."""
 
 
 class UnsafeFreeText(Invalid):
-    """Pass on the customer's own words only: no link, no amount, no number of your own."""
-
     code = "not_their_words"
     message = "Pass on the customer's own words only: no link, no amount, no number of your own."
 
 
 def validate_free_text(context: AgentContext, text: str) -> str:
-    """The text, if the customer may have written it. Raises `UnsafeFreeText`."""
+    """Return the text if the customer could have written it, else raise `UnsafeFreeText`."""
     if not is_harmless(text, context.written, currency=context.currency):
         raise UnsafeFreeText
     return text
 
 
 def is_harmless(text: str, written: str, *, currency: str) -> bool:
-    """Whether a text holds no link, amount or promise, and of long numbers only those ``written``
-    by the customer: their house, postcode and telephone. Streets are called "Pahlawan Seribu"."""
+    """Check that a text holds no link, amount or claim, and no long number of the model's own.
+
+    Numbers that occur in ``written``, the customer's text, are allowed: house number, postcode,
+    phone. So are their number words, as in the street name "Pahlawan Seribu".
+    """
     digits = "".join(filter(str.isdecimal, visible_text(written)))
     for claim in find_claims(text, currency=currency):
-        is_number = bool(claim.kinds & _DIGITS)
-        if is_number and claim.value[-_TELLING:] not in digits:
+        is_number = bool(claim.kinds & _NUMBER_KINDS)
+        if is_number and claim.value[-_SIGNIFICANT_DIGITS:] not in digits:
             return False
         is_name = claim.text.isalpha() and claim.text.lower() in written.lower()
         is_amount = claim.kind is FactKind.AMOUNT and not (is_number or is_name)
-        if claim.kind in _NEVER or is_amount:
+        if claim.kind in _FORBIDDEN_KINDS or is_amount:
             return False
     return True

@@ -1,4 +1,4 @@
-"""Giving the conversation to a person."""
+"""Agent tool that hands the conversation over to staff."""
 
 from dataclasses import dataclass
 
@@ -15,10 +15,10 @@ class HandOverTools:
     async def hand_over_to_human(
         self, context: AgentContext, *, reason: str, summary: str
     ) -> ToolOutcome:
-        """The customer is told and staff own the conversation when this returns.
+        """Make staff the conversation's owner and notify the customer.
 
         Raises:
-            Fenced: the conversation is another worker's.
+            Fenced: the worker has lost the conversation's lease.
         """
         result = await self.conversations.hand_over(
             context.tenant_id,

@@ -1,4 +1,4 @@
-"""Short names for products and orders, so that a model never holds an id."""
+"""Handles: short codes for products and orders, so that the model never sees a database id."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -13,24 +13,20 @@ _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 
 class UnknownHandle(NotFound):
-    """No product was shown under this code in this conversation. Search for it first."""
-
     code = "unknown_product"
     message = "No product was shown under this code in this conversation. Search for it first."
 
 
 class UnknownOrder(NotFound):
-    """No order of this number was shown here. List the customer's orders first."""
-
     code = "unknown_order"
     message = "No order of this number was shown here. List the customer's orders first."
 
 
 class HandleRegistry:
-    """The handles of one conversation: ``p1`` is a product, ``p1a`` its first variant; an order is
-    called by its number.
+    """The handles of one conversation.
 
-    A product keeps its code for as long as the conversation lasts; new ones go on counting.
+    ``p1`` is a product and ``p1a`` its first variant; an order's handle is its number. A product
+    keeps its code for the whole conversation, and new products continue the count.
     """
 
     def __init__(self, known: Iterable[AnyHandle]) -> None:
@@ -53,18 +49,18 @@ class HandleRegistry:
 
     @property
     def has_orders(self) -> bool:
-        """Whether an order was shown."""
+        """True if any order was shown."""
         return bool(self._orders)
 
     def get(self, code: str) -> Handle:
-        """What a code stands for. Raises `UnknownHandle`."""
+        """Resolve a product code. Raises `UnknownHandle`."""
         handle = self._by_code.get(code.strip().lower())
         if handle is None:
             raise UnknownHandle(product=code[:20])
         return handle
 
     def order(self, number: str) -> OrderId:
-        """The order of that number. Raises `UnknownOrder`."""
+        """Resolve an order number. Raises `UnknownOrder`."""
         handle = self._orders.get(number.strip().upper())
         if handle is None:
             raise UnknownOrder(order=number[:30])
@@ -73,7 +69,7 @@ class HandleRegistry:
     def show(
         self, product_id: ProductId, variant_ids: Sequence[VariantId]
     ) -> tuple[str, dict[VariantId, str]]:
-        """The codes of a product and its variants, made where there is none yet."""
+        """Return the codes of a product and its variants, creating missing ones."""
         code = self._products.get(product_id)
         if code is None:
             self._last += 1
@@ -82,13 +78,13 @@ class HandleRegistry:
         return code, {each: self._variant(code, product_id, each) for each in variant_ids}
 
     def show_order(self, order_id: OrderId, number: str) -> None:
-        """From now on tools may act on this order."""
+        """Register an order, so that tools may act on it."""
         if number not in self._orders:
             handle = self._orders[number] = OrderHandle(code=number, order_id=order_id)
             self._new.append(handle)
 
     def take_new(self) -> tuple[AnyHandle, ...]:
-        """The handles made since the last call."""
+        """Return the handles created since the last call."""
         new, self._new = tuple(self._new), []
         return new
 
@@ -107,6 +103,6 @@ class HandleRegistry:
 
 
 def _letters(number: int) -> str:
-    """a … z, aa, ab …"""
+    """Convert an index to a letter suffix: a … z, aa, ab …"""
     more, last = divmod(number, len(_LETTERS))
     return (_letters(more - 1) if more else "") + _LETTERS[last]

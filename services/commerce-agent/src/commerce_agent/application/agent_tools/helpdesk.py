@@ -1,4 +1,4 @@
-"""What the agent leaves for staff: labels on the conversation, and tickets."""
+"""Agent tools for labels and tickets."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from commerce_agent.domain.value_objects.facts import Fact, FactKind
 
 @dataclass(frozen=True, slots=True)
 class HelpdeskTools:
-    """Labels and tickets of the conversation in which the customer writes."""
+    """Executors of the label and ticket tools, for the current conversation."""
 
     labels: LabelService
     tickets: TicketService
@@ -21,7 +21,7 @@ class HelpdeskTools:
     async def label_conversation(
         self, context: AgentContext, *, labels: Sequence[str], reason: str = ""
     ) -> ToolOutcome:
-        """Names that the shop does not know are told back. Raises `Fenced`."""
+        """Apply labels, and report unknown names to the model. Raises `Fenced`."""
         result = await self.labels.label_by_ai(
             context.tenant_id,
             context.conversation_id,
@@ -42,7 +42,7 @@ class HelpdeskTools:
         return ToolOutcome(result=result, committed=True)
 
     async def get_ticket_status(self, context: AgentContext) -> ToolOutcome:
-        """Only tickets of the customer who writes."""
+        """List the current customer's tickets."""
         result = await self.tickets.told_in_chat(context.tenant_id, context.conversation_id)
         numbers = [str(each["ticket"]) for each in orjson.loads(result)["tickets"]]
         facts = tuple(Fact(FactKind.ORDER_NUMBER, number) for number in numbers)
@@ -51,7 +51,7 @@ class HelpdeskTools:
     async def create_ticket(
         self, context: AgentContext, *, subject: str, description: str
     ) -> ToolOutcome:
-        """The customer may be told the ticket's number. Raises `BadText`, `Fenced`."""
+        """Open a ticket, whose number the reply may then state. Raises `BadText`, `Fenced`."""
         result = await self.tickets.open_in_chat(
             context.tenant_id,
             context.conversation_id,

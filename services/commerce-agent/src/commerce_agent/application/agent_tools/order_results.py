@@ -1,4 +1,4 @@
-"""What tools tell of an order: data for the model, facts for the check, text for the customer."""
+"""Results of order tools: data for the model, facts for the reply check, text for the customer."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -35,10 +35,10 @@ from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
 BASKET_BLOCK = "order"
-"""The one block of the basket: what it holds, then its recap, then that it is no more."""
+"""The name of the basket's block. Its contents, recap and removal replace each other."""
 
 _PAID = (ClaimKind.ORDERED, ClaimKind.PAID)
-_BACKS = {
+_CLAIMS_BY_STATUS = {
     OrderStatus.CONFIRMED: (ClaimKind.ORDERED,),
     OrderStatus.PAID: _PAID,
     OrderStatus.PROCESSING: (*_PAID, ClaimKind.PREPARED),
@@ -48,14 +48,14 @@ _BACKS = {
     OrderStatus.EXPIRED: (ClaimKind.CANCELLED,),
     OrderStatus.REFUNDED: (*_PAID, ClaimKind.REFUND),
 }
-"""Which claims in words an order's status makes true."""
+"""The claims that a reply may make about an order in each status."""
 
 
 def basket(context: AgentContext, order: Order) -> ToolOutcome:
-    """The basket after a change."""
+    """Build the result of a change to the basket."""
     return _outcome(
         context,
-        {"order": _card(context, order)},
+        {"order": _order_data(context, order)},
         [order],
         Block(name=BASKET_BLOCK, text=basket_text(order, context.language) if order.lines else ""),
         state=ConversationState.ORDERING if order.lines else ConversationState.BROWSING,
@@ -63,7 +63,7 @@ def basket(context: AgentContext, order: Order) -> ToolOutcome:
 
 
 def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
-    """What the customer is asked to agree to."""
+    """Build the result that asks the customer to confirm the order."""
     order = shown.order
     repriced = [
         {
@@ -73,11 +73,11 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
         }
         for change in shown.repriced
     ]
-    was = (change.line.unit_price for change in shown.repriced)
+    old_prices = (change.line.unit_price for change in shown.repriced)
     return _outcome(
         context,
         {
-            "order": _card(context, order),
+            "order": _order_data(context, order),
             "asks": True,
             **({"confirmed": False, "repriced": repriced} if repriced else {}),
         },
@@ -88,21 +88,21 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
             question=Question(order_id=order.id, recap=shown.recap),
         ),
         state=ConversationState.CHECKOUT,
-        more=[Fact(FactKind.AMOUNT, str(price.amount)) for price in was],
+        more=[Fact(FactKind.AMOUNT, str(price.amount)) for price in old_prices],
     )
 
 
 def recap_after_refusal(
     context: AgentContext, error: DomainError, shown: OrderPreview
 ) -> ToolOutcome:
-    """A refused confirmation, with the recap that asks the customer again."""
+    """Build the result of a rejected confirmation, with a recap that asks again."""
     outcome = recap(context, shown)
     refusal = error_result(error.code, error.detail, block=outcome.blocks[0].mark)
     return replace(outcome, result=refusal)
 
 
 def placed(context: AgentContext, order: Order) -> ToolOutcome:
-    """The customer's yes has become an order."""
+    """Build the result of a confirmed order."""
     text = placed_text(order, context.language, timezone=context.timezone, now=context.now)
     outcome = _outcome(
         context,
@@ -111,7 +111,7 @@ def placed(context: AgentContext, order: Order) -> ToolOutcome:
         Block(name=str(order.number), text=text),
         state=ConversationState.PAYMENT,
     )
-    # a recap made earlier in this turn has nothing left to ask
+    # The empty block removes a recap made earlier in this turn.
     return replace(outcome, blocks=(*outcome.blocks, Block(name=BASKET_BLOCK, text="")))
 
 
@@ -126,7 +126,7 @@ def cancelled(context: AgentContext, order: Order) -> ToolOutcome:
 
 
 def insufficient_stock(order: Order, error: OutOfStock) -> ToolOutcome:
-    """The customer agreed, and the shelf has less than that."""
+    """Build the result of a confirmation that failed for lack of stock."""
     name = next(line.name for line in order.lines if line.sku == error.data["sku"])
     available = int(error.data["available"])
     return ToolOutcome(
@@ -136,8 +136,11 @@ def insufficient_stock(order: Order, error: OutOfStock) -> ToolOutcome:
 
 
 def one_order(context: AgentContext, order: Order) -> ToolOutcome:
-    """An order that was looked up. The customer sees it only where the model puts it, and a basket
-    may be changed from here on."""
+    """Build the result of an order lookup.
+
+    The customer sees the block only if the model includes it. Looking up a basket enables the tools
+    that change it.
+    """
     state = None
     if order.is_open:
         if context.state is not ConversationState.CHECKOUT:
@@ -146,7 +149,7 @@ def one_order(context: AgentContext, order: Order) -> ToolOutcome:
     else:
         text = order_text(order, context.language)
         block = Block(name=str(order.number), text=text, is_owed=False)
-    return _outcome(context, {"order": _card(context, order)}, [order], block, state=state)
+    return _outcome(context, {"order": _order_data(context, order)}, [order], block, state=state)
 
 
 def several_orders(context: AgentContext, orders: Sequence[Order]) -> ToolOutcome:
@@ -164,15 +167,17 @@ def several_orders(context: AgentContext, orders: Sequence[Order]) -> ToolOutcom
 
 
 def order_facts(order: Order) -> Iterator[Fact]:
-    """What a draft may say of an order."""
+    """Yield the facts that a draft may state about an order."""
     amounts = [order.subtotal, order.total, *(charge.amount for charge in order.charges)]
     for line in order.lines:
         amounts += [line.unit_price, line.amount]
         if fact := name_fact(line.name, currency=order.currency):
             yield fact
     yield from (Fact(FactKind.AMOUNT, str(abs(amount.amount))) for amount in amounts)
-    promises = (ClaimKind.CANCELLED,) if order.is_reversed else _BACKS.get(order.status, ())
-    yield from (Fact(FactKind.PROMISE, promise) for promise in promises)
+    claims = (
+        (ClaimKind.CANCELLED,) if order.is_reversed else _CLAIMS_BY_STATUS.get(order.status, ())
+    )
+    yield from (Fact(FactKind.PROMISE, claim) for claim in claims)
     for number in (order.number, order.tracking):
         if number:
             yield Fact(FactKind.ORDER_NUMBER, number.lower())
@@ -203,14 +208,14 @@ def _outcome(
 
 
 def _until_free_shipping(context: AgentContext, order: Order) -> Money | None:
-    """What an open basket lacks for that, unless somebody comes for it."""
-    is_fetched = order.delivery is not None and order.delivery.method is DeliveryMethod.PICK_UP
-    if is_fetched or not (order.is_open and order.lines):
+    """Return how much an open basket lacks for free shipping, or ``None`` if not applicable."""
+    is_pick_up = order.delivery is not None and order.delivery.method is DeliveryMethod.PICK_UP
+    if is_pick_up or not (order.is_open and order.lines):
         return None
     return until_free_shipping(order.subtotal, context.shipping)
 
 
-def _card(context: AgentContext, order: Order) -> dict[str, Any]:
+def _order_data(context: AgentContext, order: Order) -> dict[str, Any]:
     card: dict[str, Any] = {"lines": [_line(context, line) for line in order.lines]}
     if order.number:
         card |= {"number": order.number, "status": order.status.value}

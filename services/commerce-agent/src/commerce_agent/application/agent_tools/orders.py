@@ -1,4 +1,4 @@
-"""What the agent can do with the customer's basket and their orders."""
+"""Agent tools for the customer's basket and orders."""
 
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -32,8 +32,6 @@ from shared.kernel.errors import Conflict, Invalid
 
 
 class VariantRequired(Invalid):
-    """This product has several variants. Ask which one, or take the one that the customer named."""
-
     code = "which_variant"
     message = (
         "This product has several variants. Ask which one, or take the one that the customer named."
@@ -41,20 +39,20 @@ class VariantRequired(Invalid):
 
 
 class CancellationNotRequested(Conflict):
-    """Not cancelled: the customer has not clearly asked for it. End your reply with one yes-or-no
-    question, such as "Mau saya batalkan pesanannya?" or "Shall I cancel the order?", and call
-    cancel_order again after their yes."""
-
     code = "not_called_off"
     message = (
-        "Not cancelled: the customer has not clearly asked for it. End your "
-        "reply with one yes-or-no"
+        "Not cancelled: the customer has not clearly asked for it. End your reply with one "
+        'yes-or-no question, such as "Mau saya batalkan pesanannya?" or "Shall I cancel the '
+        'order?", and call cancel_order again after their yes.'
     )
 
 
 @dataclass(frozen=True, slots=True)
 class OrderTools:
-    """Orders of the customer who writes, and of nobody else; by the rules that HTTP follows."""
+    """Executors of the order tools.
+
+    They reach only the conversation's own customer, and use the same service as the REST API.
+    """
 
     orders: OrderService
     customer_orders: CustomerOrders
@@ -130,16 +128,19 @@ class OrderTools:
         address: str | None = None,
         note: str | None = None,
     ) -> None:
-        """Ask the customer to agree to the whole order. Raises `NoOrder`, `UnsafeFreeText`, and as
-        `OrderService.show`; what was said of the delivery is kept all the same."""
+        """Show the recap and ask the customer to confirm it.
+
+        Raises `NoOrder`, `UnsafeFreeText`, and as `OrderService.show` does. The delivery details
+        are saved even if `OrderService.show` fails.
+        """
         draft = await self._draft(context)
-        place = await self.destinations.find(
+        destination = await self.destinations.find(
             context, draft.delivery, method=delivery, address=address
         )
         note = None if note is None else validate_free_text(context, note)
-        if place != draft.delivery or note is not None:
+        if destination != draft.delivery or note is not None:
             await self.orders.deliver_by(
-                context.tenant_id, draft.id, place, note=note, fence=context.effect()
+                context.tenant_id, draft.id, destination, note=note, fence=context.effect()
             )
         await self.orders.show(
             context.tenant_id, draft.id, effect=context.change(partial(tell.recap, context))
@@ -190,17 +191,17 @@ class OrderTools:
         """Cancel the basket or an unpaid order, if the customer asks for it or says yes to it.
 
         Raises:
-            NoOrder, UnknownOrder, IllegalOrderTransition: there is nothing to call off.
+            NoOrder, UnknownOrder, IllegalOrderTransition: there is nothing to cancel.
             CancellationNotRequested: the customer has done neither.
         """
-        wanted = await self.customer_orders.find(
+        target = await self.customer_orders.find(
             context, order, OrderStatus.DRAFT, OrderStatus.CONFIRMED
         )
-        if not await self.consent.wants_cancelled(context, wanted):
+        if not await self.consent.wants_cancelled(context, target):
             raise CancellationNotRequested
         await self.orders.cancel(
             context.tenant_id,
-            wanted.id,
+            target.id,
             actor=CUSTOMER,
             effect=context.change(partial(tell.cancelled, context)),
         )
@@ -218,7 +219,7 @@ class OrderTools:
         return await self.customer_orders.find(context, None, OrderStatus.DRAFT)
 
     async def _variant(self, context: AgentContext, code: str) -> tuple[ProductId, VariantId]:
-        """What exactly a code means. Raises `UnknownHandle`, `NotForSale`, `VariantRequired`."""
+        """Resolve a code to a variant. Raises `UnknownHandle`, `NotForSale`, `VariantRequired`."""
         handle = context.handles.get(code)
         if handle.variant_id is not None:
             return handle.product_id, handle.variant_id
@@ -228,8 +229,8 @@ class OrderTools:
             raise NotForSale
         if len(variants) > 1:
             _, codes = context.handles.show(handle.product_id, [each.id for each in variants])
-            known = [{"code": codes[each.id], "name": each.name} for each in variants]
-            raise VariantRequired(variants=known)
+            choices = [{"code": codes[each.id], "name": each.name} for each in variants]
+            raise VariantRequired(variants=choices)
         return handle.product_id, variants[0].id
 
 
@@ -247,7 +248,7 @@ def _was_only_quoted_again(context: AgentContext, asked: PendingRecap, order: Or
 
 
 def _line(context: AgentContext, draft: Order, code: str) -> OrderLine:
-    """The line that a code means. Raises `UnknownHandle`, `LineNotFound`, `VariantRequired`."""
+    """Resolve a code to a line. Raises `UnknownHandle`, `LineNotFound`, `VariantRequired`."""
     handle = context.handles.get(code)
     if handle.variant_id is not None:
         return draft.line(handle.variant_id)
@@ -256,6 +257,6 @@ def _line(context: AgentContext, draft: Order, code: str) -> OrderLine:
         raise LineNotFound
     if len(lines) > 1:
         _, codes = context.handles.show(handle.product_id, [each.variant_id for each in lines])
-        known = [{"code": codes[each.variant_id], "name": each.name} for each in lines]
-        raise VariantRequired(variants=known)
+        choices = [{"code": codes[each.variant_id], "name": each.name} for each in lines]
+        raise VariantRequired(variants=choices)
     return lines[0]

@@ -1,4 +1,4 @@
-"""How the agent helps a customer to pay, and finds out whether they have."""
+"""Agent tools that create a payment link and check a payment's status."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -42,8 +42,11 @@ _UNCONFIRMED_NOTE: Final = (
 
 @dataclass(frozen=True, slots=True)
 class PaymentTools:
-    """Payments of the customer who writes. Asked again, each says the same: nothing is journaled
-    but the result. Both ask the provider, so no transaction is open here."""
+    """Executors of the payment tools, for the conversation's own customer.
+
+    Both are idempotent, so only their result is journaled. Both call the provider, so no
+    transaction is open here.
+    """
 
     payments: PaymentService
     orders: CustomerOrders
@@ -51,60 +54,60 @@ class PaymentTools:
     async def initiate_payment(
         self, context: AgentContext, *, order: str | None = None
     ) -> ToolOutcome:
-        """The one live link of a placed order.
+        """Return the live payment link of a placed order.
 
         Raises:
             NoOrder, UnknownOrder, NothingToPay, PaymentTooLate: there is nothing to pay.
-            NoPaymentAccount, ProviderRefused, AccountRefused: a person has to help.
-            AgentUnavailable: the provider is away, and the turn waits for its link.
+            NoPaymentAccount, ProviderRefused, AccountRefused: staff have to help.
+            AgentUnavailable: the provider is unavailable, so the turn waits for the link.
         """
-        wanted = await self.orders.find(
+        target = await self.orders.find(
             context, order, OrderStatus.CONFIRMED, OrderStatus.DRAFT, None
         )
         try:
             payment = await self.payments.start(
-                context.tenant_id, wanted.id, effect=context.effect()
+                context.tenant_id, target.id, effect=context.effect()
             )
         except NoPaymentAccount as error:
             await self.payments.ask_staff_to_collect(
-                context.tenant_id, wanted.id, context.conversation_id, effect=context.effect()
+                context.tenant_id, target.id, context.conversation_id, effect=context.effect()
             )
             raise NoPaymentAccount(_NO_LINK_NOTE) from error
         except ProviderUnavailable as error:
             wait = error.retry_after
             raise AgentUnavailable(error.detail, cause=error.code, retry_after=wait) from error
         if payment.unconfirmed is not None:  # the link would invite a second payment
-            return await self.check_payment_status(context, order=wanted.number)
-        return _link(context, wanted, payment)
+            return await self.check_payment_status(context, order=target.number)
+        return _link(context, target, payment)
 
     async def check_payment_status(
         self, context: AgentContext, *, order: str | None = None
     ) -> ToolOutcome:
-        """What the provider says, whatever the customer does. Raises `NoOrder`, `UnknownOrder`."""
-        wanted = await self.orders.find(
+        """Report the status that the provider confirms. Raises `NoOrder`, `UnknownOrder`."""
+        target = await self.orders.find(
             context, order, OrderStatus.CONFIRMED, OrderStatus.PAID, None
         )
-        standing = await self.payments.status(context.tenant_id, wanted.id, effect=context.effect())
-        now, payment = standing.order, standing.payment
-        is_paid = now.status.is_paid
+        status = await self.payments.status(context.tenant_id, target.id, effect=context.effect())
+        current, payment = status.order, status.payment
+        is_paid = current.status.is_paid
         is_open = payment is not None and payment.status.is_open and bool(payment.url)
-        text = payment_text(now, standing.payments, context.language)
-        is_unconfirmed = is_being_confirmed(now, standing.payments)
+        text = payment_text(current, status.payments, context.language)
+        is_unconfirmed = is_being_confirmed(current, status.payments)
         if payment is not None and is_open and not is_paid and not is_unconfirmed:
-            text = f"{text}\n\n{_pay_text(context, now, payment)}"
+            text = f"{text}\n\n{_pay_text(context, current, payment)}"
         return _outcome(
             context,
-            now,
+            current,
             {
                 "paid": is_paid,
-                "status": "reversed" if now.is_reversed else now.status.value,
-                "is_fresh": standing.is_fresh,
+                "status": "reversed" if current.is_reversed else current.status.value,
+                "is_fresh": status.is_fresh,
                 **({"note": _UNCONFIRMED_NOTE} if is_unconfirmed else {}),
-                **_money(context, standing.payments),
+                **_money(context, status.payments),
             },
-            Block(name=f"payment {now.number}", text=text, is_owed=is_unconfirmed),
+            Block(name=f"payment {current.number}", text=text, is_owed=is_unconfirmed),
             state=ConversationState.COMPLETED if is_paid else None,
-            more=tuple(_money_facts(standing.payments)),
+            more=tuple(_money_facts(status.payments)),
         )
 
 
@@ -121,18 +124,20 @@ def _link(context: AgentContext, order: Order, payment: Payment) -> ToolOutcome:
 
 
 def _money(context: AgentContext, payments: Sequence[Payment]) -> dict[str, object]:
-    """What the model should know of money that went back, or that pays for nothing."""
-    held = [
+    """Describe refunded and unapplied money for the model."""
+    unapplied = [
         format_money(money, context.language)
         for each in payments
         if (money := unapplied_money(each))
     ]
-    back = [
+    refunded = [
         format_money(Money(each.balance.refunded, each.balance.currency), context.language)
         for each in payments
         if each.balance.refunded
     ]
-    return {name: found for name, found in (("unmatched", held), ("refunded", back)) if found}
+    return {
+        name: found for name, found in (("unmatched", unapplied), ("refunded", refunded)) if found
+    }
 
 
 def _money_facts(payments: Sequence[Payment]) -> Iterator[Fact]:

@@ -40,8 +40,6 @@ _ADVICE: Final = {
 
 
 class NotAgreed(Conflict):
-    """The customer has not said yes to the present recap. Show it with quote_total and wait."""
-
     code = "not_agreed"
     message = (
         "The customer has not said yes to the present recap. Show it with quote_total and wait."
@@ -49,11 +47,10 @@ class NotAgreed(Conflict):
 
 
 class AnswersSomethingElse(NotAgreed):
-    """Not placed: the recap was not the last thing asked, so this yes may answer something else.
-    If it does, do what they said yes to. Otherwise end your reply with the block and wait."""
-
     message = (
-        "Not placed: the recap was not the last thing asked, so this yes may answer something else."
+        "Not placed: the recap was not the last thing asked, so this yes may answer "
+        "something else. If it does, do what they said yes to. Otherwise end your reply with "
+        "the block and wait."
     )
 
 
@@ -75,25 +72,25 @@ class ProposedConsent:
             AnswersSomethingElse: it may be a yes, but not to the recap.
             NotAgreed: any other reason; the message tells the model what to do instead.
         """
-        said, terms = context.said, _terms(asked, order)
-        if quote and not is_quote(quote, said):
+        text, terms = context.said, _terms(asked, order)
+        if quote and not is_quote(quote, text):
             raise NotAgreed(
                 "Not placed: consent must be copied exactly from the customer's latest message."
             )
         if agrees_to_cancel(context.history, context.heard):
             raise NotAgreed("Not placed: this yes answers the question about cancelling.")
-        reservation = find_objection(said, terms)
-        if reservation is None and await self._changes_order(context, terms):
-            reservation = Objection.CHANGE
-        if reservation is not None:
-            raise NotAgreed(f"Not placed. {_ADVICE[reservation]}", reason=reservation.value)
-        is_only_polite = is_courtesy(said) and not agrees(said, terms.code)
-        if is_only_polite or not (quote or has_yes(said, terms)):
+        objection = find_objection(text, terms)
+        if objection is None and await self._changes_order(context, terms):
+            objection = Objection.CHANGE
+        if objection is not None:
+            raise NotAgreed(f"Not placed. {_ADVICE[objection]}", reason=objection.value)
+        is_only_polite = is_courtesy(text) and not agrees(text, terms.code)
+        if is_only_polite or not (quote or has_yes(text, terms)):
             raise NotAgreed(
                 "Not placed: no yes was found. If the customer's latest message agrees to the "
                 "recap, call again with those words as consent. Otherwise ask them."
             )
-        if unquoted_remarks(said, quote or "", terms):
+        if unquoted_remarks(text, quote or "", terms):
             raise NotAgreed(
                 "Not placed: the message says more than the quoted consent. Only if all of it "
                 "agrees to the recap, call again with the whole message as consent. Otherwise ask."
@@ -103,7 +100,7 @@ class ProposedConsent:
             raise AnswersSomethingElse
         return ", ".join(
             each
-            for each in details(said, terms)
+            for each in details(text, terms)
             if is_harmless(each, context.written, currency=context.currency)
         )
 
@@ -117,7 +114,7 @@ class ProposedConsent:
         return not await self._names_product(context, words, _only_product(order))
 
     async def _changes_order(self, context: AgentContext, terms: Terms) -> bool:
-        """Check for a pin, a picture, or a word of the catalogue: "oke, sama donatnya"."""
+        """Check for a pin, an image, or a word of the catalogue: "oke, sama donatnya"."""
         if any(each.content_type != "text" for each in context.heard):
             return True
         return await self._names_product(context, other_words(context.said, terms), terms.product)

@@ -1,4 +1,4 @@
-"""The store: every event of WAHA has its effects once, in one transaction with its inbox row."""
+"""Ingestion of WAHA events: each is applied once, in one transaction with its inbox row."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -50,30 +50,28 @@ from shared.waha.parsing import parse_event
 
 log = structlog.get_logger()
 
-_TRIES: Final = 4
-_RESOLVE_LATER: Final = timedelta(minutes=1)
+_MAX_ATTEMPTS: Final = 4
+_LOOKUP_RETRY_DELAY: Final = timedelta(minutes=1)
 
 
 class StoreConflict(Unavailable):
-    """Others wrote the same customer or channel all the time."""
-
     code = "store_contended"
-    message = "Others wrote the same customer or channel all the time."
+    message = "The customer or channel kept changing concurrently. The event will be retried."
 
 
 @dataclass(frozen=True, slots=True)
-class _Known:
-    """Where an event belongs."""
+class _EventOrigin:
+    """The tenant and channel that an event belongs to."""
 
     tenant: Tenant
     channel: Channel
     sender_is_new: bool
-    """Nobody has written from this address before."""
+    """True if no customer has this address yet."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WAMessageHandler:
-    """Handles ``inbox.waha``."""
+    """Processes stored WAHA webhooks (``inbox.waha``)."""
 
     uow: UnitOfWorkFactory
     keys: KeyRing
@@ -84,11 +82,11 @@ class WAMessageHandler:
     changes: MessageChanges
 
     async def handle(self, claim: Claim) -> None:
-        """Store one event of the inbox.
+        """Apply one inbox event.
 
         Raises:
-            ClaimLost: somebody else stored it, or is doing so.
-            StoreConflict: others were in the way all the time; worth another try.
+            ClaimLost: another worker took over the task.
+            StoreConflict: every attempt met a concurrent change; the task is retried.
         """
         async with self.uow(claim.tenant_id) as uow:
             arrival = await uow.inbox.find(_inbox_id(claim))
@@ -96,55 +94,60 @@ class WAMessageHandler:
                 uow.tx.finish_with_commit(claim)
                 await uow.commit()
                 return
-        stored = await self._understand(claim, arrival)
-        if stored.conversation_id is not None:
-            await self.announcements.conversation_changed(claim.tenant_id, stored.conversation_id)
-        note = log.warning if stored.state is InboxState.PARKED else log.debug
-        note(
+        result = await self._process(claim, arrival)
+        if result.conversation_id is not None:
+            await self.announcements.conversation_changed(claim.tenant_id, result.conversation_id)
+        log_event = log.warning if result.state is InboxState.PARKED else log.debug
+        log_event(
             "event_settled",
             tenant_id=str(claim.tenant_id),
             inbox_id=claim.key,
-            state=stored.state.value,
-            reason=stored.reason,
+            state=result.state.value,
+            reason=result.reason,
         )
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
-        """Park an event that could not be stored, for people to see; the caller commits."""
+        """Park an event that could not be stored, for later review. The caller commits."""
         await uow.inbox.settle(_inbox_id(claim), InboxState.PARKED, code)
 
-    async def _understand(self, claim: Claim, arrival: ReceivedEvent) -> IngestResult:
+    async def _process(self, claim: Claim, arrival: ReceivedEvent) -> IngestResult:
         try:
             event = parse_event(arrival.body)
         except Unreadable as error:
             return await self._settle(claim, parked(error.code))
         if isinstance(event, IgnoredEvent):
             return await self._settle(claim, ignored(event.reason))
-        known = await self._where(claim, arrival, event)
-        if known is None:
+        origin = await self._find_origin(claim, arrival, event)
+        if origin is None:
             return await self._settle(claim, parked("no_channel"))
-        addresses, look_up_failed = await self._addresses(known, event)
-        for _ in range(_TRIES):
+        addresses, look_up_failed = await self._addresses(origin, event)
+        for _ in range(_MAX_ATTEMPTS):
             try:
                 return await self._store(
-                    claim, arrival, event, known.channel, addresses, look_up_failed
+                    claim, arrival, event, origin.channel, addresses, look_up_failed
                 )
-            except Conflict:  # a row we read was written meanwhile: read it again
+            except Conflict:  # a row changed concurrently: retry
                 continue
         raise StoreConflict
 
-    async def _settle(self, claim: Claim, stored: IngestResult) -> IngestResult:
+    async def _settle(self, claim: Claim, result: IngestResult) -> IngestResult:
         async with self.uow(claim.tenant_id) as uow:
-            await self._end(uow, claim, stored)
-        return stored
+            await self._settle_and_commit(uow, claim, result)
+        return result
 
-    async def _end(self, uow: UnitOfWork, claim: Claim, stored: IngestResult) -> None:
-        await uow.inbox.settle(_inbox_id(claim), stored.state, stored.reason)
+    async def _settle_and_commit(self, uow: UnitOfWork, claim: Claim, result: IngestResult) -> None:
+        await uow.inbox.settle(_inbox_id(claim), result.state, result.reason)
         uow.tx.finish_with_commit(claim)
         await uow.commit()
 
-    async def _where(self, claim: Claim, arrival: ReceivedEvent, event: WahaEvent) -> _Known | None:
-        """The channel whose session this is: that of the endpoint, or, because several may share
-        one secret, another with the same secret."""
+    async def _find_origin(
+        self, claim: Claim, arrival: ReceivedEvent, event: WahaEvent
+    ) -> _EventOrigin | None:
+        """Find the channel of the event's session.
+
+        It is the endpoint's own or, because channels may share a webhook secret, another one with
+        the same secret.
+        """
         async with self.uow(claim.tenant_id) as uow:
             tenant = await uow.tenants.get(claim.tenant_id)
             endpoint = await uow.channels.find(arrival.endpoint_id)
@@ -152,39 +155,47 @@ class WAMessageHandler:
                 return None
             channel: Channel | None = endpoint
             if endpoint.session != event.session:
-                channel = self._twin(tenant, endpoint, await uow.channels.all(), event.session)
+                channel = self._channel_sharing_secret(
+                    tenant, endpoint, await uow.channels.all(), event.session
+                )
             if channel is None:
                 return None
-            said = _said_in(event)
-            is_new = said is not None and not await uow.customers.find_by_addresses((said[0],))
-        return _Known(tenant, channel, is_new)
+            chat_addresses = _chat_addresses(event)
+            is_new = chat_addresses is not None and not await uow.customers.find_by_addresses(
+                (chat_addresses[0],)
+            )
+        return _EventOrigin(tenant, channel, is_new)
 
-    def _twin(
+    def _channel_sharing_secret(
         self, tenant: Tenant, endpoint: Channel, channels: Sequence[Channel], session: str
     ) -> Channel | None:
         secrets = ChannelSecrets.of(tenant, self.keys)
-        accepted = _accepted(secrets, endpoint)
+        accepted = _accepted_secrets(secrets, endpoint)
         for channel in channels:
-            if channel.session == session and _accepted(secrets, channel) & accepted:
+            if channel.session == session and _accepted_secrets(secrets, channel) & accepted:
                 return channel
         return None
 
-    async def _addresses(self, known: _Known, event: WahaEvent) -> tuple[tuple[str, ...], bool]:
-        """The addresses of the chat's other person; asks the server only for a hidden one that
-        nobody has seen. That the server is away loses no message: the person is known by the hidden
-        address then."""
-        said = _said_in(event)
-        if said is None:
+    async def _addresses(
+        self, origin: _EventOrigin, event: WahaEvent
+    ) -> tuple[tuple[str, ...], bool]:
+        """Return the addresses of the chat's customer, and whether a lookup failed.
+
+        The server is asked only about a new hidden address. If it is unavailable, the message is
+        still stored, under the hidden address.
+        """
+        chat_addresses = _chat_addresses(event)
+        if chat_addresses is None:
             return (), False
-        chat, alternate = said
+        chat, alternate = chat_addresses
         failed = False
-        if known.sender_is_new and needs_look_up(chat, alternate):
+        if origin.sender_is_new and needs_look_up(chat, alternate):
             try:
-                async with self.servers.open(known.tenant, known.channel) as server:
+                async with self.servers.open(origin.tenant, origin.channel) as server:
                     alternate = await server.address_of_lid(chat) if server else None
             except DomainError as error:
                 failed = True
-                log.warning("lid_not_resolved", code=error.code, channel_id=str(known.channel.id))
+                log.warning("lid_not_resolved", code=error.code, channel_id=str(origin.channel.id))
         return addresses_of(chat, alternate), failed
 
     async def _store(
@@ -197,11 +208,11 @@ class WAMessageHandler:
         look_up_failed: bool,
     ) -> IngestResult:
         async with self.uow(claim.tenant_id) as uow:
-            stored = await self._apply(uow, channel, arrival, event, addresses)
+            result = await self._apply(uow, channel, arrival, event, addresses)
             if look_up_failed:
-                await uow.tx.enqueue(repair_task(channel.id, delay=_RESOLVE_LATER))
-            await self._end(uow, claim, stored)
-        return stored
+                await uow.tx.enqueue(repair_task(channel.id, delay=_LOOKUP_RETRY_DELAY))
+            await self._settle_and_commit(uow, claim, result)
+        return result
 
     async def _apply(
         self,
@@ -230,8 +241,8 @@ class WAMessageHandler:
                 return parked("unknown_event")
 
 
-def _said_in(event: WahaEvent) -> tuple[str, str | None] | None:
-    """The chat of what a person said or did, and that person's other address where it is named."""
+def _chat_addresses(event: WahaEvent) -> tuple[str, str | None] | None:
+    """Return the event's chat address and the customer's alternate address, if given."""
     match event:
         case MessageEvent() | EditedEvent() | RevokedEvent() | ReactionEvent():
             return (event.chat, event.alternate) if event.chat else None
@@ -241,17 +252,17 @@ def _said_in(event: WahaEvent) -> tuple[str, str | None] | None:
 async def _session_status(
     uow: UnitOfWork, channel: Channel, event: SessionStatusEvent
 ) -> IngestResult:
-    """The channel's state follows; a session that works again may have missed something."""
+    """Update the channel's state, and backfill a session that is working again."""
     state = ChannelState(event.status)
-    present = await uow.channels.get(channel.id)
-    present.report_state(state, at=await uow.now(), phone=read_phone(event.phone))
-    if state is ChannelState.WORKING and present.kind is ChannelKind.WAHA:
+    current = await uow.channels.get(channel.id)
+    current.report_state(state, at=await uow.now(), phone=read_phone(event.phone))
+    if state is ChannelState.WORKING and current.kind is ChannelKind.WAHA:
         await uow.tx.enqueue(repair_task(channel.id))
     return stored_result()
 
 
 def read_phone(address: str | None) -> Phone | None:
-    """The number in an address or in E.164, if it is one that numbering plans know."""
+    """Parse the phone number of a WhatsApp address or E.164 string, or return ``None``."""
     if not address:
         return None
     try:
@@ -260,8 +271,8 @@ def read_phone(address: str | None) -> Phone | None:
         return None
 
 
-def _accepted(secrets: ChannelSecrets, channel: Channel) -> set[str]:
-    """The webhook secrets of a channel: the present one and, while it is rotated, the old one."""
+def _accepted_secrets(secrets: ChannelSecrets, channel: Channel) -> set[str]:
+    """Return a channel's webhook secrets: the current one and, during a rotation, the old one."""
     accepted = {secrets.webhook_secret(channel)}
     if channel.previous_webhook_secret_ciphertext is not None:
         accepted.add(

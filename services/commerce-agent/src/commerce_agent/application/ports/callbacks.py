@@ -1,5 +1,4 @@
-"""What tells receivers that a job has ended or something has happened in a shop, and what remembers
-how that went."""
+"""Ports for sending outgoing webhooks and recording their delivery attempts."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -12,26 +11,24 @@ from shared.messaging.port import Claim
 from shared.persistence.unit_of_work import Transaction
 
 GONE: Final = 410
-"""The receiver wants no more, ever."""
+"""The HTTP status with which a receiver unsubscribes permanently."""
 
 
 class UnreadableCallbackTask(Invalid):
-    """The work names neither a job nor a delivery."""
-
     code = "unreadable_callback_task"
-    message = "The work names neither a job nor a delivery."
+    message = "The task names neither a job nor a webhook delivery."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CallbackSubject:
-    """What a piece of work wants told: the end of a job, or a delivery of an endpoint."""
+    """The subject of a delivery task: a finished job, or a delivery to an endpoint."""
 
     job_id: UUID | None = None
     delivery_id: UUID | None = None
 
     @classmethod
     def by(cls, claim: Claim) -> "CallbackSubject":
-        """Raises `UnreadableCallbackTask`."""
+        """Read the subject from a task's payload. Raises `UnreadableCallbackTask`."""
         try:
             if "delivery_id" in claim.payload:
                 return cls(delivery_id=UUID(str(claim.payload["delivery_id"])))
@@ -42,72 +39,72 @@ class CallbackSubject:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Callback:
-    """One attempt, kept before it is made."""
+    """One delivery attempt, recorded before the call is made."""
 
     id: UUID
     """The receiver's ``webhook-id``: the same in every attempt."""
     job_id: UUID | None
     endpoint_id: UUID | None
-    """One of the two is whom it is for."""
+    """Exactly one of ``job_id`` and ``endpoint_id`` is set."""
     url: str
     number: int
-    """Of the attempt, from 1."""
+    """The attempt's number, starting at 1."""
     round: int
-    """Rises when somebody wants it sent again."""
+    """Incremented each time the delivery is replayed."""
     failures: int
-    """Earlier ones of this round."""
+    """The number of earlier failures in this round."""
     timestamp: int
-    """Of the attempt, in seconds since 1970."""
+    """The attempt's time, in Unix seconds."""
     body: bytes = field(repr=False)
     secrets: Sequence[str] = field(repr=False)
-    """What it is signed with: the present one, and during a rotation the one before."""
+    """The signing secrets: the current one and, during a rotation, the previous one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CallbackResult:
-    """What came of an attempt."""
+    """The result of a delivery attempt."""
 
     milliseconds: int = 0
     status: int | None = None
-    """``None``: nobody answered."""
+    """The HTTP status, or ``None`` if there was no response."""
     error: str | None = None
-    """Why it is no success, in a sentence."""
+    """The reason for the failure, as a sentence. ``None`` on success."""
     final: bool = False
-    """Trying again is useless."""
+    """True if retrying cannot help."""
     retry_after: timedelta | None = None
 
 
 class DeliveryRepository(Protocol):
-    """Both moments are a transaction of their own; the call lies between them."""
+    """Records delivery attempts, in one transaction before the HTTP call and one after it."""
 
     async def begin(self, claim: Claim, told: CallbackSubject) -> Callback | None:
-        """Keep that an attempt begins. ``None``: there is nothing to tell, and the claim is done.
+        """Record the start of an attempt. ``None`` means nothing to send: the claim is finished.
 
         Raises:
-            ClaimLost: somebody else has it.
-            Postpone: the endpoint is left alone for a while.
+            ClaimLost: another worker took over the task.
+            Postpone: the endpoint's circuit breaker is open.
         """
         ...
 
     async def settle(
         self, claim: Claim, callback: Callback, answered: CallbackResult, *, again: timedelta | None
     ) -> None:
-        """Keep how the attempt ended and finish the claim; with ``again`` plan the next one.
+        """Record an attempt's result and finish the claim. ``again`` schedules a retry.
 
-        When the delivery was replayed meanwhile, the attempt is kept and the replay stands.
+        If the delivery was replayed meanwhile, the attempt is recorded and the replay stays due.
 
         Raises:
-            ClaimLost: somebody else has it; nothing is kept.
+            ClaimLost: another worker took over the task; nothing is recorded.
         """
         ...
 
     @staticmethod
     async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
-        """The work becomes a dead letter: the delivery has failed."""
+        """Mark the delivery as failed, because its task became a dead letter."""
         ...
 
 
 class CallbackSender(Protocol):
     async def send(self, url: str, headers: Mapping[str, str], body: bytes) -> CallbackResult:
-        """Post once, to public addresses only. Whatever comes of it is an answer, never raised."""
+        """POST once, to public addresses only. Failures are returned, never raised."""
         ...

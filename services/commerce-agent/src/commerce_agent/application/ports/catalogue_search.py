@@ -1,4 +1,4 @@
-"""Finding products in the words that customers use."""
+"""Port for product search in the customers' own words."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -10,26 +10,26 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SearchResult:
-    """The best matches first; each holds only the variants that are for sale."""
+    """Matching products, best first, each with only the variants that are for sale."""
 
     products: tuple[ProductRow, ...]
     total: int
-    """How many match, also beyond ``limit``."""
+    """The number of matches, including those beyond ``limit``."""
     near: bool = False
-    """Nothing fits all the words: these are the nearest."""
+    """True if nothing matches all words and these are the closest products."""
 
 
 class CatalogueSearch(Protocol):
-    """Sees what is for sale: active products with at least one active variant."""
+    """Searches the products for sale: active ones with at least one active variant."""
 
     async def search(
         self, tenant_id: TenantId, query: str, *, category: str | None = None, limit: int = 8
     ) -> SearchResult:
         """Find products by name, category or description.
 
-        Forgives typing errors, knows the tenant's synonyms, and reads past the small talk of chats.
-        A query without a word to search for shows something of each category. A ``category`` that
-        the shop does not have is read as part of the query. Any text is a fine query.
+        Tolerates typos, applies the tenant's synonyms and ignores stop words. A query without
+        search terms returns a sample of each category. An unknown ``category`` is treated as part
+        of the query. No query text is invalid.
         """
         ...
 
@@ -40,19 +40,19 @@ class CatalogueSearch(Protocol):
         ...
 
     async def categories(self, tenant_id: TenantId) -> tuple[str, ...]:
-        """The categories that have something for sale, by name."""
+        """List the categories that have products for sale, by name."""
         ...
 
 
 class SearchSynonyms(Protocol):
-    """A tenant's own words: what customers say and what the catalogue calls it."""
+    """A tenant's search synonyms, which map customers' words to the catalogue's."""
 
     async def get(self, tenant_id: TenantId) -> Mapping[str, Sequence[str]]:
-        """From what is said to what it may mean."""
+        """Return each term with its synonyms."""
         ...
 
     async def put(self, tenant_id: TenantId, synonyms: Mapping[str, Sequence[str]]) -> None:
-        """Add these; what was known of the same words is replaced.
+        """Add synonyms, replacing existing entries for the same terms.
 
         Raises:
             BadText: a word is empty, too long or unreadable.

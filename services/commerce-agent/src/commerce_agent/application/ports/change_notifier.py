@@ -1,4 +1,4 @@
-"""Telling open screens that a conversation changed; they read again what they show."""
+"""Port for notifying open console pages of a change, so that they reload."""
 
 from typing import Protocol
 
@@ -6,7 +6,7 @@ from shared.kernel.ids import ConversationId, TenantId
 
 
 class ChangeNotifier(Protocol):
-    """Wake-ups after a commit. Losing one costs a poll, so none raises."""
+    """Publishes wake-up messages after a commit. Never raises: a lost one only costs a poll."""
 
     async def conversation_changed(
         self, tenant_id: TenantId, conversation_id: ConversationId
@@ -14,5 +14,5 @@ class ChangeNotifier(Protocol):
 
 
 def shop_topic(tenant_id: TenantId) -> str:
-    """Where it is told that something in this shop has changed."""
+    """Return the pub/sub topic for changes in a shop."""
     return f"shop:{tenant_id}"

@@ -1,4 +1,4 @@
-"""The files of a chat, where its channel keeps them: never asked for inside a transaction."""
+"""Port for downloading attachments from a channel. Never called inside a transaction."""
 
 from dataclasses import dataclass
 from typing import Protocol
@@ -9,15 +9,13 @@ from shared.kernel.errors import NotFound
 
 
 class FileGone(NotFound):
-    """The channel's server has this file no more, or it is larger than we take."""
-
     code = "file_gone"
-    message = "The channel's server has this file no more, or it is larger than we take."
+    message = "The file is no longer on the channel's server, or it is too large."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileReference:
-    """Of which message, and where the server said that it lies."""
+    """Identifies an attachment: its message, and the path that the server reported."""
 
     chat: str
     native_id: str
@@ -27,10 +25,10 @@ class FileReference:
 
 class ChannelFiles(Protocol):
     async def fetch(self, tenant: Tenant, channel: Channel, wanted: FileReference) -> bytes:
-        """Its bytes.
+        """Download the file.
 
         Raises:
-            FileGone: asking again is of no use.
-            Unavailable: it is.
+            FileGone: the failure is permanent.
+            Unavailable: the failure is temporary.
         """
         ...

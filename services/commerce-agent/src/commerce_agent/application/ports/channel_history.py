@@ -1,4 +1,4 @@
-"""How far a channel's history has been read, and what of it is stored already."""
+"""Port for the state of history backfill: the watermark, and which messages are stored."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -9,7 +9,7 @@ from shared.kernel.ids import ChannelId
 
 
 class GapRepair(StrEnum):
-    """Whether missed messages of a channel can be found."""
+    """The availability of history backfill on a channel."""
 
     UNKNOWN = "unknown"
     OK = "ok"
@@ -18,22 +18,22 @@ class GapRepair(StrEnum):
 
 
 class ChannelHistory(Protocol):
-    """What gap repair remembers of one tenant's channels."""
+    """The backfill state of one tenant's channels."""
 
     async def watermark(self, channel_id: ChannelId) -> datetime | None:
-        """Up to when nothing is missing; ``None``: never read."""
+        """Return the time up to which no message is missing, or ``None`` before the first run."""
         ...
 
     async def move_watermark(self, channel_id: ChannelId, to: datetime) -> None:
-        """It only moves forward."""
+        """Advance the watermark. It never moves back."""
         ...
 
     async def set_gap_repair(self, channel_id: ChannelId, state: GapRepair) -> None: ...
 
     async def unknown_ids(self, channel_id: ChannelId, native_ids: Sequence[str]) -> set[str]:
-        """Of these WhatsApp ids those that neither a message nor a send of ours has."""
+        """Return the WhatsApp ids that match no stored message and no send."""
         ...
 
     async def hidden_addresses(self, channel_id: ChannelId, *, limit: int) -> list[str]:
-        """``@lid`` addresses of customers on this channel whose phone address is not known."""
+        """List the ``@lid`` addresses of this channel's customers with no known phone address."""
         ...

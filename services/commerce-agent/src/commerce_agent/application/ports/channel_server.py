@@ -1,4 +1,4 @@
-"""The server behind a channel, as far as the commerce agent asks it: never inside a transaction."""
+"""Port for querying a channel's WhatsApp server. Never called inside a transaction."""
 
 from collections.abc import Sequence
 from contextlib import AbstractAsyncContextManager
@@ -12,15 +12,13 @@ from shared.kernel.errors import Invalid
 
 
 class NoHistory(Invalid):
-    """The engine of this channel keeps no history, so gaps cannot be repaired."""
-
     code = "gap_repair_unavailable"
-    message = "The engine of this channel keeps no history, so gaps cannot be repaired."
+    message = "This channel's engine keeps no history, so missed messages cannot be recovered."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SessionState:
-    """What the server says of the session."""
+    """A session's status, as the server reports it."""
 
     status: str
     phone: str | None = None
@@ -32,15 +30,15 @@ class ChannelServer(Protocol):
     async def state(self) -> SessionState: ...
 
     async def address_of_lid(self, lid: str) -> str | None:
-        """The phone address behind a hidden one; ``None``: WhatsApp does not tell."""
+        """Resolve a hidden address to a phone address, or ``None`` if WhatsApp withholds it."""
         ...
 
     async def chats_since(self, since: datetime) -> Sequence[str]:
-        """Chats with one person in which something happened. Raises `NoHistory`."""
+        """List the one-to-one chats with activity since then. Raises `NoHistory`."""
         ...
 
     async def messages_since(self, chat: str, since: datetime) -> Sequence[dict[str, Any]]:
-        """WAHA's own message payloads, oldest first. Raises `NoHistory`."""
+        """List a chat's raw WAHA message payloads, oldest first. Raises `NoHistory`."""
         ...
 
 
@@ -50,5 +48,5 @@ class ChannelServers(Protocol):
     def open(
         self, tenant: Tenant, channel: Channel
     ) -> AbstractAsyncContextManager[ChannelServer | None]:
-        """``None``: a simulated channel has no server to ask."""
+        """Connect to the channel's server. Yields ``None`` for a simulated channel."""
         ...

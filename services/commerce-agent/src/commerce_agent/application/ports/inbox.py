@@ -1,4 +1,4 @@
-"""The inbox as the store reads it: raw events, each settled once."""
+"""Port for the webhook inbox: raw events, each of which is settled once."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -11,11 +11,11 @@ from shared.kernel.ids import ChannelId, InboxId
 
 ORIGIN_HEADER: Final = "x-origin"
 GAP_REPAIR: Final = "gap-repair"
-"""Marks an event that we read from the channel's history, not one that was delivered."""
+"""Marks an event that was backfilled from the channel's history instead of delivered."""
 
 
 class InboxState(StrEnum):
-    """What became of an event."""
+    """The final state of an inbox event."""
 
     STORED = "stored"
     IGNORED = "ignored"
@@ -24,17 +24,17 @@ class InboxState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReceivedEvent:
-    """One event as it came."""
+    """A raw event, as it was received."""
 
     id: InboxId
     sequence: int
-    """Orders events that WhatsApp gave the same second."""
+    """Orders events that have the same WhatsApp timestamp."""
     endpoint_id: ChannelId
     body: bytes
     headers: Mapping[str, str] = field(default_factory=dict)
     received_at: datetime
     is_settled: bool
-    """It was stored, ignored or parked before."""
+    """True if it was already stored, ignored or parked."""
 
     @property
     def from_gap_repair(self) -> bool:
@@ -42,12 +42,12 @@ class ReceivedEvent:
 
 
 class Inbox(Protocol):
-    """Events of one tenant."""
+    """The inbox events of one tenant."""
 
     async def find(self, inbox_id: InboxId) -> ReceivedEvent | None: ...
 
     async def settle(self, inbox_id: InboxId, state: InboxState, reason: str | None = None) -> bool:
-        """Say what became of it, once; ``False``: somebody did before."""
+        """Set an event's final state. Returns ``False`` if it was already settled."""
         ...
 
     async def unsettled_of(self, customer_id: CustomerId) -> Sequence[bytes]:
@@ -55,5 +55,5 @@ class Inbox(Protocol):
         ...
 
     async def put(self, endpoint_id: ChannelId, body: bytes) -> bool:
-        """Put in an event from a channel's history, with its work; ``False``: it is there."""
+        """Insert a backfilled event with its task. Returns ``False`` if it exists already."""
         ...

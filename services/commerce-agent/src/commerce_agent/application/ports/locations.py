@@ -1,4 +1,4 @@
-"""Places that customers send: a pin, or a link to a map."""
+"""Ports for locations that customers share, as a pin or a map link."""
 
 from dataclasses import dataclass
 from typing import Protocol
@@ -10,20 +10,20 @@ from shared.kernel.ids import ConversationId, TenantId
 
 @dataclass(frozen=True, slots=True)
 class SharedLocation:
-    """Where somebody wants their order."""
+    """A location that a customer shared in the chat."""
 
     location: Location | ShortLink
     name: str = ""
-    """What WhatsApp calls it; empty for a bare point."""
+    """The place's name in WhatsApp. Empty for a bare pin."""
 
 
 class LocationFinder(Protocol):
-    """Finds places in chats. Nothing the model says is one."""
+    """Finds locations in customers' messages. The model's output is never a source."""
 
     async def latest(
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> SharedLocation | None:
-        """The last one that the customer sent within a day."""
+        """Return the last location that the customer sent within a day."""
         ...
 
 
@@ -31,6 +31,8 @@ class MapLinkResolver(Protocol):
     """Follows short links of map services."""
 
     async def follow(self, link: ShortLink) -> Location | None:
-        """The point that it leads to; ``None``: none, or it did not say so in time. Makes network
-        calls, so no transaction may be open."""
+        """Resolve a link to coordinates, or ``None`` if it has none or the request times out.
+
+        Makes network calls, so no transaction may be open.
+        """
         ...

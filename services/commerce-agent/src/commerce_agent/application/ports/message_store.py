@@ -1,4 +1,4 @@
-"""Messages as the store keeps them: what customers wrote and what staff typed on the phone."""
+"""Port for stored messages: those from customers and those typed on the shop's phone."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -12,13 +12,13 @@ from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, Reply
 from shared.kernel.ids import ChannelId, ConversationId, InboxId
 
 THROUGH_API: Final = "through_api"
-"""Mark in the content of an own message that a program sent, not a person with the phone."""
+"""Content key that marks an outgoing message as sent by a program, not from the phone."""
 AUTOMATIC: Final = "automatic"
 """Key in the content of an automatic reply of WhatsApp Business; its value is an `AutoReply`."""
 
 
 class MessageResolution(StrEnum):
-    """How a customer's message came to rest."""
+    """The way in which a customer's message was answered or dismissed."""
 
     AI = "ai"
     PERSON = "person"
@@ -31,7 +31,7 @@ class MessageResolution(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NewMessage:
-    """A message to be stored. (channel, direction, kind, native id) is its identity."""
+    """A message to store. It is unique by (channel, direction, kind, native id)."""
 
     id: MessageId
     channel_id: ChannelId
@@ -42,7 +42,7 @@ class NewMessage:
     content_type: str
     sent_at: datetime
     received_at: datetime | None = None
-    """When its event came, which orders what was said in one second; ``None``: now."""
+    """The event's arrival time, which orders messages within a second. ``None`` means now."""
     kind: Literal["message", "reaction"] = "message"
     seq: int | None = None
     body: str | None = None
@@ -57,7 +57,7 @@ class NewMessage:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StoredMessage:
-    """A message that is already there."""
+    """A message that is already stored."""
 
     id: MessageId
     conversation_id: ConversationId
@@ -65,7 +65,7 @@ class StoredMessage:
     direction: str
     content_type: str
     original: str | None
-    """Its text as it came first, whatever was edited since."""
+    """The text as first received, before any edits."""
     body: str | None
     is_revoked: bool
     answered_how: MessageResolution | None
@@ -74,7 +74,7 @@ class StoredMessage:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PendingMessage:
-    """A customer's message as the AI reads it."""
+    """An unanswered customer message, as the AI reads it."""
 
     id: MessageId
     content_type: str
@@ -86,7 +86,7 @@ class PendingMessage:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PendingAttachment:
-    """What came with a message and is still to be fetched."""
+    """An attachment that has not been downloaded yet."""
 
     channel_id: ChannelId
     conversation_id: ConversationId
@@ -96,12 +96,12 @@ class PendingAttachment:
 
 @dataclass(frozen=True, slots=True)
 class ReplyRecord:
-    """What a reply of the AI leaves."""
+    """The result of marking messages as answered by the AI."""
 
     count: int
-    """Messages that it answers."""
+    """The number of messages that the reply answers."""
     oldest_waiting: datetime | None
-    """When the oldest of those arrived that still wait."""
+    """The arrival time of the oldest message that is still pending."""
 
 
 class MessageStore(Protocol):
@@ -110,11 +110,11 @@ class MessageStore(Protocol):
     async def find(
         self, channel_id: ChannelId, native_id: str, *, direction: str | None = None
     ) -> StoredMessage | None:
-        """The message (not reaction) with this WhatsApp id."""
+        """Find the message (not a reaction) with this WhatsApp id."""
         ...
 
     async def add(self, message: NewMessage) -> bool:
-        """Insert first; ``False``: its identity is there already and nothing was stored."""
+        """Insert a message. Returns ``False``, and stores nothing, if it is a duplicate."""
         ...
 
     async def replace(self, message: NewMessage) -> None:
@@ -124,11 +124,11 @@ class MessageStore(Protocol):
     async def keep_anomaly(
         self, *, channel_id: ChannelId, message_id: MessageId, inbox_id: InboxId, reason: str
     ) -> None:
-        """The same id came with another sender or other content: keep that for people to see."""
+        """Record for review that a known id arrived with another sender or other content."""
         ...
 
     async def present(self, ids: Sequence[MessageId]) -> Mapping[MessageId, PendingMessage]:
-        """Of these messages those that were not revoked, as they read now."""
+        """Return the current content of these messages, omitting revoked ones."""
         ...
 
     async def settle(
@@ -140,23 +140,23 @@ class MessageStore(Protocol):
         until: datetime | None = None,
         with_unclaimed: bool = False,
     ) -> int:
-        """Mark waiting messages answered: all, or all sent ``until`` then.
+        """Mark pending messages as answered, all or those sent up to ``until``; return the count.
 
-        ``with_unclaimed`` takes also those whose AI reply has not begun to leave: the new owner's
-        epoch will refuse it, and they must not wait again then. Returns how many were marked.
+        ``with_unclaimed`` includes messages whose AI reply has not started sending. The new owner
+        epoch will block that reply, and they must not become pending again.
         """
         ...
 
     async def answer(
         self, conversation_id: ConversationId, ids: Sequence[MessageId], *, by: ReplyId
     ) -> ReplyRecord:
-        """Mark those of ``ids`` that still wait as answered by the AI."""
+        """Mark those of ``ids`` that are still pending as answered by the AI."""
         ...
 
     async def typed_since(
         self, conversation_id: ConversationId, sent_at: datetime
     ) -> MessageId | None:
-        """What somebody typed on the phone after that moment: they saw all that was before."""
+        """Find a message typed on the phone after ``sent_at``. Its author saw all earlier ones."""
         ...
 
     async def recent_lines(
@@ -174,27 +174,27 @@ class MessageStore(Protocol):
     async def mark_automatic(
         self, conversation_id: ConversationId, message_id: MessageId, how: AutoReply
     ) -> None:
-        """Mark a phone message as automatic. What it counted as answering waits again."""
+        """Mark a phone message as automatic. Messages that it had answered become pending again."""
         ...
 
     async def first_waiting_since(self, conversation_id: ConversationId) -> datetime | None:
-        """When the oldest waiting message arrived."""
+        """Return the arrival time of the oldest pending message."""
         ...
 
     async def edit(self, message_id: MessageId, body: str | None, *, at: datetime) -> None: ...
 
     async def revoke(self, message_id: MessageId, *, at: datetime) -> None:
-        """Mark it; if it was waiting, it waits no longer."""
+        """Mark a message as revoked. It is then no longer pending."""
         ...
 
     async def set_ack(self, channel_id: ChannelId, native_id: str, ack: int) -> bool:
-        """Note how far a message typed on the phone came; ``False``: there is none."""
+        """Record the receipt level of a phone message. Returns ``False`` if there is none."""
         ...
 
     async def file_of(self, message_id: MessageId) -> PendingAttachment | None:
-        """``None``: nothing came with it, or it was fetched."""
+        """Return a message's attachment, or ``None`` if it has none left to download."""
         ...
 
     async def keep_file(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
-        """Note at the message what became of its file: where it lies, or its ``problem``."""
+        """Save the download's result on the message: the file's path, or a ``problem``."""
         ...

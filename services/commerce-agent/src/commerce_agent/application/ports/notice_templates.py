@@ -1,4 +1,4 @@
-"""A shop's own words for what its customers are told."""
+"""Port for a shop's custom notification templates."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -9,18 +9,18 @@ from commerce_agent.domain.services.customer_texts.order_notifications import No
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NotificationTemplate:
-    """``is_usual``: the platform's words, because the shop has none of its own."""
+    """A notification's text. ``is_usual`` marks the built-in default."""
 
     occasion: NotificationKind
     language: str
     text: str
     is_sent: bool = True
-    """Whether customers are told of this at all."""
+    """False switches this notification off."""
     is_usual: bool = False
 
 
 class NotificationTemplateStore(Protocol):
-    """Those that the unit of work's tenant has written itself."""
+    """The custom templates of one tenant."""
 
     async def find(
         self, occasion: NotificationKind, language: str
@@ -29,9 +29,9 @@ class NotificationTemplateStore(Protocol):
     async def all(self) -> Sequence[NotificationTemplate]: ...
 
     async def put(self, template: NotificationTemplate) -> None:
-        """Keep it in place of the one before."""
+        """Save a template, replacing the previous one."""
         ...
 
     async def remove(self, occasion: NotificationKind, language: str) -> None:
-        """Go back to the usual words. Twice changes nothing."""
+        """Delete a custom template, which restores the default. Idempotent."""
         ...

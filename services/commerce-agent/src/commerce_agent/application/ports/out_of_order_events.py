@@ -1,4 +1,4 @@
-"""What was said of a message before the message itself arrived."""
+"""Port for out-of-order events, which arrive before the message that they refer to."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -12,31 +12,32 @@ OutOfOrderKind: TypeAlias = Literal["revoked", "edited", "ack", "reaction"]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OutOfOrderEvent:
-    """Something about a message that has not arrived yet."""
+    """An event about a message that has not arrived yet."""
 
     kind: OutOfOrderKind
     body: Mapping[str, Any]
     chat: str = ""
-    """Whose chat it came from, for ids are chosen by senders; empty: nobody says."""
+    """The originating chat, needed because senders choose message ids. Empty if unknown."""
 
 
 class OutOfOrderEventStore(Protocol):
     """Events of one tenant that wait for their message."""
 
     async def alone(self, channel_id: ChannelId, native_id: str) -> None:
-        """Wait for whoever takes this id's events in a transaction of its own, and keep others
-        from taking them until ours ends."""
+        """Lock this message id until the transaction ends, so that no concurrent `take` runs."""
         ...
 
     async def keep(self, channel_id: ChannelId, native_id: str, event: OutOfOrderEvent) -> None:
-        """Keep an event until its message arrives; of one kind and chat the last, of acks the
-        highest."""
+        """Store an event until its message arrives.
+
+        The last one per kind and chat wins; of acks, the highest.
+        """
         ...
 
     async def take(self, channel_id: ChannelId, native_id: str) -> list[OutOfOrderEvent]:
-        """Hand over and forget what came before this message; nobody else is `alone` meanwhile."""
+        """Remove and return a message's waiting events, excluding concurrent `alone` calls."""
         ...
 
     async def forget(self, channel_id: ChannelId, *, older_than: timedelta) -> None:
-        """Drop events whose message never came."""
+        """Delete events whose message never arrived."""
         ...

@@ -1,4 +1,4 @@
-"""Who takes part in a conversation beside the one who has it, and what each has begun to write."""
+"""Port for a conversation's participants and their draft replies."""
 
 from collections.abc import Collection, Sequence
 from typing import Protocol
@@ -8,20 +8,20 @@ from shared.kernel.ids import ConversationId
 
 
 class Participants(Protocol):
-    """Of conversations that exist; their rows are not locked."""
+    """Participants and drafts of existing conversations. Does not lock the conversation."""
 
     async def join(
         self, conversation_id: ConversationId, members: Collection[UserId], *, actor: str
     ) -> Sequence[UserId]:
-        """Returns those who took no part before."""
+        """Add members as participants, and return those who are new."""
         ...
 
     async def leave(self, conversation_id: ConversationId, member_id: UserId) -> bool:
-        """``False``: they took no part."""
+        """Remove a participant. Returns ``False`` if the member was not one."""
         ...
 
     async def keep_draft(
         self, conversation_id: ConversationId, member_id: UserId, text: str
     ) -> None:
-        """Instead of the one before; an empty text is none."""
+        """Save a member's draft, replacing the previous one. An empty text deletes it."""
         ...

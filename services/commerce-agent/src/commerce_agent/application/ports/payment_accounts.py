@@ -1,4 +1,4 @@
-"""From a shop to the provider that takes its payments."""
+"""Port that opens the payment provider client for a shop's account."""
 
 from dataclasses import dataclass, field
 from typing import Protocol
@@ -12,7 +12,7 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccountKeys:
-    """A payment account with its secrets opened: never stored, logged or cached for long."""
+    """A payment account's decrypted credentials. Never stored, logged or cached for long."""
 
     tenant_id: TenantId
     account_id: PaymentAccountId
@@ -30,23 +30,26 @@ def webhook_path(
 
 
 class PaymentGateways(Protocol):
-    """Each call reads the account anew, in a short transaction of its own: a changed key works at
-    once. Never called inside a unit of work."""
+    """Opens provider clients. Never called inside a unit of work.
+
+    Each call reloads the account in a short transaction, so a changed key takes effect at once.
+    """
 
     async def default(self, tenant_id: TenantId) -> PaymentAccount | None:
-        """The account that new payments go to; ``None``: the shop takes none.
+        """Return the account that new payments go to, or ``None`` if the shop has none.
 
-        Where the sandbox is switched on, a shop without any account gets one there, for
-        simulated customers only.
+        If the sandbox is enabled, a shop without any account gets a sandbox account, for simulated
+        customers only.
         """
         ...
 
     async def open(self, tenant_id: TenantId, account_id: PaymentAccountId) -> PaymentGateway:
-        """The provider, asked with this account's key. One that is switched off still answers:
-        payments that it began have to end.
+        """Open the provider's client with this account's key.
+
+        An inactive account still works, because its open payments have to finish.
 
         Raises:
             PaymentAccountNotFound: the shop has no such account.
-            Undecipherable: its key was sealed under another MASTER_KEY.
+            Undecipherable: its key was encrypted under another MASTER_KEY.
         """
         ...

@@ -1,8 +1,8 @@
-"""A payment provider as the shop sees it: pages on which customers pay, and what became of them.
+"""Port for a payment provider: hosted payment pages, their status, and refunds.
 
-Whatever a provider sends is a hint. Money is believed only where it was asked for
-(`PaymentGateway.check_transaction_status`), and only with the reference, amount, currency and
-environment of the attempt.
+A webhook is only a trigger. Money is counted only from a status that the platform requested
+(`PaymentGateway.check_transaction_status`), and only if reference, amount, currency and environment
+match the attempt.
 """
 
 from collections.abc import Mapping, Sequence
@@ -16,63 +16,57 @@ from shared.kernel.money import Money
 
 
 class ProviderUnavailable(Unavailable):
-    """The payment provider does not answer. What was asked may have happened or not."""
-
     code = "payment_provider_unavailable"
-    message = "The payment provider does not answer. What was asked may have happened or not."
+    message = (
+        "The payment provider is not responding. The request may or may not have taken effect."
+    )
 
 
 class ProviderRefused(Invalid):
-    """The payment provider does not accept this. ``data['reason']`` is what it said."""
+    """A request was rejected. ``data['reason']`` holds the provider's explanation."""
 
     code = "payment_refused"
-    message = "The payment provider does not accept this. ``data['reason']`` is what it said."
+    message = "The payment provider rejected the request."
 
 
 class BadPage(ProviderRefused):
-    """No provider would make this page."""
-
     code = "bad_payment_page"
-    message = "No provider would make this page."
+    message = "The payment page's details are invalid."
 
 
 class AccountRefused(Conflict):
-    """The payment provider does not know this key, or the account may not do this."""
-
     code = "payment_account_refused"
-    message = "The payment provider does not know this key, or the account may not do this."
+    message = "The payment provider does not accept this key, or the account lacks the permission."
 
 
 class ReferenceTaken(Conflict):
-    """The provider already has a payment under this reference: ask for its status."""
-
     code = "payment_reference_taken"
-    message = "The provider already has a payment under this reference: ask for its status."
+    message = "The provider already has a payment with this reference. Check its status."
 
 
 MIN_PAGE_LIFETIME: Final = timedelta(minutes=5, seconds=15)
-"""Midtrans makes none of less than five whole minutes, and the call itself takes time."""
+"""Midtrans requires at least five whole minutes, and the call itself takes time."""
 
 
 class TransactionState(StrEnum):
-    """What a provider says of a payment, in one vocabulary for all of them."""
+    """A payment's state at its provider, normalized across providers."""
 
     UNKNOWN = "unknown"
-    """It knows no payment of this reference, or the customer has not chosen a method yet."""
+    """The provider has no such payment, or the customer has not chosen a method yet."""
     PENDING = "pending"
     PAID = "paid"
     FAILED = "failed"
-    """This try failed or was taken back; while the page lives the customer may try again."""
+    """This attempt failed or was reversed. The customer may retry while the page is open."""
     EXPIRED = "expired"
     CANCELLED = "cancelled"
     PARTLY_REFUNDED = "partly_refunded"
     REFUNDED = "refunded"
     DISPUTED = "disputed"
-    """The customer's bank wants the money back."""
+    """The customer's bank has requested a chargeback."""
 
     @property
     def has_money(self) -> bool:
-        """Whether the customer's money came in, whatever became of it since."""
+        """True if the customer's money was received, even if it was refunded or disputed since."""
         return self in (
             TransactionState.PAID,
             TransactionState.PARTLY_REFUNDED,
@@ -83,8 +77,7 @@ class TransactionState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentItem:
-    """A line of the provider's page. Their amounts add up to what is asked for; a discount is
-    negative."""
+    """A line item of the payment page. The items add up to the total; a discount is negative."""
 
     code: str
     name: str
@@ -94,83 +87,82 @@ class PaymentItem:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentPage:
-    """What a page is made of.
+    """The request for a new payment page.
 
     Raises:
-        BadPage: there are lines, and they come to something else than ``amount``; or it would be
-            open for less than `MIN_PAGE_LIFETIME`.
+        BadPage: the items, if any, do not add up to ``amount``, or the page would be open for less
+            than `MIN_PAGE_LIFETIME`.
     """
 
     reference: str
     """``[A-Za-z0-9-]{1,50}``, one for each attempt."""
     amount: Money
     items: Sequence[PaymentItem]
-    """For the customer's eyes; providers that cannot show them leave them out."""
+    """Shown to the customer, where the provider supports it."""
     description: str
     customer_name: str = ""
     customer_phone: str = ""
     opens_at: datetime
-    """The moment of the call: a provider that counts minutes is given those from here."""
+    """The time of the call. Providers that take a duration get it counted from here."""
     closes_at: datetime
-    """Nobody can pay after this."""
+    """The page accepts no payment after this time."""
     return_url: str | None = None
 
     def __post_init__(self) -> None:
-        come_to = sum((item.unit_price * item.quantity for item in self.items), _nothing(self))
-        if self.items and come_to != self.amount:
-            raise BadPage(f"the lines come to {come_to.amount}, not {self.amount.amount}")
+        total = sum((item.unit_price * item.quantity for item in self.items), _zero(self))
+        if self.items and total != self.amount:
+            raise BadPage(f"the items add up to {total.amount}, not {self.amount.amount}")
         if self.closes_at - self.opens_at < MIN_PAGE_LIFETIME:
             raise BadPage("there is too little time left to pay")
 
 
-def _nothing(page: PaymentPage) -> Money:
+def _zero(page: PaymentPage) -> Money:
     return Money(0, page.amount.currency)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Transaction:
-    """A page that a customer can pay on."""
+    """A payment page that the provider has created."""
 
     url: str
     provider_id: str = ""
-    """The provider's own name for it, where it needs one later."""
+    """The provider's id of the page, if later calls need one."""
     page_token: str = ""
-    """What `PageCancellation.cancel_page` needs."""
+    """The token that `PageCancellation.cancel_page` needs."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TransactionStatus:
-    """What the provider answered when it was asked."""
+    """The provider's response to a status request."""
 
     reference: str
     """Equal to ``provider_id`` if the provider does not say which payment this belongs to."""
     state: TransactionState
     amount: Money | None = None
-    """What was paid, or is asked for, less ``customer_fee``; ``None`` while it knows of no
-    payment."""
+    """The amount paid or due, less ``customer_fee``. ``None`` if the payment is unknown."""
     customer_fee: Money | None = None
     """The provider's fee, if the customer paid it on top of ``amount``. The provider keeps it."""
     refunded: Money | None = None
-    """Everything that went back so far."""
+    """The total refunded so far."""
     refunds_unavailable: bool = False
-    """Refunds take a second request, and that one failed: ``refunded`` says nothing."""
+    """True if the separate request for refunds failed, so that ``refunded`` is unknown."""
     provider_id: str = ""
-    """Of the payment itself: two payments under one reference differ here."""
+    """The transaction's own id, which distinguishes two payments under one reference."""
     method: str = ""
-    """Such as ``bca_va`` or ``qris``, in the provider's words."""
+    """The provider's name for the payment method, such as ``bca_va`` or ``qris``."""
     is_production: bool = False
     paid_at: datetime | None = None
     unreadable: str = ""
-    """Describes, for staff, a part of the answer that could not be interpreted."""
+    """Describes, for staff, a part of the response that could not be interpreted."""
     is_reference_inferred: bool = False
     """The provider did not name the reference; the platform matched the transaction to it."""
     raw: Mapping[str, object]
-    """The answer as it came, for the record."""
+    """The raw response, for the audit log."""
 
 
 @dataclass(frozen=True, slots=True)
 class Notification:
-    """What a provider's webhook is about. Nothing else in it is believed."""
+    """The payment that a provider's webhook refers to. The rest of the webhook is not trusted."""
 
     reference: str
     """Empty if the webhook names the payment by ``provider_id`` alone."""
@@ -183,46 +175,49 @@ class Notification:
 
 
 class PaymentGateway(Protocol):
-    """One account at one provider. No call is made inside a transaction.
+    """A client for one account at one provider. Never called inside a transaction.
 
-    Every method raises `ProviderUnavailable` when nobody knows whether it happened, and
-    `AccountRefused` when the key is not accepted.
+    Every method raises `ProviderUnavailable` if the outcome is unknown, and `AccountRefused` if the
+    key is not accepted.
     """
 
     @property
     def is_production(self) -> bool:
-        """Whether real money moves; false for the provider's test environment."""
+        """True if real money moves, false in the provider's test environment."""
         ...
 
     async def create_transaction(self, page: PaymentPage) -> Transaction:
-        """Open a page. Asked again with the same reference it makes a new page, and the old one
-        dies, or it gives the same one.
+        """Create a payment page.
+
+        A repeated call with the same reference either returns the same page or replaces it.
 
         Raises:
-            ReferenceTaken: somebody began to pay under this reference.
-            ProviderRefused: the page cannot be made.
+            ReferenceTaken: a payment under this reference has already begun.
+            ProviderRefused: the page cannot be created.
         """
         ...
 
     async def check_transaction_status(
         self, reference: str, provider_id: str = ""
     ) -> TransactionStatus:
-        """Ask what became of it. One that the provider does not know is `TransactionState.UNKNOWN`.
-        ``provider_id`` is that of `Transaction`, or a `Notification.transaction_id`."""
+        """Fetch a payment's status, which is `TransactionState.UNKNOWN` if the provider has none.
+
+        ``provider_id`` is that of `Transaction`, or a `Notification.transaction_id`.
+        """
         ...
 
     async def cancel(self, reference: str, provider_id: str = "") -> TransactionStatus:
-        """Call a payment off before the money has moved; returns how it stands afterwards."""
+        """Cancel a payment before the money has moved, and return the resulting status."""
         ...
 
     async def expire(self, reference: str, provider_id: str = "") -> TransactionStatus:
-        """End the page now; returns how it stands afterwards, which may be paid."""
+        """Expire the page now, and return the resulting status, which may be paid."""
         ...
 
     async def refund(
         self, reference: str, amount: Money, *, key: str, reason: str, provider_id: str = ""
     ) -> TransactionStatus:
-        """Send money back; the same ``key`` again is the same refund.
+        """Refund an amount. ``key`` is the idempotency key.
 
         Raises:
             ProviderRefused: this payment cannot be refunded by its provider's API.
@@ -230,12 +225,14 @@ class PaymentGateway(Protocol):
         ...
 
     def is_genuine(self, headers: Mapping[str, str], body: bytes) -> bool:
-        """Whether a webhook shows that its sender knows this account's secret, compared in constant
-        time. ``headers`` have lower-case names. Whatever the body holds, this does not raise."""
+        """Verify a webhook's signature or token in constant time.
+
+        ``headers`` have lower-case names. Never raises, whatever the body holds.
+        """
         ...
 
     def parse_notification(self, headers: Mapping[str, str], body: bytes) -> Notification:
-        """Read a webhook that was `is_genuine` when it was accepted.
+        """Parse a webhook that passed `is_genuine` when it was accepted.
 
         Raises:
             ProviderRefused: it names no payment.
@@ -248,5 +245,5 @@ class PageCancellation(Protocol):
     """An optional part of a `PaymentGateway` whose pages outlive `PaymentGateway.expire`."""
 
     async def cancel_page(self, page: Transaction) -> bool:
-        """Cancel the page itself. Returns whether it is certain that nobody can use it now."""
+        """Cancel the page itself. Returns ``True`` if it is certain that the page is unusable."""
         ...

@@ -1,4 +1,4 @@
-"""What providers answered, kept as it came."""
+"""Port for the audit log of raw provider responses."""
 
 from datetime import datetime
 from enum import StrEnum
@@ -9,7 +9,7 @@ from commerce_agent.domain.value_objects.ids import PaymentId
 
 
 class ProviderOperation(StrEnum):
-    """What a provider was asked to do, or to tell."""
+    """An operation requested from a payment provider."""
 
     OPEN = "open"
     STATUS = "status"
@@ -18,7 +18,7 @@ class ProviderOperation(StrEnum):
 
 
 class PaymentAuditLog(Protocol):
-    """The evidence: without a row that says so no payment counts as paid. Rows are only added."""
+    """Append-only log of provider responses. No payment counts as paid without a row here."""
 
     async def keep(
         self,
@@ -28,19 +28,19 @@ class PaymentAuditLog(Protocol):
         *,
         asked_at: datetime,
     ) -> None:
-        """Keep an answer, in the transaction that acts on it."""
+        """Record a response, in the transaction that applies it."""
         ...
 
     async def belongs_to_another(
         self, transaction_id: str, payment_id: PaymentId, *, only_inferred: bool = False
     ) -> bool:
-        """Check whether an earlier answer tied this transaction to a different payment.
+        """Check whether an earlier response tied this transaction to a different payment.
 
         Locks the id until the commit, so two payments cannot both take it. ``only_inferred``
-        ignores answers in which the provider itself named the reference.
+        ignores responses in which the provider itself named the reference.
         """
         ...
 
     async def find_payment_id(self, provider_id: str) -> PaymentId | None:
-        """Find the payment that an answer tied this transaction or invoice to."""
+        """Find the payment that a response tied this transaction or invoice to."""
         ...

@@ -1,4 +1,4 @@
-"""The settled past of a conversation, remembered where losing it changes nothing."""
+"""Port for caching a conversation's history between turns. Losing an entry is harmless."""
 
 from dataclasses import dataclass
 from typing import Protocol
@@ -9,14 +9,14 @@ from shared.kernel.ids import ConversationId, TenantId
 
 @dataclass(frozen=True, slots=True)
 class CachedHistory:
-    """A history and the stamp of the moment it was read; another stamp makes it worthless."""
+    """A cached history. It is valid only while the conversation's stamp equals ``stamp``."""
 
     stamp: str
     history: tuple[HistoryMessage, ...]
 
 
 class PromptCache(Protocol):
-    """What the last turn read, for the next one. Never raises."""
+    """Caches the history that a turn loaded, for the next turn. Never raises."""
 
     async def get(
         self, tenant_id: TenantId, conversation_id: ConversationId

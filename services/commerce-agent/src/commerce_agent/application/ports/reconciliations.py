@@ -1,4 +1,4 @@
-"""Comparing a day's payments with what their providers say afterwards."""
+"""Port for the daily reconciliation of payments with their providers."""
 
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -9,7 +9,7 @@ from commerce_agent.domain.value_objects.ids import PaymentId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentSnapshot:
-    """How a payment stands in somebody's books; minor units."""
+    """A payment's state in the platform's or the provider's records, in minor units."""
 
     status: str
     captured: int
@@ -18,7 +18,7 @@ class PaymentSnapshot:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Difference:
-    """A payment that its provider and we saw differently. Ours has been put right since."""
+    """A mismatch between the provider's record and the platform's, which was then corrected."""
 
     payment_id: PaymentId
     reference: str
@@ -29,26 +29,26 @@ class Difference:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reconciliation:
-    """A day by the shop's clock."""
+    """The reconciliation of one day, in the shop's time zone."""
 
     day: date
     checked: int
     differences: tuple[Difference, ...]
     done_at: datetime | None
-    """``None``: still under way."""
+    """``None`` while it is in progress."""
 
 
 class ReconciliationStore(Protocol):
-    """The days of the unit of work's tenant."""
+    """The reconciliations of one tenant."""
 
     async def next(self, day: date) -> PaymentId | None:
-        """The first payment of the day that was not compared yet; ``None``: the day is done."""
+        """Return the day's next unchecked payment, or ``None`` if all are checked."""
         ...
 
     async def note(self, day: date, payment_id: PaymentId, difference: Difference | None) -> None:
-        """Keep that this one was compared."""
+        """Record that a payment was checked, with its difference if any."""
         ...
 
     async def close(self, day: date) -> None:
-        """All of them were."""
+        """Mark the day as reconciled."""
         ...

@@ -1,4 +1,4 @@
-"""The time between a backup and its restore, of which the database knows nothing."""
+"""Port for the restore gap: the time between a backup and its restore, whose data is lost."""
 
 from typing import Protocol
 

@@ -1,6 +1,6 @@
-"""The sandbox's own memory: payments on its page, which stand where a provider's books stand.
+"""Port for the sandbox provider's own payment records.
 
-Business code reads none of it; like everybody it asks a `PaymentGateway`.
+Business code never reads them: it uses a `PaymentGateway`, as for any provider.
 """
 
 from collections.abc import Mapping, Sequence
@@ -18,23 +18,19 @@ from shared.kernel.money import Money
 
 
 class NoSandboxPayment(NotFound):
-    """There is no such payment page."""
-
     code = "no_sandbox_payment"
     message = "There is no such payment page."
 
 
 class SandboxPaymentEnded(Conflict):
-    """Nobody can pay on this page any more."""
-
     code = "sandbox_payment_ended"
-    message = "Nobody can pay on this page any more."
+    message = "This page no longer accepts payments."
 
 
 class SandboxState(StrEnum):
     OPEN = "open"
     FAILED = "failed"
-    """One try failed; the customer may try again."""
+    """An attempt failed; the customer may try again."""
     PAID = "paid"
     CANCELLED = "cancelled"
     EXPIRED = "expired"
@@ -50,22 +46,22 @@ class SandboxPayment:
     tenant_id: TenantId
     account_id: PaymentAccountId
     code: str = field(repr=False)
-    """What the page's address ends with: who knows it may pay."""
+    """The secret last part of the page's URL. Knowing it is enough to pay."""
     reference: str
     amount: Money
     items: Sequence[PaymentItem]
     description: str
     shop: str
     language: str
-    """The shop's, for who asks in none that the page speaks."""
+    """The shop's language, used if the page supports none that the browser requests."""
     timezone: str
     return_url: str | None
     closes_at: datetime
     state: SandboxState
     paid: Money | None
-    """What the customer paid, which may be something else than ``amount``."""
+    """The amount paid, which may differ from ``amount``."""
     refunds: Mapping[str, int]
-    """What went back under each key."""
+    """The refunded amounts, by idempotency key."""
     changed_at: datetime
 
     @property
@@ -74,12 +70,12 @@ class SandboxPayment:
 
 
 class SandboxPayments(Protocol):
-    """Each call is one short transaction of its own."""
+    """Stores sandbox payments. Each call is one short transaction."""
 
     async def open(
         self, tenant_id: TenantId, account_id: PaymentAccountId, page: PaymentPage
     ) -> SandboxPayment:
-        """Make a page, or return the one that this reference has."""
+        """Create a page, or return the existing one with this reference."""
         ...
 
     async def find(
@@ -87,16 +83,15 @@ class SandboxPayments(Protocol):
     ) -> SandboxPayment | None: ...
 
     async def of_code(self, code: str) -> SandboxPayment:
-        """Raises `NoSandboxPayment`, also where the shop's sandbox is switched off."""
+        """Get a page by its code. Raises `NoSandboxPayment`, also if the shop's sandbox is off."""
         ...
 
     async def become(
         self, payment: SandboxPayment, state: SandboxState, *, paid: Money | None = None
     ) -> SandboxPayment:
-        """Raises `SandboxPaymentEnded` when it was paid, cancelled or too late before."""
+        """Change the state. Raises `SandboxPaymentEnded` if it is paid, cancelled or overdue."""
         ...
 
     async def refund(self, payment: SandboxPayment, amount: Money, *, key: str) -> SandboxPayment:
-        """Send money back, once for each key. Raises `SandboxPaymentEnded` when there is not so
-        much left."""
+        """Refund once per key. Raises `SandboxPaymentEnded` if the amount exceeds what is left."""
         ...

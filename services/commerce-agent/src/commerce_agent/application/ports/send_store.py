@@ -1,4 +1,4 @@
-"""Bubbles that leave: committed here, sent by the messenger."""
+"""Port for the outbox of WhatsApp messages: committed here, sent by the messenger."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from shared.kernel.ids import ChannelId, ConversationId, SendId
 
 
 class SendKind(StrEnum):
-    """Who speaks. AI text and holding lines are refused once the owner has changed."""
+    """The origin of a send. AI replies and holding lines are dropped if the owner has changed."""
 
     AI = "ai"
     STAFF = "staff"
@@ -22,7 +22,7 @@ class SendKind(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MessagePart:
-    """One message to send: text, or a picture with a caption."""
+    """One message to send: text, or a media file with an optional caption."""
 
     body: str = ""
     media: Mapping[str, Any] | None = None
@@ -30,7 +30,7 @@ class MessagePart:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EchoedSend:
-    """The send that an own message turned out to be."""
+    """The send that an echo or a receipt refers to."""
 
     id: SendId
     conversation_id: ConversationId
@@ -47,7 +47,7 @@ class UnannouncedOrder:
 
 
 class SendStore(Protocol):
-    """Sends of one tenant. Callers hold the conversation's lock when they write."""
+    """The outgoing messages of one tenant. Callers hold the conversation's lock when they write."""
 
     async def add(
         self,
@@ -60,11 +60,11 @@ class SendStore(Protocol):
         author: str | None = None,
         reply_to: str | None = None,
     ) -> list[SendId]:
-        """Put bubbles at the end of the conversation's line, with the messenger's work."""
+        """Append messages to the conversation's send queue, with the messenger's tasks."""
         ...
 
     async def has(self, reply_id: ReplyId) -> bool:
-        """Whether this was said before."""
+        """Check whether a reply with this id was already queued."""
         ...
 
     async def unannounced_orders(self, conversation: Conversation) -> list[UnannouncedOrder]:
@@ -72,30 +72,32 @@ class SendStore(Protocol):
         ...
 
     async def withdraw(self, conversation_id: ConversationId, reply_id: ReplyId) -> bool:
-        """Take an AI reply back of which nothing was claimed yet: its bubbles are cancelled, its
-        messages wait again and its turn goes on. ``False``: too late, or no such reply."""
+        """Withdraw an AI reply of which the messenger has claimed no part yet.
+
+        Its sends are cancelled, the messages that it answered become pending again, and its turn
+        reopens. Returns ``False`` if it is too late or there is no such reply.
+        """
         ...
 
     async def find_conversation(
         self, channel_id: ChannelId, native_id: str
     ) -> ConversationId | None:
-        """Where the send with this WhatsApp id belongs."""
+        """Find the conversation of the send with this WhatsApp id."""
         ...
 
     async def acknowledge(
         self, channel_id: ChannelId, native_id: str, ack: int
     ) -> list[EchoedSend]:
-        """Note how far a bubble came; the highest wins. Empty: no send has this id (yet)."""
+        """Record a receipt; the highest level wins. Returns the matching sends, if any."""
         ...
 
     async def echo(
         self, channel_id: ChannelId, native_id: str, *, call_window: timedelta
     ) -> EchoedSend | None:
-        """Take an own message with an id that we reserved or were told as the echo of that send.
+        """Match an outgoing message to a send by its reserved or reported id, and record the echo.
 
-        It is kept as evidence. It ends a send whose outcome is unknown or awaits its repeat, but
-        only when the last claim is older than ``call_window``: while a call may be running, that
-        call's outcome decides.
+        The echo completes a send whose outcome is unknown or that awaits a retry, but only if the
+        last claim is older than ``call_window``: while a call may be running, its outcome decides.
         """
         ...
 
@@ -108,6 +110,9 @@ class SendStore(Protocol):
         call_window: timedelta,
         memory: timedelta,
     ) -> EchoedSend | None:
-        """The same for an own message with an unknown id, matched by its text to a send whose call
-        is running or whose outcome is, or within ``memory`` was, unknown."""
+        """Do as `echo` for an unknown id, matching by text.
+
+        Candidates are sends whose call is running, or whose outcome is unknown or was unknown
+        within ``memory``.
+        """
         ...

@@ -1,4 +1,4 @@
-"""Lists that people keep in spreadsheets: rows come in, rows go out."""
+"""Ports for reading and writing spreadsheets."""
 
 from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
@@ -13,51 +13,49 @@ from commerce_agent.domain.services.imports.cells import Cell
 from shared.kernel.errors import Invalid
 
 Value: TypeAlias = str | int | Decimal | bool | None
-"""What a written cell may hold. Text stays text, also where it looks like a formula."""
+"""The value of an exported cell. Text stays text, even if it looks like a formula."""
 RowBatches: TypeAlias = AsyncIterator[Sequence[Sequence[Value]]]
-"""Rows to be written, some at a time."""
+"""Rows to export, in batches."""
 
 
 class UnreadableFile(Invalid):
-    """This is not a CSV file, a workbook (.xlsx, .xls, .ods) or a vCard file."""
-
     code = "unreadable_file"
     message = "This is not a CSV file, a workbook (.xlsx, .xls, .ods) or a vCard file."
 
 
 @dataclass(frozen=True, slots=True)
 class SheetRow:
-    """A row with something in it."""
+    """A non-empty row."""
 
     number: int
-    """As spreadsheet programs count: the header is row 1."""
+    """The row number as in spreadsheet programs: the header is row 1."""
     cells: Mapping[str, Cell]
-    """By the words of the header, in lower case; empty cells are left out."""
+    """The cells by lower-case column name. Empty cells are omitted."""
     faults: Sequence[RowError] = ()
-    """What the import pipeline found wrong with the row."""
+    """The errors that the import pipeline found in the row."""
 
 
 class Sheet(Protocol):
-    """The first table of a file. Its rows are read one after the other and may be read again."""
+    """The first table of a file. Its rows are streamed and can be read more than once."""
 
     columns: tuple[str, ...]
-    """The words of the header, in lower case."""
+    """The column names, in lower case."""
     rows_expected: int
-    """About how many there are; for showing progress."""
+    """The approximate number of rows, for progress reports."""
 
     def rows(self) -> Iterator[SheetRow]:
-        """Raises `UnreadableFile` when the file breaks off."""
+        """Iterate over the rows. Raises `UnreadableFile` if the file is truncated."""
         ...
 
 
 class ParsedSheet(Sheet, Protocol):
-    """The result of the import pipeline: validated rows under the names of our own export."""
+    """The result of the import pipeline: validated rows under the export's column names."""
 
     report: FileReport
 
 
 class SheetFormat(StrEnum):
-    """What a list is written as."""
+    """The file format of an export."""
 
     CSV = "csv"
     XLSX = "xlsx"
@@ -74,7 +72,7 @@ _MEDIA_TYPES: Final = {
 
 
 class SheetFiles(Protocol):
-    """Opens lists by what their files are, not by what they are called, and writes them."""
+    """Reads and writes spreadsheets. The format is detected from the content, not the name."""
 
     def parse(
         self, file: BinaryIO, request: ParseRequest
@@ -99,5 +97,5 @@ class SheetFiles(Protocol):
     def write(
         self, form: SheetFormat, columns: Sequence[str], pages: RowBatches
     ) -> AsyncIterator[bytes]:
-        """The file in pieces, while its pages are read. Nothing in it can be run."""
+        """Stream a file in chunks while its rows are read. No cell is executable as a formula."""
         ...

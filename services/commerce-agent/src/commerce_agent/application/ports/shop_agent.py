@@ -1,10 +1,9 @@
-"""The shop's agent as the turn sees it: what it is given, what it leaves in the journal, what it
-may answer.
+"""The contract between a turn and the shop's agent: its input, journal steps and outcomes.
 
-A turn is one answer to everything the customer has said and nobody has answered. Its **journal** is
-the only memory of a running turn: the agent builds its prompt from ``Turn`` and ``Journal.steps``
-alone, so a worker that takes over after a crash goes on where the last one stood, and a message
-that arrives meanwhile is one more ``Heard`` step of the same turn.
+A turn is one reply to all of a customer's unanswered messages. Its **journal** is the only state of
+a running turn: the agent builds its prompt from ``Turn`` and ``Journal.steps`` alone. A worker that
+takes over after a crash therefore resumes where the last one stopped, and a message that arrives
+meanwhile is one more `CustomerMessageStep` of the same turn.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -35,7 +34,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Handle:
-    """A short name of a product that was shown in this conversation; tools take nothing else."""
+    """A short code for a product shown in this conversation. Tools accept no other reference."""
 
     code: str
     product_id: ProductId
@@ -55,7 +54,7 @@ AnyHandle: TypeAlias = Handle | OrderHandle
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ShopInfo:
-    """What prompts and templates may say of the shop."""
+    """The shop details available to prompts and templates."""
 
     name: str
     currency: str
@@ -66,17 +65,17 @@ class ShopInfo:
     address: str = ""
     hours: str = ""
     policies: tuple[str, ...] = ()
-    """The shop's own rules, and what it charges for delivery."""
+    """The shop's policies, including its delivery charges."""
     links: tuple[str, ...] = ()
-    """Addresses the agent may send."""
+    """The URLs that the agent may send."""
     persona: str = ""
     shipping: ShippingRule = field(default_factory=ShippingRule)
-    """For what depends on the basket; what holds for all orders is among the policies."""
+    """For fees that depend on the basket. General terms are among the policies."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CustomerInfo:
-    """What prompts may say of the customer; no phone number and no id."""
+    """The customer details available to prompts. Holds no phone number and no id."""
 
     name: str | None = None
     language: str | None = None
@@ -89,34 +88,35 @@ class HistoryMessage:
     """One earlier message of the conversation, already answered or sent."""
 
     by: Literal["customer", "ai", "staff", "platform"]
-    """``platform``: no message, but what the AI should know of the time in between."""
+    """``platform`` marks a note for the AI about a period that staff handled, not a message."""
     text: str
     at: datetime
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PendingRecap:
-    """A recap that has reached the customer and still holds."""
+    """A recap that was sent to the customer and is still valid."""
 
     question: Question
     at: datetime
-    """When the last bubble of its reply had left."""
+    """The time at which the last part of its reply was sent."""
     native_ids: tuple[str, ...]
-    """WhatsApp's ids of the bubbles that show this recap and ask nothing else."""
+    """The WhatsApp ids of the messages that show this recap and ask nothing else."""
     delivery: str = ""
-    """By which way the order should reach its customer, as `DeliveryMethod` calls it."""
+    """The recap's delivery method, as a `DeliveryMethod` value."""
     address: str = ""
-    """Where it should go, as the recap tells it."""
+    """The delivery address shown in the recap."""
     note: str = ""
-    """The order's note, as the recap tells it."""
+    """The order note shown in the recap."""
     reply_id: ReplyId | None = None
     superseded_at: datetime | None = None
-    """When the shop said or asked something else. A later yes must quote or name the recap."""
+    """The time of the shop's next statement or question. A later yes must quote or name the recap.
+    """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Turn:
-    """Everything a run needs to know besides the journal."""
+    """The input of an agent run, apart from the journal."""
 
     id: TurnId
     tenant_id: TenantId
@@ -132,29 +132,29 @@ class Turn:
     history: tuple[HistoryMessage, ...]
     handles: tuple[AnyHandle, ...]
     asked: PendingRecap | None = None
-    """What a yes would agree to."""
+    """The recap that a yes would confirm."""
     now: datetime
     deadline: timedelta
-    """How much of the turn's time is left."""
+    """The time left for this turn."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CustomerMessageStep:
-    """The customer said something that nobody has answered."""
+    """Journal step: an unanswered customer message."""
 
     message_id: MessageId
     text: str
-    """What the model reads. A picture, a pin or a contact card is described in brackets."""
+    """The text for the model. An image, a pin or a contact card is described in brackets."""
     at: datetime
     content_type: str = "text"
     reply_to: str | None = None
     picture: str | None = None
-    """Storage path of the picture that came with it, for models that see."""
+    """The storage path of the attached image, for vision models."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ToolRequest:
-    """A tool call of the model, as it was read."""
+    """A tool call parsed from the model's response."""
 
     id: str
     name: str
@@ -164,53 +164,53 @@ class ToolRequest:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ModelResponseStep:
-    """One answer of the model."""
+    """Journal step: one response of the model."""
 
     text: str
     tool_calls: tuple[ToolRequest, ...] = ()
     model: str = ""
     config_name: str = ""
-    """The configuration that answered: the tenant's, or one that stood in for it."""
+    """The configuration that answered: the tenant's own or a fallback."""
     tokens_in: int = 0
     tokens_out: int = 0
     cost_nanos: int = 0
-    """Billionths of a US dollar; like the tokens, of all attempts."""
+    """Billionths of a US dollar. Like the tokens, summed over all attempts."""
     milliseconds: int = 0
     failures: tuple[str, ...] = ()
-    """Attempts before the one that answered, each as its configuration and what went wrong."""
+    """The failed attempts before this response, each with its configuration and error."""
     is_cut_off: bool = False
-    """The text is longer than the model was allowed to write."""
+    """True if the text was truncated at the output limit."""
     provider_data: str = ""
-    """Opaque: the reasoning and signatures that the provider wants back with this answer."""
+    """Opaque reasoning and signatures that the provider requires back with this response."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ToolResultStep:
-    """A tool call and its result. With its position in the journal it is the key of the effect."""
+    """Journal step: a tool call and its result. Its position is the effect's idempotency key."""
 
     request: ToolRequest
     result: str
     facts: tuple[Fact, ...] = ()
     handles: tuple[AnyHandle, ...] = ()
-    """Shown with this result for the first time."""
+    """The handles that this result shows for the first time."""
     state: ConversationState | None = None
-    """Where this result moves the conversation; ``None``: nowhere."""
+    """The conversation's new state, or ``None`` to leave it unchanged."""
     blocks: tuple[Block, ...] = ()
-    """Texts that the reply carries as they stand."""
+    """Texts that the reply includes verbatim."""
     images: tuple[str, ...] = ()
-    """Pictures that it takes with it."""
+    """Images to attach to the reply."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DraftRejectedStep:
-    """The outgoing check refused the draft before this; the model was asked to mend it."""
+    """Journal step: the reply check rejected the preceding draft, and the model must repair it."""
 
     problems: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DraftDiscardedStep:
-    """The customer spoke before the draft was sent; it was thrown away."""
+    """Journal step: a draft was discarded because the customer wrote again before it was sent."""
 
     draft: str
 
@@ -226,11 +226,11 @@ JournalStep: TypeAlias = (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EffectKey:
-    """Binds one effect of a tool to its place in a turn, and to the worker that may cause it.
+    """The idempotency and fencing key of a tool call that changes state.
 
     A unit of work opened with it first locks the conversation and compares both epochs
-    (``Fenced``), then looks the key up: a known one yields the stored text and the body is skipped.
-    ``commit`` writes key and text with the effect.
+    (``Fenced``), then looks the key up. A known key yields the stored result, and the caller skips
+    its work. ``commit`` stores key and result together with the change.
     """
 
     tenant_id: TenantId
@@ -245,21 +245,23 @@ class EffectKey:
 
 @dataclass(frozen=True, slots=True)
 class Effect(Generic[T]):
-    """An effect of which the journal says more than a word: what ``tell`` makes of its outcome is
-    committed with it. Opening a unit of work for one that has happened raises
-    `EffectAlreadyApplied`."""
+    """An `EffectKey` with a function, ``tell``, that builds the journal step from the outcome.
+
+    The step is committed with the change. Opening a unit of work for an effect that was already
+    committed raises `EffectAlreadyApplied`.
+    """
 
     key: EffectKey
     tell: Callable[[T], ToolResultStep]
 
 
 def journal_step_for(effect: Effect[T] | None, outcome: T) -> ToolResultStep | None:
-    """What the unit of work commits with the effect; nothing where HTTP asked."""
+    """Build the journal step to commit with an effect, or ``None`` if there is no effect."""
     return None if effect is None else effect.tell(outcome)
 
 
 class EffectAlreadyApplied(Exception):
-    """This effect was committed before; ``done`` is what the journal says of it."""
+    """The effect was committed before. ``done`` is its journal step."""
 
     def __init__(self, done: ToolResultStep) -> None:
         super().__init__(done.request.name)
@@ -267,78 +269,76 @@ class EffectAlreadyApplied(Exception):
 
 
 class Fenced(Exception):
-    """Another worker or another owner has the conversation now: touch nothing more."""
+    """The conversation has another worker or another owner now. Stop and write nothing more."""
 
 
 class Journal(Protocol):
-    """The steps so far, in order, and the only way to add one. Every call commits, fenced.
+    """A turn's steps in order, and the only way to add one. Every write is fenced and committed.
 
     Raises:
-        Fenced: from any method; let it pass.
+        Fenced: from any method; let it propagate.
     """
 
     @property
     def steps(self) -> Sequence[JournalStep]: ...
 
     async def spoken(self, answer: ModelResponseStep) -> None:
-        """Keep an answer of the model before anything is done with it."""
+        """Record a model response before acting on it."""
         ...
 
     async def tool_done(self, done: ToolResultStep, *, call: int) -> None:
-        """Keep a tool's result that changed nothing else, with the handles it showed."""
+        """Record the result of a read-only tool, with the handles that it showed."""
         ...
 
     def effect(self, request: ToolRequest, *, call: int) -> EffectKey:
-        """The key for a tool that does change something: the service commits step and effect."""
+        """Return the key for a tool that changes state. The service commits step and change."""
         ...
 
     async def adopt(self, done: ToolResultStep, *, call: int) -> None:
-        """Take into `steps` what an effect's own transaction has just journaled."""
+        """Add to `steps` a result that an effect's own transaction has just journaled."""
         ...
 
     async def checked(self, refused: DraftRejectedStep) -> None:
-        """Keep what was wrong with a draft, before the model is asked to mend it."""
+        """Record why a draft was rejected, before the model is asked to repair it."""
         ...
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Draft:
-    """An answer that passed the outgoing check, in Markdown."""
+    """A reply in Markdown that passed the reply check."""
 
     text: str
     blocks: tuple[Block, ...] = ()
-    """What the reply carries besides, at their marks in ``text`` or behind it."""
+    """Verbatim texts, inserted at their marks in ``text`` or appended to it."""
     images: tuple[str, ...] = ()
-    """Storage paths of pictures that go with it."""
+    """The storage paths of the images to attach."""
     fault: str | None = None
-    """Why this is only a safe template: the turn counts as failed. ``None``: a real answer."""
+    """Set if this is a fallback reply, to the reason. The turn then counts as failed."""
     prompt_version: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class HandedOver:
-    """The hand-over has committed: the turn is ended and nothing is left to say."""
+    """The outcome of a committed hand-over: the turn has ended and there is no reply to send."""
 
 
 AgentOutcome: TypeAlias = Draft | HandedOver
 
 
 class AgentUnavailable(Unavailable):
-    """No model can answer at the moment, so the turn waits; ``data["cause"]`` tells staff why."""
+    """A model outage that defers the turn. ``data["cause"]`` tells staff why."""
 
     code = "agent_unavailable"
-    message = (
-        'No model can answer at the moment, so the turn waits; ``data["cause"]`` tells staff why.'
-    )
+    message = "No model can answer at the moment."
 
 
 class AgentMisconfigured(AgentUnavailable):
-    """No model can answer until someone fixes a key, an account or a model's settings.
+    """A model failure that needs staff. The detail tells them what to fix.
 
-    The detail tells staff what to fix. ``may_pass``: the cause is unclear, so one more try is made.
+    ``may_pass`` means that the cause is unclear, so one more attempt is made.
     """
 
-    message = "No model can answer until someone fixes a key, an account or a model's settings."
+    message = "No model can answer until a key, an account or a model's settings are fixed."
 
     def __init__(self, detail: str, /, *, cause: str, may_pass: bool = False) -> None:
         super().__init__(detail, cause=cause)
@@ -350,11 +350,11 @@ class ShopAgent(Protocol):
     """Answers a turn."""
 
     async def run(self, turn: Turn, journal: Journal) -> AgentOutcome:
-        """Think, use tools, and come back with a draft that may be sent.
+        """Run the model and its tools until there is a sendable draft or a hand-over.
 
         Raises:
-            AgentUnavailable: breaker open, rate limit, provider away: defer the turn.
-            AgentMisconfigured: unknown model, refused key or request: hand over to staff.
-            Fenced: the conversation is no longer ours.
+            AgentUnavailable: open circuit breaker, rate limit or provider outage; defer the turn.
+            AgentMisconfigured: unknown model, or a rejected key or request; hand over to staff.
+            Fenced: the worker has lost the conversation's lease.
         """
         ...

@@ -1,4 +1,4 @@
-"""Units on the shelf, and those promised to orders."""
+"""Port for stock on hand and its reservations."""
 
 from typing import Protocol
 
@@ -7,37 +7,35 @@ from shared.kernel.errors import Conflict
 
 
 class OutOfStock(Conflict):
-    """There is not as much as was ordered. ``data`` holds ``sku``, ``wanted``, ``available``."""
+    """A reservation failed. ``data`` holds ``sku``, ``wanted`` and ``available``."""
 
     code = "out_of_stock"
-    message = (
-        "There is not as much as was ordered. ``data`` holds ``sku``, ``wanted``, ``available``."
-    )
+    message = "There is not enough stock for the ordered quantity."
 
 
 class Stock(Protocol):
-    """Moves the units of an order's lines, each with a row that says so; in the unit of work's
-    transaction, SKU after SKU in the same order for everybody, so that nobody waits in a circle.
+    """Moves the stock of an order's lines and logs each movement, in the caller's transaction.
 
-    Each is done once for an order: its status, read under its lock, says which is next.
+    SKUs are always locked in the same order, to prevent deadlocks. Each operation runs once per
+    order: the order's status, read under its lock, says which is next.
     """
 
     async def reserve(self, order: Order) -> None:
-        """Promise the units to this order.
+        """Reserve the order's units.
 
         Raises:
-            OutOfStock: there are not enough of one; then the caller commits nothing.
+            OutOfStock: a line has insufficient stock; the caller must not commit.
         """
         ...
 
     async def release(self, order: Order) -> None:
-        """Take the promise back."""
+        """Release the order's reservation."""
         ...
 
     async def consume(self, order: Order) -> None:
-        """The promised units leave the shelf."""
+        """Deduct the reserved units from the stock on hand."""
         ...
 
     async def put_back(self, order: Order) -> None:
-        """What was sold and never left the shop is on the shelf again."""
+        """Restock units that were sold but never shipped."""
         ...

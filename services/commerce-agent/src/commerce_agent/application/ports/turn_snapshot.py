@@ -1,4 +1,4 @@
-"""Everything that a turn needs to know of a conversation, read together at one moment."""
+"""Port for a consistent snapshot of everything that a turn needs from the database."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -18,43 +18,45 @@ from commerce_agent.domain.entities.tenant import Tenant
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TurnSnapshot:
-    """A conversation as a turn finds it."""
+    """A conversation's state when a turn loads it."""
 
     now: datetime
-    """By the database's clock."""
+    """The current time by the database's clock."""
     tenant: Tenant
     customer: CustomerInfo
     open_turn: OpenTurn | None
     waiting: tuple[PendingMessage, ...]
-    """What nobody has answered, in the order of (WhatsApp's time, inbox sequence)."""
+    """The unanswered messages, ordered by (WhatsApp time, inbox sequence)."""
     stamp: str
-    """Differs whenever the history would read otherwise."""
+    """A version stamp that changes whenever the history does."""
     history: tuple[HistoryMessage, ...] | None
-    """The last things said, oldest first: nothing that waits for an answer, was revoked, or did
-    not leave. ``None``: it reads as it did at the stamp that the caller knows."""
+    """The latest messages, oldest first, without pending, revoked and unsent ones.
+
+    ``None`` if the caller's stamp is still current.
+    """
     handles: tuple[AnyHandle, ...]
-    """What was shown in this conversation, oldest first."""
+    """The handles shown in this conversation, oldest first."""
     asked: PendingRecap | None
-    """The recap that the customer was asked to agree to, once all of its reply has left."""
+    """The recap awaiting confirmation, once all parts of its reply are sent."""
     recent_replies: int
-    """Replies of the AI that were committed in the time in which they are counted."""
+    """The number of AI replies committed within the rate limit's window."""
     recent_turns: int
-    """Turns that this customer had within an hour, over all channels."""
+    """The number of this customer's turns in the last hour, across all channels."""
     is_over_budget: bool
-    """Whether the shop has spent what it wants to spend on models today."""
+    """True if the shop has spent today's model budget."""
     inbox_is_behind: bool = False
     """The shop has accepted events that are not stored yet."""
 
 
 class TurnSnapshotReader(Protocol):
-    """Reads scenes of one tenant. Callers hold the conversation's lock."""
+    """Reads turn snapshots of one tenant. Callers hold the conversation's lock."""
 
     async def read(
         self, conversation: Conversation, *, known_stamp: str | None, history: int
     ) -> TurnSnapshot:
-        """``history``: so many of the last things said. Raises `ConversationNotFound`."""
+        """Read a snapshot with up to ``history`` past messages. Raises `ConversationNotFound`."""
         ...
 
     async def sees_pictures(self, llm_config_name: str) -> bool:
-        """Whether the model of this name looks at pictures."""
+        """Check whether this model configuration accepts images."""
         ...

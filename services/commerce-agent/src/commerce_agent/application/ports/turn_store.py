@@ -1,4 +1,4 @@
-"""Turns and their journals."""
+"""Port for turns and their journals."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -12,18 +12,18 @@ from shared.kernel.ids import ConversationId
 
 
 class TurnOutcome(StrEnum):
-    """How a turn ended."""
+    """The way in which a turn ended."""
 
     REPLIED = "replied"
     HANDED_OVER = "handed_over"
     ANSWERED_BY_PERSON = "answered_by_person"
     NOTHING_LEFT = "nothing_left"
-    """All it had read was revoked or answered otherwise."""
+    """All of its messages were revoked or answered some other way."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenTurn:
-    """A turn that goes on."""
+    """A turn in progress."""
 
     id: TurnId
     discards: int
@@ -31,7 +31,7 @@ class OpenTurn:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JournalEntry:
-    """A step in its place; (turn, step, call) is the key of a tool's effect."""
+    """A journal step with its position. (turn, step, call) is the key of a tool's effect."""
 
     step: int
     call: int
@@ -49,11 +49,11 @@ class TurnStore(Protocol):
         entries: Sequence[JournalEntry],
         lease_epoch: int,
     ) -> OpenTurn:
-        """A new turn with the beginning of its journal."""
+        """Create a turn with its first journal entries."""
         ...
 
     async def entries(self, turn_id: TurnId) -> list[JournalEntry]:
-        """The journal, in order."""
+        """Return the turn's journal, in order."""
         ...
 
     async def append(
@@ -61,16 +61,15 @@ class TurnStore(Protocol):
     ) -> None: ...
 
     async def keep(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
-        """Lock the conversation, and append if the lease still holds it; ``False``: it does not,
-        and nothing was written.
+        """Lock the conversation and append a step. Returns ``False`` if the lease is lost.
 
-        What a step says of the turn goes with it: an answer's model and tokens are added to the
-        turn's sums, a result's state becomes the conversation's and its handles are shown.
+        The step also updates the turn: a model response adds its model and tokens, and a tool
+        result sets the conversation's state and stores its handles.
         """
         ...
 
     async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolResultStep | None:
-        """What a tool's effect left here before."""
+        """Find the result of an effect that was already committed at this position."""
         ...
 
     async def count_discard(self, turn_id: TurnId) -> None: ...
@@ -89,5 +88,5 @@ class TurnStore(Protocol):
         ...
 
     async def show(self, conversation_id: ConversationId, handles: Sequence[AnyHandle]) -> None:
-        """Remember what was shown; a code that is known keeps its meaning."""
+        """Store handles that were shown. An existing code keeps its meaning."""
         ...

@@ -1,4 +1,4 @@
-"""Addresses that are told of a shop's events."""
+"""Ports for webhook endpoints: URLs that subscribe to a shop's events."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -13,24 +13,18 @@ from shared.messaging.port import Claim
 
 
 class WebhookEndpointNotFound(NotFound):
-    """There is no such endpoint."""
-
     code = "webhook_endpoint_not_found"
-    message = "There is no such endpoint."
+    message = "There is no such webhook endpoint."
 
 
 class BadWebhookUrl(Invalid):
-    """An endpoint has an http or https address."""
-
     code = "bad_webhook_url"
-    message = "An endpoint has an http or https address."
+    message = "A webhook endpoint needs an http or https URL."
 
 
 class TooManyEndpoints(Conflict):
-    """A shop has twenty endpoints at most."""
-
     code = "too_many_webhook_endpoints"
-    message = "A shop has twenty endpoints at most."
+    message = "A shop can have at most 20 webhook endpoints."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,20 +35,20 @@ class EndpointRow:
     events: Sequence[str]
     active: bool
     stopped_because: str | None
-    """Why the platform has switched it off; ``None``: it has not."""
+    """The reason for which the platform disabled it, or ``None``."""
     failures: int
-    """Calls in a row that were not taken."""
+    """The number of consecutive failed calls."""
     rests_until: datetime | None
-    """Until then it is left alone."""
+    """The circuit breaker is open until this time."""
     previous_valid_until: datetime | None
-    """Until then the secret before the present one signs too."""
+    """The previous secret also signs until this time."""
     created_at: datetime
     version: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EndpointChanges:
-    """What is to be different; ``None`` leaves it as it is."""
+    """Changes to an endpoint. ``None`` leaves a field unchanged."""
 
     url: str | None = None
     description: str | None = None
@@ -66,7 +60,7 @@ class WebhookEndpoints(Protocol):
     """One tenant's endpoints, each method in a transaction of its own."""
 
     async def list(self, tenant_id: TenantId) -> Sequence[EndpointRow]:
-        """All of them, the oldest first."""
+        """List all endpoints, oldest first."""
         ...
 
     async def get(self, tenant_id: TenantId, endpoint_id: UUID) -> EndpointRow:
@@ -76,11 +70,11 @@ class WebhookEndpoints(Protocol):
     async def create(
         self, tenant_id: TenantId, *, url: str, events: Sequence[str], description: str = ""
     ) -> tuple[str, EndpointRow]:
-        """Tell it of what happens from now on. The secret is shown this once.
+        """Subscribe a URL to future events. The secret is returned only this once.
 
         Raises:
-            BadWebhookUrl, UnknownEvent: nothing was made.
-            TooManyEndpoints: the shop has as many as it may.
+            BadWebhookUrl, UnknownEvent: nothing is created.
+            TooManyEndpoints: the shop has reached the limit.
         """
         ...
 
@@ -92,8 +86,7 @@ class WebhookEndpoints(Protocol):
         *,
         expected_version: int | None = None,
     ) -> EndpointRow:
-        """One that is switched on again begins with a clean record, and with what happens from then
-        on.
+        """Update an endpoint. Re-enabling it clears its failures, and it receives only new events.
 
         Raises:
             WebhookEndpointNotFound, VersionConflict, BadWebhookUrl, UnknownEvent: nothing changed.
@@ -101,24 +94,25 @@ class WebhookEndpoints(Protocol):
         ...
 
     async def remove(self, tenant_id: TenantId, endpoint_id: UUID) -> None:
-        """With the log of what it was told. Raises `WebhookEndpointNotFound`."""
+        """Delete an endpoint with its delivery log. Raises `WebhookEndpointNotFound`."""
         ...
 
     async def rotate_secret(
         self, tenant_id: TenantId, endpoint_id: UUID
     ) -> tuple[str, EndpointRow]:
-        """Make a new secret, shown this once; the present one signs too for a day."""
+        """Create a new secret, returned only this once. The old one also signs for a day."""
         ...
 
     async def ping(self, tenant_id: TenantId, endpoint_id: UUID) -> DeliveryRow:
-        """Send it a ``webhook.ping``. Raises `WebhookEndpointNotFound`."""
+        """Send the endpoint a ``webhook.ping``. Raises `WebhookEndpointNotFound`."""
         ...
 
     async def replay_failed(
         self, tenant_id: TenantId, endpoint_id: UUID, *, since: datetime
     ) -> int:
-        """Tell it what it has not taken since then, and what happened while it was switched off, a
-        thousand of each at most, the oldest first; how many that are.
+        """Resend failed deliveries, and events missed while disabled, since ``since``.
+
+        At most 1,000 of each are queued, oldest first. Returns their number.
 
         Raises:
             WebhookEndpointNotFound: there is no such endpoint.
@@ -128,6 +122,8 @@ class WebhookEndpoints(Protocol):
 
 class EventFanOut(Protocol):
     async def handle(self, claim: Claim) -> None:
-        """Make deliveries of what an endpoint has not been told of yet: one of each event, whatever
-        happens in between. Raises `ClaimLost`."""
+        """Create one delivery for each event that an endpoint has not had yet, even across crashes.
+
+        Raises `ClaimLost`.
+        """
         ...

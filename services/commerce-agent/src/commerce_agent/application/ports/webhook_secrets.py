@@ -1,4 +1,4 @@
-"""What a tenant's webhooks are signed with."""
+"""Port for a tenant's webhook signing secret."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -7,24 +7,24 @@ from typing import Final, Protocol
 from shared.kernel.ids import TenantId
 
 ROTATION_OVERLAP: Final = timedelta(days=1)
-"""How long the secret before the present one signs too."""
+"""The time for which the previous secret also signs after a rotation."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WebhookSecretStatus:
-    """What may be shown of it at any time."""
+    """The non-secret metadata of a signing secret."""
 
     created_at: datetime | None
-    """``None``: there is none yet."""
+    """``None`` if there is no secret yet."""
     previous_valid_until: datetime | None
-    """Until then the one before signs beside it."""
+    """The previous secret also signs until this time."""
 
 
 class WebhookSecrets(Protocol):
     async def status(self, tenant_id: TenantId) -> WebhookSecretStatus:
-        """Since when there is one; never the secret itself."""
+        """Return the secret's metadata, never the secret itself."""
         ...
 
     async def rotate(self, tenant_id: TenantId) -> tuple[str, WebhookSecretStatus]:
-        """Make a new secret, shown this once. The present one signs too for `ROTATION_OVERLAP`."""
+        """Create a new secret, returned only once. The old one signs for `ROTATION_OVERLAP`."""
         ...

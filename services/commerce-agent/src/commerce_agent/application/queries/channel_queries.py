@@ -1,4 +1,4 @@
-"""What screens and REST show of channels; never a secret."""
+"""Read models of channels for the console and the REST API. They hold no secrets."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -20,7 +20,7 @@ class ChannelRow:
     phone: str | None
     active: bool
     rotating_secret: bool
-    """The secret before the present one is still accepted."""
+    """True while the previous secret is still accepted."""
     gap_repair: str
     history_watermark: datetime | None
     version: int
@@ -28,7 +28,7 @@ class ChannelRow:
 
 
 class ChannelQueries(Protocol):
-    """Reads of one tenant's channels."""
+    """Read-only queries on a tenant's channels."""
 
     async def get(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelRow:
         """Raises `ChannelNotFound`."""
@@ -42,5 +42,5 @@ class ChannelQueries(Protocol):
         cursor: str | None = None,
         kind: str | None = None,
     ) -> Page[ChannelRow]:
-        """A page in the order of creation. Raises `BadCursor`, `BadLimit`."""
+        """List channels, oldest first. Raises `BadCursor`, `BadLimit`."""
         ...

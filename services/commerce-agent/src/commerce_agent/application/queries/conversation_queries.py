@@ -1,4 +1,4 @@
-"""What screens and REST show of conversations."""
+"""Read models of conversations for the console and the REST API."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -21,15 +21,13 @@ from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
 
 class ReplyNotFound(NotFound):
-    """No turn made this reply."""
-
     code = "reply_not_found"
-    message = "No turn made this reply."
+    message = "There is no AI reply with this id."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConversationFilter:
-    """What a list is narrowed to; ``None`` leaves it as wide as it is."""
+    """Filters for a list of conversations. ``None`` disables a filter."""
 
     owner: Owner | None = None
     status: ConversationStatus | None = None
@@ -39,16 +37,16 @@ class ConversationFilter:
     label_id: LabelId | None = None
     unread: bool | None = None
     text: str | None = None
-    """Stands in a message, in the customer's name or number, or in the number of an order."""
+    """Matches message text, the customer's name or number, or an order number."""
 
 
 Speaker: TypeAlias = Literal["customer", "ai", "staff", "phone", "platform"]
-"""``phone``: typed on the shop's phone; ``platform``: a notice or holding line."""
+"""``phone``: typed on the shop's phone; ``platform``: a notification or holding line."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LabelSummary:
-    """As much of a label as a list shows."""
+    """The fields of a label that lists show."""
 
     id: LabelId
     name: str
@@ -67,23 +65,23 @@ class ConversationRow:
     owner_reason: str | None
     state: ConversationState
     trouble: str | None
-    """Code of what keeps the AI from answering; ``None``: nothing does."""
+    """The error code of what prevents the AI from answering, or ``None``."""
     handover: Mapping[str, Any] | None
     """``reason``, ``summary`` and ``team`` of the last hand-over."""
     unanswered: int
     first_unanswered_at: datetime | None
     last_message_at: datetime | None
     last_text: str | None
-    """The latest message in either direction, in short."""
+    """A preview of the latest message in either direction."""
     last_by: Speaker | None
     version: int
     created_at: datetime
     status: ConversationStatus
     priority: TicketPriority
     unread: int
-    """What the customer has written since staff last looked."""
+    """The number of customer messages since staff last read the conversation."""
     waiting_since: datetime | None
-    """Since when nobody at all has answered."""
+    """The time since which neither staff nor the AI have answered."""
     assignee: UserId | None
     assignee_name: str | None
     team: str
@@ -94,8 +92,10 @@ class ConversationRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActivityRow:
-    """A line between the messages: who took over, assigned, labelled, resolved. ``name`` and
-    ``body`` are the event's."""
+    """A timeline entry, such as a takeover or an assignment.
+
+    ``name`` and ``body`` are those of the domain event.
+    """
 
     id: UUID
     name: str
@@ -105,7 +105,7 @@ class ActivityRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MessageRow:
-    """One bubble of the thread, whoever sent it."""
+    """One message of the thread, in either direction."""
 
     id: UUID
     direction: Literal["in", "out"]
@@ -115,14 +115,14 @@ class MessageRow:
     text: str | None
     content: Mapping[str, Any]
     state: str
-    """Of a customer's message ``waiting`` or how it was answered; of a send its state."""
+    """For a customer's message, ``waiting`` or its resolution; for a send, its state."""
     ack: int | None
-    """How far it came: -1 error, 1 server, 2 device, 3 read, 4 played."""
+    """The receipt level: -1 error, 1 server, 2 device, 3 read, 4 played."""
     native_id: str | None
     reply_to: str | None
     """WhatsApp id of the message quoted or reacted to."""
     reply_id: ReplyId | None
-    """Of an AI bubble: leads to `why`. Of a customer's message: what answered it."""
+    """For an AI message, the id to pass to `why`; for a customer's, the reply that answered it."""
     author: str | None
     error_code: str | None
     recovered: bool
@@ -130,7 +130,7 @@ class MessageRow:
     edited_at: datetime | None
     revoked_at: datetime | None
     error_detail: str | None = None
-    """Why a send failed, for staff to read."""
+    """The reason for a failed send, written for staff."""
 
     @property
     def description(self) -> str:
@@ -145,7 +145,7 @@ class MessageRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StepRow:
-    """One step of a journal: what was read, said, asked of a tool, refused or thrown away."""
+    """One journal step: a message, model response, tool call, rejection or discarded draft."""
 
     step: int
     call: int
@@ -159,7 +159,7 @@ class StepRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TurnRow:
-    """Why a reply says what it says."""
+    """The trace of a reply: its turn, with all journal steps."""
 
     id: TurnId
     conversation_id: ConversationId
@@ -187,7 +187,7 @@ class ParticipantRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DraftRow:
-    """What one member has begun to write."""
+    """A member's draft reply."""
 
     text: str
     updated_at: datetime
@@ -197,7 +197,7 @@ NO_FILTER: Final = ConversationFilter()
 
 
 class ConversationQueries(Protocol):
-    """Reads of one tenant's conversations."""
+    """Read-only queries on a tenant's conversations."""
 
     async def get(self, tenant_id: TenantId, conversation_id: ConversationId) -> ConversationRow:
         """Raises `ConversationNotFound`."""
@@ -211,7 +211,7 @@ class ConversationQueries(Protocol):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ConversationRow]:
-        """A page, the latest message first. Raises `BadCursor`, `BadLimit`."""
+        """List conversations, most recent message first. Raises `BadCursor`, `BadLimit`."""
         ...
 
     async def messages(
@@ -222,7 +222,7 @@ class ConversationQueries(Protocol):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[MessageRow]:
-        """Both sides of the thread, the latest first.
+        """List the messages in both directions, newest first.
 
         Raises `ConversationNotFound`, `BadCursor`, `BadLimit`.
         """
@@ -236,7 +236,7 @@ class ConversationQueries(Protocol):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ActivityRow]:
-        """What happened between the messages, the latest first.
+        """List the timeline entries, newest first.
 
         Raises `ConversationNotFound`, `BadCursor`, `BadLimit`.
         """
@@ -250,7 +250,7 @@ class ConversationQueries(Protocol):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Note]:
-        """What staff wrote to each other, the latest first.
+        """List the internal notes, newest first.
 
         Raises `ConversationNotFound`, `BadCursor`, `BadLimit`.
         """
@@ -259,15 +259,15 @@ class ConversationQueries(Protocol):
     async def participants(
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> Sequence[ParticipantRow]:
-        """Who takes part beside the one who has it, by name. Raises `ConversationNotFound`."""
+        """List the participants by name. Raises `ConversationNotFound`."""
         ...
 
     async def draft(
         self, tenant_id: TenantId, conversation_id: ConversationId, member_id: UserId
     ) -> DraftRow | None:
-        """What this member has begun to write there. Raises `ConversationNotFound`."""
+        """Return a member's draft reply, if any. Raises `ConversationNotFound`."""
         ...
 
     async def why(self, tenant_id: TenantId, reply_id: ReplyId) -> TurnRow:
-        """The turn that made a reply, with its journal. Raises `ReplyNotFound`."""
+        """Return the turn that produced a reply, with its journal. Raises `ReplyNotFound`."""
         ...

@@ -1,4 +1,4 @@
-"""What screens and REST show of customers."""
+"""Read models of customers for the console and the REST API."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -21,10 +21,10 @@ class CustomerRow:
     opted_out: bool
     blocked: bool
     total_orders: int
-    """Paid and not refunded."""
+    """The number of orders that are paid and not refunded."""
     total_spent: Money
     is_vip: bool
-    """By the shop's rule."""
+    """Determined by the shop's VIP rule."""
     addresses: tuple[str, ...]
     """The customer's WhatsApp addresses, oldest first."""
     version: int
@@ -32,7 +32,7 @@ class CustomerRow:
 
 
 class CustomerQueries(Protocol):
-    """Reads of one tenant's customers."""
+    """Read-only queries on a tenant's customers."""
 
     async def get(self, tenant_id: TenantId, customer_id: CustomerId) -> CustomerRow:
         """Raises `CustomerNotFound`."""
@@ -46,7 +46,7 @@ class CustomerQueries(Protocol):
         cursor: str | None = None,
         search: str | None = None,
     ) -> Page[CustomerRow]:
-        """A page, the newest first; ``search`` is part of a name or of a number.
+        """List customers, newest first. ``search`` matches part of a name or number.
 
         Raises `BadCursor`, `BadLimit`.
         """

@@ -1,4 +1,4 @@
-"""What screens and REST show of labels and quick replies."""
+"""Read models of labels and quick replies for the console and the REST API."""
 
 import builtins
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from shared.kernel.ids import ConversationId, TenantId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AppliedLabelRow:
-    """A label as it stands on a conversation."""
+    """A label applied to a conversation."""
 
     label_id: LabelId
     name: str
@@ -27,20 +27,20 @@ class AppliedLabelRow:
 
 
 class HelpdeskQueries(Protocol):
-    """Reads of one tenant's desk."""
+    """Read-only queries on a tenant's labels and quick replies."""
 
     async def label(self, tenant_id: TenantId, label_id: LabelId) -> Label:
         """Raises `LabelNotFound`."""
         ...
 
     async def labels(self, tenant_id: TenantId) -> builtins.list[tuple[Label, int]]:
-        """All labels by name, each with the number of conversations that it stands on."""
+        """List all labels by name, each with the number of conversations that have it."""
         ...
 
     async def labels_on(
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> builtins.list[AppliedLabelRow]:
-        """By name. Raises `ConversationNotFound`."""
+        """List a conversation's labels by name. Raises `ConversationNotFound`."""
         ...
 
     async def quick_reply(self, tenant_id: TenantId, reply_id: QuickReplyId) -> QuickReply:
@@ -57,6 +57,8 @@ class HelpdeskQueries(Protocol):
         team: str | None = None,
         search: str | None = None,
     ) -> Page[QuickReply]:
-        """By shortcut. ``team`` also finds those that are everybody's. Raises `BadCursor`,
-        `BadLimit`."""
+        """List quick replies by shortcut. A ``team`` filter includes those without a team.
+
+        Raises `BadCursor`, `BadLimit`.
+        """
         ...

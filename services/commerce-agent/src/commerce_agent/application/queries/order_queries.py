@@ -1,4 +1,4 @@
-"""What screens and REST show of orders."""
+"""Order queries for the console and the REST API."""
 
 from typing import Protocol
 
@@ -10,7 +10,7 @@ from shared.kernel.ids import TenantId
 
 
 class OrderQueries(Protocol):
-    """Reads of one tenant's orders: nothing is locked, and what is read is not written back."""
+    """Read-only queries on a tenant's orders. Results are neither locked nor saved back."""
 
     async def get(self, tenant_id: TenantId, order_id: OrderId) -> Order:
         """Raises `OrderNotFound`."""
@@ -26,5 +26,5 @@ class OrderQueries(Protocol):
         customer_id: CustomerId | None = None,
         number: str | None = None,
     ) -> Page[Order]:
-        """A page, the newest first. Raises `BadCursor`, `BadLimit`."""
+        """List orders, newest first. Raises `BadCursor`, `BadLimit`."""
         ...

@@ -1,4 +1,4 @@
-"""Lists come in pages; a cursor says where the next one begins and means nothing to its holder."""
+"""Cursor pagination. A cursor is opaque to clients and marks where the next page begins."""
 
 import base64
 from collections.abc import Callable, Sequence
@@ -12,58 +12,54 @@ from shared.kernel.errors import Invalid
 T = TypeVar("T")
 
 MAX_PAGE_SIZE = 200
-_LONGEST_CURSOR = 500
+_MAX_CURSOR_LENGTH = 500
 
 
 class BadCursor(Invalid):
-    """This cursor was not made by this list."""
-
     code = "bad_cursor"
-    message = "This cursor was not made by this list."
+    message = "The cursor is invalid or belongs to another list."
 
 
 class BadLimit(Invalid):
-    """A page holds 1 to 200 entries."""
-
     code = "bad_limit"
-    message = "A page holds 1 to 200 entries."
+    message = "The limit must be between 1 and 200."
 
 
 @dataclass(frozen=True, slots=True)
 class Page(Generic[T]):
-    """Some entries of a list, and the cursor of the rest; ``None``: this was the end."""
+    """One page of a list. ``next_cursor`` is ``None`` on the last page."""
 
     data: tuple[T, ...]
     next_cursor: str | None = None
 
 
 def validate_limit(limit: int) -> int:
-    """Raises `BadLimit` unless ``limit`` lies in 1 to 200."""
+    """Return ``limit`` if it is between 1 and 200, else raise `BadLimit`."""
     if not 1 <= limit <= MAX_PAGE_SIZE:
         raise BadLimit
     return limit
 
 
 def page_of(rows: Sequence[T], limit: int, cursor_of: Callable[[T], str]) -> Page[T]:
-    """Make a page of ``limit`` rows where one more was asked for, to know whether there is one."""
-    kept = tuple(rows[:limit])
-    return Page(kept, cursor_of(kept[-1]) if len(rows) > limit else None)
+    """Build a page from a query for ``limit + 1`` rows. The extra row signals a next page."""
+    items = tuple(rows[:limit])
+    return Page(items, cursor_of(items[-1]) if len(rows) > limit else None)
 
 
 def encode_cursor(**position: object) -> str:
-    """The position of a row, as its list sorts: ``encode_cursor(id=row.id)``."""
+    """Encode a row's sort key as a cursor: ``encode_cursor(id=row.id)``."""
     body = orjson.dumps({name: str(value) for name, value in position.items()})
     return base64.urlsafe_b64encode(body).rstrip(b"=").decode()
 
 
 def decode_cursor(cursor: str, **shape: Callable[[str], Any]) -> dict[str, Any]:
-    """Read it back, each part by its own type: ``decode_cursor(cursor, id=UUID)``.
+    """Decode a cursor, with a parser for each part: ``decode_cursor(cursor, id=UUID)``.
 
     Raises:
-        BadCursor: it is damaged, made up, or another list's.
+        BadCursor: it is malformed or belongs to another list.
     """
     try:
-        if len(cursor) > _LONGEST_CURSOR:
+        if len(cursor) > _MAX_CURSOR_LENGTH:
             raise ValueError("too long")
         padded = cursor.encode("ascii") + b"=" * (-len(cursor) % 4)
         parts = orjson.loads(base64.b64decode(padded, altchars=b"-_", validate=True))

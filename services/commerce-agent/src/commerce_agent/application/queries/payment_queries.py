@@ -1,4 +1,4 @@
-"""What screens and REST show of payments."""
+"""Payment queries for the console and the REST API."""
 
 from typing import Protocol
 
@@ -11,7 +11,7 @@ from shared.kernel.ids import TenantId
 
 
 class PaymentQueries(Protocol):
-    """Reads of one tenant's payments: what is read is not written back."""
+    """Read-only queries on a tenant's payments. Results are not saved back."""
 
     async def get(self, tenant_id: TenantId, payment_id: PaymentId) -> Payment:
         """Raises `PaymentNotFound`."""
@@ -28,12 +28,14 @@ class PaymentQueries(Protocol):
         reference: str | None = None,
         unapplied: bool = False,
     ) -> Page[Payment]:
-        """A page, the newest first; ``unapplied`` only those with money that pays for nothing.
-        Raises `BadCursor`, `BadLimit`."""
+        """List payments, newest first. ``unapplied`` selects those with money that pays no order.
+
+        Raises `BadCursor`, `BadLimit`.
+        """
         ...
 
     async def reconciliations(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[Reconciliation]:
-        """Days, the latest first. Raises `BadCursor`, `BadLimit`."""
+        """List daily reconciliations, newest first. Raises `BadCursor`, `BadLimit`."""
         ...

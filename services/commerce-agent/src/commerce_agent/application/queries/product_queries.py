@@ -1,4 +1,4 @@
-"""What screens, REST and tools show of the catalogue."""
+"""Read models of the catalogue for the console, the REST API and agent tools."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ class VariantRow:
     name: str
     price: Money
     stock: int
-    """What can be sold: on hand less reserved."""
+    """The available quantity: on hand less reserved."""
     on_hand: int
     reserved: int
     attributes: Mapping[str, str]
@@ -40,16 +40,16 @@ class ProductRow:
 
 
 class ProductQueries(Protocol):
-    """Reads of one tenant's catalogue, retired products included."""
+    """Read-only queries on a tenant's catalogue, including retired products."""
 
     async def get(self, tenant_id: TenantId, product_id: ProductId) -> ProductRow:
-        """One product with all its variants; raises `ProductNotFound`."""
+        """Get a product with all its variants. Raises `ProductNotFound`."""
         ...
 
     async def get_many(
         self, tenant_id: TenantId, product_ids: Sequence[ProductId]
     ) -> tuple[ProductRow, ...]:
-        """Those that exist, in the order asked for."""
+        """Return the products that exist, in the order of ``product_ids``."""
         ...
 
     async def list(
@@ -61,5 +61,5 @@ class ProductQueries(Protocol):
         category: str | None = None,
         active: bool | None = None,
     ) -> Page[ProductRow]:
-        """A page in the order of creation. Raises `BadCursor`, `BadLimit`."""
+        """List products, oldest first. Raises `BadCursor`, `BadLimit`."""
         ...

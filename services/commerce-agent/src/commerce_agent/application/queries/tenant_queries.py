@@ -1,4 +1,4 @@
-"""Reads across tenants, for the operator and for finding the tenant that somebody named."""
+"""Queries across tenants, for the operator and for resolving a tenant by slug or id."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -25,16 +25,16 @@ class TenantRow:
 
 
 class TenantQueries(Protocol):
-    """Answers under the operator's role: callers decide first whether the asker may know."""
+    """Tenant queries that run under the operator's role. Callers must authorize the request."""
 
     async def get(self, tenant_id: TenantId) -> TenantRow:
         """Raises `TenantNotFound`."""
         ...
 
     async def named(self, slug_or_id: str) -> TenantRow:
-        """The tenant of a slug, or of an id. Raises `TenantNotFound`."""
+        """Get a tenant by slug or id. Raises `TenantNotFound`."""
         ...
 
     async def list(self, *, limit: int = 50, cursor: str | None = None) -> Page[TenantRow]:
-        """A page in the order of creation. Raises `BadCursor`, `BadLimit`."""
+        """List tenants, oldest first. Raises `BadCursor`, `BadLimit`."""
         ...

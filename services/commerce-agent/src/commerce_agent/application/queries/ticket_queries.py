@@ -1,4 +1,4 @@
-"""What screens and REST show of tickets."""
+"""Ticket queries for the console and the REST API."""
 
 import builtins
 from collections.abc import Mapping
@@ -25,7 +25,7 @@ from shared.kernel.ids import ConversationId, TenantId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TicketFilter:
-    """What a list is narrowed to; ``None`` leaves it as wide as it is."""
+    """Filters for a list of tickets. ``None`` disables a filter."""
 
     status: TicketStatus | None = None
     priority: TicketPriority | None = None
@@ -35,11 +35,11 @@ class TicketFilter:
     customer_id: CustomerId | None = None
     order_id: OrderId | None = None
     breached: bool | None = None
-    """Whether a promise was broken."""
+    """Filters on a missed SLA target."""
     unsolved: bool | None = None
-    """Whether somebody still has to do something."""
+    """Filters on tickets that still need work."""
     text: str | None = None
-    """Stands in the subject, or is the number."""
+    """Matches the subject or the ticket number."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,7 +54,7 @@ class TicketHistoryEntry:
 
 
 class TicketQueries(Protocol):
-    """Reads of one tenant's tickets: nothing is locked, and what is read is not written back."""
+    """Read-only queries on a tenant's tickets. Results are neither locked nor saved back."""
 
     async def get(self, tenant_id: TenantId, ticket_id: TicketId) -> Ticket:
         """Raises `TicketNotFound`."""
@@ -68,11 +68,11 @@ class TicketQueries(Protocol):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Ticket]:
-        """A page, the newest first. Raises `BadCursor`, `BadLimit`."""
+        """List tickets, newest first. Raises `BadCursor`, `BadLimit`."""
         ...
 
     async def to_do(self, tenant_id: TenantId) -> int:
-        """How many are unsolved."""
+        """Count the unsolved tickets."""
         ...
 
     async def on_board(
@@ -84,7 +84,7 @@ class TicketQueries(Protocol):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Ticket]:
-        """A column of a board from the top, or all of it in its order.
+        """List the tickets of a board, or of one of its columns, in board order.
 
         Raises `BoardNotFound`, `ColumnNotFound`, `BadCursor`, `BadLimit`.
         """
@@ -98,7 +98,7 @@ class TicketQueries(Protocol):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Comment]:
-        """What was said, the oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
+        """List comments, oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
         ...
 
     async def history(
@@ -109,7 +109,7 @@ class TicketQueries(Protocol):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[TicketHistoryEntry]:
-        """Every change, the oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
+        """List changes, oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
         ...
 
     async def board(self, tenant_id: TenantId, board_id: BoardId) -> TicketBoard:
@@ -117,7 +117,7 @@ class TicketQueries(Protocol):
         ...
 
     async def boards(self, tenant_id: TenantId) -> builtins.list[TicketBoard]:
-        """All of them, the default one first."""
+        """List all boards, the default one first."""
         ...
 
     async def template(self, tenant_id: TenantId, template_id: TicketTemplateId) -> TicketTemplate:
@@ -125,5 +125,5 @@ class TicketQueries(Protocol):
         ...
 
     async def templates(self, tenant_id: TenantId) -> builtins.list[TicketTemplate]:
-        """All of them, by name."""
+        """List all templates by name."""
         ...

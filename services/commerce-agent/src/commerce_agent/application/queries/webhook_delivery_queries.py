@@ -1,4 +1,4 @@
-"""What screens and REST show of what receivers were told."""
+"""Read models of webhook deliveries for the console and the REST API."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -12,10 +12,8 @@ from shared.kernel.ids import TenantId
 
 
 class WebhookDeliveryNotFound(NotFound):
-    """There is no such delivery."""
-
     code = "webhook_delivery_not_found"
-    message = "There is no such delivery."
+    message = "There is no such webhook delivery."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -23,7 +21,7 @@ class DeliveryRow:
     id: UUID
     job_id: UUID | None
     endpoint_id: UUID | None
-    """One of the two is whom it is for."""
+    """Exactly one of ``job_id`` and ``endpoint_id`` is set."""
     type: str
     url: str
     state: str
@@ -41,13 +39,13 @@ class DeliveryAttemptRow:
     number: int
     started_at: datetime
     milliseconds: int | None
-    """``None``: it is under way, or the worker stopped in the middle of it."""
+    """``None`` if the attempt is in progress, or the worker stopped during it."""
     status: int | None
     error: str | None
 
 
 class WebhookDeliveries(Protocol):
-    """One tenant's deliveries, and the way to send one again."""
+    """Lists and replays a tenant's webhook deliveries."""
 
     async def list(
         self,
@@ -59,16 +57,18 @@ class WebhookDeliveries(Protocol):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[DeliveryRow]:
-        """A page, the newest first. Raises `BadCursor`, `BadLimit`."""
+        """List deliveries, newest first. Raises `BadCursor`, `BadLimit`."""
         ...
 
     async def get(
         self, tenant_id: TenantId, delivery_id: UUID
     ) -> tuple[DeliveryRow, Sequence[DeliveryAttemptRow]]:
-        """One with its newest attempts, the last first. Raises `WebhookDeliveryNotFound`."""
+        """Get a delivery and its latest attempts, last first. Raises `WebhookDeliveryNotFound`."""
         ...
 
     async def replay(self, tenant_id: TenantId, delivery_id: UUID) -> DeliveryRow:
-        """Send it again now, whatever has become of it, and begin the waits anew. It keeps its
-        id, by which a receiver that has it already knows it. Raises `WebhookDeliveryNotFound`."""
+        """Resend a delivery now, in any state, and restart its retry schedule.
+
+        It keeps its id, so that a receiver can deduplicate it. Raises `WebhookDeliveryNotFound`.
+        """
         ...

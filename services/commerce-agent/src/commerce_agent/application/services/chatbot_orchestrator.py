@@ -1,5 +1,4 @@
-"""The shop's agent, put together: its tools bound to the services that HTTP calls, its model the
-one that the tenant chose."""
+"""Assembles the shop agent: binds its tools to services and selects the tenant's model."""
 
 from collections.abc import Callable, Mapping
 from typing import Protocol
@@ -39,7 +38,7 @@ from llm_worker.application.ports.llm_settings import (
 
 
 class AgentRunner(Protocol):
-    """Thinks: asks models and carries out what they ask for."""
+    """The agent loop: calls the model and executes the tools that it requests."""
 
     async def run(self, turn: Turn, journal: Journal, setup: TenantLLMSettings) -> AgentOutcome: ...
 
@@ -47,7 +46,7 @@ class AgentRunner(Protocol):
 class ChatbotOrchestrator:
     """Implements `ShopAgent`. One per process.
 
-    ``build_runner`` is called once, with the executor of every tool by the tool's name.
+    ``build_runner`` is called once, with a mapping from tool names to executors.
     """
 
     def __init__(
@@ -67,7 +66,7 @@ class ChatbotOrchestrator:
         map_links: MapLinkResolver,
         conversations: ConversationService,
     ) -> None:
-        self._setups = setups
+        self._llm_settings = setups
         self._catalogue = CatalogueTools(search=search, products=products)
         self._customers = CustomerTools(customers)
         customer_orders = CustomerOrders(order_queries)
@@ -79,33 +78,33 @@ class ChatbotOrchestrator:
             destinations=DeliveryResolver(customers, places, map_links),
             consent=ProposedConsent(search),
         )
-        self._desk = HelpdeskTools(labels=labels, tickets=tickets)
+        self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
         self._runner = build_runner(self._register_tool_executors())
 
     async def run(self, turn: Turn, journal: Journal) -> AgentOutcome:
-        """Answer a turn with the tenant's model, or one that stands in for it as for jobs.
+        """Answer a turn with the tenant's model or, as for jobs, one of its fallbacks.
 
         Raises:
-            AgentUnavailable: no model can answer at the moment, or the tenant's is set up wrongly.
-            DatabaseUnavailable: our own database does not answer.
-            Fenced: the conversation is no longer ours.
+            AgentUnavailable: no model can answer now, or the tenant's model is misconfigured.
+            DatabaseUnavailable: the database is unreachable.
+            Fenced: the worker has lost the conversation's lease.
         """
-        setup = await settings_with_model(self._setups, turn.tenant_id, turn.llm_config_name)
+        setup = await settings_with_model(self._llm_settings, turn.tenant_id, turn.llm_config_name)
         return await self._runner.run(turn, journal, setup)
 
     def _register_tool_executors(self) -> Mapping[str, ToolExecutor]:
-        """What each tool does. A new tool gets its line here."""
+        """Map each tool name to its executor. Register new tools here."""
         return {
             "search_products": self._catalogue.search_products,
             "get_product_details": self._catalogue.get_product_details,
             "check_stock": self._catalogue.check_stock,
             "send_product_image": self._catalogue.send_product_image,
-            "label_conversation": self._desk.label_conversation,
-            "get_available_labels": self._desk.get_available_labels,
-            "remove_label": self._desk.remove_label,
-            "create_ticket": self._desk.create_ticket,
-            "get_ticket_status": self._desk.get_ticket_status,
+            "label_conversation": self._helpdesk.label_conversation,
+            "get_available_labels": self._helpdesk.get_available_labels,
+            "remove_label": self._helpdesk.remove_label,
+            "create_ticket": self._helpdesk.create_ticket,
+            "get_ticket_status": self._helpdesk.get_ticket_status,
             "create_order": self._orders.create_order,
             "add_to_order": self._orders.add_to_order,
             "update_order_item": self._orders.update_order_item,

@@ -1,4 +1,4 @@
-"""Labelling conversations: by people one or many at a time, and by the AI."""
+"""Conversation labels, applied by staff (singly or in bulk) or by the AI."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -21,13 +21,13 @@ from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import LabelId
 from shared.kernel.ids import ConversationId, TenantId, new_id
 
-_NEW_COLOR: Final = "#64748b"
-"""Of a label that the AI has thought of."""
+_AI_LABEL_COLOR: Final = "#64748b"
+"""The color of labels that the AI creates."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AppliedLabels:
-    """What a batch has put on; `LabelService.undo` takes it off again."""
+    """The labels that one batch applied. `LabelService.undo` removes them again."""
 
     batch_id: UUID
     standing: Sequence[LabelAssignment]
@@ -75,8 +75,9 @@ class LabelService:
         actor: str,
         reason: str = "",
     ) -> AppliedLabels:
-        """A person puts all of these labels on all of these conversations. Where one stands
-        already it stays as it is, and a conversation that does not exist is passed over.
+        """Apply each label to each conversation on behalf of staff.
+
+        Labels already applied and unknown conversations are skipped.
 
         Raises:
             LabelNotFound, LabelInactive, BadText: nothing was labelled.
@@ -85,27 +86,27 @@ class LabelService:
             for label_id in label_ids:
                 if not (await uow.labels.get(label_id)).active:
                     raise LabelInactive
-            wanted = [
+            assignments = [
                 ConversationLabel.create(
                     conversation, label, tenant_id, AppliedBy.PERSON, actor=actor, reason=reason
                 )
                 for conversation in dict.fromkeys(conversation_ids)
                 for label in dict.fromkeys(label_ids)
             ]
-            applied = await _apply(uow, wanted)
+            applied = await _apply(uow, assignments)
             await uow.commit()
         return applied
 
     async def undo(
         self, tenant_id: TenantId, batch_id: UUID, *, actor: str
     ) -> Sequence[LabelAssignment]:
-        """Take off what a batch has put on, but for what somebody has taken off since."""
+        """Remove the labels that a batch applied, except those already removed."""
         async with self.uow(tenant_id) as uow:
-            gone = await uow.labels.undo(batch_id, actor=actor)
-            for standing in gone:
-                await _tell_gone(uow, standing, actor)
+            removed = await uow.labels.undo(batch_id, actor=actor)
+            for assignment in removed:
+                await _record_unlabelled(uow, assignment, actor)
             await uow.commit()
-        return gone
+        return removed
 
     async def remove(
         self,
@@ -115,15 +116,15 @@ class LabelService:
         *,
         actor: str,
     ) -> None:
-        """Raises `LabelNotFound`: it does not stand there."""
+        """Remove a label from a conversation. Raises `LabelNotFound` if it is not applied."""
         async with self.uow(tenant_id) as uow:
             if not await uow.labels.take_off(conversation_id, label_id, actor=actor):
                 raise LabelNotFound
-            await _tell_gone(uow, LabelAssignment(conversation_id, label_id), actor)
+            await _record_unlabelled(uow, LabelAssignment(conversation_id, label_id), actor)
             await uow.commit()
 
     async def available(self, tenant_id: TenantId) -> str:
-        """What ``get_available_labels`` tells the model: names, and when to use them."""
+        """Return the result of ``get_available_labels``: the names and when to use them."""
         async with self.uow(tenant_id) as uow:
             usable = await uow.labels.usable()
         return as_result(
@@ -140,22 +141,23 @@ class LabelService:
         confidence: float | None = None,
         effect: EffectKey | None = None,
     ) -> str:
-        """The AI puts labels on by name; a name that the shop does not have is passed over, unless
-        the shop lets the AI make new ones.
+        """Apply labels by name on behalf of the AI.
+
+        Unknown names are skipped, unless the shop lets the AI create labels.
 
         Returns:
-            The tool's result, ``{"applied": [names], "unknown": [names]}``; for an effect that has
-            happened before, what it returned then.
+            The tool's result, ``{"applied": [names], "unknown": [names]}``.
+            A repeated effect returns the stored result.
 
         Raises:
             BadText, BadConfidence, LabelNameTaken: nothing was labelled.
-            Fenced: the effect's worker has lost the conversation.
+            Fenced: the worker has lost the conversation's lease.
         """
         async with self.uow(tenant_id, effect) as uow:
             if uow.replayed is not None:
                 return uow.replayed
-            known = await _known(uow, names)
-            wanted = [
+            known = await _resolve_labels(uow, names)
+            assignments = [
                 ConversationLabel.create(
                     conversation_id,
                     label.id,
@@ -166,14 +168,14 @@ class LabelService:
                 )
                 for label in known.values()
             ]
-            await _apply(uow, wanted)
+            await _apply(uow, assignments)
             result = as_result(
                 {
                     "applied": [label.name for label in known.values()],
                     "unknown": [name for name in names if _key(name) not in known],
                 }
             )
-            await uow.commit(_done(effect, result))
+            await uow.commit(_tool_result(effect, result))
         return result
 
     async def unlabel_by_ai(
@@ -184,14 +186,14 @@ class LabelService:
         *,
         effect: EffectKey | None = None,
     ) -> str:
-        """The AI takes a label off by name.
+        """Remove a label by name on behalf of the AI.
 
         Returns:
-            The tool's result, ``{"removed": true}``; for an effect that has happened before, what
-            it returned then.
+            The tool's result, ``{"removed": true}``.
+            A repeated effect returns the stored result.
 
         Raises:
-            Fenced: the effect's worker has lost the conversation.
+            Fenced: the worker has lost the conversation's lease.
         """
         async with self.uow(tenant_id, effect) as uow:
             if uow.replayed is not None:
@@ -202,27 +204,29 @@ class LabelService:
                 conversation_id, label.id, actor=AppliedBy.AI
             )
             if label is not None and removed:
-                await _tell_gone(uow, LabelAssignment(conversation_id, label.id), AppliedBy.AI)
+                await _record_unlabelled(
+                    uow, LabelAssignment(conversation_id, label.id), AppliedBy.AI
+                )
             result = as_result({"removed": removed})
-            await uow.commit(_done(effect, result))
+            await uow.commit(_tool_result(effect, result))
         return result
 
 
-async def _known(uow: UnitOfWork, names: Sequence[str]) -> Mapping[str, Label]:
-    """The labels of these names, by their key; what is missing is made where the AI may do so."""
+async def _resolve_labels(uow: UnitOfWork, names: Sequence[str]) -> Mapping[str, Label]:
+    """Map normalized names to labels, creating missing ones if the AI may create labels."""
     usable = {_key(label.name): label for label in await uow.labels.usable()}
     tenant = await uow.tenants.get(uow.tx.tenant_id)
     for name in names:
         if _key(name) not in usable and tenant.service.ai_makes_labels:
-            usable[_key(name)] = Label.create(tenant.id, name, _NEW_COLOR)
+            usable[_key(name)] = Label.create(tenant.id, name, _AI_LABEL_COLOR)
             uow.labels.add(usable[_key(name)])
-    await uow.flush()  # the rows that conversations will point at
+    await uow.flush()  # new labels must exist before they are referenced
     return {key: usable[key] for key in dict.fromkeys(map(_key, names)) if key in usable}
 
 
-async def _apply(uow: UnitOfWork, wanted: Sequence[ConversationLabel]) -> AppliedLabels:
+async def _apply(uow: UnitOfWork, assignments: Sequence[ConversationLabel]) -> AppliedLabels:
     batch_id = new_id()
-    standing = await uow.labels.apply(wanted, batch_id=batch_id) if wanted else ()
+    standing = await uow.labels.apply(assignments, batch_id=batch_id) if assignments else ()
     at = await uow.now()
     for each in standing:
         uow.tx.record(
@@ -231,20 +235,20 @@ async def _apply(uow: UnitOfWork, wanted: Sequence[ConversationLabel]) -> Applie
                 occurred_at=at,
                 conversation_id=each.conversation_id,
                 label_id=each.label_id,
-                applied_by=wanted[0].applied_by.value,
-                actor=wanted[0].actor,
+                applied_by=assignments[0].applied_by.value,
+                actor=assignments[0].actor,
             )
         )
     return AppliedLabels(batch_id=batch_id, standing=standing)
 
 
-async def _tell_gone(uow: UnitOfWork, standing: LabelAssignment, actor: str) -> None:
+async def _record_unlabelled(uow: UnitOfWork, assignment: LabelAssignment, actor: str) -> None:
     uow.tx.record(
         ConversationUnlabelled(
             tenant_id=uow.tx.tenant_id,
             occurred_at=await uow.now(),
-            conversation_id=standing.conversation_id,
-            label_id=standing.label_id,
+            conversation_id=assignment.conversation_id,
+            label_id=assignment.label_id,
             actor=actor,
         )
     )
@@ -254,5 +258,5 @@ def _key(name: str) -> str:
     return " ".join(name.split()).casefold()
 
 
-def _done(effect: EffectKey | None, result: str) -> ToolResultStep | None:
+def _tool_result(effect: EffectKey | None, result: str) -> ToolResultStep | None:
     return None if effect is None else ToolResultStep(request=effect.request, result=result)

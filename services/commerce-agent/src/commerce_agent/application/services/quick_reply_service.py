@@ -1,4 +1,4 @@
-"""Quick replies: kept by a shop, expanded where staff write."""
+"""Quick replies: canned texts that staff insert with a shortcut."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -25,20 +25,20 @@ from shared.kernel.ids import ConversationId, TenantId
 
 
 class ReplyIncomplete(Conflict):
-    """This quick reply names something that is empty here. ``data['missing']`` says what."""
+    """A variable has no value. ``data['missing']`` lists the variables."""
 
     code = "quick_reply_incomplete"
-    message = "This quick reply names something that is empty here. ``data['missing']`` says what."
+    message = "This quick reply uses a variable that has no value in this conversation."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpandedReply:
-    """A message with its shortcut written out; ``missing`` variables left a gap."""
+    """A message with its shortcut expanded. ``missing`` lists the variables without a value."""
 
     text: str
     missing: tuple[str, ...] = ()
     reply: QuickReply | None = None
-    """``None``: the message begins with no shortcut of the shop's, and is as it was."""
+    """``None`` if the message starts with no known shortcut and is unchanged."""
 
     @property
     def image(self) -> str:
@@ -66,10 +66,10 @@ class QuickReplyService:
         expected_version: int | None = None,
         **changes: Any,
     ) -> QuickReply:
-        """``changes`` are fields of `ReplyDraft`; those that are left out stay.
+        """Update a quick reply. ``changes`` are fields of `ReplyDraft`; the others are unchanged.
 
         Raises:
-            QuickReplyNotFound, VersionConflict, ShortcutTaken: as they say.
+            QuickReplyNotFound, VersionConflict, ShortcutTaken: nothing is changed.
             BadShortcut, BadText, UnknownVariable, InvalidTemplate: as `ReplyDraft`.
         """
         async with self.uow(tenant_id) as uow:
@@ -87,7 +87,7 @@ class QuickReplyService:
             await uow.commit()
 
     async def behind(self, tenant_id: TenantId, shortcut: str) -> QuickReply:
-        """Raises `BadShortcut`, `QuickReplyNotFound`."""
+        """Get the quick reply with this shortcut. Raises `BadShortcut`, `QuickReplyNotFound`."""
         async with self.uow(tenant_id) as uow:
             found = await uow.quick_replies.find_by_shortcut(normalize_shortcut(shortcut))
         if found is None:
@@ -102,7 +102,7 @@ class QuickReplyService:
         staff: str,
         conversation_id: ConversationId | None = None,
     ) -> ExpandedReply:
-        """What a message would say, before it is sent.
+        """Preview a message with its shortcut expanded.
 
         Raises:
             ConversationNotFound: there is no such conversation.
@@ -117,17 +117,17 @@ class QuickReplyService:
     async def suggest(
         self, tenant_id: TenantId, *, heard: str, typed: str = ""
     ) -> Sequence[QuickReply]:
-        """What staff may be looking for, the best first."""
+        """Suggest quick replies for the customer's text and the typed prefix, best first."""
         async with self.uow(tenant_id) as uow:
             return suggest_replies(await uow.quick_replies.usable(), heard=heard, typed=typed)
 
 
 async def expand(uow: UnitOfWork, text: str, links: TicketLinks, *, staff: str) -> ExpandedReply:
-    """Write out the shortcut that a message begins with; what follows it stays behind it."""
-    call = split_shortcut(text)
-    reply = await uow.quick_replies.find_by_shortcut(call[0]) if call else None
-    if call is None or reply is None:
+    """Expand the shortcut at the start of a message, keeping the text that follows it."""
+    parsed = split_shortcut(text)
+    reply = await uow.quick_replies.find_by_shortcut(parsed[0]) if parsed else None
+    if parsed is None or reply is None:
         return ExpandedReply(text=text)
-    filled = fill(reply.draft.content, await load_template_values(uow, links, staff=staff))
-    whole = " ".join(part for part in (filled.text, call[1]) if part)
-    return ExpandedReply(text=whole, missing=filled.missing, reply=reply)
+    rendered = fill(reply.draft.content, await load_template_values(uow, links, staff=staff))
+    full_text = " ".join(part for part in (rendered.text, parsed[1]) if part)
+    return ExpandedReply(text=full_text, missing=rendered.missing, reply=reply)

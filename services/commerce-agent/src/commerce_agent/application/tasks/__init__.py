@@ -1,0 +1,1 @@
+"""Queue task definitions, one module per feature. The handlers are in ``services``."""

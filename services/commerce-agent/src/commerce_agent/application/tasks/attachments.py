@@ -1,4 +1,4 @@
-"""The work of fetching what came with a message, and of removing what nobody should keep."""
+"""Queue tasks that download and remove attachments."""
 
 from collections.abc import Mapping
 from typing import Any, Final
@@ -14,12 +14,15 @@ REMOVAL_TASK: Final = "file.remove"
 async def schedule_download(
     uow: UnitOfWork, message_id: MessageId, content: Mapping[str, Any]
 ) -> None:
-    """Plan it with the message itself, if anything came with it. WAHA keeps files for minutes."""
+    """Enqueue the download of a message's attachment, if any.
+
+    It has high priority because WAHA keeps files only for minutes.
+    """
     if "media" in content:
         task = Task(queue=Queue.CRM_TASKS, kind=MEDIA_TASK, key=str(message_id), priority=5)
         await uow.tx.enqueue(task)
 
 
 def removal_task(path: str) -> Task:
-    """Remove a file of a chat once what named it is gone. Doing it again changes nothing."""
+    """Build the idempotent task that deletes an attachment which nothing references any more."""
     return Task(queue=Queue.CRM_TASKS, kind=REMOVAL_TASK, key=path, priority=-1)

@@ -1,4 +1,4 @@
-"""The one keyed row per channel that looks for what was missed."""
+"""Queue task for history backfill, one per channel."""
 
 from datetime import timedelta
 from typing import Final

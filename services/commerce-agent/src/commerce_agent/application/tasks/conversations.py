@@ -1,4 +1,4 @@
-"""Conversations whose time has come; the sweep makes this work when it is due."""
+"""Queue task for conversation timers. The sweep enqueues it when a timer is due."""
 
 from typing import Final
 

@@ -1,4 +1,4 @@
-"""The work that orders leave for later: the end of their hold, and what customers are told."""
+"""Queue tasks for orders: reservation expiry, follow-up and customer notifications."""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
@@ -22,7 +22,7 @@ FOLLOW_UP_DELAY: Final = timedelta(seconds=3)
 
 
 class ExpiringOrder(Protocol):
-    """An order, or as much of its row as the sweep sees."""
+    """An order, or the columns of its row that the sweep reads."""
 
     @property
     def id(self) -> UUID: ...
@@ -52,23 +52,23 @@ def notification_task(
 
 
 def notification_tasks_for(event: DomainEvent) -> Iterator[Task]:
-    """What a customer is to be told, because this happened."""
+    """Yield the customer notification tasks that a domain event triggers."""
     if isinstance(event, OrderPaid | OrderShipped | OrderExpired):
         yield notification_task(NotificationKind(event.name), event.order_id)
     elif isinstance(event, PaymentRefunded):
-        yield _money_notice_task(NotificationKind.REFUNDED, event)
+        yield _payment_notification_task(NotificationKind.REFUNDED, event)
     elif isinstance(event, PaymentReceived) and not event.applied:
-        yield _money_notice_task(NotificationKind.UNMATCHED, event)
+        yield _payment_notification_task(NotificationKind.UNMATCHED, event)
 
 
-def _money_notice_task(
+def _payment_notification_task(
     occasion: NotificationKind, event: PaymentReceived | PaymentRefunded
 ) -> Task:
-    """Of an order money may come and go more than once: each time is a notice of its own."""
-    moved = f"{event.payment_id} {event.occurred_at.isoformat()}"
+    """Build a task keyed by payment and time, because an order can have several such events."""
+    occurrence = f"{event.payment_id} {event.occurred_at.isoformat()}"
     return Task(
         queue=Queue.CRM_TASKS,
         kind=NOTIFICATION_TASK,
-        key=f"{occasion} {event.order_id} {moved}",
+        key=f"{occasion} {event.order_id} {occurrence}",
         payload={"amount": event.amount, "currency": event.currency},
     )

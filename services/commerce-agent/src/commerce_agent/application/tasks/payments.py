@@ -1,4 +1,4 @@
-"""The keyed rows that have providers asked: one per attempt, and one per day."""
+"""Queue tasks for payments: one status check per attempt, one reconciliation per day."""
 
 from datetime import date, datetime
 from typing import Final
@@ -11,10 +11,10 @@ RECONCILE_TASK: Final = "payments.reconcile"
 
 
 def check_task(payment_id: UUID, at: datetime | None = None) -> Task:
-    """Ask about this payment, at once or at a time."""
+    """Build the task that checks a payment with its provider, now or at ``at``."""
     return Task(queue=Queue.CRM_TASKS, kind=CHECK_TASK, key=str(payment_id), available_at=at)
 
 
 def reconcile_task(day: date) -> Task:
-    """Compare the payments of a day with their providers' books."""
+    """Build the task that reconciles one day's payments with their providers."""
     return Task(queue=Queue.CRM_TASKS, kind=RECONCILE_TASK, key=day.isoformat())

@@ -1,4 +1,4 @@
-"""The one keyed row per ticket that has its clocks looked at when they have something to say."""
+"""Queue task for a ticket's timers, one per ticket."""
 
 from datetime import datetime
 from typing import Final, Protocol
@@ -10,7 +10,7 @@ TICKET_TASK: Final = "ticket.clock"
 
 
 class TimedTicket(Protocol):
-    """A ticket, or as much of its row as the sweep sees."""
+    """A ticket, or the columns of its row that the sweep reads."""
 
     @property
     def id(self) -> UUID: ...

@@ -1,4 +1,4 @@
-"""The one keyed row per conversation that makes the AI look at it."""
+"""Queue task for the AI's turn, one per conversation."""
 
 from datetime import datetime
 from typing import Final
@@ -10,8 +10,11 @@ TURN_TASK: Final = "conversation.turn"
 
 
 def turn_task(conversation_id: ConversationId, *, available_at: datetime | None = None) -> Task:
-    """Look at this conversation, at once or at that time. Enqueued again it is the same row with a
-    higher generation, so a worker that is just finishing finds it there."""
+    """Build the task that runs a conversation's turn, now or at ``available_at``.
+
+    Enqueuing it again raises the generation of the same row, so a worker that is just finishing
+    does not delete it.
+    """
     return Task(
         queue=Queue.CRM_TASKS,
         kind=TURN_TASK,

@@ -1,4 +1,4 @@
-"""Keeping the catalogue."""
+"""Catalogue management: products, variants, prices and stock."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -21,16 +21,16 @@ from shared.kernel.money import Money
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BulkLoadResult:
-    """What became of many drafts."""
+    """The result of creating products in bulk."""
 
     created: tuple[Product, ...]
     skipped: int
-    """Drafts of which a SKU was in the catalogue already."""
+    """The number of drafts skipped because one of their SKUs existed already."""
 
 
 @dataclass(frozen=True, slots=True)
 class ProductService:
-    """What staff and importers do with products; customers change none."""
+    """Product operations for staff and importers."""
 
     uow: UnitOfWorkFactory
     now: Clock
@@ -41,7 +41,7 @@ class ProductService:
         Raises:
             SkuTaken: another variant of the shop has the SKU.
             CurrencyMismatch: a price is not in the shop's currency.
-            BadProduct, BadText: something is out of bounds.
+            BadProduct, BadText: a value is invalid.
         """
         loaded = await self.create_many(tenant_id, [draft])
         return loaded.created[0]
@@ -53,31 +53,31 @@ class ProductService:
         *,
         on_existing: Literal["refuse", "skip"] = "refuse",
     ) -> BulkLoadResult:
-        """Add products, all or none.
+        """Create products in one transaction.
 
-        With ``on_existing="skip"`` a draft of which a SKU is in the catalogue is left out, so
-        loading the same file again adds nothing.
+        With ``on_existing="skip"``, a draft with an existing SKU is skipped, so loading the same
+        file again adds nothing.
 
         Raises:
-            SkuTaken: a SKU is in use, or stands twice among the drafts.
-            CurrencyMismatch, BadProduct, BadText: of the first draft that is out of bounds.
+            SkuTaken: a SKU is in use, or appears twice among the drafts.
+            CurrencyMismatch, BadProduct, BadText: raised for the first invalid draft.
         """
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             at = self.now()
-            made = [
+            products = [
                 Product.create(draft, tenant_id=tenant_id, currency=tenant.currency, at=at)
                 for draft in drafts
             ]
-            _refuse_repeated(made)
-            taken = await uow.products.taken_skus(_skus(made))
+            _reject_duplicate_skus(products)
+            taken = await uow.products.taken_skus(_skus(products))
             if taken and on_existing == "refuse":
                 raise SkuTaken(sorted(taken))
-            fresh = [product for product in made if taken.isdisjoint(_skus([product]))]
+            fresh = [product for product in products if taken.isdisjoint(_skus([product]))]
             for product in fresh:
                 uow.products.add(product)
             await uow.commit()
-        return BulkLoadResult(created=tuple(fresh), skipped=len(made) - len(fresh))
+        return BulkLoadResult(created=tuple(fresh), skipped=len(products) - len(fresh))
 
     async def get(self, tenant_id: TenantId, product_id: ProductId) -> Product:
         """Raises `ProductNotFound`."""
@@ -96,13 +96,13 @@ class ProductService:
         active: bool | None = None,
         expected_version: int | None = None,
     ) -> Product:
-        """Change what is given; ``None`` leaves a field as it is.
+        """Update a product. ``None`` leaves a field unchanged.
 
         Raises:
-            ProductNotFound, VersionConflict, BadProduct, BadText: as they say.
+            ProductNotFound, VersionConflict, BadProduct, BadText: nothing is changed.
         """
         async with self.uow(tenant_id) as uow:
-            product = await _seen(uow, product_id, expected_version)
+            product = await _get_at_version(uow, product_id, expected_version)
             at = self.now()
             if name is not None:
                 product.rename(name, at=at)
@@ -115,11 +115,11 @@ class ProductService:
         return product
 
     async def add_image(self, tenant_id: TenantId, product_id: ProductId, path: str) -> Product:
-        """Show one more picture, behind the others; a known one changes nothing.
+        """Append an image, unless the product has it already.
 
         Raises:
             ProductNotFound: there is no such product.
-            BadProduct: it has as many as it may.
+            BadProduct: the product has the maximum number of images.
         """
         async with self.uow(tenant_id) as uow:
             product = await uow.products.get(product_id)
@@ -128,7 +128,7 @@ class ProductService:
         return product
 
     async def retire(self, tenant_id: TenantId, product_id: ProductId) -> Product:
-        """Take a product out of sale."""
+        """Take a product off sale."""
         return await self.update(tenant_id, product_id, active=False)
 
     async def add_variant(
@@ -139,9 +139,9 @@ class ProductService:
         *,
         expected_version: int | None = None,
     ) -> tuple[Product, Variant]:
-        """Offer a product another way. Raises as `create` does, and `ProductNotFound`."""
+        """Add a variant to a product. Raises as `create` does, and `ProductNotFound`."""
         async with self.uow(tenant_id) as uow:
-            product = await _seen(uow, product_id, expected_version)
+            product = await _get_at_version(uow, product_id, expected_version)
             variant = product.add_variant(draft, at=self.now())
             if await uow.products.taken_skus([variant.sku]):
                 raise SkuTaken([variant.sku])
@@ -162,17 +162,17 @@ class ProductService:
         active: bool | None = None,
         expected_version: int | None = None,
     ) -> Product:
-        """Change what is given of a variant, all or nothing; ``None`` leaves a field as it is.
+        """Update a variant atomically. ``None`` leaves a field unchanged.
 
         ``attributes`` replaces all attributes. ``attribute_changes`` sets those that it names, and
         removes those whose value is ``None``.
 
         Raises:
             ProductNotFound, VariantNotFound, ChangedMeanwhile, StockBelowReserved,
-            CurrencyMismatch, BadProduct, BadText: as they say.
+            CurrencyMismatch, BadProduct, BadText: nothing is changed.
         """
         async with self.uow(tenant_id) as uow:
-            product = await _seen(uow, product_id, expected_version)
+            product = await _get_at_version(uow, product_id, expected_version)
             at = self.now()
             if attribute_changes:
                 merged = {**product.variant(variant_id).attributes, **attribute_changes}
@@ -190,17 +190,17 @@ class ProductService:
     async def set_price(
         self, tenant_id: TenantId, product_id: ProductId, variant_id: VariantId, price: Money
     ) -> Product:
-        """Ask another price from now on."""
+        """Set a variant's price."""
         return await self.update_variant(tenant_id, product_id, variant_id, price=price)
 
     async def set_stock(
         self, tenant_id: TenantId, product_id: ProductId, variant_id: VariantId, on_hand: int
     ) -> Product:
-        """Say how many were counted on the shelf, reserved ones included."""
+        """Set a variant's stock on hand, including reserved units."""
         return await self.update_variant(tenant_id, product_id, variant_id, on_hand=on_hand)
 
 
-async def _seen(uow: UnitOfWork, product_id: ProductId, expected: int | None) -> Product:
+async def _get_at_version(uow: UnitOfWork, product_id: ProductId, expected: int | None) -> Product:
     product = await uow.products.get(product_id)
     expect_version(product.version, expected)
     return product
@@ -210,7 +210,7 @@ def _skus(products: Iterable[Product]) -> list[str]:
     return [variant.sku for product in products for variant in product.variants]
 
 
-def _refuse_repeated(products: Iterable[Product]) -> None:
+def _reject_duplicate_skus(products: Iterable[Product]) -> None:
     seen: set[str] = set()
     for sku in _skus(products):
         if sku in seen:

@@ -1,4 +1,4 @@
-"""Connecting a shop's WhatsApp numbers, and its simulated one."""
+"""Management of a shop's WhatsApp channels, real and simulated."""
 
 import secrets
 from collections.abc import Callable
@@ -20,13 +20,13 @@ from shared.security.crypto import KeyRing
 
 
 def new_webhook_secret() -> str:
-    """256 bits that an operator can copy into WAHA's configuration."""
+    """Generate a 256-bit secret that an operator can copy into WAHA's configuration."""
     return secrets.token_urlsafe(32)
 
 
 @dataclass(frozen=True, slots=True)
 class ChannelService:
-    """Secrets come in and go out as text here and are stored sealed."""
+    """Creates and updates channels. Secrets are passed as plain text and stored encrypted."""
 
     uow: UnitOfWorkFactory
     keys: KeyRing
@@ -43,19 +43,19 @@ class ChannelService:
         base_url: str | None = None,
         api_key: str | None = None,
     ) -> tuple[Channel, str]:
-        """Connect a number.
+        """Connect a WhatsApp number.
 
         Returns:
-            The channel, and the secret that its webhooks must be signed with; shown this once.
+            The channel and its webhook signing secret.
 
         Raises:
-            BadChannel, BadText: the settings do not make a channel.
-            ChannelNameTaken: the shop has a channel of this name.
+            BadChannel, BadText: the settings are invalid.
+            ChannelNameTaken: the shop has a channel with this name.
         """
         channel_id = ChannelId(new_id())
         secret = self.new_secret()
         async with self.uow(tenant_id) as uow:
-            sealed = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
+            cipher = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
             channel = Channel.create(
                 channel_id=channel_id,
                 tenant_id=tenant_id,
@@ -63,10 +63,10 @@ class ChannelService:
                 name=name,
                 session=session,
                 base_url=base_url,
-                webhook_secret_ciphertext=sealed.seal(
+                webhook_secret_ciphertext=cipher.seal(
                     secret, column=WEBHOOK_SECRET, channel_id=channel_id
                 ),
-                api_key_ciphertext=_sealed_key(sealed, api_key, channel_id),
+                api_key_ciphertext=_encrypt_api_key(cipher, api_key, channel_id),
                 at=self.now(),
             )
             uow.channels.add(channel)
@@ -79,7 +79,7 @@ class ChannelService:
             return await uow.channels.get(channel_id)
 
     async def list(self, tenant_id: TenantId) -> tuple[Channel, ...]:
-        """Every channel of the shop, oldest first."""
+        """List the shop's channels, oldest first."""
         async with self.uow(tenant_id) as uow:
             return tuple(await uow.channels.all())
 
@@ -95,40 +95,37 @@ class ChannelService:
         active: bool | None = None,
         expected_version: int | None = None,
     ) -> Channel:
-        """Change what is given; ``None`` leaves a field as it is.
+        """Update a channel. ``None`` leaves a field unchanged.
 
         Raises:
-            ChannelNotFound, ChannelNameTaken, BadChannel, BadText, VersionConflict: as they say.
+            ChannelNotFound, ChannelNameTaken, BadChannel, BadText, VersionConflict: nothing is
+                changed.
         """
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)
             expect_version(channel.version, expected_version)
-            sealed = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
+            cipher = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
             channel.update(
                 at=self.now(),
                 name=name,
                 session=session,
                 base_url=base_url,
-                api_key_ciphertext=_sealed_key(sealed, api_key, channel_id),
+                api_key_ciphertext=_encrypt_api_key(cipher, api_key, channel_id),
                 active=active,
             )
             await uow.commit()
         return channel
 
     async def rotate_secret(self, tenant_id: TenantId, channel_id: ChannelId) -> str:
-        """Make a new webhook secret; the present one is accepted beside it until `end_rotation`.
-
-        Returns:
-            The new secret, shown this once.
-        """
+        """Generate a new webhook secret. The old one is accepted until `end_rotation`."""
         secret = self.new_secret()
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)
-            sealed = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
+            cipher = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
             channel.rotate_secret(
-                new=sealed.seal(secret, column=WEBHOOK_SECRET, channel_id=channel_id),
-                previous=sealed.seal(
-                    sealed.webhook_secret(channel),
+                new=cipher.seal(secret, column=WEBHOOK_SECRET, channel_id=channel_id),
+                previous=cipher.seal(
+                    cipher.webhook_secret(channel),
                     column=PREVIOUS_WEBHOOK_SECRET,
                     channel_id=channel_id,
                 ),
@@ -138,7 +135,7 @@ class ChannelService:
         return secret
 
     async def end_rotation(self, tenant_id: TenantId, channel_id: ChannelId) -> Channel:
-        """Refuse the secret before the present one."""
+        """Stop accepting the previous webhook secret."""
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)
             channel.end_rotation()
@@ -146,24 +143,26 @@ class ChannelService:
         return channel
 
     async def api_key(self, tenant_id: TenantId, channel_id: ChannelId) -> str | None:
-        """What the channel's server asks for. Raises `ChannelNotFound`."""
+        """Return the API key of the channel's server. Raises `ChannelNotFound`."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             channel = await uow.channels.get(channel_id)
         return ChannelSecrets.of(tenant, self.keys).api_key(channel)
 
     async def webhook_secret(self, tenant_id: TenantId, channel_id: ChannelId) -> str:
-        """The present secret, for the simulator and the operator's command line."""
+        """Return the current webhook secret, for the simulator and the CLI."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             channel = await uow.channels.get(channel_id)
         return ChannelSecrets.of(tenant, self.keys).webhook_secret(channel)
 
 
-def _sealed_key(sealed: ChannelSecrets, key: str | None, channel_id: ChannelId) -> bytes | None:
+def _encrypt_api_key(
+    cipher: ChannelSecrets, key: str | None, channel_id: ChannelId
+) -> bytes | None:
     if key is None:
         return None
-    # it becomes an HTTP header: nothing but printable ASCII can be meant
+    # The key is sent in an HTTP header, so it must be printable ASCII.
     if not 1 <= len(key) <= 500 or not key.isascii() or not key.isprintable():
-        raise BadText("api_key is 1 to 500 printable characters", field="api_key")
-    return sealed.seal(key, column=API_KEY, channel_id=channel_id)
+        raise BadText("api_key must be 1 to 500 printable characters", field="api_key")
+    return cipher.seal(key, column=API_KEY, channel_id=channel_id)

@@ -1,4 +1,4 @@
-"""A channel's secrets: sealed to their row and column, opened where they are used."""
+"""Encryption of a channel's secrets, bound to their row and column."""
 
 from dataclasses import dataclass
 
@@ -14,31 +14,31 @@ API_KEY = "api_key_ciphertext"
 
 @dataclass(frozen=True, slots=True)
 class ChannelSecrets:
-    """Seals for the table ``channels`` under the names of its columns.
+    """Encrypts and decrypts the secret columns of the ``channels`` table.
 
-    Whoever reads the table without this class (the messenger, the webhook route) opens with the
-    same place: table ``channels``, the column's own name, the channel's id.
+    Code that reads the table without this class (the messenger, the webhook route) must decrypt
+    with the same context: the table ``channels``, the column name and the channel id.
     """
 
     cipher: TenantCipher
 
     @classmethod
     def of(cls, tenant: Tenant, keys: KeyRing) -> "ChannelSecrets":
-        """The secrets of a tenant's channels. Raises `Undecipherable` under another master key."""
+        """Create the cipher for a tenant. Raises `Undecipherable` if the master key is wrong."""
         return cls(keys.tenant(tenant.id, tenant.wrapped_key))
 
     def seal(self, secret: str, *, column: str, channel_id: ChannelId) -> bytes:
         return self.cipher.seal(secret, table="channels", column=column, row=channel_id)
 
     def webhook_secret(self, channel: Channel) -> str:
-        """What its webhooks are signed with now."""
-        return self._open(channel.webhook_secret_ciphertext, WEBHOOK_SECRET, channel.id)
+        """Decrypt the current webhook signing secret."""
+        return self._decrypt(channel.webhook_secret_ciphertext, WEBHOOK_SECRET, channel.id)
 
     def api_key(self, channel: Channel) -> str | None:
-        """What its server asks for."""
+        """Decrypt the API key of the channel's server, if it has one."""
         if channel.api_key_ciphertext is None:
             return None
-        return self._open(channel.api_key_ciphertext, API_KEY, channel.id)
+        return self._decrypt(channel.api_key_ciphertext, API_KEY, channel.id)
 
-    def _open(self, ciphertext: bytes, column: str, channel_id: ChannelId) -> str:
+    def _decrypt(self, ciphertext: bytes, column: str, channel_id: ChannelId) -> str:
         return self.cipher.open(ciphertext, table="channels", column=column, row=channel_id)

@@ -1,0 +1,1 @@
+"""Conversations: staff replies, the inbox, hand-over and return to the AI."""

@@ -1,4 +1,4 @@
-"""What people do in conversations: take over, answer, give back, hand over."""
+"""Staff actions on conversations: take over, reply, return to the AI, hand over."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -33,15 +33,15 @@ from commerce_agent.domain.value_objects.ids import ReplyId, UserId
 from commerce_agent.domain.value_objects.phone import parse_phone
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId, new_id
 
-_LONGEST_CAPTION: Final = 1024
+_MAX_CAPTION_LENGTH: Final = 1024
 
 HANDED_OVER: Final = orjson.dumps({"handed_over": True}).decode()
-"""What the tool tells the model."""
+"""The hand-over tool's result, as returned to the model."""
 
 
 @dataclass(frozen=True, slots=True)
 class ConversationService:
-    """Conversations of one tenant at a time. ``actor`` names the person or key that acts."""
+    """Changes conversations. ``actor`` names the staff member or API key that acts."""
 
     uow: UnitOfWorkFactory
     announcements: ChangeNotifier
@@ -54,8 +54,10 @@ class ConversationService:
         actor: str,
         member_id: UserId | None = None,
     ) -> Conversation:
-        """A person answers from here on; nothing of the AI's that was not claimed yet is sent. A
-        conversation of nobody's belongs to ``member_id`` then.
+        """Make staff the conversation's owner.
+
+        AI messages that the messenger has not claimed yet are dropped. An unassigned conversation
+        is assigned to ``member_id``.
 
         Raises:
             ConversationNotFound: there is no such conversation.
@@ -72,7 +74,7 @@ class ConversationService:
     async def return_to_ai(
         self, tenant_id: TenantId, conversation_id: ConversationId, *, actor: str
     ) -> Conversation:
-        """The AI answers again, at once what waits.
+        """Return the conversation to the AI, which answers pending messages at once.
 
         Raises:
             ConversationNotFound: there is no such conversation.
@@ -96,22 +98,22 @@ class ConversationService:
         member_id: UserId | None = None,
         file: Mapping[str, Any] | None = None,
     ) -> tuple[SendId, ...]:
-        """Answer as a person: takes the conversation over, and answers all that waited.
+        """Send a staff reply, take the conversation over and mark pending messages as answered.
 
-        ``reply_to`` is the WhatsApp id of a message to quote; ``member_id`` is whose draft this
-        was, and whose the conversation is now if it was nobody's. ``file`` is one that `keep_file`
-        has stored; a short text stands below it.
+        ``reply_to`` is the WhatsApp id of a message to quote. ``member_id`` is the sender: their
+        draft is cleared, and an unassigned conversation is assigned to them. ``file`` comes from
+        `store_attachment`; a short text becomes its caption.
 
         Raises:
             ConversationNotFound: there is no such conversation.
             NothingToSend: the text is empty.
-            ReplyIncomplete: the quick reply that it begins with would have a gap.
+            ReplyIncomplete: the text starts with a quick reply that lacks a variable's value.
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
-            said = await _written_out(uow, conversation, text, file, staff=actor)
-            sent = await _answer(
-                uow, conversation, said, actor=actor, member_id=member_id, reply_to=reply_to
+            parts = await _build_parts(uow, conversation, text, file, staff=actor)
+            sent = await _queue_staff_reply(
+                uow, conversation, parts, actor=actor, member_id=member_id, reply_to=reply_to
             )
             if member_id is not None:
                 await uow.participants.keep_draft(conversation.id, member_id, "")
@@ -122,7 +124,7 @@ class ConversationService:
     async def send_notice(
         self, tenant_id: TenantId, conversation_id: ConversationId, text: str, *, actor: str
     ) -> tuple[SendId, ...]:
-        """Tell the customer something without answering them: the owner stays, what waits waits.
+        """Send a notification. The owner and the pending messages stay unchanged.
 
         Raises:
             ConversationNotFound: there is no such conversation.
@@ -137,8 +139,7 @@ class ConversationService:
         return sent
 
     async def open(self, tenant_id: TenantId, channel_id: ChannelId, *, phone: str) -> Conversation:
-        """The conversation with this phone number on this channel, made if there is none: a way to
-        tell them something.
+        """Get or create the conversation with a phone number, so that the shop can write first.
 
         Raises:
             ChannelNotFound: there is no such channel.
@@ -164,14 +165,15 @@ class ConversationService:
         team: str | None = None,
         effect: EffectKey | None = None,
     ) -> str:
-        """Ask staff to go on and tell the customer so. Somebody who has it already keeps it.
+        """Hand over to staff and notify the customer, unless staff own the conversation already.
 
         Returns:
-            The tool's result; for an effect that has happened before, what it returned then.
+            The tool's result.
+            A repeated effect returns the stored result.
 
         Raises:
             ConversationNotFound: there is no such conversation.
-            Fenced: the effect's worker has lost the conversation.
+            Fenced: the worker has lost the conversation's lease.
         """
         async with self.uow(tenant_id, effect) as uow:
             if uow.replayed is not None:
@@ -190,7 +192,7 @@ class ConversationService:
         return HANDED_OVER
 
 
-async def _written_out(
+async def _build_parts(
     uow: UnitOfWork,
     conversation: Conversation,
     text: str,
@@ -198,7 +200,7 @@ async def _written_out(
     *,
     staff: str,
 ) -> list[MessagePart]:
-    """The text's bubbles, with the quick reply that its shortcut stands for."""
+    """Build the message parts of a staff reply, expanding a leading quick-reply shortcut."""
     if file is not None and not text.strip():
         return [MessagePart(media=file)]
     links = TicketLinks(conversation_id=conversation.id, customer_id=conversation.customer_id)
@@ -207,21 +209,21 @@ async def _written_out(
         raise ReplyIncomplete(missing=", ".join(expanded.missing))
     if expanded.reply is not None:
         await uow.quick_replies.count_use(expanded.reply)
-    picture = (
+    images = (
         [MessagePart(media={"type": "image", "path": expanded.image})] if expanded.image else []
     )
-    said = split_into_parts(expanded.text)
+    parts = split_into_parts(expanded.text)
     if file is None:
-        return picture + said
-    if file["type"] != "voice" and len(said) == 1 and len(said[0].body) <= _LONGEST_CAPTION:
-        return [*picture, MessagePart(body=said[0].body, media=file)]
-    return [*picture, MessagePart(media=file), *said]
+        return images + parts
+    if file["type"] != "voice" and len(parts) == 1 and len(parts[0].body) <= _MAX_CAPTION_LENGTH:
+        return [*images, MessagePart(body=parts[0].body, media=file)]
+    return [*images, MessagePart(media=file), *parts]
 
 
-async def _answer(
+async def _queue_staff_reply(
     uow: UnitOfWork,
     conversation: Conversation,
-    said: list[MessagePart],
+    parts: list[MessagePart],
     *,
     actor: str,
     member_id: UserId | None,
@@ -239,7 +241,7 @@ async def _answer(
     await uow.turns.end_open(conversation.id, TurnOutcome.ANSWERED_BY_PERSON)
     sent = await uow.sends.add(
         conversation,
-        said,
+        parts,
         kind=SendKind.STAFF,
         reply_id=reply_id,
         author=actor,

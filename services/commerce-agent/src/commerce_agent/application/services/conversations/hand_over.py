@@ -1,4 +1,4 @@
-"""Asking staff to go on: one set of effects, whoever asks."""
+"""Hand-over of a conversation to staff, shared by all of its triggers."""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -23,12 +23,14 @@ from shared.kernel.ids import new_id
 async def hand_over_to_staff(
     uow: UnitOfWork, conversation: Conversation, handover: HandOver
 ) -> None:
-    """The customer is told, a person owns the conversation, what waited is theirs and the turn is
-    over; all in the unit of work that the caller commits."""
+    """Make staff the owner, end the open turn and notify the customer.
+
+    Pending messages are left to staff. The caller commits.
+    """
     at = await uow.now()
     conversation.hand_over(handover, at=at)
     await schedule_return_to_ai(uow, conversation, at=at)
-    await _give_to_somebody(uow, conversation, at=at)
+    await _auto_assign(uow, conversation, at=at)
     reply_id = ReplyId(new_id())
     await uow.messages.settle(
         conversation.id, MessageResolution.HANDED_OVER, by=reply_id, with_unclaimed=True
@@ -39,8 +41,8 @@ async def hand_over_to_staff(
     await announce_placed(uow, conversation, language)
     opens = tenant.business_hours.next_opening(at)
     if opens > at:
-        there = opens.astimezone(ZoneInfo(tenant.timezone))
-        line = away_line(language, there, tenant.service.away)
+        local_opening = opens.astimezone(ZoneInfo(tenant.timezone))
+        line = away_line(language, local_opening, tenant.service.away)
     else:
         line = hand_over_line(language, tenant.profile.hours)
     await uow.sends.add(
@@ -48,8 +50,8 @@ async def hand_over_to_staff(
     )
 
 
-async def _give_to_somebody(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:
-    """Whoever has it keeps it; else it is somebody's turn who is there."""
+async def _auto_assign(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:
+    """Assign an unassigned conversation round-robin to the next available member."""
     team = (conversation.handover and conversation.handover.team) or conversation.team
     if conversation.assignee is None:
         member = await uow.members.next_in_turn(team or None)
@@ -57,7 +59,7 @@ async def _give_to_somebody(uow: UnitOfWork, conversation: Conversation, *, at: 
 
 
 async def language_for(uow: UnitOfWork, conversation: Conversation) -> str:
-    """The language of what the platform itself says in this conversation."""
+    """Return the language for system messages in this conversation."""
     customer = await uow.customers.get(conversation.customer_id)
     tenant = await uow.tenants.get(conversation.tenant_id)
     return language_of(customer.language, tenant.language)

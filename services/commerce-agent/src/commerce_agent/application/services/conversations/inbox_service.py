@@ -1,4 +1,4 @@
-"""How staff keep their inbox: whose a conversation is, what is to be done, and notes beside it."""
+"""The staff inbox: assignment, status, notes, participants and drafts of conversations."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -28,15 +28,13 @@ from shared.messaging.port import Claim
 
 
 class BadSnooze(Invalid):
-    """One snoozes until a time that is still to come."""
-
     code = "bad_snooze"
-    message = "One snoozes until a time that is still to come."
+    message = 'A snooze time must be in the future and requires the status "snoozed".'
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InboxChanges:
-    """What is to be different; ``None`` leaves it as it is."""
+    """Changes to a conversation. ``None`` leaves a field unchanged."""
 
     status: ConversationStatus | None = None
     snoozed_until: datetime | None = None
@@ -44,13 +42,13 @@ class InboxChanges:
     assignee: UserId | None = None
     team: str | None = None
     unassign: bool = False
-    """Take it from whoever has it; ``assignee`` wins."""
+    """Remove the assignee. Ignored if ``assignee`` is given."""
     read: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class InboxService:
-    """Each verb is one transaction for each conversation; ``actor`` names who acts."""
+    """Inbox actions, one transaction per conversation. ``actor`` names who acts."""
 
     uow: UnitOfWorkFactory
     announcements: ChangeNotifier
@@ -63,11 +61,12 @@ class InboxService:
         *,
         actor: str,
     ) -> None:
-        """A conversation that is given to a member is theirs to answer; one that staff resolve goes
-        back to the AI.
+        """Update a conversation.
+
+        Assigning it to a member makes staff the owner; resolving it returns it to the AI.
 
         Raises:
-            ConversationNotFound, MemberNotFound, BadSnooze, BadText: nothing has changed then.
+            ConversationNotFound, MemberNotFound, BadSnooze, BadText: nothing is changed.
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
@@ -78,7 +77,7 @@ class InboxService:
                 conversation.priority = changes.priority
             await _assign(uow, conversation, changes, actor=actor, at=at)
             if changes.status is not None:
-                await _move(uow, conversation, changes, actor=actor, at=at)
+                await _change_status(uow, conversation, changes, actor=actor, at=at)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
 
@@ -90,10 +89,10 @@ class InboxService:
         *,
         actor: str,
     ) -> Sequence[ConversationId]:
-        """The same for many, each by itself; returns those that exist.
+        """Update many conversations, one transaction each, and return the ids that exist.
 
         Raises:
-            MemberNotFound, BadSnooze, BadText: nothing has changed then.
+            MemberNotFound, BadSnooze, BadText: nothing is changed.
         """
         changed = []
         for conversation_id in sorted(set(conversation_ids)):
@@ -109,7 +108,7 @@ class InboxService:
     async def write_note(
         self, tenant_id: TenantId, conversation_id: ConversationId, text: str, *, actor: str
     ) -> Note:
-        """Write to colleagues; ``@Ani`` calls the member of that name, who takes part from then on.
+        """Add an internal note. A mention such as ``@Ani`` makes that member a participant.
 
         Raises:
             ConversationNotFound, BadText: nothing was written.
@@ -138,10 +137,10 @@ class InboxService:
         *,
         actor: str,
     ) -> None:
-        """They see the conversation from now on, whatever else they see.
+        """Add a participant, who then sees the conversation regardless of their visibility.
 
         Raises:
-            ConversationNotFound, MemberNotFound: nothing has changed then.
+            ConversationNotFound, MemberNotFound: nothing is changed.
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
@@ -158,11 +157,11 @@ class InboxService:
         *,
         actor: str,
     ) -> None:
-        """Raises `ConversationNotFound`, `MemberNotFound`: they take no part in it."""
+        """Remove a participant. Raises `ConversationNotFound`, `MemberNotFound`."""
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
             if not await uow.participants.leave(conversation.id, member_id):
-                raise MemberNotFound("this member takes no part in the conversation")
+                raise MemberNotFound("This member is not a participant of the conversation.")
             uow.tx.record(
                 ParticipantLeft(
                     tenant_id=tenant_id,
@@ -178,10 +177,10 @@ class InboxService:
     async def keep_draft(
         self, tenant_id: TenantId, conversation_id: ConversationId, member_id: UserId, text: str
     ) -> None:
-        """What a member has begun to write, instead of what was kept before; empty forgets it.
+        """Save a member's draft reply, replacing the previous one. An empty text deletes it.
 
         Raises:
-            ConversationNotFound, MemberNotFound: nothing was kept.
+            ConversationNotFound, MemberNotFound: nothing is saved.
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
@@ -190,16 +189,16 @@ class InboxService:
             await uow.commit()
 
     async def handle(self, claim: Claim) -> None:
-        """Do ``conversation.clock``: end a snooze, or bring the AI back.
+        """End a snooze or return the conversation to the AI when due (``conversation.clock``).
 
         Raises:
-            ClaimLost: somebody else did.
+            ClaimLost: another worker took over the task.
         """
         conversation_id = ConversationId(UUID(claim.key))
         async with self.uow(claim.tenant_id) as uow:
             conversation = await uow.conversations.find(conversation_id)
             if conversation is not None:
-                await _keep_time(uow, conversation, at=await uow.now())
+                await _fire_due_timers(uow, conversation, at=await uow.now())
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         await self.announcements.conversation_changed(claim.tenant_id, conversation_id)
@@ -223,7 +222,7 @@ async def _assign(
     conversation.assign(assignee, team, actor=actor, at=at)
 
 
-async def _move(
+async def _change_status(
     uow: UnitOfWork,
     conversation: Conversation,
     changes: InboxChanges,
@@ -243,7 +242,7 @@ async def _move(
         await return_conversation(uow, conversation, actor=actor, at=at)
 
 
-async def _keep_time(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:
+async def _fire_due_timers(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:
     if conversation.snoozed_until is not None and conversation.snoozed_until <= at:
         conversation.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
     if conversation.ai_returns_at is not None and conversation.ai_returns_at <= at:

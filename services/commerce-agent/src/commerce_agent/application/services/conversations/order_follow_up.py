@@ -1,4 +1,4 @@
-"""Brings a conversation up to date with its customer's orders when no turn does."""
+"""Syncs a conversation with its customer's orders when no turn does."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -19,7 +19,7 @@ MAX_DELAY: Final = timedelta(minutes=1)
 
 @dataclass(frozen=True, slots=True)
 class OrderFollowUp:
-    """Handles ``order.follow_up``, keyed by conversation.
+    """Announces placed orders that no reply announced (``order.follow_up``, per conversation).
 
     The reply that announces an order can be lost after the order is committed: staff take over, or
     the customer deletes their yes. This task is committed with the order and announces it then.

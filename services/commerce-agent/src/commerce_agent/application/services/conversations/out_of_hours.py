@@ -1,4 +1,4 @@
-"""Who writes to a person at night hears when somebody will answer."""
+"""Out-of-hours replies in conversations that staff own."""
 
 from datetime import datetime, timedelta
 from typing import Final
@@ -13,21 +13,27 @@ from commerce_agent.domain.services.customer_texts.system import language_of, la
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import ReplyId
 
-_NAME: Final = "away {opens}"
+_REPLY_NAME: Final = "away {opens}"
 
 
 async def send_out_of_hours_reply(
     uow: UnitOfWork, conversation: Conversation, customer: Customer, *, at: datetime
 ) -> None:
-    """Once until the shop opens, and not while staff work late."""
+    """Tell the customer the next opening time.
+
+    The reply is sent once per closed period, and not if staff were active in that period.
+    """
     if conversation.owner is not Owner.PERSON or not customer.may_be_told:
         return
     tenant = await uow.tenants.get(conversation.tenant_id)
-    hours, there = tenant.business_hours, _last_there(conversation, tenant.service.ai_returns_after)
+    hours, last_activity = (
+        tenant.business_hours,
+        _last_staff_activity(conversation, tenant.service.ai_returns_after),
+    )
     opens = hours.next_opening(at)
-    if opens == at or (there and hours.next_opening(there) == opens):
+    if opens == at or (last_activity and hours.next_opening(last_activity) == opens):
         return
-    reply_id = ReplyId(uuid5(conversation.id, _NAME.format(opens=opens.isoformat())))
+    reply_id = ReplyId(uuid5(conversation.id, _REPLY_NAME.format(opens=opens.isoformat())))
     if not await uow.sends.has(reply_id):
         line = later_line(
             language_of(customer.language, tenant.language),
@@ -39,8 +45,8 @@ async def send_out_of_hours_reply(
         )
 
 
-def _last_there(conversation: Conversation, pause: timedelta | None) -> datetime | None:
-    """When staff last did something: the AI returns so long after it."""
+def _last_staff_activity(conversation: Conversation, pause: timedelta | None) -> datetime | None:
+    """Return the time of the last staff activity: ``ai_returns_at`` minus the pause."""
     if conversation.ai_returns_at is None or pause is None:
         return conversation.owner_since
     return conversation.ai_returns_at - pause

@@ -1,4 +1,4 @@
-"""Taking part in a conversation because of something else: a note that calls, a ticket."""
+"""Adding participants to a conversation: directly, by a mention or through a ticket."""
 
 from collections.abc import Collection
 
@@ -11,7 +11,7 @@ from shared.kernel.ids import ConversationId
 async def ensure_participant(
     uow: UnitOfWork, conversation_id: ConversationId, members: Collection[UserId], *, actor: str
 ) -> None:
-    """Who takes part already goes on doing so; the caller commits."""
+    """Add the members who are not participants yet. The caller commits."""
     at = await uow.now()
     for member in await uow.participants.join(conversation_id, members, actor=actor):
         uow.tx.record(

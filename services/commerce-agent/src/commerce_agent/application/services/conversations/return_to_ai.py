@@ -1,4 +1,4 @@
-"""The AI comes back: by a button, by time, or because staff are done."""
+"""Returning a conversation to the AI: manually, after a timeout, or when staff resolve it."""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -11,13 +11,15 @@ from commerce_agent.domain.entities.conversation import Conversation
 async def return_conversation(
     uow: UnitOfWork, conversation: Conversation, *, actor: str, at: datetime
 ) -> None:
-    """The AI answers again, at once what waits, and is told of the time in between.
+    """Return a conversation to the AI, with a note on the period that staff handled.
+
+    Pending messages get a turn at once.
 
     Raises:
         NotOwnedByPerson: the AI has it already.
     """
     tenant = await uow.tenants.get(conversation.tenant_id)
-    note = _meanwhile(conversation, actor=actor, at=at, zone=ZoneInfo(tenant.timezone))
+    note = _return_note(conversation, actor=actor, at=at, zone=ZoneInfo(tenant.timezone))
     conversation.return_to_ai(actor=actor, at=at, note=note)
     if await uow.messages.first_waiting_since(conversation.id) is not None:
         await uow.tx.enqueue(turn_task(conversation.id))
@@ -26,12 +28,12 @@ async def return_conversation(
 async def schedule_return_to_ai(
     uow: UnitOfWork, conversation: Conversation, *, at: datetime
 ) -> None:
-    """Staff have said or done something: the AI waits anew, as long as the shop wants."""
+    """Restart the timer for the return to the AI, after staff activity."""
     pause = (await uow.tenants.get(conversation.tenant_id)).service.ai_returns_after
     conversation.ai_returns_at = None if pause is None else at + pause
 
 
-def _meanwhile(conversation: Conversation, *, actor: str, at: datetime, zone: ZoneInfo) -> str:
+def _return_note(conversation: Conversation, *, actor: str, at: datetime, zone: ZoneInfo) -> str:
     since = conversation.owner_since
     span = f"from {since.astimezone(zone):%d %b %H:%M} to " if since else "until "
     return (

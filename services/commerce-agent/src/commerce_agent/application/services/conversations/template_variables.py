@@ -1,4 +1,4 @@
-"""The values of what staff's own texts may name."""
+"""Values for the variables in quick replies and ticket templates."""
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.ticket import TicketLinks
@@ -7,10 +7,10 @@ from commerce_agent.domain.services.text.template_variables import Values
 
 
 async def load_template_values(uow: UnitOfWork, links: TicketLinks, *, staff: str) -> Values:
-    """Of the shop, of ``staff`` who writes, and of the customer and order that are linked.
+    """Load the values of the shop, the staff member, and the linked customer and order.
 
     Raises:
-        CustomerNotFound, OrderNotFound: there is no such one.
+        CustomerNotFound, OrderNotFound: a linked record does not exist.
     """
     tenant = await uow.tenants.get(uow.tx.tenant_id)
     profile = tenant.profile

@@ -1,4 +1,4 @@
-"""What is said in a conversation moves its tickets on."""
+"""Ticket updates triggered by messages in their conversation."""
 
 from datetime import datetime
 
@@ -11,7 +11,7 @@ from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 async def record_first_reply(
     uow: UnitOfWork, conversation: Conversation, *, actor: str, at: datetime
 ) -> None:
-    """A person wrote to the customer: the first reply of all tickets that wait for one."""
+    """Record a staff message as the first reply of the conversation's unanswered tickets."""
     for ticket in await uow.tickets.unanswered_in(conversation.id):
         sla = (await uow.tenants.get(conversation.tenant_id)).sla
         ticket.answer(actor=actor, sla=sla, at=at)
@@ -20,8 +20,10 @@ async def record_first_reply(
 async def reopen_resolved_tickets(
     uow: UnitOfWork, conversation: Conversation, text: str | None, *, at: datetime
 ) -> None:
-    """The customer writes after they were told that a ticket is resolved: it is open again, unless
-    they only say thanks."""
+    """Reopen resolved tickets if the customer writes within the reopen window.
+
+    A bare thank-you does not count.
+    """
     until = conversation.objects_until
     if until is None or is_courtesy(text):
         return

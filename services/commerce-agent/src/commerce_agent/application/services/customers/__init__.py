@@ -1,0 +1,1 @@
+"""Customer profiles, and resolving senders to customers."""

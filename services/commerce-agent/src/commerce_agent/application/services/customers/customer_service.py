@@ -1,4 +1,4 @@
-"""What a shop knows of its customers, told by staff or by the customers themselves."""
+"""Customer management, by staff and by customers themselves in the chat."""
 
 from dataclasses import dataclass
 
@@ -15,7 +15,7 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True)
 class CustomerService:
-    """Customers of one tenant at a time."""
+    """Creates, updates, merges and erases customers."""
 
     uow: UnitOfWorkFactory
     now: Clock
@@ -30,10 +30,10 @@ class CustomerService:
         language: str | None = None,
         note: str | None = None,
     ) -> Customer:
-        """Add a customer by hand.
+        """Create a customer.
 
         Raises:
-            BadPhone, BadText, UnknownLanguage: a field cannot be kept.
+            BadPhone, BadText, UnknownLanguage: a field is invalid.
         """
         customer = Customer.create(
             tenant_id=tenant_id,
@@ -68,10 +68,11 @@ class CustomerService:
         blocked: bool | None = None,
         expected_version: int | None = None,
     ) -> Customer:
-        """Change what is given; ``None`` leaves a field as it is, an empty text clears it.
+        """Update a customer. ``None`` leaves a field unchanged; an empty string clears it.
 
         Raises:
-            CustomerNotFound, VersionConflict, BadPhone, BadText, UnknownLanguage: as they say.
+            CustomerNotFound, VersionConflict, BadPhone, BadText, UnknownLanguage: nothing is
+                changed.
         """
         async with self.uow(tenant_id) as uow:
             customer = await uow.customers.get(customer_id)
@@ -90,32 +91,32 @@ class CustomerService:
     async def merge(
         self, tenant_id: TenantId, customer_id: CustomerId, other_id: CustomerId
     ) -> Customer:
-        """Make two customers one: the first stays, with the other's addresses, conversations,
-        orders and tickets, and with what only the other one had told.
+        """Merge the other customer into the first.
 
-        Of two open baskets the older one stays.
+        The first takes over the other's addresses, conversations, orders and tickets, and the
+        profile fields that it lacks. Of two open baskets, the older remains.
 
         Raises:
             CustomerNotFound: there is no such customer.
-            SameCustomer: they are one already.
+            SameCustomer: both ids are the same.
         """
         if customer_id == other_id:
             raise SameCustomer
         async with self.uow(tenant_id) as uow:
-            kept = await uow.customers.get(customer_id)
-            await uow.merge_customers(kept, await uow.customers.get(other_id))
+            survivor = await uow.customers.get(customer_id)
+            await uow.merge_customers(survivor, await uow.customers.get(other_id))
             await uow.commit()
-        return kept
+        return survivor
 
     async def forget(self, tenant_id: TenantId, customer_id: CustomerId) -> None:
-        """Delete a customer with all that was said and sent in their conversations, also by staff.
+        """Erase a customer with all content of their conversations, including staff messages.
 
-        Finished orders stay for the books, of a customer without name, number and address. Whoever
-        writes from the same number afterwards is somebody new.
+        Finished orders remain for accounting, without name, number and address. A later message
+        from the same number creates a new customer.
 
         Raises:
             CustomerNotFound: there is no such customer.
-            CustomerBusy: an order is not finished, or a message is on its way to them.
+            CustomerBusy: an order is not finished, or a message to them is being sent.
         """
         async with self.uow(tenant_id) as uow:
             await uow.forget_customer(await uow.customers.get(customer_id))
@@ -132,15 +133,15 @@ class CustomerService:
         note: str | None = None,
         effect: EffectKey | None = None,
     ) -> str:
-        """Keep what the customer said of themselves in the chat.
+        """Save the profile details that the customer gave in the chat.
 
         Returns:
-            The tool's result, ``{"updated": [names of fields]}``; for an effect that has happened
-            before, what it returned then.
+            The tool's result, ``{"updated": [names of fields]}``.
+            A repeated effect returns the stored result.
 
         Raises:
-            CustomerNotFound, BadText, UnknownLanguage: as they say.
-            Fenced: the effect's worker has lost the conversation.
+            CustomerNotFound, BadText, UnknownLanguage: nothing is changed.
+            Fenced: the worker has lost the conversation's lease.
         """
         async with self.uow(tenant_id, effect) as uow:
             if uow.replayed is not None:

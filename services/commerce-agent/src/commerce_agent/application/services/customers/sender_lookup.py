@@ -1,4 +1,4 @@
-"""Who is behind a WhatsApp address."""
+"""Resolves WhatsApp addresses to a customer."""
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
@@ -14,16 +14,16 @@ async def find_or_create_customer(
     *,
     push_name: str | None = None,
 ) -> Customer:
-    """The customer with these addresses, which WhatsApp says are one person's.
+    """Find or create the customer with these WhatsApp addresses, which belong to one person.
 
-    Somebody new is added; an address we did not know is learned; two customers who turn out to be
-    one become one, the older of the two; ``push_name`` is the name of who has none. What changed is
-    written, so that rows can point at it.
+    Unknown addresses are added to the customer. If the addresses match several customers, these are
+    merged into the oldest. ``push_name`` names a customer who has no name yet. Changes are flushed,
+    so that other rows can reference the customer.
     """
     phone = _phone(addresses)
     known = await uow.customers.find_by_addresses(addresses)
     if not known and phone is not None:
-        # staff added them by their number, which the address is
+        # Staff may have added the customer by phone number only.
         by_number = await uow.customers.find_by_phone(phone)
         known = () if by_number is None else (by_number,)
     if not known:
@@ -54,5 +54,5 @@ def _phone(addresses: tuple[str, ...]) -> Phone | None:
             try:
                 return parse_phone(f"+{address.removesuffix(PHONE_SUFFIX)}")
             except BadPhone:
-                return None  # WhatsApp knows numbers that numbering plans do not
+                return None  # WhatsApp accepts numbers outside the numbering plans
     return None

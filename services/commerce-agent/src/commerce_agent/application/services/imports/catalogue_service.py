@@ -1,4 +1,4 @@
-"""The catalogue into spreadsheets and out of them."""
+"""Import and export of the catalogue as a spreadsheet."""
 
 from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
@@ -24,7 +24,7 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True)
 class CatalogueSheets:
-    """The catalogue of one tenant at a time, into spreadsheets and out of them."""
+    """Imports and exports a tenant's catalogue."""
 
     files: SheetFiles
     imports: SheetImport
@@ -41,7 +41,7 @@ class CatalogueSheets:
         show: Callable[[ImportReport], None] = lambda _: None,
         options: ImportOptions | None = None,
     ) -> ImportReport:
-        """Import a catalogue file; `CatalogueWriter` says what each row does.
+        """Import a catalogue file. See `CatalogueWriter` for how rows are applied.
 
         Raises as `SheetFiles.parse` does, before anything is changed.
         """
@@ -63,7 +63,7 @@ class CatalogueSheets:
         return report
 
     def give_out(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
-        """The whole catalogue as a file, as `take_in` reads it."""
+        """Export the whole catalogue in a form that `take_in` can import."""
         return self.files.write(form, COLUMNS.names, self._pages(tenant_id))
 
     async def _pages(self, tenant_id: TenantId) -> RowBatches:

@@ -1,4 +1,4 @@
-"""What a list of variants does to the catalogue: one row for each, known by its SKU."""
+"""Applies imported rows to the catalogue: one row per variant, identified by its SKU."""
 
 import asyncio
 from collections.abc import Iterable, Mapping, Sequence
@@ -37,30 +37,26 @@ from shared.kernel.errors import Conflict, DomainError
 from shared.kernel.ids import TenantId
 
 COLUMNS: Final = Columns.of(PRODUCTS, *PRODUCTS.aliases)
-_OF_PRODUCT: Final = frozenset({"name", "category", "description", "images"})
+_PRODUCT_FIELDS: Final = frozenset({"name", "category", "description", "images"})
 
 
 class RepeatedRow(Conflict):
-    """An earlier row speaks of the same."""
-
     code = "repeated_row"
-    message = "An earlier row speaks of the same."
+    message = "This row duplicates an earlier row."
 
 
 class GeneratedSkuTaken(Conflict):
-    """The SKU made from this row's name belongs to another product."""
-
     code = "sku_taken"
-    message = "The SKU made from this row's name belongs to another product."
+    message = "The SKU generated from this row's name belongs to another product."
 
 
 @dataclass(slots=True)
 class CatalogueWriter:
-    """One reading of a list into the catalogue of a shop that counts in ``currency``.
+    """Writes one import file to the catalogue of a shop whose prices are in ``currency``.
 
-    A SKU that the shop has is changed where the list says something else; an empty cell says
-    nothing. A new one joins the product of its name, or begins it. What rows of one product say of
-    the product itself, the first of them decides: so the same list again changes nothing.
+    An existing SKU is updated; empty cells leave their fields unchanged. A new SKU joins the
+    product with the same name, or creates it. Product-level fields come from the product's first
+    row, so importing the same file again changes nothing.
     """
 
     tenant_id: TenantId
@@ -68,34 +64,34 @@ class CatalogueWriter:
     at: datetime
     warnings: Warnings = field(default_factory=Warnings, kw_only=True)
     _seen: dict[str, int] = field(default_factory=dict)
-    """The row in which a SKU stood first."""
+    """The number of the first row that had each SKU."""
     _speakers: dict[ProductId, int] = field(default_factory=dict)
-    """The row that decides what a product is."""
+    """The number of the row that sets each product's own fields."""
 
     async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> RowOutcomes:
-        fates: dict[int, RowOutcome | Sequence[RowError]] = {}
-        wanted: dict[int, dict[str, Any]] = {}
+        outcomes: dict[int, RowOutcome | Sequence[RowError]] = {}
+        parsed_rows: dict[int, dict[str, Any]] = {}
         readers = self._readers()
         for row in rows:
-            read = COLUMNS.read(row, readers)
-            if isinstance(read, dict):
-                wanted[row.number] = read | {GENERATED_SKU: GENERATED_SKU in row.cells}
+            parsed = COLUMNS.read(row, readers)
+            if isinstance(parsed, dict):
+                parsed_rows[row.number] = parsed | {GENERATED_SKU: GENERATED_SKU in row.cells}
             else:
-                fates[row.number] = read
-        shelf = _Shelf(
+                outcomes[row.number] = parsed
+        index = _ProductIndex(
             await uow.products.find_listed(
-                skus={said["sku"] for said in wanted.values() if "sku" in said},
-                names={said["name"] for said in wanted.values() if "name" in said},
+                skus={values["sku"] for values in parsed_rows.values() if "sku" in values},
+                names={values["name"] for values in parsed_rows.values() if "name" in values},
                 lock=lock,
             )
         )
-        for number, said in wanted.items():
+        for number, values in parsed_rows.items():
             try:
-                fates[number] = self._put(uow, shelf, number, said)
+                outcomes[number] = self._apply_row(uow, index, number, values)
             except DomainError as error:
-                fates[number] = [RowError.of(number, error)]
+                outcomes[number] = [RowError.of(number, error)]
             await asyncio.sleep(0)  # webhooks share this event loop
-        return fates
+        return outcomes
 
     def _readers(self) -> Readers:
         return {
@@ -111,80 +107,82 @@ class CatalogueWriter:
             "attributes": _attributes,
         }
 
-    def _put(
-        self, uow: UnitOfWork, shelf: "_Shelf", number: int, said: Mapping[str, Any]
+    def _apply_row(
+        self, uow: UnitOfWork, index: "_ProductIndex", number: int, values: Mapping[str, Any]
     ) -> RowOutcome:
-        if "sku" not in said:
+        if "sku" not in values:
             raise MissingCell("every row needs a SKU", field="sku")
-        if said[GENERATED_SKU]:
-            said = {**said, "sku": shelf.resolve_generated_sku(said)}
-        first = self._seen.setdefault(said["sku"], number)
+        if values[GENERATED_SKU]:
+            values = {**values, "sku": index.resolve_generated_sku(values)}
+        first = self._seen.setdefault(values["sku"], number)
         if first != number:
-            what = "name" if said[GENERATED_SKU] else "SKU"
-            raise RepeatedRow(f"this {what} stands in row {first} already", field=what.lower())
-        product = shelf.by_sku.get(said["sku"])
+            what = "name" if values[GENERATED_SKU] else "SKU"
+            raise RepeatedRow(f"this {what} already appears in row {first}", field=what.lower())
+        product = index.by_sku.get(values["sku"])
         if product is None:
-            self._add(uow, shelf, number, said)
-            if "on_hand" not in said:
+            self._add(uow, index, number, values)
+            if "on_hand" not in values:
                 detail = "new products have no stock, so customers are told that they are sold out"
                 self.warnings.add("no_stock", detail, number)
             return RowOutcome.CREATED
-        before = _shown(product)
-        self._change(product, number, said)
-        shelf.put(product)
-        return RowOutcome.UNCHANGED if _shown(product) == before else RowOutcome.UPDATED
+        before = _snapshot(product)
+        self._change(product, number, values)
+        index.put(product)
+        return RowOutcome.UNCHANGED if _snapshot(product) == before else RowOutcome.UPDATED
 
-    def _add(self, uow: UnitOfWork, shelf: "_Shelf", number: int, said: Mapping[str, Any]) -> None:
+    def _add(
+        self, uow: UnitOfWork, index: "_ProductIndex", number: int, values: Mapping[str, Any]
+    ) -> None:
         for needed in ("name", "price"):
-            if needed not in said:
+            if needed not in values:
                 raise MissingCell(f"a new SKU needs a {needed}", field=needed)
-        made = self._checked(said)
-        product = shelf.by_name.get(made.name)
+        candidate = self._validate(values)
+        product = index.by_name.get(candidate.name)
         if product is None:
-            product = made
-            uow.products.add(made)
-            self._speakers[made.id] = number
+            product = candidate
+            uow.products.add(candidate)
+            self._speakers[candidate.id] = number
         else:
-            product.add_variant(_variant(said), at=self.at)
-            self._change(product, number, said)
-        shelf.put(product)
+            product.add_variant(_variant(values), at=self.at)
+            self._change(product, number, values)
+        index.put(product)
 
-    def _change(self, product: Product, number: int, said: Mapping[str, Any]) -> None:
-        variant = next(each for each in product.variants if each.sku == said["sku"])
+    def _change(self, product: Product, number: int, values: Mapping[str, Any]) -> None:
+        variant = next(each for each in product.variants if each.sku == values["sku"])
         if self._speakers.setdefault(product.id, number) != number:
-            said = {name: value for name, value in said.items() if name not in _OF_PRODUCT}
-        self._checked(_merged(product, variant, said))  # all of it is fine, or nothing is done
-        if "on_hand" in said:
-            product.set_stock(variant.id, said["on_hand"], at=self.at)
-        if "price" in said:
-            product.set_price(variant.id, said["price"], at=self.at)
+            values = {name: value for name, value in values.items() if name not in _PRODUCT_FIELDS}
+        self._validate(_merged(product, variant, values))  # validate before changing anything
+        if "on_hand" in values:
+            product.set_stock(variant.id, values["on_hand"], at=self.at)
+        if "price" in values:
+            product.set_price(variant.id, values["price"], at=self.at)
         product.change_variant(
-            variant.id, name=said.get("variant"), attributes=said.get("attributes"), at=self.at
+            variant.id, name=values.get("variant"), attributes=values.get("attributes"), at=self.at
         )
-        if "name" in said:
-            product.rename(said["name"], at=self.at)
+        if "name" in values:
+            product.rename(values["name"], at=self.at)
         product.describe(
-            category=said.get("category"), description=said.get("description"), at=self.at
+            category=values.get("category"), description=values.get("description"), at=self.at
         )
-        if "images" in said:
-            product.show(said["images"], at=self.at)
-        if "on_sale" in said:
-            _put_on_sale(product, variant, on_sale=said["on_sale"], at=self.at)
+        if "images" in values:
+            product.show(values["images"], at=self.at)
+        if "on_sale" in values:
+            _put_on_sale(product, variant, on_sale=values["on_sale"], at=self.at)
 
-    def _checked(self, said: Mapping[str, Any]) -> Product:
-        """A product of this row alone; raises for everything that is out of bounds."""
+    def _validate(self, values: Mapping[str, Any]) -> Product:
+        """Validate the row by building a product from it alone. Raises if a value is invalid."""
         draft = ProductDraft(
-            name=said["name"],
-            category=said.get("category", ""),
-            description=said.get("description", ""),
-            images=said.get("images", ()),
-            variants=[_variant(said)],
+            name=values["name"],
+            category=values.get("category", ""),
+            description=values.get("description", ""),
+            images=values.get("images", ()),
+            variants=[_variant(values)],
         )
         return Product.create(draft, tenant_id=self.tenant_id, currency=self.currency, at=self.at)
 
 
-class _Shelf:
-    """The products that some rows may speak of; of two with one name the older."""
+class _ProductIndex:
+    """Index of the products that a batch refers to. Of two with the same name, the older wins."""
 
     def __init__(self, products: Iterable[Product]) -> None:
         self.by_sku: dict[str, Product] = {}
@@ -197,7 +195,7 @@ class _Shelf:
         self.by_sku.update((variant.sku, product) for variant in product.variants)
 
     def resolve_generated_sku(self, said: Mapping[str, Any]) -> str:
-        """The SKU for a row without one: that of the variant with its names, else the new one."""
+        """Pick the SKU of a row without one: the same-named variant's, else the generated one."""
         sku: str = said["sku"]
         name, variant = said["name"], said.get("variant", "")
         if product := self.by_name.get(name):
@@ -214,18 +212,18 @@ class _Shelf:
         return sku
 
 
-def _variant(said: Mapping[str, Any]) -> VariantDraft:
+def _variant(values: Mapping[str, Any]) -> VariantDraft:
     return VariantDraft(
-        sku=said["sku"],
-        price=said["price"],
-        name=said.get("variant", ""),
-        on_hand=said.get("on_hand", 0),
-        attributes=said.get("attributes", {}),
-        active=said.get("on_sale", True),
+        sku=values["sku"],
+        price=values["price"],
+        name=values.get("variant", ""),
+        on_hand=values.get("on_hand", 0),
+        attributes=values.get("attributes", {}),
+        active=values.get("on_sale", True),
     )
 
 
-def _merged(product: Product, variant: Variant, said: Mapping[str, Any]) -> Mapping[str, Any]:
+def _merged(product: Product, variant: Variant, values: Mapping[str, Any]) -> Mapping[str, Any]:
     return {
         "name": product.name,
         "category": product.category,
@@ -235,12 +233,12 @@ def _merged(product: Product, variant: Variant, said: Mapping[str, Any]) -> Mapp
         "price": variant.price,
         "on_hand": variant.on_hand,
         "attributes": variant.attributes,
-        **said,
+        **values,
     }
 
 
 def _put_on_sale(product: Product, variant: Variant, *, on_sale: bool, at: datetime) -> None:
-    """A variant is on sale when its product is too: bringing one back brings back no other."""
+    """Set whether a variant is on sale. Restoring a retired product restores only this variant."""
     if on_sale is (product.active and variant.active):
         return
     if on_sale and not product.active:
@@ -250,16 +248,16 @@ def _put_on_sale(product: Product, variant: Variant, *, on_sale: bool, at: datet
     product.change_variant(variant.id, active=on_sale, at=at)
 
 
-def _shown(product: Product) -> tuple[object, ...]:
+def _snapshot(product: Product) -> tuple[object, ...]:
     described = (product.name, product.category, product.description, product.images)
     return (*described, product.active, product.variants)
 
 
 def _attributes(cell: Cell) -> dict[str, str]:
     try:
-        read = orjson.loads(read_text(cell))
+        parsed = orjson.loads(read_text(cell))
     except orjson.JSONDecodeError:
-        read = None
-    if not isinstance(read, dict) or not all(isinstance(value, str) for value in read.values()):
-        raise BadCell('attributes are written like {"roast": "dark"}')
-    return read
+        parsed = None
+    if not isinstance(parsed, dict) or not all(isinstance(value, str) for value in parsed.values()):
+        raise BadCell('attributes must be a JSON object like {"roast": "dark"}')
+    return parsed

@@ -42,7 +42,7 @@ class Column:
     rank: int = 0
     """Of two columns for one field, the lower rank is read."""
     reason: str = "no field has this name"
-    """Why it is not read."""
+    """The reason for which it is not read."""
 
     @property
     def name(self) -> str:
@@ -50,14 +50,14 @@ class Column:
         return self.title or f"#{self.index + 1}"
 
     def is_called(self, header: str) -> bool:
-        """Tell whether the key of a column mapping refers to this column."""
+        """Check whether the key of a column mapping refers to this column."""
         if re.fullmatch(r"#\d+", header):
             return header == f"#{self.index + 1}"
         return bool(self.title) and (_key(header) or header) == (_key(self.title) or self.title)
 
 
 def detect_layout(titles: Sequence[str], kind: ListKind) -> Layout:
-    """The layout of the program that wrote this header, or the generic one."""
+    """Detect the layout of the program that wrote this header, or return the generic one."""
     keys = set(map(_key, titles))
     for layout in PROGRAMS[kind]:
         if any(keys.issuperset(map(_key, split_aliases(each))) for each in layout.signatures):
@@ -140,7 +140,7 @@ def _is_qualified(title: str, currency: str) -> bool:
 
 @cache
 def _aliases(*layouts: Layout) -> dict[str, tuple[str, int]]:
-    """Field and rank by header key."""
+    """Map each header key to its field and rank."""
     table: dict[str, tuple[str, int]] = {}
     for layout in layouts:
         for field, aliases in layout.aliases.items():

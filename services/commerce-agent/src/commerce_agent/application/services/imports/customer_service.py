@@ -1,4 +1,4 @@
-"""A shop's customers into spreadsheets and out of them."""
+"""Import and export of customers as a spreadsheet."""
 
 from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
@@ -18,13 +18,13 @@ from commerce_agent.domain.services.text.money_format import in_major_units
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 
-_TOLD: Final = ("total_orders", "total_spent", "vip", "blocked")
-"""Columns that are written and never read: orders and staff decide them."""
+_EXPORT_ONLY_COLUMNS: Final = ("total_orders", "total_spent", "vip", "blocked")
+"""Columns that are exported but never imported: orders and staff determine them."""
 
 
 @dataclass(frozen=True, slots=True)
 class CustomerSheets:
-    """The customers of one tenant at a time."""
+    """Imports and exports a tenant's customers."""
 
     files: SheetFiles
     imports: SheetImport
@@ -41,7 +41,7 @@ class CustomerSheets:
         show: Callable[[ImportReport], None] = lambda _: None,
         options: ImportOptions | None = None,
     ) -> ImportReport:
-        """Import a contact list; `CustomerWriter` says what each row does.
+        """Import a contact list. See `CustomerWriter` for how rows are applied.
 
         Raises as `SheetFiles.parse` does, before anything is changed.
         """
@@ -60,20 +60,23 @@ class CustomerSheets:
         return report
 
     def give_out(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
-        """All customers as a file, as `take_in` reads it, the newest first."""
-        return self.files.write(form, (*COLUMNS.names, *_TOLD), self._pages(tenant_id))
+        """Export all customers, newest first, in a form that `take_in` can import."""
+        return self.files.write(
+            form, (*COLUMNS.names, *_EXPORT_ONLY_COLUMNS), self._pages(tenant_id)
+        )
 
     async def _pages(self, tenant_id: TenantId) -> RowBatches:
         cursor = None
         while True:
             page = await self.customers.list(tenant_id, limit=MAX_PAGE_SIZE, cursor=cursor)
             yield [
-                [*(getattr(row, name) for name in COLUMNS.names), *_told(row)] for row in page.data
+                [*(getattr(row, name) for name in COLUMNS.names), *_export_only_values(row)]
+                for row in page.data
             ]
             cursor = page.next_cursor
             if cursor is None:
                 return
 
 
-def _told(row: CustomerRow) -> tuple[Value, ...]:
+def _export_only_values(row: CustomerRow) -> tuple[Value, ...]:
     return row.total_orders, in_major_units(row.total_spent), row.is_vip, row.blocked

@@ -1,4 +1,4 @@
-"""What a list of people does to a shop's customers: one row for each, known by their number."""
+"""Applies imported rows to a shop's customers: one row per customer, keyed by phone number."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -24,51 +24,63 @@ from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 
 COLUMNS: Final = Columns.of(CUSTOMERS, "phone", "name", "address", "language", "note", "opted_out")
-_PROFILE: Final = ("name", "address", "language", "note")
+_PROFILE_FIELDS: Final = ("name", "address", "language", "note")
 
 
 @dataclass(slots=True)
 class CustomerWriter:
-    """One reading of a list. An empty cell says nothing, so the same list again changes nothing."""
+    """Writes one import file to the customers.
+
+    Empty cells leave their fields unchanged, so importing the same file again changes nothing.
+    """
 
     tenant_id: TenantId
     at: datetime
     _seen: dict[Phone, int] = field(default_factory=dict)
 
     async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> RowOutcomes:
-        """See `Intake.take`. People are few and change seldom: the version guards them, no lock."""
-        fates: dict[int, RowOutcome | Sequence[RowError]] = {}
+        """Apply a batch; see `RowWriter.take`.
+
+        Customers rarely change, so the version check replaces a lock.
+        """
+        outcomes: dict[int, RowOutcome | Sequence[RowError]] = {}
         for row in rows:
-            said = COLUMNS.read(row, _READERS)
-            if not isinstance(said, dict):
-                fates[row.number] = said
+            values = COLUMNS.read(row, _READERS)
+            if not isinstance(values, dict):
+                outcomes[row.number] = values
                 continue
             try:
-                fates[row.number] = await self._put(uow, row.number, said)
+                outcomes[row.number] = await self._apply_row(uow, row.number, values)
             except DomainError as error:
-                fates[row.number] = [RowError.of(row.number, error)]
-        return fates
+                outcomes[row.number] = [RowError.of(row.number, error)]
+        return outcomes
 
-    async def _put(self, uow: UnitOfWork, number: int, said: Mapping[str, Any]) -> RowOutcome:
-        if "phone" not in said:
+    async def _apply_row(
+        self, uow: UnitOfWork, number: int, values: Mapping[str, Any]
+    ) -> RowOutcome:
+        if "phone" not in values:
             raise MissingCell("every row needs a telephone number", field="phone")
-        phone: Phone = said["phone"]
+        phone: Phone = values["phone"]
         first = self._seen.setdefault(phone, number)
         if first != number:
-            raise RepeatedRow(f"this number stands in row {first} already", field="phone")
-        profile = {name: said[name] for name in _PROFILE if name in said}
+            raise RepeatedRow(f"this number already appears in row {first}", field="phone")
+        profile = {name: values[name] for name in _PROFILE_FIELDS if name in values}
         customer = await uow.customers.find_by_phone(phone)
         if customer is None:
             customer = Customer.create(tenant_id=self.tenant_id, at=self.at, phone=phone, **profile)
             uow.customers.add(customer)
-            self._opt(customer, said)
+            self._apply_opt_out(customer, values)
             return RowOutcome.CREATED
-        is_other = bool(customer.change_profile(at=self.at, **profile))
-        return RowOutcome.UPDATED if self._opt(customer, said) or is_other else RowOutcome.UNCHANGED
+        has_changed = bool(customer.change_profile(at=self.at, **profile))
+        return (
+            RowOutcome.UPDATED
+            if self._apply_opt_out(customer, values) or has_changed
+            else RowOutcome.UNCHANGED
+        )
 
-    def _opt(self, customer: Customer, said: Mapping[str, Any]) -> bool:
-        """Only ever out: a list is no word of the customer's own."""
-        if not said.get("opted_out") or customer.opted_out:
+    def _apply_opt_out(self, customer: Customer, values: Mapping[str, Any]) -> bool:
+        """Apply an opt-out. An import never opts a customer in, because it is not their consent."""
+        if not values.get("opted_out") or customer.opted_out:
             return False
         customer.opt_out(at=self.at)
         return True

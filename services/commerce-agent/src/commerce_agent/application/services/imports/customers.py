@@ -46,7 +46,7 @@ def _name(row: Row) -> str:
 
 
 def _phone(row: Row, warnings: Warnings) -> Phone | None:
-    """The row's first mobile number, else its first number: customers are reached on WhatsApp."""
+    """Return the row's first mobile number, else its first: customers are reached on WhatsApp."""
     phones: list[Phone] = []
     errors = []
     for column, cell in row.cells.get("phone", ()):

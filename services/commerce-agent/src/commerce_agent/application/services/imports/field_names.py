@@ -1,4 +1,4 @@
-"""The columns of a list, by all the names that people give them."""
+"""Field names of an import, with their aliases."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Self, TypeAlias
@@ -14,45 +14,45 @@ from shared.kernel.errors import DomainError
 __all__ = ["Columns", "MissingCell", "MissingColumn", "Readers", "cell_text"]
 
 Readers: TypeAlias = Mapping[str, Callable[[Cell], Any]]
-"""What turns a column's cells into values."""
+"""A cell parser for each field."""
 
 
 def cell_text(cell: Cell) -> str:
-    """The pipeline has refused failed formulas; a text such as "#N/A" that is left is meant."""
+    """Read a cell as text. Failed formulas were rejected earlier, so "#N/A" here is literal."""
     return cell if isinstance(cell, str) else read_text(cell)
 
 
 class Columns:
-    """``Columns(sku=("kode",), …)``: a column's own name and what else it may be called."""
+    """Field names with their header aliases, such as ``Columns(sku=("kode",), …)``."""
 
     def __init__(self, **others: Sequence[str]) -> None:
         self.names = tuple(others)
-        self._meant = {name: name for name in others} | {
+        self._field_by_alias = {name: name for name in others} | {
             word: name for name, words in others.items() for word in words
         }
 
     @classmethod
     def of(cls, layout: Layout, *names: str) -> Self:
-        """These fields, with the aliases that the layout gives them."""
+        """Select these fields, with the aliases that the layout gives them."""
         return cls(**{name: split_aliases(layout.aliases[name]) for name in names})
 
     def require(self, found: Iterable[str], *needed: str) -> None:
-        """Raises `MissingColumn` for the first that nothing in the header means."""
-        meant = {self._meant.get(word) for word in found}
+        """Raise `MissingColumn` for the first required field that the header lacks."""
+        present = {self._field_by_alias.get(word) for word in found}
         for name in needed:
-            if name not in meant:
+            if name not in present:
                 raise MissingColumn(f"the first row names no column {name!r}", column=name)
 
     def read(self, row: SheetRow, readers: Readers) -> dict[str, Any] | list[RowError]:
-        """What the row says, by the columns' own names; or everything in it that is wrong."""
-        said: dict[str, Any] = {}
-        faults = list(row.faults)
+        """Parse a row into values by field name, or return all of its errors."""
+        values: dict[str, Any] = {}
+        errors = list(row.faults)
         for word, cell in row.cells.items():
-            name = self._meant.get(word)
-            if name is None or name in said:
+            name = self._field_by_alias.get(word)
+            if name is None or name in values:
                 continue
             try:
-                said[name] = readers[name](cell)
+                values[name] = readers[name](cell)
             except DomainError as error:
-                faults.append(RowError.of(row.number, error, word))
-        return faults or said
+                errors.append(RowError.of(row.number, error, word))
+        return errors or values

@@ -38,10 +38,10 @@ _MAX_NAMES_SHOWN: Final = 30
 
 
 class MissingColumn(Invalid):
-    """The list lacks a column that it cannot do without. ``data['column']`` names it."""
+    """A required column is missing. ``data['column']`` names it."""
 
     code = "missing_column"
-    message = "The list lacks a column that it cannot do without. ``data['column']`` names it."
+    message = "The file lacks a required column."
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +62,7 @@ class Header:
 
 
 def find_header(table: Table, request: ParseRequest) -> Header | None:
-    """The first complete header, else the row that comes closest; ``None`` for an empty table."""
+    """Return the first complete header, else the closest row; ``None`` for an empty table."""
     records = list(islice(table.records(), MAX_ROWS_ABOVE_HEADER + 1))
     candidates = []
     for record, below in zip_longest(records, records[1:]):
@@ -77,7 +77,7 @@ def find_header(table: Table, request: ParseRequest) -> Header | None:
 
 
 def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[str]) -> Invalid:
-    """The error for a file without a complete header: what was found, and what would do."""
+    """Build the error for a file without a complete header: columns found and columns needed."""
     found = [column.title for column in header.columns if column.title]
     listed = f"Row {header.row} has the columns {_quoted(found)}."
     if len(sheets) > 1:

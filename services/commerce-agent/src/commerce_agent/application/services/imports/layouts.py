@@ -228,5 +228,5 @@ PROGRAMS: Final = {
 
 
 def split_aliases(aliases: str) -> list[str]:
-    """The entries of a comma-separated list in a layout."""
+    """Split a layout's comma-separated list of aliases."""
     return aliases.split(", ")

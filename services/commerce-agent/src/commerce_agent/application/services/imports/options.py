@@ -1,4 +1,4 @@
-"""What the caller of an import can specify where a file does not speak for itself."""
+"""Import options, which override what is otherwise detected from the file."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -13,14 +13,12 @@ IGNORE: Final = "ignore"
 
 
 class BadImportOption(Invalid):
-    """The column mapping, sheet or encoding does not fit this file."""
-
     code = "bad_import_option"
     message = "The column mapping, sheet or encoding does not fit this file."
 
 
 class ListKind(StrEnum):
-    """What the rows of a file are."""
+    """The kind of records in a file."""
 
     PRODUCTS = "products"
     CUSTOMERS = "customers"

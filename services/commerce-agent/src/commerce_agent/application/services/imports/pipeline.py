@@ -96,7 +96,7 @@ def _check_mapping(request: ParseRequest) -> None:
 
 
 def _pick_table(tables: Sequence[Table], request: ParseRequest) -> tuple[Table, Header]:
-    """The sheet that was asked for, else the first visible one with a complete header."""
+    """Pick the requested sheet, else the first visible one with a complete header."""
     candidates = [table for table in tables if not table.hidden]
     if wanted := request.options.sheet:
         key = wanted.strip().casefold()

@@ -42,11 +42,11 @@ class ProductNumbers:
         self._stock_hint = rows.layout.decimal_sign or self._prices.usual_sign
 
     def price(self, row: Row) -> Decimal | None:
-        """The price in major units."""
+        """Read the price in major units."""
         return row.read("price", lambda cell: self._price(cell, row))
 
     def stock(self, row: Row) -> Decimal | None:
-        """The quantity on hand; ``None`` if the other program does not count this product."""
+        """Read the quantity on hand; ``None`` if the source does not track its stock."""
         if row.word("on_hand") == "parent":  # WooCommerce: shared with the other variations
             return None
         count = row.read("on_hand", lambda cell: self._count(cell, row))

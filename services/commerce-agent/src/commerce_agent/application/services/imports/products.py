@@ -86,7 +86,7 @@ class ProductRows:
             self._warnings.add("rows_skipped", "not imported: a group of products", row.number)
             return False
         if "handle" in row.cells and not any(name in row.cells for name in _VARIANT_FIELDS):
-            # a further picture, or a further part of a composite item
+            # a further image, or a further part of a composite item
             return "name" in row.cells and row.line("handle") not in self._products
         if not self._has_skus and "price" not in row.cells and len(row.cells) <= 1:
             is_heading = not row.cells or str(row.cell("name")).isupper()
@@ -190,7 +190,7 @@ class ProductRows:
         return options
 
     def _images(self, row: Row) -> str:
-        """The paths in the media store. Addresses are never fetched."""
+        """Read the image paths in the media store. URLs are never fetched."""
         text = " ".join(str(cell) for _, cell in row.cells.get("images", ()))
         if re.search(r"[:\\]|(?:^|\s)(?:/|www\.)", text) or (text and self._is_export):
             detail = "pictures given by address were not imported: upload them to each product"
@@ -201,13 +201,13 @@ class ProductRows:
 
 def _on_sale(row: Row, product: _Product) -> bool | None:
     archived = row.read("archived", read_boolean)
-    answers = (
+    flags = (
         product.published,
         row.read("published", _status) if "parent" in row.cells else None,
         row.read("on_sale", read_boolean),
         None if archived is None else not archived,
     )
-    given = [answer for answer in answers if answer is not None]
+    given = [flag for flag in flags if flag is not None]
     return all(given) if given else None
 
 

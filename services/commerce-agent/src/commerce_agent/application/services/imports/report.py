@@ -1,4 +1,4 @@
-"""What an import tells its caller about the file: faults, warnings, and the parts not read."""
+"""The import report: row errors, warnings, and the parts of the file that were not read."""
 
 from collections import defaultdict
 from dataclasses import dataclass, field
@@ -11,11 +11,11 @@ MAX_WARNING_ROWS: Final = 20
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RowError:
-    """Why a row was left out."""
+    """The reason for which a row was rejected."""
 
     row: int
     column: str
-    """Empty when it is the row as a whole."""
+    """Empty if the error concerns the whole row."""
     code: str
     detail: str
 
@@ -27,7 +27,7 @@ class RowError:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileWarning:
-    """Something to check that did not stop a row."""
+    """A warning about something that did not reject a row."""
 
     code: str
     detail: str
@@ -55,7 +55,7 @@ class NotRead:
 
 @dataclass(slots=True, kw_only=True)
 class FileReport:
-    """How a file was understood."""
+    """A report on how a file was parsed."""
 
     expected: int = 0
     """The number of data rows in the file."""

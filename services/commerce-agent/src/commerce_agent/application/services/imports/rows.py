@@ -34,15 +34,13 @@ _KEYS: Final = ("sku", "name", "handle", "phone", "first_name")
 
 
 class MissingCell(Invalid):
-    """This row cannot do without that cell."""
-
     code = "missing_cell"
-    message = "This row cannot do without that cell."
+    message = "A required cell in this row is empty."
 
 
 @dataclass(slots=True)
 class Row:
-    """One data row. Reading a bad cell records a fault and returns ``None``."""
+    """One data row. Reading an invalid cell records an error and returns ``None``."""
 
     number: int
     cells: dict[str, list[tuple[Column, Cell]]]
@@ -54,7 +52,7 @@ class Row:
         return self.cells[name][0][1] if name in self.cells else None
 
     def word(self, name: str) -> str:
-        """The cell in lower case, for comparing with keywords."""
+        """Return the cell in lower case, for comparing with keywords."""
         return str(self.cell(name) or "").lower() if self.cell(name) != 0 else "0"
 
     def read(self, name: str, reader: Callable[[Cell], T]) -> T | None:
@@ -71,18 +69,18 @@ class Row:
             return None
 
     def text(self, name: str) -> str:
-        """The cell as text, with its line breaks."""
+        """Return the cell as text, with its line breaks."""
         return self.read(name, self._text) or ""
 
     def line(self, name: str) -> str:
-        """The cell as one line of text."""
+        """Return the cell as one line of text."""
         return tidy_line(self.text(name), longest=10_000) if name in self.cells else ""
 
     def fail(self, error: DomainError, column: Column | None = None) -> None:
         self.faults.append(RowError.of(self.number, error, column.name.lower() if column else ""))
 
     def result(self, values: dict[str, Cell | None]) -> SheetRow:
-        """The row under the names of our own export."""
+        """Return the row under the export's column names."""
         if self.faults:
             return SheetRow(self.number, {}, self.faults)
         return SheetRow(self.number, {k: v for k, v in values.items() if v is not None and v != ""})
@@ -144,7 +142,7 @@ class Rows:
         return row
 
     def _is_hint(self, record: Record, row: Row) -> bool:
-        """Templates explain their columns in the first rows: units, "Wajib", or a sentence."""
+        """Detect a template's hint row below the header: units, "Wajib", or a sentence."""
         if record.problem:
             return False
         if self.layout is SHOPEE and self.fields & {"handle", "price"}:

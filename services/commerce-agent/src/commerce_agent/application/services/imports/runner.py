@@ -1,4 +1,4 @@
-"""Taking a list in, a few hundred rows at a time: a bad row is told and stops no other."""
+"""Runs an import in batches. An invalid row is reported and does not stop the others."""
 
 import asyncio
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -15,13 +15,13 @@ from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
 
 ROWS_PER_BATCH: Final = 200
-"""In one transaction: few enough that orders hardly wait for their stock."""
+"""Rows per transaction: few enough that orders barely wait for the stock locks."""
 MAX_REPORTED_ERRORS: Final = 1000
-"""Told one by one; the others are only counted."""
+"""Errors beyond this number are only counted."""
 
 
 class RowOutcome(StrEnum):
-    """What became of a good row."""
+    """The outcome of a valid row."""
 
     CREATED = "created"
     UPDATED = "updated"
@@ -29,12 +29,12 @@ class RowOutcome(StrEnum):
 
 
 RowOutcomes: TypeAlias = Mapping[int, RowOutcome | Sequence[RowError]]
-"""By row number: what became of it, or everything that kept it out."""
+"""Each row's outcome or errors, by row number."""
 
 
 @dataclass(slots=True, kw_only=True)
 class ImportReport(FileReport):
-    """What an import did, or, without ``applied``, would do."""
+    """The result of an import or, if ``applied`` is false, the result that it would have."""
 
     applied: bool
     created: int = 0
@@ -42,40 +42,40 @@ class ImportReport(FileReport):
     unchanged: int = 0
     failed: int = 0
     faults: list[RowError] = field(default_factory=list)
-    """The first thousand, in the order of the file."""
+    """The first `MAX_REPORTED_ERRORS` errors, in file order."""
 
     @property
     def rows(self) -> int:
         return self.created + self.updated + self.unchanged + self.failed
 
     def describe(self, file: FileReport) -> None:
-        """Add how the file was understood."""
+        """Copy in the report on how the file was parsed."""
         for each in fields(FileReport):
             setattr(self, each.name, getattr(file, each.name))
 
     def add(self, fates: RowOutcomes) -> None:
-        for _, fate in sorted(fates.items()):
-            if isinstance(fate, RowOutcome):
-                setattr(self, fate.value, getattr(self, fate.value) + 1)
+        for _, outcome in sorted(fates.items()):
+            if isinstance(outcome, RowOutcome):
+                setattr(self, outcome.value, getattr(self, outcome.value) + 1)
             else:
                 self.failed += 1
-                self.faults += fate[: MAX_REPORTED_ERRORS - len(self.faults)]
+                self.faults += outcome[: MAX_REPORTED_ERRORS - len(self.faults)]
 
 
 class RowWriter(Protocol):
-    """Knows what the rows of one kind of list mean. It remembers the file that it reads."""
+    """Applies the rows of one kind of import. An instance serves one pass over a file."""
 
     async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> RowOutcomes:
-        """Change what the rows speak of, each row whole or not at all; commits nothing.
+        """Apply each row completely or not at all, without committing.
 
-        ``lock`` is for changes that will be committed.
+        Set ``lock`` if the changes will be committed.
         """
         ...
 
 
 @dataclass(frozen=True, slots=True)
 class SheetImport:
-    """Imports into one tenant at a time. ``join`` opens repositories in a running transaction."""
+    """Runs imports. ``join`` opens a unit of work inside a running transaction."""
 
     uow: UnitOfWorkFactory
     join: Callable[[Transaction], UnitOfWork]
@@ -90,90 +90,90 @@ class SheetImport:
         all_or_nothing: bool = False,
         show: Callable[[ImportReport], None] = lambda _: None,
     ) -> ImportReport:
-        """Take the list in; ``show`` is told after every few hundred rows.
+        """Import a sheet, calling ``show`` with the progress after each batch.
 
-        A dry run changes nothing. With ``all_or_nothing`` one bad row keeps all others out.
+        A dry run changes nothing. With ``all_or_nothing``, one invalid row rejects the whole file.
 
         Raises:
-            UnreadableFile: the file breaks off; what came before is in, unless all or nothing.
+            UnreadableFile: the file is truncated. Earlier rows stay, unless ``all_or_nothing``.
         """
         if not dry_run and not all_or_nothing:
-            return await self._batches(tenant_id, sheet, begin(), show)
-        found = await self._look(tenant_id, sheet, begin(), show)
-        if dry_run or found.failed:
-            return found
-        return await self._all(tenant_id, sheet, begin(), show)
+            return await self._import_in_batches(tenant_id, sheet, begin(), show)
+        preview = await self._dry_run(tenant_id, sheet, begin(), show)
+        if dry_run or preview.failed:
+            return preview
+        return await self._import_atomically(tenant_id, sheet, begin(), show)
 
-    async def _batches(
+    async def _import_in_batches(
         self,
         tenant_id: TenantId,
         sheet: Sheet,
-        intake: RowWriter,
+        writer: RowWriter,
         show: Callable[[ImportReport], None],
     ) -> ImportReport:
         report = ImportReport(applied=True, expected=sheet.rows_expected)
         rows = sheet.rows()
-        while batch := await _next(rows):
-            report.add(await self._keep(tenant_id, intake, batch))
+        while batch := await _next_batch(rows):
+            report.add(await self._commit_batch(tenant_id, writer, batch))
             show(report)
         return report
 
-    async def _keep(
-        self, tenant_id: TenantId, intake: RowWriter, batch: Sequence[SheetRow]
+    async def _commit_batch(
+        self, tenant_id: TenantId, writer: RowWriter, batch: Sequence[SheetRow]
     ) -> RowOutcomes:
         try:
             async with self.uow(tenant_id) as uow:
-                fates = await intake.take(uow, batch, lock=True)
+                outcomes = await writer.take(uow, batch, lock=True)
                 await uow.commit()
         except Unavailable:
             raise
-        except DomainError as error:  # somebody else was quicker with one of them: find out which
+        except DomainError as error:  # a concurrent change: retry row by row to find it
             if len(batch) == 1:
                 return {batch[0].number: [RowError.of(batch[0].number, error)]}
-            apart: dict[int, RowOutcome | Sequence[RowError]] = {}
+            row_outcomes: dict[int, RowOutcome | Sequence[RowError]] = {}
             for row in batch:
-                apart.update(await self._keep(tenant_id, intake, [row]))
-            return apart
-        return fates
+                row_outcomes.update(await self._commit_batch(tenant_id, writer, [row]))
+            return row_outcomes
+        return outcomes
 
-    async def _look(
+    async def _dry_run(
         self,
         tenant_id: TenantId,
         sheet: Sheet,
-        intake: RowWriter,
+        writer: RowWriter,
         show: Callable[[ImportReport], None],
     ) -> ImportReport:
         report = ImportReport(applied=False, expected=sheet.rows_expected)
         rows = sheet.rows()
-        while batch := await _next(rows):
+        while batch := await _next_batch(rows):
             async with self.uow(tenant_id) as uow:
-                report.add(await intake.take(uow, batch, lock=False))
+                report.add(await writer.take(uow, batch, lock=False))
             show(report)
         return report
 
-    async def _all(
+    async def _import_atomically(
         self,
         tenant_id: TenantId,
         sheet: Sheet,
-        intake: RowWriter,
+        writer: RowWriter,
         show: Callable[[ImportReport], None],
     ) -> ImportReport:
-        """In one transaction, whose rows others wait for until its end."""
+        """Import everything in one transaction, which holds its row locks until the end."""
         report = ImportReport(applied=True, expected=sheet.rows_expected)
         rows = sheet.rows()
-        async with self.uow(tenant_id) as whole:
-            while batch := await _next(rows):
-                part = self.join(whole.tx)  # each forgets its rows: memory stays flat
-                report.add(await intake.take(part, batch, lock=True))
+        async with self.uow(tenant_id) as outer:
+            while batch := await _next_batch(rows):
+                batch_uow = self.join(outer.tx)  # one per batch keeps memory flat
+                report.add(await writer.take(batch_uow, batch, lock=True))
                 if report.failed:
                     report.applied = False
                     return report
-                await part.flush()
+                await batch_uow.flush()
                 show(report)
-            await whole.commit()
+            await outer.commit()
         return report
 
 
-async def _next(rows: Iterator[SheetRow]) -> Sequence[SheetRow]:
-    """In a thread, because the rows come from disk."""
+async def _next_batch(rows: Iterator[SheetRow]) -> Sequence[SheetRow]:
+    """Read the next batch in a thread, because the rows come from disk."""
     return await asyncio.to_thread(lambda: list(islice(rows, ROWS_PER_BATCH)))

@@ -28,10 +28,10 @@ class Record:
     """A row with at least one cell that is not empty."""
 
     number: int
-    """As spreadsheet programs count, from 1."""
+    """The row number as in spreadsheet programs, starting at 1."""
     cells: Sequence[Cell | None]
     problem: str = ""
-    """Why the reader could not split the row into cells."""
+    """The reader's error, if it could not split the row into cells."""
 
 
 @dataclass(frozen=True, slots=True)

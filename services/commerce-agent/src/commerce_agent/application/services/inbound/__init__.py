@@ -1,0 +1,1 @@
+"""Ingestion of WhatsApp events: messages, edits, attachments and history backfill."""

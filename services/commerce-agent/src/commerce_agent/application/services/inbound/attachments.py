@@ -1,4 +1,4 @@
-"""Files of chats: fetched from the channel that they came by, and kept with the shop's."""
+"""Chat attachments: downloaded from the channel and saved in the shop's media store."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -19,30 +19,31 @@ from shared.media.kinds import file_type, kind_of, private_path
 from shared.messaging.port import Claim
 
 MAX_ATTACHMENT_BYTES: Final = 16_000_000
-"""Bytes; of sound and films WhatsApp takes no more either."""
-_LONGEST_NAME: Final = 120
-_PATIENCE: Final = timedelta(hours=1)
-"""For so long a server that is away is asked again."""
+"""WhatsApp has the same limit for audio and video."""
+_MAX_FILENAME_LENGTH: Final = 120
+_RETRY_WINDOW: Final = timedelta(hours=1)
+"""Downloads are retried for this long while the server or the media store is unavailable."""
 
 
 class BadFile(Invalid):
-    """A file is a picture, sound, film, PDF, office document or text, and has at most 16 MB."""
-
     code = "bad_file"
     message = (
-        "A file is a picture, sound, film, PDF, office document or text, and has at most 16 MB."
+        "The file must be an image, audio, video, PDF, office document or text of at most 16 MB."
     )
 
 
 async def store_attachment(
     store: MediaStore, tenant_id: TenantId, file_id: UUID, data: bytes, *, name: str | None
 ) -> dict[str, Any]:
-    """Store a file of a chat by what its bytes are, whatever it is called; returns what messages
-    say of it: ``type``, ``path``, ``mimetype``, ``size`` and perhaps ``filename``.
+    """Store an attachment, detecting its type from its bytes and not from its name.
+
+    Returns:
+        The metadata saved with the message: ``type``, ``path``, ``mimetype``, ``size`` and
+            optionally ``filename``.
 
     Raises:
-        BadFile: it is too large, empty, or of a kind that is not taken.
-        Unavailable: there is no place for it.
+        BadFile: the file is too large, empty or of an unsupported type.
+        Unavailable: the media store is unavailable.
     """
     mimetype = file_type(data) if len(data) <= MAX_ATTACHMENT_BYTES else None
     if mimetype is None:
@@ -51,14 +52,14 @@ async def store_attachment(
         raise BadFile(reason)
     path = private_path(tenant_id, file_id, mimetype)
     await store.put(path, data)
-    kept = {"type": kind_of(mimetype), "path": path, "mimetype": mimetype, "size": len(data)}
-    shown = " ".join("".join(c if c.isprintable() else " " for c in name or "").split())
-    return kept | ({"filename": shown[-_LONGEST_NAME:]} if shown else {})
+    metadata = {"type": kind_of(mimetype), "path": path, "mimetype": mimetype, "size": len(data)}
+    clean_name = " ".join("".join(c if c.isprintable() else " " for c in name or "").split())
+    return metadata | ({"filename": clean_name[-_MAX_FILENAME_LENGTH:]} if clean_name else {})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttachmentDownloader:
-    """Handles ``message.file``."""
+    """Downloads and removes attachments (``message.file`` and ``file.remove``)."""
 
     uow: UnitOfWorkFactory
     files: ChannelFiles
@@ -66,11 +67,11 @@ class AttachmentDownloader:
     announcements: ChangeNotifier
 
     async def handle(self, claim: Claim) -> None:
-        """Fetch what came with a message. What cannot be kept is noted at the message.
+        """Download a message's attachment. A permanent failure is recorded on the message.
 
         Raises:
-            ClaimLost: somebody else did.
-            Unavailable: the server or our folder is away; worth another try.
+            ClaimLost: another worker took over the task.
+            Unavailable: the server or the media store is unavailable; the task is retried.
         """
         message_id = MessageId(UUID(claim.key))
         async with self.uow(claim.tenant_id) as uow:
@@ -83,27 +84,27 @@ class AttachmentDownloader:
             channel = await uow.channels.get(found.channel_id)
         try:
             data = await self.files.fetch(tenant, channel, found.wanted)
-            kept = await store_attachment(
+            metadata = await store_attachment(
                 self.store, claim.tenant_id, message_id, data, name=found.filename
             )
         except (FileGone, BadFile, NoMediaFolder) as refusal:
-            kept = {"problem": refusal.code}
+            metadata = {"problem": refusal.code}
         except Unavailable as away:
-            if claim.age < _PATIENCE:
+            if claim.age < _RETRY_WINDOW:
                 raise
-            kept = {"problem": away.code}
+            metadata = {"problem": away.code}
         async with self.uow(claim.tenant_id) as uow:
-            if not await _note(uow, message_id, kept) and "path" in kept:
-                await uow.tx.enqueue(removal_task(kept["path"]))
+            if not await _record_download(uow, message_id, metadata) and "path" in metadata:
+                await uow.tx.enqueue(removal_task(metadata["path"]))
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         await self.announcements.conversation_changed(claim.tenant_id, found.conversation_id)
 
     async def remove(self, claim: Claim) -> None:
-        """Handles ``file.remove``: the file whose path is the key.
+        """Delete the file whose path is the task's key.
 
         Raises:
-            Unavailable: the folder is away; worth another try.
+            Unavailable: the media store is unavailable; the task is retried.
         """
         await self.store.remove(claim.key)
         async with self.uow(claim.tenant_id) as uow:
@@ -111,16 +112,18 @@ class AttachmentDownloader:
             await uow.commit()
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
-        """Let staff see that it will not come; the caller commits."""
-        await _note(uow, MessageId(UUID(claim.key)), {"problem": code})
+        """Mark the download as failed, so that staff see it. The caller commits."""
+        await _record_download(uow, MessageId(UUID(claim.key)), {"problem": code})
 
 
-async def _note(uow: UnitOfWork, message_id: MessageId, kept: dict[str, Any]) -> bool:
-    """Whether the message is still there and waits for its file."""
+async def _record_download(
+    uow: UnitOfWork, message_id: MessageId, metadata: dict[str, Any]
+) -> bool:
+    """Save the download's result. Returns ``False`` if the message no longer awaits its file."""
     found = await uow.messages.file_of(message_id)
     if found is None:
         return False
-    await uow.messages.keep_file(message_id, kept)
+    await uow.messages.keep_file(message_id, metadata)
     uow.tx.record(
         MessageChanged(
             tenant_id=uow.tx.tenant_id,

@@ -1,4 +1,4 @@
-"""Recognises WhatsApp Business' automatic replies, whichever webhook is stored first.
+"""Detection of WhatsApp Business automatic replies, whichever webhook is stored first.
 
 The caller holds the conversation's lock and commits.
 """
@@ -28,7 +28,8 @@ async def recognise_auto_reply(
     recent = await uow.messages.recent_lines(
         conversation.id, since=reply.sent_at - RECENT_TYPING_WINDOW
     )
-    # A person who is in the chat may press send just as the customer does: timing proves nothing.
+    # A staff member active in the chat may press send just as the customer does, so timing proves
+    # nothing.
     is_attended = any(line.from_shop for line in recent)
     return await _classify(uow, conversation, reply, () if is_attended else recent)
 
@@ -36,9 +37,9 @@ async def recognise_auto_reply(
 async def correct_early_auto_replies(
     uow: UnitOfWork, conversation: Conversation, message: ChatLine, *, now: datetime
 ) -> None:
-    """Undo what automatic replies did that were stored before the customer's ``message``.
+    """Reclassify automatic replies that were stored before the customer's ``message``.
 
-    Without the message that caused them they looked typed, so they paused the AI.
+    Without the message that triggered them they looked typed by staff, so they paused the AI.
     """
     if conversation.owner is Owner.AI:
         return
@@ -47,14 +48,14 @@ async def correct_early_auto_replies(
     )
     found: dict[ChatLine, AutoReply] = {}
     for reply in (line for line in recent if line.from_shop):
-        how = await _classify(uow, conversation, reply, [*recent, message])
-        if how is None:  # a person is in the chat
+        detection = await _classify(uow, conversation, reply, [*recent, message])
+        if detection is None:  # staff are active in the chat
             return
-        found[reply] = how
+        found[reply] = detection
     if not found:
         return
-    for reply, how in found.items():
-        await uow.messages.mark_automatic(conversation.id, reply.id, how)
+    for reply, detection in found.items():
+        await uow.messages.mark_automatic(conversation.id, reply.id, detection)
     oldest = await uow.messages.first_waiting_since(conversation.id)
     conversation.settle(oldest_waiting=oldest)
     first_arrival = min(reply.received_at for reply in found)

@@ -1,4 +1,4 @@
-"""A customer's message becomes work for the AI, once."""
+"""Ingestion of customer messages: stores each one once and schedules the AI's turn."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -38,7 +38,7 @@ from shared.waha.events import ContentType, MessageEvent
 
 @dataclass(frozen=True, slots=True)
 class CustomerMessageIngestor:
-    """Stores what customers wrote. Callers commit."""
+    """Stores incoming customer messages. Callers commit."""
 
     buffer: BufferRule
 
@@ -50,7 +50,7 @@ class CustomerMessageIngestor:
         event: MessageEvent,
         addresses: tuple[str, ...],
     ) -> IngestResult:
-        """Store a message, or see that it is stored already. ``addresses`` are the sender's."""
+        """Store a message unless it is stored already. ``addresses`` are the sender's."""
         known = await uow.messages.find(channel.id, event.native_id, direction="in")
         if known is None:
             customer = await find_or_create_customer(
@@ -61,9 +61,9 @@ class CustomerMessageIngestor:
                 return stored_result(conversation.id)
             known = await uow.messages.find(channel.id, event.native_id, direction="in")
             assert known is not None, "insert-first met a row that is not there"
-        return await self._again(uow, channel, arrival, event, addresses, known)
+        return await self._handle_known_id(uow, channel, arrival, event, addresses, known)
 
-    async def _again(
+    async def _handle_known_id(
         self,
         uow: UnitOfWork,
         channel: Channel,
@@ -72,8 +72,8 @@ class CustomerMessageIngestor:
         addresses: tuple[str, ...],
         known: StoredMessage,
     ) -> IngestResult:
-        """The same id again: a duplicate, a message decrypted at last, or a forged id."""
-        if len(addresses) > 1:  # this delivery may tell us that two addresses are one person's
+        """Handle a known message id: a duplicate, a message decrypted late, or a forged id."""
+        if len(addresses) > 1:  # this delivery may reveal that two addresses are one person's
             await find_or_create_customer(uow, channel.tenant_id, addresses)
         senders = await uow.customers.find_by_addresses(addresses)
         known = await uow.messages.find(channel.id, event.native_id, direction="in") or known
@@ -102,7 +102,7 @@ class CustomerMessageIngestor:
         addresses: tuple[str, ...],
         customer: Customer,
     ) -> IngestResult:
-        """Store a message over its stub. The sender's phone resends what was not decrypted."""
+        """Replace a stub with its message, resent by the phone after a decryption error."""
         conversation = await open_conversation(uow, channel, customer, addresses)
         stub = await uow.messages.find(channel.id, event.native_id, direction="in")
         if stub is None or not _is_stub(stub):  # replaced while we waited for the lock
@@ -129,14 +129,18 @@ class CustomerMessageIngestor:
         )
         sent_at = effective_sent_at(event, arrival)
         wanted = parse_opt_keyword(event.text, opted_out=customer.opted_out)
-        how = _how(event, sent_at, now, conversation, customer, is_wish=wanted is not None)
+        resolution = _initial_resolution(
+            event, sent_at, now, conversation, customer, is_wish=wanted is not None
+        )
         if channel.restored_at is not None and sent_at < channel.restored_at:
-            how = (
+            resolution = (
                 MessageResolution.RECOVERED
-            )  # the installation that was backed up may have answered it
-        seen = await uow.messages.typed_since(conversation.id, sent_at) if how is None else None
-        if seen is not None:
-            how = MessageResolution.PERSON
+            )  # it may have been answered after the restored backup
+        staff_message_id = (
+            await uow.messages.typed_since(conversation.id, sent_at) if resolution is None else None
+        )
+        if staff_message_id is not None:
+            resolution = MessageResolution.PERSON
         message = NewMessage(
             id=message_id,
             channel_id=channel.id,
@@ -144,16 +148,16 @@ class CustomerMessageIngestor:
             direction="in",
             native_id=event.native_id,
             sender=event.sender,
-            seq=conversation.inbound_seq + 1 if how is None else None,
+            seq=conversation.inbound_seq + 1 if resolution is None else None,
             content_type=event.content_type.value,
             body=event.text,
             content=event.content,
             reply_to=event.reply_to,
             inbox_id=arrival.id,
             inbox_sequence=arrival.sequence,
-            recovered=how is MessageResolution.RECOVERED or arrival.from_gap_repair,
-            answered_how=how,
-            answered_by=None if seen is None else ReplyId(seen),
+            recovered=resolution is MessageResolution.RECOVERED or arrival.from_gap_repair,
+            answered_how=resolution,
+            answered_by=None if staff_message_id is None else ReplyId(staff_message_id),
             sent_at=sent_at,
             received_at=arrival.received_at,
         )
@@ -163,14 +167,14 @@ class CustomerMessageIngestor:
             return False
         await schedule_download(uow, message_id, event.content)
         if wanted is not None:
-            answered = how is MessageResolution.NOTHING_TO_ANSWER
+            answered = resolution is MessageResolution.NOTHING_TO_ANSWER
             await apply_opt_out_keyword(
                 uow, conversation, customer, message_id, wanted=wanted, answered=answered
             )
         is_revoked = await apply_out_of_order_events(
             uow, channel, conversation, message_id, event.native_id
         )
-        if how is None and not is_revoked:
+        if resolution is None and not is_revoked:
             conversation.hear(sent_at=sent_at, now=now)
             await reopen_resolved_tickets(uow, conversation, event.text, at=now)
             await schedule_turn(uow, conversation, self.buffer, now=now)
@@ -178,8 +182,8 @@ class CustomerMessageIngestor:
                 await send_out_of_hours_reply(uow, conversation, customer, at=now)
         else:
             conversation.see(sent_at)
-            if how is None:
-                conversation.hear_anew()  # it has its place among what the customer said
+            if resolution is None:
+                conversation.hear_anew()  # it still counts in the customer's message sequence
             elif not is_revoked and await _needs_staff(uow, conversation, customer, event, message):
                 conversation.mark_unread(now=now)
         uow.tx.record(
@@ -189,7 +193,7 @@ class CustomerMessageIngestor:
                 occurred_at=now,
                 message_id=message_id,
                 direction="in",
-                recovered=how is MessageResolution.RECOVERED,
+                recovered=resolution is MessageResolution.RECOVERED,
             )
         )
         return True
@@ -198,7 +202,7 @@ class CustomerMessageIngestor:
 async def open_conversation(
     uow: UnitOfWork, channel: Channel, customer: Customer, addresses: tuple[str, ...]
 ) -> Conversation:
-    """The customer's conversation on this channel, locked; replies go where they now belong."""
+    """Get or create the customer's conversation, lock it and update its reply address."""
     conversation = await uow.conversations.open(channel.id, customer.id, address=addresses[0])
     conversation.address = reply_address(
         addresses[0], customer.addresses, present=conversation.address
@@ -209,7 +213,7 @@ async def open_conversation(
 async def schedule_turn(
     uow: UnitOfWork, conversation: Conversation, buffer: BufferRule, *, now: datetime
 ) -> None:
-    """Make the AI look at what waits, after a quiet moment; not while somebody else answers."""
+    """Schedule a turn after the debounce window, if the AI owns the conversation."""
     since = conversation.first_unanswered_at
     if conversation.owner is Owner.AI and since is not None:
         due = buffer.due(now=now, first_unanswered_at=since)
@@ -217,8 +221,10 @@ async def schedule_turn(
 
 
 def effective_sent_at(event: MessageEvent, arrival: ReceivedEvent) -> datetime:
-    """WhatsApp's time, or that of arrival; what is dated ahead of our clock was written when it
-    arrived, so that it keeps its order whoever of several workers is first."""
+    """Return WhatsApp's timestamp, capped at the arrival time.
+
+    The cap keeps a message dated in the future in order, whichever worker stores it first.
+    """
     return min(event.sent_at or arrival.received_at, arrival.received_at)
 
 
@@ -246,14 +252,14 @@ async def _needs_staff(
     event: MessageEvent,
     message: NewMessage,
 ) -> bool:
-    """Whether the message is too old or unreadable for the AI, and no person has seen it."""
+    """Check for a message that is too old or unreadable for the AI and that staff have not seen."""
     is_skipped = message.answered_how is MessageResolution.RECOVERED or not event.answerable
     if not is_skipped or customer.blocked or is_courtesy(event.text):
         return False
     return await uow.messages.typed_since(conversation.id, message.sent_at) is None
 
 
-def _how(
+def _initial_resolution(
     event: MessageEvent,
     sent_at: datetime,
     now: datetime,
@@ -262,8 +268,10 @@ def _how(
     *,
     is_wish: bool,
 ) -> MessageResolution | None:
-    """Why this message waits for no answer of the AI, if it does not. A bare "makasih" calls nobody
-    back to what is resolved."""
+    """Return why the message needs no AI reply, or ``None`` if it needs one.
+
+    A bare thank-you ("makasih") does not reopen a resolved conversation.
+    """
     if is_recovered(sent_at=sent_at, now=now, from_history=event.recovered_hint):
         return MessageResolution.RECOVERED
     if customer.blocked:

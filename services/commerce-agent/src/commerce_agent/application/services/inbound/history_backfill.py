@@ -1,4 +1,4 @@
-"""What a channel told nobody while we, or its server, were away is read from its history."""
+"""History backfill: recovers messages missed while the platform or the channel was down."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -29,33 +29,33 @@ from shared.waha.identity import native_of
 
 log = structlog.get_logger()
 
-_OVERLAP: Final = timedelta(minutes=10)
-"""The watermark stays this far behind: servers' clocks and orders differ, and reading a message
-twice is harmless."""
-_LOOK_UPS: Final = 20
-_EARLY_MEMORY: Final = timedelta(days=7)
-"""What was said of a message that has not come by then is about one we shall never see."""
+_WATERMARK_OVERLAP: Final = timedelta(minutes=10)
+"""The lag of the watermark behind the last read.
+
+Servers differ in clock and message order, and reading a message twice is harmless.
+"""
+_MAX_ADDRESS_LOOKUPS: Final = 20
+_OUT_OF_ORDER_RETENTION: Final = timedelta(days=7)
+"""Out-of-order events whose message has not arrived within this time are discarded."""
 
 
 class ChannelConflict(Unavailable):
-    """The channel was changed meanwhile; it is looked at again."""
-
     code = "channel_contended"
-    message = "The channel was changed meanwhile; it is looked at again."
+    message = "The channel was changed concurrently. The check will be retried."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HistoryBackfillService:
-    """Handles ``channel.repair``: the session's state, hidden addresses, missed messages."""
+    """Syncs a channel's state, hidden addresses and missed messages (``channel.repair``)."""
 
     uow: UnitOfWorkFactory
     servers: ChannelServers
 
     async def handle(self, claim: Claim) -> None:
-        """Look after one channel.
+        """Sync one channel with its server.
 
         Raises:
-            ClaimLost: somebody else did.
+            ClaimLost: another worker took over the task.
             Unavailable: the server does not answer; worth another try.
         """
         channel_id = ChannelId(UUID(claim.key))
@@ -66,27 +66,27 @@ class HistoryBackfillService:
             since = await uow.history.watermark(channel_id) if channel else None
         repaired = GapRepair.UNKNOWN
         if channel is not None and channel.active and tenant.is_active:
-            repaired = await self._look_after(tenant, channel, since)
+            repaired = await self._sync_channel(tenant, channel, since)
         async with self.uow(claim.tenant_id) as uow:
             if repaired is not GapRepair.UNKNOWN:
                 await uow.history.set_gap_repair(channel_id, repaired)
             if repaired is GapRepair.OK:
-                # a channel that was never read has missed nothing: its past is not ours to answer
-                read_until = started if since is None else started - _OVERLAP
+                # On the first run nothing was missed: earlier messages are not to be answered.
+                read_until = started if since is None else started - _WATERMARK_OVERLAP
                 await uow.history.move_watermark(channel_id, read_until)
-            await uow.early.forget(channel_id, older_than=_EARLY_MEMORY)
+            await uow.early.forget(channel_id, older_than=_OUT_OF_ORDER_RETENTION)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
 
-    async def _look_after(
+    async def _sync_channel(
         self, tenant: Tenant, channel: Channel, since: datetime | None
     ) -> GapRepair:
         async with self.servers.open(tenant, channel) as server:
-            if server is None:  # simulated: nothing can be missed
+            if server is None:  # a simulated channel misses nothing
                 return GapRepair.UNKNOWN
             try:
                 state = await server.state()
-                await self._report(channel, state)
+                await self._save_session_state(channel, state)
                 if ChannelState(state.status) is not ChannelState.WORKING:
                     return GapRepair.UNKNOWN
                 await self._resolve_hidden(channel, server)
@@ -97,10 +97,10 @@ class HistoryBackfillService:
                 return GapRepair.UNAVAILABLE
         return GapRepair.OK
 
-    async def _report(self, channel: Channel, state: SessionState) -> None:
+    async def _save_session_state(self, channel: Channel, state: SessionState) -> None:
         async with self.uow(channel.tenant_id) as uow:
-            present = await uow.channels.get(channel.id)
-            present.report_state(
+            current = await uow.channels.get(channel.id)
+            current.report_state(
                 ChannelState(state.status), at=await uow.now(), phone=read_phone(state.phone)
             )
             try:
@@ -109,9 +109,9 @@ class HistoryBackfillService:
                 raise ChannelConflict from error
 
     async def _resolve_hidden(self, channel: Channel, server: ChannelServer) -> None:
-        """People we know by a hidden address only, because the look-up failed when they wrote."""
+        """Look up the phone address of customers known only by a hidden address (``@lid``)."""
         async with self.uow(channel.tenant_id) as uow:
-            hidden = await uow.history.hidden_addresses(channel.id, limit=_LOOK_UPS)
+            hidden = await uow.history.hidden_addresses(channel.id, limit=_MAX_ADDRESS_LOOKUPS)
         for lid in hidden:
             phone_address = await server.address_of_lid(lid)
             if phone_address is None:
@@ -140,7 +140,9 @@ class HistoryBackfillService:
 
 
 def _as_event(channel: Channel, message: dict[str, Any]) -> bytes:
-    """The webhook that should have come. The same message makes the same bytes, so reading it
-    twice puts it into the inbox once."""
+    """Build the webhook body of a missed message.
+
+    The bytes are deterministic, so the inbox deduplicates a message that is read twice.
+    """
     envelope = {"event": "message.any", "session": channel.session, "payload": message}
     return orjson.dumps(envelope, option=orjson.OPT_SORT_KEYS)

@@ -1,4 +1,4 @@
-"""What happens to messages after they were written: edits, deletions, reactions, ticks."""
+"""Events about existing messages: edits, deletions, reactions and delivery receipts."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -24,34 +24,38 @@ from shared.waha.events import AckEvent, EditedEvent, ReactionEvent, RevokedEven
 
 @dataclass(frozen=True, slots=True)
 class MessageChanges:
-    """Applies events about messages, or keeps them until the message is there. Callers commit."""
+    """Applies events to messages, or stores them until the message arrives. Callers commit."""
 
     buffer: BufferRule
 
     async def edit(
         self, uow: UnitOfWork, channel: Channel, event: EditedEvent, addresses: tuple[str, ...]
     ) -> IngestResult:
-        """The text is another one. A draft or an unclaimed reply made from the old text goes.
-        ``addresses`` are those of the chat's other person, here and below."""
+        """Apply an edit, discarding any draft or unclaimed reply based on the old text.
+
+        In all methods, ``addresses`` are those of the chat's customer.
+        """
         now = await uow.now()
         at = min(event.sent_at or now, now)
-        found = await _locked(uow, channel, event.native_id, own=event.from_me)
+        found = await _find_and_lock(uow, channel, event.native_id, own=event.from_me)
         if found is None:
             body = {"text": event.text, "at": at.isoformat(), "own": event.from_me}
-            return await _early(uow, channel, "edited", event.native_id, body, addresses)
+            return await _store_out_of_order(
+                uow, channel, "edited", event.native_id, body, addresses
+            )
         conversation, message = found
         if not await _same_chat(uow, conversation, addresses):
             return ignored("other_chat")
         if message is None:
-            return await _note(uow, conversation, "own_send_edited", event.native_id, now)
+            return await _record_change(uow, conversation, "own_send_edited", event.native_id, now)
         if message.is_revoked:
             return ignored("revoked_before")
         await uow.messages.edit(message.id, event.text, at=at)
         if message.direction == "in":
-            await self._read_anew(uow, conversation, message, now)
-        return await _note(uow, conversation, "edited", event.native_id, now)
+            await self._reprocess(uow, conversation, message, now)
+        return await _record_change(uow, conversation, "edited", event.native_id, now)
 
-    async def _read_anew(
+    async def _reprocess(
         self, uow: UnitOfWork, conversation: Conversation, message: StoredMessage, now: datetime
     ) -> None:
         if message.answered_how is None:
@@ -68,44 +72,51 @@ class MessageChanges:
     async def revoke(
         self, uow: UnitOfWork, channel: Channel, event: RevokedEvent, addresses: tuple[str, ...]
     ) -> IngestResult:
-        """It was deleted for everyone. Whether a reply that covers it may still leave is decided
-        when the reply is claimed."""
-        found = await _locked(uow, channel, event.native_id, own=event.from_me)
-        now = await uow.now()  # under the lock, as claims take their time
+        """Apply a "delete for everyone".
+
+        Whether a reply to the message may still be sent is decided when the messenger claims that
+        reply.
+        """
+        found = await _find_and_lock(uow, channel, event.native_id, own=event.from_me)
+        now = await uow.now()  # read under the lock, like the time of a send's claim
         if found is None:
             body = {"at": now.isoformat(), "own": event.from_me}
-            return await _early(uow, channel, "revoked", event.native_id, body, addresses)
+            return await _store_out_of_order(
+                uow, channel, "revoked", event.native_id, body, addresses
+            )
         conversation, message = found
         if not await _same_chat(uow, conversation, addresses):
             return ignored("other_chat")
         if message is None:
-            return await _note(uow, conversation, "own_send_revoked", event.native_id, now)
+            return await _record_change(uow, conversation, "own_send_revoked", event.native_id, now)
         await uow.messages.revoke(message.id, at=now)
         if message.direction == "in" and message.answered_how is None:
             oldest = await uow.messages.first_waiting_since(conversation.id)
             conversation.settle(oldest_waiting=oldest)
             if oldest is None:
                 await uow.turns.end_open(conversation.id, TurnOutcome.NOTHING_LEFT)
-        return await _note(uow, conversation, "revoked", event.native_id, now)
+        return await _record_change(uow, conversation, "revoked", event.native_id, now)
 
     async def react(
         self, uow: UnitOfWork, channel: Channel, event: ReactionEvent, addresses: tuple[str, ...]
     ) -> IngestResult:
-        """Kept beside the message; nobody answers it."""
+        """Store a reaction. It needs no reply."""
         now = await uow.now()
         body = reaction_to_json(event, min(event.sent_at or now, now))
-        found = await _locked(uow, channel, event.target_id)
+        found = await _find_and_lock(uow, channel, event.target_id)
         if found is None:
-            return await _early(uow, channel, "reaction", event.target_id, body, addresses)
+            return await _store_out_of_order(
+                uow, channel, "reaction", event.target_id, body, addresses
+            )
         conversation, _ = found
         if not await _same_chat(uow, conversation, addresses):
             return ignored("other_chat")
         if not await uow.messages.add(reaction_from_json(conversation, body)):
             return ignored("duplicate")
-        return await _note(uow, conversation, "reaction", event.target_id, now)
+        return await _record_change(uow, conversation, "reaction", event.target_id, now)
 
     async def acknowledge(self, uow: UnitOfWork, channel: Channel, event: AckEvent) -> IngestResult:
-        """How far a message of ours came; the highest level wins."""
+        """Record a delivery or read receipt of an outgoing message. The highest level wins."""
         sends = await uow.sends.acknowledge(channel.id, event.native_id, event.level)
         if sends:
             for send in sends:
@@ -123,10 +134,12 @@ class MessageChanges:
             return stored_result()
         if not event.from_me:
             return ignored("not_ours")
-        return await _early(uow, channel, "ack", event.native_id, {"level": event.level})
+        return await _store_out_of_order(
+            uow, channel, "ack", event.native_id, {"level": event.level}
+        )
 
 
-async def _locked(
+async def _find_and_lock(
     uow: UnitOfWork,
     channel: Channel,
     native_id: str,
@@ -134,9 +147,12 @@ async def _locked(
     own: bool | None = None,
     is_alone: bool = False,
 ) -> tuple[Conversation, StoredMessage | None] | None:
-    """The conversation of a message, locked, and the message as it is under that lock; ``None`` in
-    its place: it is a send of ours. ``None``: nobody knows the id yet. ``own`` says whether it must
-    be a message of the shop or of a customer, who may both have chosen the same id."""
+    """Lock a message's conversation and read the message under that lock.
+
+    Returns ``None`` if the id is unknown, and ``(conversation, None)`` if it belongs to one of the
+    platform's sends. ``own`` restricts the search to the shop's or the customer's messages, because
+    both may have chosen the same id.
+    """
     direction = None if own is None else "out" if own else "in"
     message = await uow.messages.find(channel.id, native_id, direction=direction)
     conversation_id = None if message is None else message.conversation_id
@@ -145,26 +161,29 @@ async def _locked(
     if conversation_id is None:
         if is_alone:
             return None
-        await uow.early.alone(channel.id, native_id)  # the message may be arriving this moment
-        return await _locked(uow, channel, native_id, own=own, is_alone=True)
+        await uow.early.alone(channel.id, native_id)  # the message may be arriving concurrently
+        return await _find_and_lock(uow, channel, native_id, own=own, is_alone=True)
     conversation = await uow.conversations.find(conversation_id)
-    if conversation is None:  # merged into another this moment
-        return await _locked(uow, channel, native_id, own=own, is_alone=is_alone)
+    if conversation is None:  # concurrently merged into another
+        return await _find_and_lock(uow, channel, native_id, own=own, is_alone=is_alone)
     return conversation, await uow.messages.find(channel.id, native_id, direction=direction)
 
 
 async def _same_chat(
     uow: UnitOfWork, conversation: Conversation, addresses: tuple[str, ...]
 ) -> bool:
-    """Whether this was said in that conversation. Ids are chosen by senders: nobody may touch what
-    stands in another's chat by naming its id. An event that names no chat is believed."""
+    """Check that an event comes from the conversation's own chat.
+
+    Senders choose message ids, so an id alone must not give access to another chat. An event that
+    names no chat is trusted.
+    """
     if not addresses:
         return True
     known = await uow.customers.find_by_addresses(addresses)
     return any(customer.id == conversation.customer_id for customer in known)
 
 
-async def _early(
+async def _store_out_of_order(
     uow: UnitOfWork,
     channel: Channel,
     kind: OutOfOrderKind,
@@ -177,7 +196,7 @@ async def _early(
     return stored_result(None, "early")
 
 
-async def _note(
+async def _record_change(
     uow: UnitOfWork, conversation: Conversation, change: str, native_id: str, at: datetime
 ) -> IngestResult:
     uow.tx.record(

@@ -1,4 +1,4 @@
-"""Customers say in a word whether they want messages that they did not ask for."""
+"""Opt-out and opt-in keywords sent by customers."""
 
 from uuid import uuid5
 
@@ -20,7 +20,7 @@ async def apply_opt_out_keyword(
     wanted: bool,
     answered: bool,
 ) -> None:
-    """Remember what the message asked for, and say so unless it is an old one or nobody answers."""
+    """Record the customer's opt-in (``wanted``) or opt-out, and confirm it if ``answered``."""
     at = await uow.now()
     customer.opt_in(at=at) if wanted else customer.opt_out(at=at)
     if answered:

@@ -1,4 +1,4 @@
-"""Events that came before the message they speak of."""
+"""Out-of-order events: edits, deletions, reactions and acks that precede their message."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -23,11 +23,14 @@ async def apply_out_of_order_events(
     *,
     own: bool = False,
 ) -> bool:
-    """Apply to a message just stored what was said of it before, in its own chat and by its own
-    author; ``own`` is a message of the shop. Says whether it is revoked."""
+    """Apply the events that were waiting for a newly stored message.
+
+    Only events from the message's chat count, and only its author may edit or revoke it. ``own``
+    marks a message of the shop. Returns whether the message was revoked.
+    """
     is_revoked = False
     for early in await uow.early.take(channel.id, native_id):
-        if not await _concerns(uow, conversation, early, own=own):
+        if not await _applies_to(uow, conversation, early, own=own):
             continue
         if early.kind == "edited":
             at = datetime.fromisoformat(early.body["at"])
@@ -42,7 +45,7 @@ async def apply_out_of_order_events(
     return is_revoked
 
 
-async def _concerns(
+async def _applies_to(
     uow: UnitOfWork, conversation: Conversation, early: OutOfOrderEvent, *, own: bool
 ) -> bool:
     if early.kind in ("edited", "revoked") and early.body["own"] != own:
@@ -54,7 +57,7 @@ async def _concerns(
 
 
 def reaction_to_json(event: ReactionEvent, sent_at: datetime) -> dict[str, Any]:
-    """A reaction as it waits for its message."""
+    """Serialize a reaction, so that it can wait for its message."""
     return {
         "native_id": event.native_id,
         "target": event.target_id,
@@ -66,7 +69,7 @@ def reaction_to_json(event: ReactionEvent, sent_at: datetime) -> dict[str, Any]:
 
 
 def reaction_from_json(conversation: Conversation, body: Mapping[str, Any]) -> NewMessage:
-    """The same as a row of its own; nobody answers a reaction."""
+    """Build the message row of a serialized reaction. Reactions need no reply."""
     own = body["from_me"]
     return NewMessage(
         id=MessageId(new_id()),

@@ -1,4 +1,4 @@
-"""A message of the shop's own number: an echo of our send, an automatic reply, or typing."""
+"""Ingestion of the shop's own messages: echoes of sends, automatic replies and typed messages."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -38,10 +38,10 @@ from shared.waha.events import MessageEvent
 
 @dataclass(frozen=True, slots=True)
 class OutgoingMessageIngestor:
-    """Tells echoes from typing. Callers commit."""
+    """Separates echoes of the platform's sends from messages typed on the phone. Callers commit."""
 
     call_window: timedelta
-    """For so long after a claim its call may still be running."""
+    """The time after a send is claimed in which its call to the channel may still be running."""
 
     async def take(
         self,
@@ -51,16 +51,19 @@ class OutgoingMessageIngestor:
         event: MessageEvent,
         addresses: tuple[str, ...],
     ) -> IngestResult:
-        """It counts as typed on the phone only if it did not come through the API, its id is none
-        of ours, and no send that is or lately was without an outcome says the same."""
+        """Store an outgoing message, or match it to the send that it echoes.
+
+        It counts as typed on the phone only if it did not come through the API, its id matches no
+        send, and no send whose outcome is or recently was unknown has the same text.
+        """
         echo = await self._echo_by_id(uow, channel, event)
         if echo is None:
             customer = await find_or_create_customer(uow, channel.tenant_id, addresses)
             conversation = await open_conversation(uow, channel, customer, addresses)
             echo = await self._echo_by_text(uow, conversation, event)
             if echo is None:
-                return await self._keep(uow, channel, arrival, event, conversation)
-        await self._note_echo(uow, channel, event, echo)
+                return await self._store(uow, channel, arrival, event, conversation)
+        await self._record_echo(uow, channel, event, echo)
         return stored_result(echo.conversation_id, "echo")
 
     async def _echo_by_id(
@@ -85,7 +88,7 @@ class OutgoingMessageIngestor:
             memory=ECHO_WINDOW,
         )
 
-    async def _note_echo(
+    async def _record_echo(
         self, uow: UnitOfWork, channel: Channel, event: MessageEvent, echo: EchoedSend
     ) -> None:
         for early in await uow.early.take(channel.id, event.native_id):
@@ -100,7 +103,7 @@ class OutgoingMessageIngestor:
             )
         )
 
-    async def _keep(
+    async def _store(
         self,
         uow: UnitOfWork,
         channel: Channel,
@@ -115,10 +118,10 @@ class OutgoingMessageIngestor:
         marks: dict[str, object] = {}
         if event.source_is_api:
             marks[THROUGH_API] = True
-        elif how := await recognise_auto_reply(
+        elif detection := await recognise_auto_reply(
             uow, conversation, chat_line(message_id, event, arrival)
         ):
-            marks[AUTOMATIC] = how.value
+            marks[AUTOMATIC] = detection.value
         stored = await uow.messages.add(
             NewMessage(
                 id=message_id,
@@ -146,7 +149,7 @@ class OutgoingMessageIngestor:
         )
         conversation.see(sent_at)
         if not marks and not recovered:
-            await self._typed(uow, conversation, message_id, sent_at, now)
+            await self._handle_typed_reply(uow, conversation, message_id, sent_at, now)
         uow.tx.record(
             MessageReceived(
                 tenant_id=conversation.tenant_id,
@@ -159,7 +162,7 @@ class OutgoingMessageIngestor:
         )
         return stored_result(conversation.id)
 
-    async def _typed(
+    async def _handle_typed_reply(
         self,
         uow: UnitOfWork,
         conversation: Conversation,
@@ -167,7 +170,7 @@ class OutgoingMessageIngestor:
         sent_at: datetime,
         now: datetime,
     ) -> None:
-        """A person answers from the phone: the AI waits, and what came before is answered."""
+        """Handle a reply typed on the phone: pause the AI and mark earlier messages as answered."""
         conversation.pause(at=now)
         await schedule_return_to_ai(uow, conversation, at=now)
         await record_first_reply(uow, conversation, actor="phone", at=now)

@@ -1,4 +1,4 @@
-"""What became of an event, as the store's services say it."""
+"""The result of ingesting an inbox event."""
 
 from dataclasses import dataclass
 
@@ -8,8 +8,7 @@ from shared.kernel.ids import ConversationId
 
 @dataclass(frozen=True, slots=True)
 class IngestResult:
-    """The end state of an inbox event, a stable code where there is more to say, and the
-    conversation that looks otherwise now."""
+    """An inbox event's final state, an optional reason code, and the conversation it changed."""
 
     state: InboxState
     reason: str | None = None

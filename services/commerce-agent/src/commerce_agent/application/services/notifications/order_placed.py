@@ -1,4 +1,4 @@
-"""Tells a customer that their order is placed when the AI's reply does not."""
+"""Notifies a customer that their order is placed when the AI's reply does not."""
 
 from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -12,8 +12,8 @@ from shared.kernel.ids import new_id
 async def announce_placed(uow: UnitOfWork, conversation: Conversation, language: str) -> None:
     """Send number, total and payment link of each order placed in this chat and not yet announced.
 
-    The notice answers the customer's own yes, so it ignores quiet hours and an opt-out. The caller
-    holds the conversation's lock and commits.
+    The notification answers the customer's own confirmation, so it ignores quiet hours and
+    opt-outs. The caller holds the conversation's lock and commits.
     """
     for each in await uow.sends.unannounced_orders(conversation):
         if each.is_queued and conversation.owner is Owner.AI:

@@ -1,4 +1,4 @@
-"""Telling customers what becomes of their orders: once for each event, whatever is killed when."""
+"""Order notifications to customers, sent once per event even across crashes."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -37,11 +37,12 @@ AUTHOR: Final = "platform"
 
 @dataclass(frozen=True, slots=True)
 class OrderNotifier:
-    """Handles ``order.notice``, whose key names the occasion, the order, and of money that moved
-    which time it was; the payload says how much.
+    """Sends an order notification (``order.notice``).
 
-    A notice goes into the conversation in which the customer was last heard. Who has none, wants
-    none or is blocked gets none.
+    The task's key holds the notification kind, the order id and, for a payment or refund, the
+    payment id and time; the payload then holds the amount. The notification goes to the
+    conversation in which the customer last wrote. Customers who have no conversation, have opted
+    out or are blocked get none.
     """
 
     uow: UnitOfWorkFactory
@@ -49,26 +50,26 @@ class OrderNotifier:
     restore_gap: RestoreGap | None = None
 
     async def handle(self, claim: Claim) -> None:
-        """Commit the notice with the end of its work.
+        """Queue the notification and finish the task in one transaction.
 
         Raises:
-            ClaimLost: somebody else did.
+            ClaimLost: another worker took over the task.
         """
         occasion, order_id, *_ = claim.key.split(" ")
-        is_old_news = self.restore_gap is not None and await self.restore_gap.covers(
+        is_before_restore = self.restore_gap is not None and await self.restore_gap.covers(
             claim.tenant_id, OrderId(UUID(order_id)), NotificationKind(occasion)
         )
         async with self.uow(claim.tenant_id) as uow:
             conversation = await uow.conversations.find_by_order(OrderId(UUID(order_id)))
             order = await uow.orders.find(OrderId(UUID(order_id)))
-            if conversation is not None and order is not None and not is_old_news:
-                await self._tell(uow, NotificationKind(occasion), conversation, order, claim)
+            if conversation is not None and order is not None and not is_before_restore:
+                await self._send(uow, NotificationKind(occasion), conversation, order, claim)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         if conversation is not None:
             await self.announcements.conversation_changed(claim.tenant_id, conversation.id)
 
-    async def _tell(
+    async def _send(
         self,
         uow: UnitOfWork,
         occasion: NotificationKind,
@@ -88,16 +89,16 @@ class OrderNotifier:
             if later is not None:
                 await uow.tx.enqueue(notification_task(occasion, order.id, at=later))
                 return
-        if occasion is NotificationKind.SHIPPED and _is_fetched(order):
+        if occasion is NotificationKind.SHIPPED and _is_pick_up(order):
             occasion = NotificationKind.READY
         language = language_of(customer.language, tenant.language)
-        own = await uow.notices.find(occasion, language)
-        if own is not None and not own.is_sent:
+        custom = await uow.notices.find(occasion, language)
+        if custom is not None and not custom.is_sent:
             return
         text = render_notification(
-            own.text if own else DEFAULT_TEMPLATES[occasion][language],
-            _values(tenant, customer, order, payments, language, at)
-            | {"amount": format_money(_moved(claim) or order.total, language)},
+            custom.text if custom else DEFAULT_TEMPLATES[occasion][language],
+            _template_values(tenant, customer, order, payments, language, at)
+            | {"amount": format_money(_payload_amount(claim) or order.total, language)},
             language,
         )
         reply_id = ReplyId(uuid5(order.id, claim.key))
@@ -105,14 +106,14 @@ class OrderNotifier:
             await notify(uow, conversation, text, author=AUTHOR, reply_id=reply_id)
 
 
-def _moved(claim: Claim) -> Money | None:
+def _payload_amount(claim: Claim) -> Money | None:
     return Money(claim.payload["amount"], claim.payload["currency"]) if claim.payload else None
 
 
 def _is_still_true(
     occasion: NotificationKind, order: Order, payments: Sequence[Payment], at: datetime
 ) -> bool:
-    """What waited, or was redriven, may have been overtaken."""
+    """Check that a delayed or redriven notification still matches the order's state."""
     if occasion in (NotificationKind.REMINDER, NotificationKind.EXPIRED) and is_being_confirmed(
         order, payments
     ):
@@ -126,11 +127,11 @@ def _is_still_true(
     return True
 
 
-def _is_fetched(order: Order) -> bool:
+def _is_pick_up(order: Order) -> bool:
     return order.delivery is not None and order.delivery.method is DeliveryMethod.PICK_UP
 
 
-def _values(
+def _template_values(
     tenant: Tenant,
     customer: Customer,
     order: Order,

@@ -1,4 +1,4 @@
-"""Telling a customer something without answering them: whoever has the conversation keeps it."""
+"""Sends notifications to customers without changing the conversation's owner."""
 
 from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -12,8 +12,6 @@ from shared.kernel.ids import SendId, new_id
 
 
 class NothingToSend(Invalid):
-    """The text is empty."""
-
     code = "nothing_to_send"
     message = "The text is empty."
 
@@ -26,19 +24,19 @@ async def notify(
     author: str | None,
     reply_id: ReplyId | None = None,
 ) -> tuple[SendId, ...]:
-    """Put it into the conversation's line, in the unit of work that the caller commits.
+    """Queue a notification in the conversation. The caller commits.
 
-    ``reply_id`` is the notice's own name, where it must be known again.
+    Pass a deterministic ``reply_id`` to recognise the notification later.
 
     Raises:
-        RecipientOptedOut: the customer has opted out of what they did not ask for.
+        RecipientOptedOut: the customer has opted out of notifications.
         NothingToSend: the text is empty.
     """
-    said = split_into_parts(text)
+    parts = split_into_parts(text)
     respect_opt_out(await uow.customers.get(conversation.customer_id))
     sent = await uow.sends.add(
         conversation,
-        said,
+        parts,
         kind=SendKind.NOTICE,
         reply_id=reply_id or ReplyId(new_id()),
         author=author,
@@ -47,14 +45,14 @@ async def notify(
 
 
 def respect_opt_out(customer: Customer) -> None:
-    """Raises `RecipientOptedOut` if they have opted out."""
+    """Raise `RecipientOptedOut` if the customer may not be notified."""
     if not customer.may_be_told:
         raise RecipientOptedOut
 
 
 def split_into_parts(text: str) -> list[MessagePart]:
-    """What somebody typed, in chat-sized pieces. Raises `NothingToSend`."""
-    pieces = [MessagePart(body=body) for body in split_message(to_whatsapp(text))]
-    if not pieces:
+    """Convert text to WhatsApp markup and split it into message parts. Raises `NothingToSend`."""
+    parts = [MessagePart(body=body) for body in split_message(to_whatsapp(text))]
+    if not parts:
         raise NothingToSend
-    return pieces
+    return parts

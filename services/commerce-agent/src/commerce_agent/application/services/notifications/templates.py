@@ -1,4 +1,4 @@
-"""Keeping a shop's own words for its notices."""
+"""A shop's custom templates for order notifications."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -18,16 +18,16 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True)
 class NotificationTemplateService:
-    """One template for each occasion and language; where a shop has none, the usual one."""
+    """Manages one template per notification kind and language, with built-in defaults."""
 
     uow: UnitOfWorkFactory
 
     async def list(self, tenant_id: TenantId) -> Sequence[NotificationTemplate]:
-        """All that are in force."""
+        """List the templates in effect, custom or default."""
         async with self.uow(tenant_id) as uow:
-            own = {(each.occasion, each.language): each for each in await uow.notices.all()}
+            custom = {(each.occasion, each.language): each for each in await uow.notices.all()}
         return [
-            own.get((occasion, language)) or _usual(occasion, language)
+            custom.get((occasion, language)) or _default_template(occasion, language)
             for occasion in NotificationKind
             for language in DEFAULT_TEMPLATES[occasion]
         ]
@@ -41,43 +41,46 @@ class NotificationTemplateService:
         text: str | None,
         is_sent: bool = True,
     ) -> NotificationTemplate:
-        """Say it so from now on; without a text in the usual words, which is for switching it off.
+        """Save a template.
+
+        Without ``text`` the default text is used, so that a notification can simply be switched
+        off.
 
         Raises:
-            BadText, InvalidTemplate, UnknownPlaceholder: as `checked`.
+            BadText, InvalidTemplate, UnknownPlaceholder: the template is invalid.
         """
-        usual = _usual(occasion, language)
-        kept = replace(
-            usual,
-            text=validate_notification_template(text) if text else usual.text,
+        default = _default_template(occasion, language)
+        template = replace(
+            default,
+            text=validate_notification_template(text) if text else default.text,
             is_sent=is_sent,
             is_usual=False,
         )
         async with self.uow(tenant_id) as uow:
-            await uow.notices.put(kept)
+            await uow.notices.put(template)
             await uow.commit()
-        return kept
+        return template
 
     async def reset(
         self, tenant_id: TenantId, occasion: NotificationKind, language: Language
     ) -> NotificationTemplate:
-        """Go back to the usual words."""
+        """Restore the default template."""
         async with self.uow(tenant_id) as uow:
             await uow.notices.remove(occasion, language)
             await uow.commit()
-        return _usual(occasion, language)
+        return _default_template(occasion, language)
 
     def preview(self, text: str, language: Language, values: Mapping[str, str | None]) -> str:
-        """What a customer would read, with examples for what ``values`` leave out.
+        """Render a template, with example values for placeholders missing from ``values``.
 
         Raises:
-            BadText, InvalidTemplate, UnknownPlaceholder: as `checked`.
+            BadText, InvalidTemplate, UnknownPlaceholder: the template is invalid.
         """
         return render_notification(
             validate_notification_template(text), {**PLACEHOLDERS, **values}, language
         )
 
 
-def _usual(occasion: NotificationKind, language: str) -> NotificationTemplate:
+def _default_template(occasion: NotificationKind, language: str) -> NotificationTemplate:
     text = DEFAULT_TEMPLATES[occasion][language]
     return NotificationTemplate(occasion=occasion, language=language, text=text, is_usual=True)

@@ -1,4 +1,4 @@
-"""Keeping orders: the basket, its confirmation, and what becomes of it."""
+"""The order life cycle: basket, confirmation, cancellation and fulfilment."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -28,20 +28,19 @@ from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
 CUSTOMER: Final = "customer"
-"""Who calls an order off in the chat."""
+"""The actor of a cancellation that was requested in the chat."""
 
 
 class TooManyUnpaidOrders(Conflict):
-    """This customer has as many unpaid orders as the shop allows: ``data['most']``."""
+    """Raised on confirmation. ``data['most']`` holds the limit."""
 
     code = "too_many_holds"
-    message = "This customer has as many unpaid orders as the shop allows: ``data['most']``."
+    message = "The customer has reached the shop's limit of unpaid orders."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OrderPreview:
-    """An order as its customer is about to be shown it, and whose prices changed since it was put
-    together: those are told before anybody is asked to agree."""
+    """An order with its recap, and the price changes to show before the customer confirms."""
 
     order: Order
     recap: Recap
@@ -50,11 +49,12 @@ class OrderPreview:
 
 @dataclass(frozen=True, slots=True)
 class OrderService:
-    """What staff, and the agent's tools, do with orders. Each verb is one transaction, and its
-    moment is the database's: holds are counted by one clock.
+    """Order operations for staff and agent tools.
 
-    Tools give an ``effect``: then a verb happens once, commits what the tool tells of it, and
-    raises `Fenced` or `Happened` instead of touching anything.
+    Each method is one transaction and uses the database's clock, so that all reservations are timed
+    alike. Tools pass an ``effect``, which makes the call idempotent: the tool's result is committed
+    with the change, and a stale or repeated call raises `Fenced` or `EffectAlreadyApplied` without
+    changing anything.
     """
 
     uow: UnitOfWorkFactory
@@ -72,13 +72,13 @@ class OrderService:
         *,
         effect: Effect[Order] | None = None,
     ) -> Order:
-        """The customer's basket: the one that is open, else a new one.
+        """Return the customer's open basket, creating one if needed.
 
         Raises:
-            CustomerNotFound: there is nobody to open one for.
+            CustomerNotFound: there is no such customer.
         """
         async with self.uow(tenant_id, effect) as uow:
-            order = await self._draft(uow, tenant_id, customer_id)
+            order = await self._get_or_create_draft(uow, tenant_id, customer_id)
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -92,9 +92,9 @@ class OrderService:
         quantity: int,
         effect: Effect[Order] | None = None,
     ) -> Order:
-        """`open_draft` and `add_item` in one. Raises as they do."""
+        """Run `open_draft` and `add_item` in one transaction. Raises as they do."""
         async with self.uow(tenant_id, effect) as uow:
-            order = await self._draft(uow, tenant_id, customer_id)
+            order = await self._get_or_create_draft(uow, tenant_id, customer_id)
             await self._add(uow, order, product_id, variant_id, quantity)
             await uow.commit(journal_step_for(effect, order))
         return order
@@ -108,10 +108,10 @@ class OrderService:
         variant_id: VariantId,
         quantity: int,
     ) -> Order:
-        """Put so many more into the basket, at today's price.
+        """Add a quantity of a variant to the basket at the current price.
 
         Raises:
-            OrderNotFound, ProductNotFound, VariantNotFound: there is none.
+            OrderNotFound, ProductNotFound, VariantNotFound: it does not exist.
             OrderNotOpen, NotForSale, BadQuantity, BadOrder, CurrencyMismatch: as `Order.add`.
         """
         async with self.uow(tenant_id) as uow:
@@ -131,7 +131,7 @@ class OrderService:
         quantity: int,
         effect: Effect[Order] | None = None,
     ) -> Order:
-        """Put so many of another thing in a line's place. Raises as `set_quantity`, `add_item`."""
+        """Replace a line with the variant ``by``. Raises as `set_quantity` and `add_item` do."""
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             order.remove(variant_id, at=await uow.now())
@@ -148,10 +148,10 @@ class OrderService:
         *,
         effect: Effect[Order] | None = None,
     ) -> Order:
-        """Have exactly so many; none takes the line out.
+        """Set a line's quantity. Zero removes the line.
 
         Raises:
-            OrderNotFound, LineNotFound: there is none.
+            OrderNotFound, LineNotFound: it does not exist.
             OrderNotOpen, BadQuantity: as `Order.set_quantity`.
         """
         async with self.uow(tenant_id, effect) as uow:
@@ -174,12 +174,12 @@ class OrderService:
         note: str | None = None,
         fence: EffectKey | None = None,
     ) -> Order:
-        """Say how it reaches the customer, and what the shop should know; ``None`` leaves it.
+        """Set the order's delivery details and note. ``None`` leaves either unchanged.
 
-        Said twice it is the same, so a tool gives only a ``fence``: who may still act.
+        The call is idempotent, so a tool passes only a ``fence``, which checks its lease.
 
         Raises:
-            OrderNotFound, OrderNotOpen, BadText: as they say.
+            OrderNotFound, OrderNotOpen, BadText: nothing is changed.
         """
         async with self.uow(tenant_id, fence) as uow:
             order = await uow.orders.get(order_id)
@@ -193,22 +193,22 @@ class OrderService:
     async def show(
         self, tenant_id: TenantId, order_id: OrderId, *, effect: Effect[OrderPreview] | None = None
     ) -> OrderPreview:
-        """Take over today's prices, work out the fees, and fix what the customer is shown.
+        """Reprice the order, calculate its fees and record the recap shown to the customer.
 
         Raises:
             OrderNotFound, OrderNotOpen, OrderIncomplete: there is nothing to show.
-            NotForSale: a line is not on sale any more.
-            BadShippingRule, LocationNeeded, TooFar: it cannot go there.
+            NotForSale: a line is no longer on sale.
+            BadShippingRule, LocationNeeded, TooFar: the delivery fee cannot be calculated.
         """
         async with self.uow(tenant_id, effect) as uow:
             tenant = await uow.tenants.get(tenant_id)
             order = await uow.orders.get(order_id)
             at = await uow.now()
-            changes = order.reprice(await _prices(uow, order), at=at)
+            changes = order.reprice(await _current_prices(uow, order), at=at)
             recap = order.show(tenant.selling.shipping, at=at)
-            shown = OrderPreview(order=order, recap=recap, repriced=changes)
-            await uow.commit(journal_step_for(effect, shown))
-        return shown
+            preview = OrderPreview(order=order, recap=recap, repriced=changes)
+            await uow.commit(journal_step_for(effect, preview))
+        return preview
 
     async def confirm(
         self,
@@ -221,25 +221,24 @@ class OrderService:
         note: str = "",
         effect: Effect[Order] | None = None,
     ) -> Order:
-        """The customer agreed to this, perhaps ``in_chat``: hold the stock and give the order its
-        number.
+        """Confirm the order with the recap ``agreed``: reserve stock and assign the order number.
 
-        ``asked_in`` names the reply that the customer answered, if the recap was made again since.
-        ``note`` is what they added to their yes.
+        ``in_chat`` marks a confirmation given in the chat. ``asked_in`` names the reply that the
+        customer answered, if the recap was rebuilt since. ``note`` is what they added to their yes.
 
         Raises:
             OrderNotFound, IllegalOrderTransition: there is nothing to confirm.
-            RecapOutdated: it is not what was shown, its prices have changed, or too long ago.
-            NotForSale: a line is not on sale any more.
-            OutOfStock: there are not enough of one.
-            TooManyUnpaidOrders: the customer should first pay what they have ordered.
+            RecapOutdated: the order or its prices changed since the recap, or the recap expired.
+            NotForSale: a line is no longer on sale.
+            OutOfStock: a line has insufficient stock.
+            TooManyUnpaidOrders: the customer must first pay their other orders.
         """
         async with self.uow(tenant_id, effect) as uow:
             tenant = await uow.tenants.get(tenant_id)
             order = await uow.orders.get(order_id)
             at = await uow.now()
-            if order.is_open:  # what costs more by now is not what was agreed to
-                order.reprice(await _prices(uow, order), at=at)
+            if order.is_open:  # a price change invalidates the recap
+                order.reprice(await _current_prices(uow, order), at=at)
             if await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
                 raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
             sequence = await uow.orders.next_number(tenant.month(at))
@@ -271,16 +270,15 @@ class OrderService:
         expected_version: int | None = None,
         effect: Effect[Order] | None = None,
     ) -> Order:
-        """Call it off; what it held is free again.
+        """Cancel the order and release its stock.
 
-        While somebody may be paying, the wish is committed and their provider is asked first. If
-        that does not answer, the order comes back confirmed and ``called_off``, and
-        `ReservationExpiry`
-        goes on asking.
+        If a payment is open, the cancellation request is committed and the provider is checked
+        first. If the provider does not respond, the order is returned still confirmed, with
+        ``called_off`` set, and `ReservationExpiry` keeps checking.
 
         Raises:
-            OrderNotFound, VersionConflict, BadText: as they say.
-            IllegalOrderTransition: it is paid or over.
+            OrderNotFound, VersionConflict, BadText: nothing is changed.
+            IllegalOrderTransition: the order is paid or finished.
         """
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
@@ -306,7 +304,7 @@ class OrderService:
         return order
 
     async def prepare(self, tenant_id: TenantId, order_id: OrderId) -> Order:
-        """The shop packs it. Raises `OrderNotFound`, `IllegalOrderTransition`."""
+        """Mark the order as being packed. Raises `OrderNotFound`, `IllegalOrderTransition`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             order.prepare(at=await uow.now())
@@ -314,7 +312,7 @@ class OrderService:
         return order
 
     async def ship(self, tenant_id: TenantId, order_id: OrderId, *, tracking: str = "") -> Order:
-        """It is on its way. Raises `OrderNotFound`, `IllegalOrderTransition`, `BadText`."""
+        """Mark the order shipped. Raises `OrderNotFound`, `IllegalOrderTransition`, `BadText`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             order.ship(tracking=tracking, at=await uow.now())
@@ -322,7 +320,7 @@ class OrderService:
         return order
 
     async def deliver(self, tenant_id: TenantId, order_id: OrderId) -> Order:
-        """It has arrived. Raises `OrderNotFound`, `IllegalOrderTransition`."""
+        """Mark the order delivered. Raises `OrderNotFound`, `IllegalOrderTransition`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             order.deliver(at=await uow.now())
@@ -342,7 +340,9 @@ class OrderService:
         most = tenant.selling.most_per_line
         order.add(product, variant_id, quantity, most=most, at=await uow.now())
 
-    async def _draft(self, uow: UnitOfWork, tenant_id: TenantId, customer_id: CustomerId) -> Order:
+    async def _get_or_create_draft(
+        self, uow: UnitOfWork, tenant_id: TenantId, customer_id: CustomerId
+    ) -> Order:
         tenant = await uow.tenants.get(tenant_id)
         await uow.customers.get(customer_id)
         order = await uow.orders.find_draft(customer_id)
@@ -358,7 +358,7 @@ class OrderService:
 
 
 async def open_payment(uow: UnitOfWork, order: Order) -> Payment | None:
-    """The attempt by which somebody may be paying right now."""
+    """Return the order's open payment attempt, if any."""
     attempts = await uow.payments.of_order(order.id)
     return next((each for each in attempts if each.status.is_open), None)
 
@@ -366,9 +366,10 @@ async def open_payment(uow: UnitOfWork, order: Order) -> Payment | None:
 async def cancel_order(
     uow: UnitOfWork, order: Order, wish: CancellationRequest, *, at: datetime
 ) -> None:
-    """Do as was wished, and free what the order held. Raises `IllegalOrderTransition`, `BadText`.
+    """Cancel the order as requested and release its stock.
 
-    Nobody may be paying, or their provider was asked: money that comes later goes back.
+    No payment may be open, unless its provider was just checked. Money that arrives later has to be
+    refunded. Raises `IllegalOrderTransition`, `BadText`.
     """
     held = order.status.holds_stock
     order.cancel(actor=wish.actor, reason=wish.reason, at=at)
@@ -376,13 +377,13 @@ async def cancel_order(
         await uow.stock.release(order)
 
 
-async def _prices(uow: UnitOfWork, order: Order) -> Mapping[VariantId, Money]:
-    """What the shop asks today for each line. Raises `NotForSale`."""
-    asked = {}
+async def _current_prices(uow: UnitOfWork, order: Order) -> Mapping[VariantId, Money]:
+    """Return the current price of each line's variant. Raises `NotForSale`."""
+    prices = {}
     for line in order.lines:
         product = await uow.products.get(line.product_id)
         variant = product.variant(line.variant_id)
         if not (product.active and variant.active):
             raise NotForSale(f"{line.name} is not on sale any more", sku=line.sku)
-        asked[variant.id] = variant.price
-    return asked
+        prices[variant.id] = variant.price
+    return prices

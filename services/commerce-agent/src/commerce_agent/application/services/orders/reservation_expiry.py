@@ -1,4 +1,4 @@
-"""The end of a hold: unpaid goods go back on sale, but not while somebody may be paying."""
+"""Expiry of stock reservations: releases unpaid stock unless a payment may be in progress."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -19,56 +19,60 @@ from commerce_agent.domain.services.payment_rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from shared.messaging.port import Claim
 
-_AGAIN: Final = timedelta(minutes=5)
-_LONGEST: Final = timedelta(hours=2)
-"""So long after its page has ended, or it was called off, an order waits for a provider that says
-nothing."""
+_RECHECK_DELAY: Final = timedelta(minutes=5)
+_MAX_PROVIDER_WAIT: Final = timedelta(hours=2)
+"""The maximum time to wait for an unresponsive provider after its payment page closed or its
+cancellation was requested.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class ReservationExpiry:
-    """Handles ``order.expire``."""
+    """Ends the stock reservation of an unpaid order (``order.expire``)."""
 
     uow: UnitOfWorkFactory
     checks: PaymentStatusSync
 
     async def handle(self, claim: Claim) -> None:
-        """Free the stock of an order that nobody paid in time, or that was called off.
+        """Release the stock of an order that is overdue or whose cancellation was requested.
 
-        With an open payment its provider is told to end it, and asked, first. One that does not
-        answer, or does not confirm a settlement that it reported, keeps the goods for up to two
-        hours, and staff are told.
+        An open payment is first ended and checked at its provider. If the provider does not
+        respond, or does not confirm a settlement that it reported, the stock stays reserved for up
+        to two hours and staff get a ticket.
 
         Raises:
-            ClaimLost: somebody else did.
+            ClaimLost: another worker took over the task.
         """
-        unsure = await self._end(claim, is_answered=None)
-        if unsure is not None:
-            is_answered = await self.checks.is_answered(claim.tenant_id, unsure)
-            await self._end(claim, is_answered=is_answered)
+        open_payment_id = await self._expire(claim, is_answered=None)
+        if open_payment_id is not None:
+            is_answered = await self.checks.is_answered(claim.tenant_id, open_payment_id)
+            await self._expire(claim, is_answered=is_answered)
 
-    async def _end(self, claim: Claim, *, is_answered: bool | None) -> PaymentId | None:
-        """End the hold if it is over. Returns the payment to ask about first, and then has done
-        nothing; ``None``: nobody has asked yet."""
+    async def _expire(self, claim: Claim, *, is_answered: bool | None) -> PaymentId | None:
+        """End the reservation if it is overdue.
+
+        ``is_answered`` is ``None`` if the provider has not been asked yet. An open payment's id is
+        then returned and nothing is changed.
+        """
         async with self.uow(claim.tenant_id) as uow:
             order = await uow.orders.find(OrderId(UUID(claim.key)))
             at = await uow.now()
             if order is not None and order.is_overdue(at):
-                payment, wish = await open_payment(uow, order), order.called_off
+                payment, cancellation = await open_payment(uow, order), order.called_off
                 if payment is not None and is_answered is None:
                     return payment.id
-                if wish is not None and is_answered:
-                    payment = None  # a page that nobody has begun to pay on stops no cancellation
+                if cancellation is not None and is_answered:
+                    payment = None  # an unused payment page does not block a cancellation
                 if payment is not None:
                     silent = payment.unconfirmed is None
-                    trouble = PaymentIssue.PROVIDER_SILENT if silent else PaymentIssue.UNCONFIRMED
-                    await escalate_to_staff(uow, order, payment, trouble)
-                since = wish.at if wish else payment.closes_at if payment else at
-                if payment is not None and at < since + _LONGEST:
-                    order.hold_until(at + _AGAIN, at=at)
-                elif wish is not None:
-                    await cancel_order(uow, order, wish, at=at)
-                    if wish.actor == CUSTOMER:  # who was told that it would take a while
+                    issue = PaymentIssue.PROVIDER_SILENT if silent else PaymentIssue.UNCONFIRMED
+                    await escalate_to_staff(uow, order, payment, issue)
+                since = cancellation.at if cancellation else payment.closes_at if payment else at
+                if payment is not None and at < since + _MAX_PROVIDER_WAIT:
+                    order.hold_until(at + _RECHECK_DELAY, at=at)
+                elif cancellation is not None:
+                    await cancel_order(uow, order, cancellation, at=at)
+                    if cancellation.actor == CUSTOMER:  # they were told that it would take a while
                         await uow.tx.enqueue(
                             notification_task(NotificationKind.CANCELLED, order.id)
                         )

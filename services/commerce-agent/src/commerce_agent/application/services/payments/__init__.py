@@ -1,0 +1,1 @@
+"""Payment accounts, links, status checks, refunds and reconciliation."""

@@ -1,4 +1,4 @@
-"""Whether a provider accepts an account's key."""
+"""Checks that a payment provider accepts an account's key."""
 
 import secrets
 from dataclasses import dataclass
@@ -19,8 +19,9 @@ class PaymentAccountProbe:
     gateways: PaymentGateways
 
     async def ask(self, tenant_id: TenantId, account_id: PaymentAccountId) -> DomainError | None:
-        """Ask for a payment that nobody made: to know that there is none, the provider has to
-        accept the key. Returns what was wrong.
+        """Test the key and return the provider's error, or ``None`` if the key works.
+
+        The test requests the status of a nonexistent payment, which requires authentication.
 
         Raises:
             PaymentAccountNotFound: there is no such account.

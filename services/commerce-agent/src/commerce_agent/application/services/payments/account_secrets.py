@@ -1,4 +1,4 @@
-"""A payment account's secrets: sealed to their row and column, opened where they are used."""
+"""Encryption of a payment account's secrets, bound to their row and column."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -16,30 +16,30 @@ WEBHOOK_SECRET: Final = "webhook_secret_ciphertext"  # noqa: S105 - a column's n
 
 @dataclass(frozen=True, slots=True)
 class PaymentAccountSecrets:
-    """Seals for the table ``payment_accounts`` under the names of its columns."""
+    """Encrypts and decrypts the secret columns of the ``payment_accounts`` table."""
 
     cipher: TenantCipher
 
     @classmethod
     def of(cls, tenant: Tenant, keys: KeyRing) -> "PaymentAccountSecrets":
-        """Raises `Undecipherable` under another master key."""
+        """Create the cipher for a tenant. Raises `Undecipherable` if the master key is wrong."""
         return cls(keys.tenant(tenant.id, tenant.wrapped_key))
 
     def seal(self, secret: str, *, column: str, account_id: PaymentAccountId) -> bytes:
         return self.cipher.seal(secret, table=TABLE, column=column, row=account_id)
 
     def opened(self, account: PaymentAccount) -> AccountKeys:
-        """Raises `Undecipherable` for what was sealed elsewhere."""
+        """Decrypt the account's keys. Raises `Undecipherable` for another key, row or column."""
         return AccountKeys(
             tenant_id=account.tenant_id,
             account_id=account.id,
             provider=account.provider,
             is_production=account.is_production,
-            secret_key=self._open(account.secret_key_ciphertext, SECRET_KEY, account.id),
+            secret_key=self._decrypt(account.secret_key_ciphertext, SECRET_KEY, account.id),
             webhook_secret=None
             if account.webhook_secret_ciphertext is None
-            else self._open(account.webhook_secret_ciphertext, WEBHOOK_SECRET, account.id),
+            else self._decrypt(account.webhook_secret_ciphertext, WEBHOOK_SECRET, account.id),
         )
 
-    def _open(self, ciphertext: bytes, column: str, account_id: PaymentAccountId) -> str:
+    def _decrypt(self, ciphertext: bytes, column: str, account_id: PaymentAccountId) -> str:
         return self.cipher.open(ciphertext, table=TABLE, column=column, row=account_id)

@@ -1,4 +1,4 @@
-"""What a customer sees on the provider's page."""
+"""Builds the content of the provider's checkout page."""
 
 from datetime import datetime
 
@@ -11,7 +11,7 @@ from commerce_agent.domain.entities.payment import Payment
 def payment_page(
     order: Order, payment: Payment, customer: Customer | None, *, at: datetime
 ) -> PaymentPage:
-    """The order's lines and charges; they come to the amount that is asked for."""
+    """Build the page from the order's lines and charges, which add up to the payment's amount."""
     lines = [
         PaymentItem(
             code=line.sku, name=line.name, unit_price=line.unit_price, quantity=line.quantity

@@ -1,4 +1,4 @@
-"""What staff are told when money and orders do not go together by themselves."""
+"""Tickets for staff about payment issues that cannot be resolved automatically."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -18,7 +18,7 @@ from shared.kernel.ids import ConversationId
 
 OPENED_BY: Final = "payments"
 
-_SAID: Final[Mapping[PaymentIssue, tuple[str, str]]] = {
+_TICKET_TEXTS: Final[Mapping[PaymentIssue, tuple[str, str]]] = {
     PaymentIssue.UNDERPAID: (
         "Order {number}: less was paid than asked",
         "The order is not paid. Refund the money, or ask the customer to pay anew and refund this.",
@@ -117,9 +117,11 @@ async def escalate_to_staff(
     detail: str = "",
     source_key: str | None = None,
 ) -> None:
-    """Open the one ticket of this trouble, with this payment unless ``source_key`` says of what;
-    seen again it stays one."""
-    subject, advice = _SAID[trouble]
+    """Open a ticket for a payment issue.
+
+    There is one per payment and issue, or per ``source_key`` if that is given.
+    """
+    subject, advice = _TICKET_TEXTS[trouble]
     detail = _printable(detail)
     draft = TicketDraft(
         subject=subject.format(number=order.number),
@@ -134,7 +136,7 @@ async def escalate_to_staff(
 async def resolve_ticket(
     uow: UnitOfWork, payment: Payment, trouble: PaymentIssue, *, at: datetime
 ) -> None:
-    """Resolve the ticket of a trouble that is over, if there is one."""
+    """Resolve the ticket of a payment issue, if it has an unsolved one."""
     ticket = await uow.tickets.find_by_source(_source_key(payment, trouble))
     if ticket is not None and ticket.status.is_unsolved:
         tenant = await uow.tenants.get(payment.tenant_id)
@@ -144,7 +146,7 @@ async def resolve_ticket(
 async def escalate_unknown_payment(
     uow: UnitOfWork, account_id: PaymentAccountId, answer: TransactionStatus
 ) -> None:
-    """Somebody paid into the shop's account under a name that no order has."""
+    """Open a ticket for money received under a reference that matches no order."""
     amount = f" of {format_money(answer.amount, 'en')}" if answer.amount else ""
     draft = TicketDraft(
         subject=f"A payment{amount} that belongs to no order",
@@ -159,7 +161,7 @@ async def escalate_unknown_payment(
 async def escalate_unknown_report(
     uow: UnitOfWork, account_id: PaymentAccountId, news: Notification
 ) -> None:
-    """Open a ticket for reported money that no order has and that the status does not confirm."""
+    """Open a ticket for a reported payment that matches no order and is not confirmed."""
     draft = TicketDraft(
         subject="A reported payment that belongs to no order",
         description=f"The provider reported a payment under {news.reference} (transaction"

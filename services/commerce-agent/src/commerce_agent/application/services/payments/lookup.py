@@ -1,4 +1,4 @@
-"""Find a payment at its provider, by its reference and by the transactions that were notified.
+"""Finds a payment at its provider, by reference and by the notified transaction ids.
 
 Midtrans finds DANA and BI-SNAP payments by transaction id only, and one page can have several
 transactions: a denied card, then a wallet. No signature covers the id in a notification, so the
@@ -23,32 +23,32 @@ from commerce_agent.domain.entities.payment import Payment
 async def find_status(
     gateway: PaymentGateway, payment: Payment, *, expire: bool = False
 ) -> TransactionStatus:
-    """Return the status that decides how the payment stands.
+    """Return the provider status that determines the payment's state.
 
     With ``expire``, pending transactions are ended first.
 
     Raises:
-        ProviderUnavailable, ProviderRefused: a request failed, and its answer could have mattered.
+        ProviderUnavailable, ProviderRefused: a request failed whose response could have mattered.
         AccountRefused: the key is not accepted.
     """
-    answers: list[TransactionStatus] = []
+    statuses: list[TransactionStatus] = []
     errors: list[ProviderUnavailable | ProviderRefused] = []
-    answer: TransactionStatus | None
+    status: TransactionStatus | None
     for transaction_id in (*reversed(payment.transaction_ids), None):
         try:
             if transaction_id is None:
-                answer = await _by_reference(gateway, payment, expire=expire)
+                status = await _by_reference(gateway, payment, expire=expire)
             else:
-                answer = await _by_transaction(gateway, payment, transaction_id, expire=expire)
+                status = await _by_transaction(gateway, payment, transaction_id, expire=expire)
         except (ProviderUnavailable, ProviderRefused) as error:
             errors.append(error)
             continue
-        if answer is None:
+        if status is None:
             continue
-        if _is_new_money(payment, answer):
-            return answer
-        answers.append(answer)
-    best = max(answers, key=lambda answer: _rank(payment, answer), default=None)
+        if _is_new_money(payment, status):
+            return status
+        statuses.append(status)
+    best = max(statuses, key=lambda status: _rank(payment, status), default=None)
     if best is None or not _is_conclusive(payment, best, errors):
         raise errors[0]
     return best
@@ -65,15 +65,15 @@ async def end_payment(gateway: PaymentGateway, payment: Payment) -> tuple[Transa
     """
     # The page goes first, so that no transaction can begin after the status was read.
     is_cancelled = await _cancel_page(gateway, payment)
-    answer = await find_status(gateway, payment, expire=True)
-    if not is_cancelled and answer.state in (TransactionState.EXPIRED, TransactionState.CANCELLED):
+    status = await find_status(gateway, payment, expire=True)
+    if not is_cancelled and status.state in (TransactionState.EXPIRED, TransactionState.CANCELLED):
         # A page cannot be cancelled while one of its transactions is pending.
         is_cancelled = await _cancel_page(gateway, payment)
-    return answer, is_cancelled
+    return status, is_cancelled
 
 
 def with_payment_reference(payment: Payment, answer: TransactionStatus) -> TransactionStatus:
-    """Put the payment's reference into an answer that has the transaction's id in its place."""
+    """Set the payment's reference on a status that has the transaction id in its place."""
     if not _lacks_reference(answer) or answer.reference == payment.reference:
         return answer
     return replace(answer, reference=payment.reference, is_reference_inferred=True)
@@ -99,47 +99,47 @@ async def _by_transaction(
     gateway: PaymentGateway, payment: Payment, transaction_id: str, *, expire: bool
 ) -> TransactionStatus | None:
     """Return the transaction's status, or ``None`` if it is unknown or not this payment's."""
-    answer = await gateway.check_transaction_status(payment.reference, transaction_id)
-    if answer.amount == payment.amount or transaction_id in payment.paid_ids:
-        answer = with_payment_reference(payment, answer)
-    if answer.state is TransactionState.UNKNOWN or answer.reference != payment.reference:
+    status = await gateway.check_transaction_status(payment.reference, transaction_id)
+    if status.amount == payment.amount or transaction_id in payment.paid_ids:
+        status = with_payment_reference(payment, status)
+    if status.state is TransactionState.UNKNOWN or status.reference != payment.reference:
         return None
-    if expire and answer.state is TransactionState.PENDING:
+    if expire and status.state is TransactionState.PENDING:
         return with_payment_reference(
             payment, await gateway.expire(payment.reference, transaction_id)
         )
-    return answer
+    return status
 
 
-def _lacks_reference(answer: TransactionStatus) -> bool:
-    return bool(answer.provider_id) and answer.reference == answer.provider_id
+def _lacks_reference(status: TransactionStatus) -> bool:
+    return bool(status.provider_id) and status.reference == status.provider_id
 
 
-def _is_new_money(payment: Payment, answer: TransactionStatus) -> bool:
-    return answer.state.has_money and not payment.is_counted(answer.provider_id)
+def _is_new_money(payment: Payment, status: TransactionStatus) -> bool:
+    return status.state.has_money and not payment.is_counted(status.provider_id)
 
 
-def _rank(payment: Payment, answer: TransactionStatus) -> tuple[bool, ...]:
-    """Order answers by weight. Of equal ones, `max` takes the transaction notified last."""
+def _rank(payment: Payment, status: TransactionStatus) -> tuple[bool, ...]:
+    """Rank statuses by significance. Among equals, `max` takes the transaction notified last."""
     return (
-        answer.provider_id in payment.paid_ids,
-        answer.state.has_money,
-        answer.state is TransactionState.PENDING,
-        answer.state is not TransactionState.UNKNOWN,
+        status.provider_id in payment.paid_ids,
+        status.state.has_money,
+        status.state is TransactionState.PENDING,
+        status.state is not TransactionState.UNKNOWN,
     )
 
 
 def _is_conclusive(
     payment: Payment,
-    answer: TransactionStatus,
+    status: TransactionStatus,
     errors: Sequence[ProviderUnavailable | ProviderRefused],
 ) -> bool:
-    """Check that acting on this answer is safe although other requests failed."""
+    """Check that acting on this status is safe although other requests failed."""
     if not errors:
         return True
-    if answer.state is TransactionState.UNKNOWN:
+    if status.state is TransactionState.UNKNOWN:
         return False
-    if answer.state is TransactionState.PENDING or answer.provider_id in payment.paid_ids:
+    if status.state is TransactionState.PENDING or status.provider_id in payment.paid_ids:
         return True
     # Midtrans does not document how it refuses the order id of a DANA payment.
     return all(isinstance(error, ProviderRefused) for error in errors)

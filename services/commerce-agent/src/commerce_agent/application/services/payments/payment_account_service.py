@@ -1,4 +1,4 @@
-"""Connecting a shop's accounts at payment providers, and the one in the sandbox."""
+"""Management of a shop's payment provider accounts, including the sandbox."""
 
 import secrets
 from collections.abc import Iterable
@@ -29,7 +29,7 @@ SANDBOX_NAME = "Sandbox"
 
 @dataclass(frozen=True, slots=True)
 class PaymentAccountService:
-    """Secrets come in as text, are stored sealed, and never go out again."""
+    """Manages payment accounts. Secrets are passed as plain text and stored encrypted."""
 
     uow: UnitOfWorkFactory
     keys: KeyRing
@@ -47,27 +47,29 @@ class PaymentAccountService:
         is_default: bool | None = None,
         simulated_only: bool = False,
     ) -> PaymentAccount:
-        """Connect an account. Unless ``is_default`` says otherwise, the shop's first one takes its
-        payments, and so does a sandbox that replaces the automatic one.
+        """Connect a payment account.
+
+        Unless ``is_default`` says otherwise, the shop's first account becomes the default, and so
+        does a sandbox that replaces the automatic one.
 
         Raises:
-            BadPaymentAccount, BadText: the settings do not make an account.
-            PaymentAccountNameTaken: the shop has an account of this name.
+            BadPaymentAccount, BadText: the settings are invalid.
+            PaymentAccountNameTaken: the shop has an account with this name.
         """
         _expect_environment(provider, secret_key, is_production=is_production)
         account_id = PaymentAccountId(new_id())
         async with self.uow(tenant_id) as uow:
-            sealed = PaymentAccountSecrets.of(await uow.tenants.get(tenant_id), self.keys)
+            cipher = PaymentAccountSecrets.of(await uow.tenants.get(tenant_id), self.keys)
             account = PaymentAccount.create(
                 account_id=account_id,
                 tenant_id=tenant_id,
                 provider=provider,
                 name=name,
                 is_production=is_production,
-                secret_key_ciphertext=_sealed(sealed, SECRET_KEY, secret_key, account_id),
+                secret_key_ciphertext=_encrypt(cipher, SECRET_KEY, secret_key, account_id),
                 webhook_secret_ciphertext=None
                 if webhook_secret is None
-                else _sealed(sealed, WEBHOOK_SECRET, webhook_secret, account_id),
+                else _encrypt(cipher, WEBHOOK_SECRET, webhook_secret, account_id),
                 simulated_only=simulated_only,
                 at=self.now(),
             )
@@ -81,14 +83,14 @@ class PaymentAccountService:
         return account
 
     async def ensure_sandbox(self, tenant_id: TenantId) -> PaymentAccount | None:
-        """Give a shop without any account a sandbox for its simulated customers.
+        """Create a sandbox account for simulated customers if the shop has no account.
 
         Returns:
             The account that new payments go to, if there is one.
         """
         async with self.uow(tenant_id) as uow:
-            present = await uow.payment_accounts.all()
-        if not present:
+            existing = await uow.payment_accounts.all()
+        if not existing:
             try:
                 return await self.create(
                     tenant_id,
@@ -98,12 +100,12 @@ class PaymentAccountService:
                     secret_key=secrets.token_urlsafe(32),
                     simulated_only=True,
                 )
-            except (PaymentAccountNameTaken, VersionConflict):  # somebody else was faster
+            except (PaymentAccountNameTaken, VersionConflict):  # created concurrently
                 return await self.default(tenant_id)
-        return _default_of(present)
+        return _default_of(existing)
 
     async def default(self, tenant_id: TenantId) -> PaymentAccount | None:
-        """The account that new payments go to."""
+        """Return the account that new payments go to."""
         async with self.uow(tenant_id) as uow:
             return _default_of(await uow.payment_accounts.all())
 
@@ -113,16 +115,16 @@ class PaymentAccountService:
             return await uow.payment_accounts.get(account_id)
 
     async def list(self, tenant_id: TenantId) -> tuple[PaymentAccount, ...]:
-        """Every account of the shop, oldest first."""
+        """List the shop's accounts, oldest first."""
         async with self.uow(tenant_id) as uow:
             return tuple(await uow.payment_accounts.all())
 
     async def keys_of(self, tenant_id: TenantId, account_id: PaymentAccountId) -> AccountKeys:
-        """What its provider is asked with.
+        """Return the account's decrypted credentials.
 
         Raises:
-            PaymentAccountNotFound: there is none.
-            Undecipherable: it was sealed under another master key.
+            PaymentAccountNotFound: there is no such account.
+            Undecipherable: they were encrypted under another master key.
         """
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
@@ -142,12 +144,14 @@ class PaymentAccountService:
         simulated_only: bool | None = None,
         expected_version: int | None = None,
     ) -> PaymentAccount:
-        """Change what is given; ``None`` leaves a field as it is. Becoming the default takes that
-        from the account that was it, and is for all customers unless ``simulated_only`` is given.
+        """Update an account.
+
+        ``None`` leaves a field unchanged. A new default replaces the previous one, and serves all
+        customers unless ``simulated_only`` is given.
 
         Raises:
             PaymentAccountNotFound, PaymentAccountNameTaken, PaymentAccountOff, BadPaymentAccount,
-            BadText, VersionConflict: as they say.
+            BadText, VersionConflict: nothing is changed.
         """
         async with self.uow(tenant_id) as uow:
             account = await uow.payment_accounts.get(account_id)
@@ -156,16 +160,16 @@ class PaymentAccountService:
                 _expect_environment(
                     account.provider, secret_key, is_production=account.is_production
                 )
-            sealed = PaymentAccountSecrets.of(await uow.tenants.get(tenant_id), self.keys)
+            cipher = PaymentAccountSecrets.of(await uow.tenants.get(tenant_id), self.keys)
             account.update(
                 at=self.now(),
                 name=name,
                 secret_key_ciphertext=None
                 if secret_key is None
-                else _sealed(sealed, SECRET_KEY, secret_key, account_id),
+                else _encrypt(cipher, SECRET_KEY, secret_key, account_id),
                 webhook_secret_ciphertext=None
                 if webhook_secret is None
-                else _sealed(sealed, WEBHOOK_SECRET, webhook_secret, account_id),
+                else _encrypt(cipher, WEBHOOK_SECRET, webhook_secret, account_id),
                 active=active,
                 is_default=False if is_default is False else None,
                 simulated_only=False if is_default and simulated_only is None else simulated_only,
@@ -176,10 +180,10 @@ class PaymentAccountService:
         return account
 
     async def delete(self, tenant_id: TenantId, account_id: PaymentAccountId) -> None:
-        """Forget an account that never took a payment.
+        """Delete an account that has no payments.
 
         Raises:
-            PaymentAccountNotFound: there is none.
+            PaymentAccountNotFound: it does not exist.
             PaymentAccountInUse: payments were made through it.
         """
         async with self.uow(tenant_id) as uow:
@@ -200,14 +204,14 @@ def _default_of(accounts: Iterable[PaymentAccount]) -> PaymentAccount | None:
 def _expect_environment(provider: PaymentProvider, key: str, *, is_production: bool) -> None:
     if provider.moves_money(key) not in (None, is_production):
         meant = "the test environment" if is_production else "real payments"
-        raise BadPaymentAccount(f"this key is one for {meant}")
+        raise BadPaymentAccount(f"this key is for {meant}")
 
 
-def _sealed(
-    sealed: PaymentAccountSecrets, column: str, secret: str, account_id: PaymentAccountId
+def _encrypt(
+    cipher: PaymentAccountSecrets, column: str, secret: str, account_id: PaymentAccountId
 ) -> bytes:
-    # it becomes part of an HTTP header: nothing but printable ASCII can be meant
+    # The secret is sent in an HTTP header, so it must be printable ASCII.
     if not 1 <= len(secret) <= 500 or not secret.isascii() or not secret.isprintable():
         field = column.removesuffix("_ciphertext")
-        raise BadText(f"{field} is 1 to 500 printable characters", field=field)
-    return sealed.seal(secret, column=column, account_id=account_id)
+        raise BadText(f"{field} must be 1 to 500 printable characters", field=field)
+    return cipher.seal(secret, column=column, account_id=account_id)

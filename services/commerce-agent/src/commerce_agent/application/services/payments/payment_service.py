@@ -1,4 +1,4 @@
-"""What staff, and the agent's tools, do with payments."""
+"""Payment operations for staff and agent tools."""
 
 import random
 from collections.abc import Sequence
@@ -31,16 +31,14 @@ from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
 
-_BEFORE_THE_HOLD: Final = timedelta(minutes=2)
-"""A page ends so long before its order's hold: money that is under way then still finds it."""
-_TIME_TO_PAY: Final = timedelta(minutes=6)
-"""At least; a little more than `MIN_PAGE_LIFETIME`, for the way to the provider."""
-_TRIES: Final = 3
+_EXPIRY_MARGIN: Final = timedelta(minutes=2)
+"""A page closes this long before the reservation ends, so that money in transit finds stock."""
+_MIN_TIME_TO_PAY: Final = timedelta(minutes=6)
+"""Slightly more than `MIN_PAGE_LIFETIME`, to allow for the request to the provider."""
+_MAX_ATTEMPTS: Final = 3
 
 
 class NoPaymentAccount(Conflict):
-    """This shop has no default payment account for real customers. Connect Midtrans or Xendit."""
-
     code = "no_payment_account"
     message = (
         "This shop has no default payment account for real customers. Connect Midtrans or Xendit."
@@ -48,44 +46,40 @@ class NoPaymentAccount(Conflict):
 
 
 class NothingToPay(Conflict):
-    """Nobody has to pay for this order. ``data['status']`` says why."""
+    """The order cannot be paid now. ``data['status']`` holds its status."""
 
     code = "nothing_to_pay"
-    message = "Nobody has to pay for this order. ``data['status']`` says why."
+    message = "This order is not awaiting payment."
 
 
 class NotPaid(Conflict):
-    """No money pays for this order, so none can go back."""
-
     code = "not_paid"
-    message = "No money pays for this order, so none can go back."
+    message = "This order has no settled payment to refund."
 
 
 class PaymentTooLate(Conflict):
-    """The order's time is over before anybody could pay: it has to be ordered anew."""
-
     code = "payment_too_late"
-    message = "The order's time is over before anybody could pay: it has to be ordered anew."
+    message = "The order expires too soon to be paid. It has to be ordered again."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OrderPaymentStatus:
-    """An order and every attempt to pay for it."""
+    """An order with all of its payment attempts."""
 
     order: Order
     payments: Sequence[Payment]
     is_fresh: bool
-    """Whether the provider has just been asked; else this is what we knew."""
+    """True if the provider was just checked; otherwise this is the stored state."""
 
     @property
     def payment(self) -> Payment | None:
-        """The latest."""
+        """The latest payment attempt."""
         return self.payments[-1] if self.payments else None
 
 
 @dataclass(frozen=True, slots=True)
 class PaymentService:
-    """Pages on which customers pay, and money that goes back."""
+    """Creates payment links, reports payment status and issues refunds."""
 
     uow: UnitOfWorkFactory
     gateways: PaymentGateways
@@ -95,48 +89,51 @@ class PaymentService:
     async def start(
         self, tenant_id: TenantId, order_id: OrderId, *, effect: EffectKey | None = None
     ) -> Payment:
-        """Give the order's one live link; open a page when there is none.
+        """Return the order's payment with a live link, creating a payment page if needed.
 
-        The attempt is committed before the provider is called, so whatever happens to the call or
-        to us, a check finds out what became of it.
+        The attempt is committed before the provider is called, so a status check can recover it
+        after a failed call or a crash.
 
         Raises:
             OrderNotFound, NothingToPay: there is nothing to pay.
-            PaymentTooLate: the hold ends too soon.
+            PaymentTooLate: the reservation ends too soon.
             NoPaymentAccount: the shop has no account for this customer.
-            ProviderRefused, AccountRefused: no page can be made; staff have been told.
-            ProviderUnavailable: nobody knows; asked again this gives the page once it is there.
-            Fenced: the effect's worker has lost the conversation.
+            ProviderRefused, AccountRefused: no page could be created; staff have a ticket.
+            ProviderUnavailable: the outcome is unknown; a later call returns the page once it
+                exists.
+            Fenced: the worker has lost the conversation's lease.
         """
         account = await self._account_for(tenant_id, order_id)
-        for _ in range(_TRIES):
-            payment, is_live = await self._intend(tenant_id, order_id, account, effect)
+        for _ in range(_MAX_ATTEMPTS):
+            payment, is_live = await self._get_or_create_attempt(
+                tenant_id, order_id, account, effect
+            )
             if is_live:
                 return payment
-            checked = await self.checks.check(tenant_id, payment.id, effect=effect)
-            if checked.heard.refused is not None:
-                raise checked.heard.refused
-            if checked.heard.page is not None:
-                return checked.payment
+            synced = await self.checks.check(tenant_id, payment.id, effect=effect)
+            if synced.heard.refused is not None:
+                raise synced.heard.refused
+            if synced.heard.page is not None:
+                return synced.payment
         raise PaymentConflict
 
     async def status(
         self, tenant_id: TenantId, order_id: OrderId, *, effect: EffectKey | None = None
     ) -> OrderPaymentStatus:
-        """How an order and its payment stand, asking the provider while somebody may be paying.
+        """Return an order's payment status, checking with the provider if a payment is open.
 
         Raises:
-            OrderNotFound: there is none.
-            Fenced: the effect's worker has lost the conversation.
+            OrderNotFound: it does not exist.
+            Fenced: the worker has lost the conversation's lease.
         """
-        standing = await self._standing(tenant_id, order_id)
-        if standing.payment is None or not standing.payment.status.is_open:
-            return standing
+        stored = await self._load_status(tenant_id, order_id)
+        if stored.payment is None or not stored.payment.status.is_open:
+            return stored
         try:
-            await self.checks.check(tenant_id, standing.payment.id, effect=effect)
+            await self.checks.check(tenant_id, stored.payment.id, effect=effect)
         except (ProviderUnavailable, ProviderRefused, AccountRefused):
-            return standing
-        return replace(await self._standing(tenant_id, order_id), is_fresh=True)
+            return stored
+        return replace(await self._load_status(tenant_id, order_id), is_fresh=True)
 
     async def ask_staff_to_collect(
         self,
@@ -152,7 +149,7 @@ class PaymentService:
             await uow.commit()
 
     async def that_paid(self, tenant_id: TenantId, order_id: OrderId) -> PaymentId:
-        """The payment whose money an order is paid with. Raises `OrderNotFound`, `NotPaid`."""
+        """Return the id of the payment that paid the order. Raises `OrderNotFound`, `NotPaid`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             for payment in await uow.payments.of_order(order.id):
@@ -170,32 +167,34 @@ class PaymentService:
         actor: str,
         by_hand: bool = False,
     ) -> Payment:
-        """Send money back, all that is left unless ``amount`` says how much; ``by_hand`` records
-        what staff have sent themselves, where a provider cannot or has not yet.
+        """Refund ``amount``, or the whole remaining balance.
+
+        ``by_hand`` records a refund that staff made themselves, without calling the provider.
 
         Raises:
-            PaymentNotFound, BadRefund, RefundInProgress, BadText: nothing has changed.
-            ProviderRefused, AccountRefused: the provider does not; staff have been told.
-            ProviderUnavailable: nobody knows; it is asked again, once a time, until it says so.
+            PaymentNotFound, BadRefund, RefundInProgress, BadText: nothing is changed.
+            ProviderRefused, AccountRefused: the provider rejected the refund; staff have a ticket.
+            ProviderUnavailable: the outcome is unknown; the same refund is retried until it is
+                known.
         """
         async with self.uow(tenant_id) as uow:
             payment = await uow.payments.get(payment_id)
             order = await uow.orders.get(payment.order_id)
             at = await uow.now()
-            wanted = payment.balance.left if amount is None else amount
-            why = optional_line(reason, field="reason", longest=200)
-            payment.ask_refund(wanted, actor=actor, reason=why, by_hand=by_hand)
+            refund_amount = payment.balance.left if amount is None else amount
+            refund_reason = optional_line(reason, field="reason", longest=200)
+            payment.ask_refund(refund_amount, actor=actor, reason=refund_reason, by_hand=by_hand)
             if by_hand:
-                await refund(uow, order, payment, wanted, by_hand=True, at=at)
+                await refund(uow, order, payment, refund_amount, by_hand=True, at=at)
             payment.plan_check(at)
             await uow.tx.enqueue(check_task(payment.id, payment.check_at))
             await uow.commit()
         if by_hand:
             return payment
-        checked = await self.checks.check(tenant_id, payment_id)
-        if checked.heard.refused is not None:
-            raise checked.heard.refused
-        return checked.payment
+        synced = await self.checks.check(tenant_id, payment_id)
+        if synced.heard.refused is not None:
+            raise synced.heard.refused
+        return synced.payment
 
     async def _account_for(self, tenant_id: TenantId, order_id: OrderId) -> PaymentAccount | None:
         """Return the account that this order's customer pays into, if there is one."""
@@ -207,14 +206,14 @@ class PaymentService:
         account = await self.gateways.default(tenant_id)
         return None if account and account.simulated_only and not is_simulated else account
 
-    async def _intend(
+    async def _get_or_create_attempt(
         self,
         tenant_id: TenantId,
         order_id: OrderId,
         account: PaymentAccount | None,
         effect: EffectKey | None,
     ) -> tuple[Payment, bool]:
-        """The order's open attempt, else a new one; and whether it can be paid on right now."""
+        """Return the order's open attempt or a new one, and whether its link is live."""
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             if order.called_off is not None:
@@ -235,7 +234,7 @@ class PaymentService:
                 is_production=account.is_production,
                 reference=new_reference(order.number or "", len(attempts) + 1, self.rng),
                 amount=order.total,
-                closes_at=await _closing(uow, order, at, is_first=not attempts),
+                closes_at=await _closing_time(uow, order, at, is_first=not attempts),
                 at=at,
             )
             uow.payments.add(payment)
@@ -243,24 +242,24 @@ class PaymentService:
             await uow.commit()
         return payment, False
 
-    async def _standing(self, tenant_id: TenantId, order_id: OrderId) -> OrderPaymentStatus:
+    async def _load_status(self, tenant_id: TenantId, order_id: OrderId) -> OrderPaymentStatus:
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             attempts = await uow.payments.of_order(order_id)
         return OrderPaymentStatus(order=order, payments=attempts, is_fresh=False)
 
 
-async def _closing(uow: UnitOfWork, order: Order, at: datetime, *, is_first: bool) -> datetime:
-    """When a page has to end. Whoever asks late gets time to pay once, not again and again.
+async def _closing_time(uow: UnitOfWork, order: Order, at: datetime, *, is_first: bool) -> datetime:
+    """Return the page's closing time. Only the first attempt may extend the reservation.
 
     Raises:
-        PaymentTooLate: the hold ends too soon.
+        PaymentTooLate: the reservation ends too soon.
     """
-    shortest = at + _TIME_TO_PAY + _BEFORE_THE_HOLD
-    if order.expires_at is None or order.expires_at < shortest:
+    min_expiry = at + _MIN_TIME_TO_PAY + _EXPIRY_MARGIN
+    if order.expires_at is None or order.expires_at < min_expiry:
         if not is_first:
             raise PaymentTooLate
-        order.hold_until(shortest, at=at)
+        order.hold_until(min_expiry, at=at)
         await uow.tx.enqueue(expiry_task(order))
     assert order.expires_at is not None
-    return order.expires_at - _BEFORE_THE_HOLD
+    return order.expires_at - _EXPIRY_MARGIN

@@ -1,4 +1,4 @@
-"""The day after: do our books say what the providers' say?"""
+"""Daily reconciliation of payments with their providers' records."""
 
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -24,28 +24,30 @@ from shared.messaging.port import Claim, Postpone
 
 log = structlog.get_logger()
 
-_LATER: Final = timedelta(minutes=15)
-_AT_ONCE: Final = 100
-"""Payments that one handling compares; the rest of the day is the next one's."""
+_RETRY_DELAY: Final = timedelta(minutes=15)
+_BATCH_SIZE: Final = 100
+"""Payments compared per task run; the next run continues the day."""
 
 
 @dataclass(frozen=True, slots=True)
 class ReconciliationService:
-    """Handles ``payments.reconcile``. Whatever the poller has missed in its day is found here, put
-    right as any answer is, and written down."""
+    """Reconciles a day's payments (``payments.reconcile``).
+
+    A change that the poller missed is applied like any other status and recorded as a difference.
+    """
 
     uow: UnitOfWorkFactory
     checks: PaymentStatusSync
 
     async def handle(self, claim: Claim) -> None:
-        """Go on with a day.
+        """Reconcile the day's next batch of payments.
 
         Raises:
-            ClaimLost: somebody else did.
+            ClaimLost: another worker took over the task.
             Postpone: a provider does not answer.
         """
         day = date.fromisoformat(claim.key)
-        for _ in range(_AT_ONCE):
+        for _ in range(_BATCH_SIZE):
             async with self.uow(claim.tenant_id) as uow:
                 payment_id = await uow.reconciliations.next(day)
             if payment_id is None:
@@ -61,12 +63,12 @@ class ReconciliationService:
 
     async def _compare(self, tenant_id: TenantId, day: date, payment_id: PaymentId) -> None:
         try:
-            checked = await self.checks.check(tenant_id, payment_id)
+            synced = await self.checks.check(tenant_id, payment_id)
         except (ProviderUnavailable, ProviderRefused, AccountRefused) as error:
-            raise Postpone(_LATER) from error
+            raise Postpone(_RETRY_DELAY) from error
         difference = None
-        if checked.heard.answer is not None:
-            difference = difference_between(checked.before, checked.heard.answer)
+        if synced.heard.answer is not None:
+            difference = difference_between(synced.before, synced.heard.answer)
         if difference is not None:
             log.warning("books_differ", payment_id=str(payment_id), day=day.isoformat())
         async with self.uow(tenant_id) as uow:
@@ -75,7 +77,10 @@ class ReconciliationService:
 
 
 def difference_between(payment: Payment, answer: TransactionStatus) -> Difference | None:
-    """What the provider says otherwise than we did; what staff sent back by hand it cannot know."""
+    """Compare a payment with its provider's status.
+
+    Manual refunds are excluded, because the provider cannot know of them.
+    """
     balance = payment.balance
     ours = PaymentSnapshot(
         status=payment.status.value,

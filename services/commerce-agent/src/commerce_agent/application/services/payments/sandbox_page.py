@@ -1,4 +1,4 @@
-"""What somebody does on the sandbox's payment page, and what the shop is told of it."""
+"""Actions on the sandbox payment page, and the webhooks that they trigger."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -18,14 +18,17 @@ from shared.kernel.money import Money
 class SandboxAction(StrEnum):
     PAY = "pay"
     PAY_OTHER = "pay_other"
-    """An amount that was not asked for."""
+    """Pay a different amount than requested."""
     PAY_TOLD_TWICE = "pay_told_twice"
-    """The shop hears of it twice, as happens with every provider."""
+    """Pay and send the webhook twice, as real providers sometimes do."""
     FAIL = "fail"
     EXPIRE = "expire"
 
 
-_LEADS_TO = {SandboxAction.FAIL: SandboxState.FAILED, SandboxAction.EXPIRE: SandboxState.EXPIRED}
+_RESULTING_STATE = {
+    SandboxAction.FAIL: SandboxState.FAILED,
+    SandboxAction.EXPIRE: SandboxState.EXPIRED,
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,28 +36,28 @@ class SandboxPage:
     payments: SandboxPayments
     accounts: PaymentAccountService
     notification: Callable[[SandboxPayment, str], bytes]
-    """Writes what the shop is told, signed with the account's key."""
+    """Builds the webhook body, signed with the account's key."""
 
     async def act(
         self, code: str, action: SandboxAction, *, amount: int | None = None
     ) -> tuple[SandboxPayment, Sequence[bytes]]:
-        """Do it; ``amount`` is what `SandboxAction.PAY_OTHER` pays, in minor units.
+        """Perform an action. ``amount`` is what `SandboxAction.PAY_OTHER` pays, in minor units.
 
         Returns:
-            The payment, and the notifications that its shop has to get.
+            The payment, and the webhook bodies to deliver to its shop.
 
         Raises:
             NoSandboxPayment: there is no such page.
-            SandboxPaymentEnded: nobody can pay there any more.
+            SandboxPaymentEnded: the page no longer accepts payments.
         """
         payment = await self.payments.of_code(code)
-        state = _LEADS_TO.get(action, SandboxState.PAID)
-        asked = payment.amount
+        state = _RESULTING_STATE.get(action, SandboxState.PAID)
+        requested = payment.amount
         wrong = action is SandboxAction.PAY_OTHER and amount is not None
-        paid = Money(amount, asked.currency) if wrong and amount else asked
+        paid = Money(amount, requested.currency) if wrong and amount else requested
         payment = await self.payments.become(
             payment, state, paid=paid if state is SandboxState.PAID else None
         )
         keys = await self.accounts.keys_of(payment.tenant_id, payment.account_id)
-        told = self.notification(payment, keys.secret_key)
-        return payment, [told] * (2 if action is SandboxAction.PAY_TOLD_TWICE else 1)
+        body = self.notification(payment, keys.secret_key)
+        return payment, [body] * (2 if action is SandboxAction.PAY_TOLD_TWICE else 1)

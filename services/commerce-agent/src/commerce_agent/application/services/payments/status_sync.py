@@ -1,7 +1,7 @@
-"""Asking providers: the only way in which a payment learns anything.
+"""Payment status sync: the only way in which a provider's status reaches a payment.
 
-A webhook, the poller, a customer who says "I have paid" and a hold that ends all lead here. Each
-check looks, asks with no transaction open, and acts on the answer.
+Webhooks, the poller, a customer's "I have paid" and reservation expiry all lead here. Each check
+loads the payment, calls the provider with no transaction open, and applies the response.
 """
 
 from dataclasses import dataclass, replace
@@ -48,23 +48,21 @@ from shared.messaging.port import Claim, ClaimLost, Finish, Postpone
 
 log = structlog.get_logger()
 
-_TRIES: Final = 3
-_IN_TROUBLE: Final = timedelta(minutes=10)
-"""A provider whose answers we cannot work with is asked again after this."""
+_MAX_ATTEMPTS: Final = 3
+_FAILED_CHECK_DELAY: Final = timedelta(minutes=10)
+"""Delay before a check that failed too often is tried again."""
 _OUTAGE_GRACE: Final = timedelta(seconds=10)
 """A reported settlement opens no ticket during an outage as short as this."""
 
 
 class PaymentConflict(Unavailable):
-    """Others were changing this payment all the time; it is asked about again."""
-
     code = "payment_contended"
-    message = "Others were changing this payment all the time; it is asked about again."
+    message = "The payment kept changing concurrently. Try again."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProviderCheckResult:
-    """What came of a question: a page, an answer, or that the provider does not do it."""
+    """The result of a provider call: a new payment page, a status or a rejection."""
 
     question: ProviderOperation
     page: Transaction | None = None
@@ -75,17 +73,17 @@ class ProviderCheckResult:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SyncedPayment:
-    """A payment after all that followed from asking about it."""
+    """A payment before and after a provider check."""
 
     before: Payment
-    """As it stood when the question was put."""
+    """The payment as it was before the provider call."""
     payment: Payment
     heard: ProviderCheckResult
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Scene:
-    """What was known when the question was put."""
+class _Snapshot:
+    """The state loaded before the provider call."""
 
     payment: Payment
     order: Order
@@ -94,7 +92,7 @@ class _Scene:
 
     @property
     def question(self) -> ProviderOperation:
-        """What the provider has to be asked next."""
+        """The operation to request from the provider next."""
         if self.payment.refund_due is not None:
             return ProviderOperation.REFUND
         if not self.payment.status.is_open:
@@ -110,17 +108,17 @@ class _Scene:
 
 @dataclass(frozen=True, slots=True)
 class PaymentStatusSync:
-    """Handles ``payment.check``, and asks at once for those who cannot wait."""
+    """Syncs payments with their provider, as a task (``payment.check``) or on demand."""
 
     uow: UnitOfWorkFactory
     gateways: PaymentGateways
 
     async def handle(self, claim: Claim) -> None:
-        """Ask about one payment and plan the next time.
+        """Check one payment and schedule the next check.
 
         Raises:
-            ClaimLost: somebody else did.
-            Postpone: the provider does not answer, or not to this key.
+            ClaimLost: another worker took over the task.
+            Postpone: the provider is unavailable, or rejects the request or the key.
         """
         try:
             await self.check(claim.tenant_id, PaymentId(UUID(claim.key)), claim=claim)
@@ -130,8 +128,8 @@ class PaymentStatusSync:
             raise Postpone(delay) from error
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
-        """Nobody gives up on money: it is asked about again later. Raises `Postpone`."""
-        raise Postpone(_IN_TROUBLE)
+        """Raise `Postpone`: a payment check never becomes a dead letter."""
+        raise Postpone(_FAILED_CHECK_DELAY)
 
     async def check(
         self,
@@ -141,27 +139,29 @@ class PaymentStatusSync:
         claim: Claim | None = None,
         effect: EffectKey | None = None,
     ) -> SyncedPayment:
-        """Ask the provider what has to be asked next, and do everything that follows.
+        """Run the payment's next provider operation and apply the result.
 
-        An answer counts only if the payment still stands as it stood when the question was put: of
-        two that cross, the older one may be outdated.
+        A response is applied only if the payment has not changed since the request, because the
+        older of two concurrent responses may be stale.
 
         Raises:
-            PaymentNotFound: there is none.
-            ProviderUnavailable, AccountRefused: nobody knows; nothing has changed.
-            PaymentConflict: it changed each time.
-            Fenced: the effect's worker has lost the conversation.
+            PaymentNotFound: there is no such payment.
+            ProviderUnavailable, AccountRefused: the status is unknown; nothing is changed.
+            PaymentConflict: the payment changed during every attempt.
+            Fenced: the worker has lost the conversation's lease.
         """
-        for _ in range(_TRIES):
-            scene = await self._look(tenant_id, payment_id, effect)
-            gateway = await self.gateways.open(tenant_id, scene.payment.account_id)
-            heard = await _ask(gateway, scene)
+        for _ in range(_MAX_ATTEMPTS):
+            snapshot = await self._load(tenant_id, payment_id, effect)
+            gateway = await self.gateways.open(tenant_id, snapshot.payment.account_id)
+            result = await _call_provider(gateway, snapshot)
             try:
-                payment = await self._act(scene, heard, claim, effect)
+                payment = await self._apply_result(snapshot, result, claim, effect)
             except OutOfStock:
-                payment = await self._act(scene, heard, claim, effect, sells_again=False)
+                payment = await self._apply_result(
+                    snapshot, result, claim, effect, sells_again=False
+                )
             if payment is not None:
-                return SyncedPayment(before=scene.payment, payment=payment, heard=heard)
+                return SyncedPayment(before=snapshot.payment, payment=payment, heard=result)
         raise PaymentConflict
 
     async def is_answered(
@@ -172,10 +172,10 @@ class PaymentStatusSync:
         Raises `PaymentConflict`, `Fenced`.
         """
         try:
-            checked = await self.check(tenant_id, payment_id, effect=effect)
+            synced = await self.check(tenant_id, payment_id, effect=effect)
         except (ProviderUnavailable, ProviderRefused, AccountRefused):
             return False
-        return checked.payment.unconfirmed is None
+        return synced.payment.unconfirmed is None
 
     async def _report_failure(
         self, tenant_id: TenantId, payment_id: PaymentId, error: DomainError
@@ -188,52 +188,52 @@ class PaymentStatusSync:
                 return _OUTAGE_GRACE
             if reported is not None or isinstance(error, ProviderRefused):
                 order = await uow.orders.get(payment.order_id)
-                trouble = PaymentIssue.UNREADABLE if reported is None else PaymentIssue.UNCONFIRMED
+                issue = PaymentIssue.UNREADABLE if reported is None else PaymentIssue.UNCONFIRMED
                 detail = f"The status request failed: {_reason(error)}"
-                await escalate_to_staff(uow, order, payment, trouble, detail=detail)
+                await escalate_to_staff(uow, order, payment, issue, detail=detail)
                 await uow.commit()
         return payment.patience(at)
 
-    async def _look(
+    async def _load(
         self, tenant_id: TenantId, payment_id: PaymentId, effect: EffectKey | None
-    ) -> _Scene:
+    ) -> _Snapshot:
         async with self.uow(tenant_id, effect) as uow:
             payment = await uow.payments.get(payment_id)
             order = await uow.orders.get(payment.order_id)
             starting = payment.status is PaymentStatus.STARTING
             customer = await uow.customers.find(order.customer_id) if starting else None
-            return _Scene(payment=payment, order=order, customer=customer, at=await uow.now())
+            return _Snapshot(payment=payment, order=order, customer=customer, at=await uow.now())
 
-    async def _act(
+    async def _apply_result(
         self,
-        scene: _Scene,
-        heard: ProviderCheckResult,
+        snapshot: _Snapshot,
+        result: ProviderCheckResult,
         claim: Claim | None,
         effect: EffectKey | None,
         *,
         sells_again: bool = True,
     ) -> Payment | None:
-        """Commit what follows; ``None``: the payment has changed meanwhile, ask again."""
-        async with self.uow(scene.payment.tenant_id, effect) as uow:
-            order = await uow.orders.get(scene.order.id)
-            payment = await uow.payments.get(scene.payment.id)
-            if _mark(payment) != _mark(scene.payment):
+        """Apply and commit the result. Returns ``None`` if the provider must be asked again."""
+        async with self.uow(snapshot.payment.tenant_id, effect) as uow:
+            order = await uow.orders.get(snapshot.order.id)
+            payment = await uow.payments.get(snapshot.payment.id)
+            if _change_marker(payment) != _change_marker(snapshot.payment):
                 return None
             at = await uow.now()
-            if heard.page is not None:
-                page = heard.page
+            if result.page is not None:
+                page = result.page
                 payment.open(
                     url=page.url, provider_id=page.provider_id, page_token=page.page_token, at=at
                 )
-            elif heard.answer is not None:
-                answer = heard.answer
-                if await _is_taken(uow, payment, answer):
+            elif result.answer is not None:
+                answer = result.answer
+                if await _belongs_to_other_payment(uow, payment, answer):
                     if answer.provider_id in payment.transaction_ids:
                         payment.remove_transaction(answer.provider_id)
                         await uow.commit()
                         return None
                     answer = replace(answer, reference=answer.provider_id)
-                await uow.evidence.keep(payment.id, heard.question, answer, asked_at=scene.at)
+                await uow.evidence.keep(payment.id, result.question, answer, asked_at=snapshot.at)
                 outcome = PaymentOutcome(
                     uow=uow,
                     order=order,
@@ -241,13 +241,13 @@ class PaymentStatusSync:
                     answer=answer,
                     at=at,
                     sells_again=sells_again,
-                    is_page_cancelled=heard.is_page_cancelled,
+                    is_page_cancelled=result.is_page_cancelled,
                 )
                 await outcome.follow()
-            elif heard.refused is not None:
-                await _keep_refusal(uow, order, payment, heard.refused, at)
+            elif result.refused is not None:
+                await _record_rejection(uow, order, payment, result.refused, at)
             payment.plan_check(at)
-            if heard.answer is not None and heard.answer.refunds_unavailable:
+            if result.answer is not None and result.answer.refunds_unavailable:
                 payment.check_at = at + payment.patience(at)
             if claim is not None:
                 await _finish(uow, claim, payment)
@@ -255,25 +255,27 @@ class PaymentStatusSync:
         return payment
 
 
-def _mark(payment: Payment) -> tuple[object, ...]:
-    """Differs where the payment does not stand any more as it stood."""
+def _change_marker(payment: Payment) -> tuple[object, ...]:
+    """Return the fields that reveal a concurrent change to the payment."""
     return payment.status_at, payment.refund_key, payment.transaction_ids, payment.unconfirmed
 
 
-async def _is_taken(uow: UnitOfWork, payment: Payment, answer: TransactionStatus) -> bool:
-    """Check whether the answer's transaction is another payment's: one never pays two orders."""
+async def _belongs_to_other_payment(
+    uow: UnitOfWork, payment: Payment, answer: TransactionStatus
+) -> bool:
+    """Check whether the transaction belongs to another payment: one never pays two orders."""
     return bool(answer.provider_id) and await uow.evidence.belongs_to_another(
         answer.provider_id, payment.id, only_inferred=not answer.is_reference_inferred
     )
 
 
-async def _ask(gateway: PaymentGateway, scene: _Scene) -> ProviderCheckResult:
-    """Put the question. Raises `ProviderUnavailable`, `AccountRefused`."""
-    payment, question = scene.payment, scene.question
+async def _call_provider(gateway: PaymentGateway, snapshot: _Snapshot) -> ProviderCheckResult:
+    """Call the provider. Raises `ProviderUnavailable`, `AccountRefused`."""
+    payment, question = snapshot.payment, snapshot.question
     try:
         match question:
             case ProviderOperation.OPEN:
-                page = payment_page(scene.order, payment, scene.customer, at=scene.at)
+                page = payment_page(snapshot.order, payment, snapshot.customer, at=snapshot.at)
                 return ProviderCheckResult(
                     question=question, page=await gateway.create_transaction(page)
                 )
@@ -295,7 +297,7 @@ async def _ask(gateway: PaymentGateway, scene: _Scene) -> ProviderCheckResult:
                     question=question, answer=answer, is_page_cancelled=is_cancelled
                 )
     except ReferenceTaken:
-        # somebody may be paying on a page whose link we lost: end it, and see what has become of it
+        # The customer may be paying on a page whose link was lost: expire it and read its status.
         question = ProviderOperation.END
         answer = await find_status(gateway, payment, expire=True)
     except (ProviderRefused, AccountRefused) as error:
@@ -309,27 +311,27 @@ def _reason(error: DomainError) -> str:
     return str(error.data.get("reason") or error.detail)
 
 
-async def _keep_refusal(
+async def _record_rejection(
     uow: UnitOfWork, order: Order, payment: Payment, refused: DomainError, at: datetime
 ) -> None:
-    said = _reason(refused)
+    reason = _reason(refused)
     if payment.refund_due is not None:
         source = f"payment {payment.refund_key} {PaymentIssue.REFUND_REFUSED}"
         payment.drop_refund()
         await escalate_to_staff(
-            uow, order, payment, PaymentIssue.REFUND_REFUSED, detail=said, source_key=source
+            uow, order, payment, PaymentIssue.REFUND_REFUSED, detail=reason, source_key=source
         )
     else:
         payment.end(PaymentStatus.FAILED, at=at)
         # once a day: a key that is refused is refused to every customer
         source = f"payment account {payment.account_id} refuses {at:%Y-%m-%d}"
         await escalate_to_staff(
-            uow, order, payment, PaymentIssue.PROVIDER_REFUSES, detail=said, source_key=source
+            uow, order, payment, PaymentIssue.PROVIDER_REFUSES, detail=reason, source_key=source
         )
 
 
 async def _finish(uow: UnitOfWork, claim: Claim, payment: Payment) -> None:
-    """Plan the next check, unless somebody wants one meanwhile: then that stays due."""
+    """Finish the task and schedule the next check, unless one was requested meanwhile."""
     finished = await uow.tx.finish(claim)
     if finished is Finish.LOST:
         raise ClaimLost

@@ -1,4 +1,4 @@
-"""What payment providers' webhooks lead to: somebody goes and asks."""
+"""Handling of payment provider webhooks: each one triggers a status check."""
 
 from dataclasses import dataclass, replace
 from uuid import UUID
@@ -29,93 +29,102 @@ from shared.messaging.port import Claim
 
 @dataclass(frozen=True, slots=True)
 class PaymentWebhookHandler:
-    """Handles ``inbox.<provider>``. A webhook moves no money: a signature proves who sent it, not
-    that it is true or still so. It says what to ask about, and what the answer should confirm."""
+    """Processes stored provider webhooks (``inbox.<provider>``).
+
+    A webhook never moves money: its signature proves the sender, not that the content is true or
+    current. It only says which payment to check and what the check should confirm.
+    """
 
     uow: UnitOfWorkFactory
     gateways: PaymentGateways
 
     async def handle(self, claim: Claim) -> None:
-        """Have the payment that an event names asked about, at once.
+        """Schedule an immediate check of the payment that the webhook names.
 
         Raises:
-            ClaimLost: somebody else did.
-            ProviderUnavailable, AccountRefused: of a payment that is not ours, nobody can tell.
+            ClaimLost: another worker took over the task.
+            ProviderUnavailable, AccountRefused: an unknown payment could not be looked up.
         """
         inbox_id = InboxId(UUID(claim.key))
         async with self.uow(claim.tenant_id) as uow:
-            arrival = await uow.inbox.find(inbox_id)
-        if arrival is None or arrival.is_settled:
+            event = await uow.inbox.find(inbox_id)
+        if event is None or event.is_settled:
             await self._settle(claim, inbox_id)
             return
-        account_id = PaymentAccountId(arrival.endpoint_id)
+        account_id = PaymentAccountId(event.endpoint_id)
         gateway = await self.gateways.open(claim.tenant_id, account_id)
         try:
-            news = gateway.parse_notification(arrival.headers, arrival.body)
+            notification = gateway.parse_notification(event.headers, event.body)
         except ProviderRefused as error:
             await self._settle(claim, inbox_id, InboxState.PARKED, error.code)
             return
-        if await self._pass_on(claim, arrival, news, gateway.is_production):
+        if await self._schedule_check(claim, event, notification, gateway.is_production):
             return
-        if not news.reference:
+        if not notification.reference:
             await self._settle(claim, inbox_id, InboxState.PARKED, PaymentIssue.UNKNOWN_REFERENCE)
             return
         try:
-            answer = await gateway.check_transaction_status(news.reference, news.provider_id)
-            if news.transaction_id and answer.state is TransactionState.UNKNOWN:
-                answer = await gateway.check_transaction_status(news.reference)
+            status = await gateway.check_transaction_status(
+                notification.reference, notification.provider_id
+            )
+            if notification.transaction_id and status.state is TransactionState.UNKNOWN:
+                status = await gateway.check_transaction_status(notification.reference)
         except (ProviderUnavailable, ProviderRefused, AccountRefused):
-            if news.reports_settlement:  # the retries may end as a dead letter
+            if notification.reports_settlement:  # the retries may end as a dead letter
                 async with self.uow(claim.tenant_id) as uow:
-                    await escalate_unknown_report(uow, account_id, news)
+                    await escalate_unknown_report(uow, account_id, notification)
                     await uow.commit()
             raise
-        if answer.reference != news.reference:
+        if status.reference != notification.reference:
             # the status may know our reference although the notification did not
-            named = replace(news, reference=answer.reference)
-            if await self._pass_on(claim, arrival, named, gateway.is_production):
+            named = replace(notification, reference=status.reference)
+            if await self._schedule_check(claim, event, named, gateway.is_production):
                 return
-        await self._report(claim, arrival, news, replace(answer, reference=news.reference))
+        await self._report_unknown(
+            claim, event, notification, replace(status, reference=notification.reference)
+        )
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
-        """What became a dead letter is parked, visible and ready to be redriven."""
+        """Park the event of a dead-lettered task, so that it is visible and can be redriven."""
         await uow.inbox.settle(InboxId(UUID(claim.key)), InboxState.PARKED, code)
 
-    async def _pass_on(
-        self, claim: Claim, arrival: ReceivedEvent, news: Notification, is_production: bool
+    async def _schedule_check(
+        self, claim: Claim, event: ReceivedEvent, notification: Notification, is_production: bool
     ) -> bool:
-        """Make the check due; ``False``: this shop has no such payment."""
+        """Enqueue the payment's check. Returns ``False`` if the shop has no such payment."""
         async with self.uow(claim.tenant_id) as uow:
-            found = await _find_payment(uow, news, PaymentAccountId(arrival.endpoint_id))
+            found = await _find_payment(uow, notification, PaymentAccountId(event.endpoint_id))
         if found is None:
             return False
         async with self.uow(claim.tenant_id) as uow:
             order = await uow.orders.get(found.order_id)  # its lock guards the payment
             payment = await uow.payments.get(found.id)
-            if payment.is_production == is_production:  # its own account is asked, whoever told
-                await _note(uow, payment, news)
+            if payment.is_production == is_production:  # any account may notify
+                await _record_notification(uow, payment, notification)
                 await uow.tx.enqueue(check_task(payment.id))
-                await uow.inbox.settle(arrival.id, InboxState.STORED)
+                await uow.inbox.settle(event.id, InboxState.STORED)
             else:
                 await escalate_to_staff(uow, order, payment, PaymentIssue.WRONG_ENVIRONMENT)
-                await uow.inbox.settle(
-                    arrival.id, InboxState.PARKED, PaymentIssue.WRONG_ENVIRONMENT
-                )
+                await uow.inbox.settle(event.id, InboxState.PARKED, PaymentIssue.WRONG_ENVIRONMENT)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         return True
 
-    async def _report(
-        self, claim: Claim, arrival: ReceivedEvent, news: Notification, answer: TransactionStatus
+    async def _report_unknown(
+        self,
+        claim: Claim,
+        event: ReceivedEvent,
+        notification: Notification,
+        status: TransactionStatus,
     ) -> None:
-        """Money that nobody here asked for is shown to staff; the rest is not ours to know."""
-        account_id = PaymentAccountId(arrival.endpoint_id)
+        """Park an event about an unknown payment, and open a ticket if it involves money."""
+        account_id = PaymentAccountId(event.endpoint_id)
         async with self.uow(claim.tenant_id) as uow:
-            if answer.state.has_money:
-                await escalate_unknown_payment(uow, account_id, answer)
-            elif news.reports_settlement:
-                await escalate_unknown_report(uow, account_id, news)
-            await uow.inbox.settle(arrival.id, InboxState.PARKED, PaymentIssue.UNKNOWN_REFERENCE)
+            if status.state.has_money:
+                await escalate_unknown_payment(uow, account_id, status)
+            elif notification.reports_settlement:
+                await escalate_unknown_report(uow, account_id, notification)
+            await uow.inbox.settle(event.id, InboxState.PARKED, PaymentIssue.UNKNOWN_REFERENCE)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
 
@@ -133,25 +142,27 @@ class PaymentWebhookHandler:
 
 
 async def _find_payment(
-    uow: UnitOfWork, news: Notification, account_id: PaymentAccountId
+    uow: UnitOfWork, notification: Notification, account_id: PaymentAccountId
 ) -> Payment | None:
     """Find the payment by its reference; without one, by the id of its page or transaction."""
     payment = await uow.payments.find_by_reference(
-        news.reference, account_id
-    ) or await uow.payments.find_by_reference(news.reference)
-    has_reference = news.reference not in ("", news.provider_id)
-    if payment is not None or has_reference or not news.provider_id:
+        notification.reference, account_id
+    ) or await uow.payments.find_by_reference(notification.reference)
+    has_reference = notification.reference not in ("", notification.provider_id)
+    if payment is not None or has_reference or not notification.provider_id:
         return payment
-    payment_id = await uow.evidence.find_payment_id(news.provider_id)
+    payment_id = await uow.evidence.find_payment_id(notification.provider_id)
     if payment_id is not None:
         return await uow.payments.find(payment_id)
-    return await uow.payments.find_by_provider_id(news.provider_id)
+    return await uow.payments.find_by_provider_id(notification.provider_id)
 
 
-async def _note(uow: UnitOfWork, payment: Payment, news: Notification) -> None:
+async def _record_notification(
+    uow: UnitOfWork, payment: Payment, notification: Notification
+) -> None:
     """Store what the next check needs: the transaction to ask about, and what it must confirm."""
-    transaction_id = news.transaction_id
+    transaction_id = notification.transaction_id
     if transaction_id and not await uow.evidence.belongs_to_another(transaction_id, payment.id):
         payment.add_transaction(transaction_id)
-    if news.reports_settlement:
-        payment.report_settlement(news.provider_id, at=await uow.now())
+    if notification.reports_settlement:
+        payment.report_settlement(notification.provider_id, at=await uow.now())

@@ -1,4 +1,4 @@
-"""Opening shops and changing what they say of themselves."""
+"""Tenant management: creating shops and changing their settings."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -17,7 +17,7 @@ from shared.security.crypto import KeyRing
 
 @dataclass(frozen=True, slots=True)
 class TenantService:
-    """``create`` is the operator's; everything else is done as the tenant itself."""
+    """Tenant operations. ``create`` is for the operator; the rest run in the tenant's own scope."""
 
     uow: UnitOfWorkFactory
     registry: TenantRegistry
@@ -35,11 +35,11 @@ class TenantService:
         profile: ShopProfile | None = None,
         llm_config_name: str = "offline",
     ) -> Tenant:
-        """Open a shop with a key of its own.
+        """Create a shop with its own encryption key.
 
         Raises:
             SlugTaken: another shop has this slug.
-            Invalid: a field is out of bounds.
+            Invalid: a value is invalid.
         """
         tenant_id = TenantId(new_id())
         tenant = Tenant.create(
@@ -74,13 +74,13 @@ class TenantService:
         profile_changes: Mapping[str, Any] | None = None,
         expected_version: int | None = None,
     ) -> Tenant:
-        """Change what is given; ``None`` leaves a field as it is.
+        """Update a shop. ``None`` leaves a field unchanged.
 
         ``profile`` replaces the whole profile, ``profile_changes`` only the fields that it names.
 
         Raises:
             VersionConflict: the caller has not seen the latest version.
-            Invalid: a field is out of bounds.
+            Invalid: a value is invalid.
         """
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
@@ -99,12 +99,12 @@ class TenantService:
         return tenant
 
     async def selling(self, tenant_id: TenantId) -> SellingRules:
-        """The rules that the shop sells by."""
+        """Return the shop's selling rules."""
         async with self.uow(tenant_id) as uow:
             return (await uow.tenants.get(tenant_id)).selling
 
     async def sell_by(self, tenant_id: TenantId, rules: SellingRules) -> SellingRules:
-        """Sell by these from now on, baskets that are open included."""
+        """Replace the selling rules. They also apply to open baskets."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             tenant.sell_by(rules, at=self.now())
@@ -112,12 +112,12 @@ class TenantService:
         return rules
 
     async def service(self, tenant_id: TenantId) -> ServiceRules:
-        """The rules by which the shop looks after people."""
+        """Return the shop's customer service rules."""
         async with self.uow(tenant_id) as uow:
             return (await uow.tenants.get(tenant_id)).service
 
     async def serve_by(self, tenant_id: TenantId, rules: ServiceRules) -> ServiceRules:
-        """Go by these from now on."""
+        """Replace the customer service rules."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             tenant.serve_by(rules, at=self.now())
@@ -125,7 +125,7 @@ class TenantService:
         return rules
 
     async def suspend(self, tenant_id: TenantId) -> Tenant:
-        """Stop serving a shop; nothing is deleted."""
+        """Suspend a shop. Nothing is deleted."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             tenant.suspend(at=self.now())
@@ -133,7 +133,7 @@ class TenantService:
         return tenant
 
     async def resume(self, tenant_id: TenantId) -> Tenant:
-        """Serve it again."""
+        """Resume a suspended shop."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             tenant.resume(at=self.now())

@@ -1,4 +1,4 @@
-"""How a shop arranges its tickets: boards, and templates for what comes often."""
+"""Ticket boards and ticket templates."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -25,7 +25,7 @@ class TicketBoardService:
     ) -> TicketBoard:
         """Raises `BoardNameTaken`, `BadBoard`, `BadText`."""
         async with self.uow(tenant_id) as uow:
-            await uow.ticket_boards.default()  # a shop's first own board is its second
+            await uow.ticket_boards.default()  # create the default board first
             board = TicketBoard.create(tenant_id=tenant_id, name=name, at=await uow.now())
             board.change(columns=columns)
             uow.ticket_boards.add(board)
@@ -49,7 +49,7 @@ class TicketBoardService:
             board.change(name=name, columns=columns)
             if make_default and not board.is_default:
                 (await uow.ticket_boards.default()).is_default = False
-                await uow.flush()  # there is never a second, not even for a moment
+                await uow.flush()  # two defaults must never exist at once
                 board.is_default = True
             await uow.commit()
         return board
@@ -66,7 +66,7 @@ class TicketBoardService:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AppliedTemplate:
-    """A ticket made from a template; what is ``missing`` left a gap in its text."""
+    """A ticket created from a template. ``missing`` lists the variables without a value."""
 
     ticket: Ticket
     missing: tuple[str, ...]
@@ -103,7 +103,7 @@ class TicketTemplateService:
         return template
 
     async def remove(self, tenant_id: TenantId, template_id: TicketTemplateId) -> None:
-        """Raises `TicketTemplateNotFound`. Tickets that were made from it stay."""
+        """Delete a template, but not its tickets. Raises `TicketTemplateNotFound`."""
         async with self.uow(tenant_id) as uow:
             await uow.ticket_templates.remove(await uow.ticket_templates.get(template_id))
             await uow.commit()
@@ -111,11 +111,11 @@ class TicketTemplateService:
     async def apply(
         self, tenant_id: TenantId, template_id: TicketTemplateId, links: TicketLinks, *, actor: str
     ) -> AppliedTemplate:
-        """Open a ticket from it, about these things.
+        """Open a ticket from a template, with the given links.
 
         Raises:
-            TicketTemplateNotFound, ConversationNotFound, OrderNotFound, CustomerNotFound: as they
-                say.
+            TicketTemplateNotFound, ConversationNotFound, OrderNotFound, CustomerNotFound: no ticket
+                is opened.
         """
         async with self.uow(tenant_id) as uow:
             links = await complete_links(uow, links)

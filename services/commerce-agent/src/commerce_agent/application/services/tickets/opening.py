@@ -1,4 +1,4 @@
-"""Opening a ticket as part of something else: by a payment's outcome, the AI, or staff."""
+"""Opening a ticket inside another operation's unit of work."""
 
 from dataclasses import replace
 
@@ -7,12 +7,11 @@ from commerce_agent.domain.entities.ticket import Ticket, TicketDraft, TicketLin
 
 
 async def open_ticket(uow: UnitOfWork, draft: TicketDraft, *, opened_by: str) -> Ticket:
-    """Open it in the unit of work that the caller commits; of one ``source_key`` there is one
-    ticket, and who comes later is given that."""
+    """Open a ticket, or return the existing one with its ``source_key``. The caller commits."""
     if draft.source_key is not None:
-        raised = await uow.tickets.find_by_source(draft.source_key)
-        if raised is not None:
-            return raised
+        existing = await uow.tickets.find_by_source(draft.source_key)
+        if existing is not None:
+            return existing
     number = await uow.tickets.next_number()
     board = draft.board_id or (await uow.ticket_boards.default()).id
     tenant = await uow.tenants.get(uow.tx.tenant_id)
@@ -30,7 +29,7 @@ async def open_ticket(uow: UnitOfWork, draft: TicketDraft, *, opened_by: str) ->
 
 
 async def complete_links(uow: UnitOfWork, links: TicketLinks) -> TicketLinks:
-    """With the customer that follows from the conversation or the order.
+    """Validate the links, and derive the customer from the conversation or the order.
 
     Raises:
         ConversationNotFound, OrderNotFound, CustomerNotFound: one of them does not exist.

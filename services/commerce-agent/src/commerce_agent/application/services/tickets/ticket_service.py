@@ -1,4 +1,4 @@
-"""Seeing to tickets: what staff, the AI and time do with them."""
+"""Ticket operations for staff, the AI and the SLA timers."""
 
 from dataclasses import dataclass, replace
 from typing import Final
@@ -30,19 +30,17 @@ from shared.kernel.ids import ConversationId, TenantId
 from shared.messaging.port import Claim
 
 AI: Final = "ai"
-"""The actor of what the AI does in a chat."""
+"""The actor name of the AI."""
 
 
 class TicketHasNoConversation(Conflict):
-    """This ticket belongs to no conversation: there is nobody to tell."""
-
     code = "ticket_without_conversation"
-    message = "This ticket belongs to no conversation: there is nobody to tell."
+    message = "This ticket has no conversation, so the customer cannot be notified."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TicketChanges:
-    """What is to be different; ``None`` leaves a field as it is."""
+    """Changes to a ticket. ``None`` leaves a field unchanged."""
 
     subject: str | None = None
     description: str | None = None
@@ -54,14 +52,19 @@ class TicketChanges:
 
 @dataclass(frozen=True, slots=True)
 class TicketService:
-    """Each verb is one transaction; ``actor`` names the person or key that acts. Where a customer
-    is told something the conversation is locked before the ticket."""
+    """Ticket operations, one transaction each.
+
+    ``actor`` names the staff member or API key that acts. Operations that notify the customer lock
+    the conversation before the ticket.
+    """
 
     uow: UnitOfWorkFactory
 
     async def open(self, tenant_id: TenantId, draft: TicketDraft, *, actor: str) -> Ticket:
-        """A conversation's customer is the ticket's. Raises, by kind, that something which it names
-        does not exist."""
+        """Open a ticket, taking its customer from the conversation if it has one.
+
+        Raises the matching `NotFound` error if anything that the draft references does not exist.
+        """
         async with self.uow(tenant_id) as uow:
             draft = replace(draft, links=await complete_links(uow, draft.links))
             if draft.board_id is not None:
@@ -69,7 +72,7 @@ class TicketService:
             if draft.assignee is not None:
                 await uow.members.working(draft.assignee)
             ticket = await open_ticket(uow, draft, opened_by=actor)
-            await _include(uow, ticket, actor=actor)
+            await _add_assignee_to_conversation(uow, ticket, actor=actor)
             await uow.commit()
         return ticket
 
@@ -83,15 +86,15 @@ class TicketService:
         priority: TicketPriority = TicketPriority.MEDIUM,
         effect: EffectKey | None = None,
     ) -> str:
-        """The AI opens one for the customer it talks with.
+        """Open a ticket on behalf of the AI for the conversation's customer.
 
         Returns:
-            The tool's result, ``{"ticket": 12, "status": "open"}``; for an effect that has happened
-            before, what it returned then.
+            The tool's result, ``{"ticket": 12, "status": "open"}``.
+            A repeated effect returns the stored result.
 
         Raises:
             ConversationNotFound, BadText: nothing was opened.
-            Fenced: the effect's worker has lost the conversation.
+            Fenced: the worker has lost the conversation's lease.
         """
         async with self.uow(tenant_id, effect) as uow:
             if uow.replayed is not None:
@@ -113,20 +116,21 @@ class TicketService:
     async def told_in_chat(
         self, tenant_id: TenantId, conversation_id: ConversationId, *, number: int | None = None
     ) -> str:
-        """What ``get_ticket_status`` tells the model: the newest tickets of the customer who
-        writes, or the one with this number if it is theirs.
+        """Return the result of ``get_ticket_status``.
+
+        It lists the customer's newest tickets, or the one with ``number`` if it is theirs.
 
         Raises:
-            ConversationNotFound: there is nobody to tell.
+            ConversationNotFound: there is no such conversation.
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
-            theirs = await uow.tickets.of_customer(conversation.customer_id, number=number)
-        told = [
+            tickets = await uow.tickets.of_customer(conversation.customer_id, number=number)
+        summaries = [
             {"ticket": each.number, "subject": each.subject, "status": each.status}
-            for each in theirs
+            for each in tickets
         ]
-        return as_result({"tickets": told})
+        return as_result({"tickets": summaries})
 
     async def change(
         self,
@@ -164,17 +168,17 @@ class TicketService:
     async def assign(
         self, tenant_id: TenantId, ticket_id: TicketId, assignee: UserId | None, *, actor: str
     ) -> Ticket:
-        """Whoever sees to it takes part in its conversation.
+        """Assign a ticket. The assignee becomes a participant of its conversation.
 
         Raises:
-            TicketNotFound, MemberNotFound, TicketClosed: nothing has changed then.
+            TicketNotFound, MemberNotFound, TicketClosed: nothing is changed.
         """
         async with self.uow(tenant_id) as uow:
             ticket = await uow.tickets.get(ticket_id)
             if assignee is not None:
                 await uow.members.working(assignee)
             ticket.assign(assignee, actor=actor, at=await uow.now())
-            await _include(uow, ticket, actor=actor)
+            await _add_assignee_to_conversation(uow, ticket, actor=actor)
             await uow.commit()
         return ticket
 
@@ -188,16 +192,18 @@ class TicketService:
         tell_customer: bool = True,
         expected_version: int | None = None,
     ) -> Ticket:
-        """Give it another status. Who is told that it is resolved may object by writing.
+        """Change a ticket's status.
+
+        A customer notified of the resolution can reopen it by replying.
 
         Raises:
-            TicketNotFound, VersionConflict, IllegalTicketTransition: nothing has changed then.
+            TicketNotFound, VersionConflict, IllegalTicketTransition: nothing is changed.
         """
         async with self.uow(tenant_id) as uow:
-            ticket, conversation = await _with_conversation(uow, ticket_id)
+            ticket, conversation = await _lock_with_conversation(uow, ticket_id)
             expect_version(ticket.version, expected_version)
             tell = conversation if tell_customer else None
-            await _move(uow, ticket, status, actor=actor, tell=tell)
+            await _change_status(uow, ticket, status, actor=actor, tell=tell)
             await uow.commit()
         return ticket
 
@@ -212,19 +218,19 @@ class TicketService:
         tell_customer: bool = True,
         expected_version: int | None = None,
     ) -> Ticket:
-        """Put it into a column of its board, right behind another ticket or on top.
+        """Move a ticket to a column of its board, right behind ``after`` or at the top.
 
         Raises:
-            TicketNotFound, ColumnNotFound, VersionConflict, IllegalTicketTransition: nothing has
-                changed then.
+            TicketNotFound, ColumnNotFound, VersionConflict, IllegalTicketTransition: nothing is
+                changed.
         """
         async with self.uow(tenant_id) as uow:
-            ticket, conversation = await _with_conversation(uow, ticket_id)
+            ticket, conversation = await _lock_with_conversation(uow, ticket_id)
             expect_version(ticket.version, expected_version)
             board = await uow.ticket_boards.get(ticket.board_id)
             status = board.status_in(column, ticket.status)
             tell = conversation if tell_customer else None
-            await _move(uow, ticket, status, actor=actor, tell=tell)
+            await _change_status(uow, ticket, status, actor=actor, tell=tell)
             await uow.tickets.place(ticket, after=after)
             await uow.commit()
         return ticket
@@ -232,29 +238,31 @@ class TicketService:
     async def comment(
         self, tenant_id: TenantId, ticket_id: TicketId, text: str, *, public: bool, actor: str
     ) -> Comment:
-        """Say something about it; what is public is sent to the customer.
+        """Add a comment. A public comment is also sent to the customer.
 
         Raises:
-            TicketNotFound, TicketClosed, BadText: nothing was said.
-            TicketHasNoConversation, RecipientOptedOut: it cannot be public.
+            TicketNotFound, TicketClosed, BadText: no comment is added.
+            TicketHasNoConversation, RecipientOptedOut: the comment cannot be public.
         """
         async with self.uow(tenant_id) as uow:
-            ticket, conversation = await _with_conversation(uow, ticket_id)
+            ticket, conversation = await _lock_with_conversation(uow, ticket_id)
             sla = (await uow.tenants.get(tenant_id)).sla
-            said = ticket.comment(text, public=public, author=actor, sla=sla, at=await uow.now())
+            new_comment = ticket.comment(
+                text, public=public, author=actor, sla=sla, at=await uow.now()
+            )
             if public:
                 if conversation is None:
                     raise TicketHasNoConversation
-                await notify(uow, conversation, said.text, author=actor)
-            await uow.tickets.comment(ticket, said)
+                await notify(uow, conversation, new_comment.text, author=actor)
+            await uow.tickets.comment(ticket, new_comment)
             await uow.commit()
-        return said
+        return new_comment
 
     async def handle(self, claim: Claim) -> None:
-        """Do ``ticket.clock``: see what time has brought.
+        """Fire a ticket's due timers and schedule the next (``ticket.clock``).
 
         Raises:
-            ClaimLost: somebody else did.
+            ClaimLost: another worker took over the task.
         """
         async with self.uow(claim.tenant_id) as uow:
             ticket = await uow.tickets.find(TicketId(UUID(claim.key)))
@@ -267,37 +275,42 @@ class TicketService:
             await uow.commit()
 
 
-async def _include(uow: UnitOfWork, ticket: Ticket, *, actor: str) -> None:
-    """Who has a ticket has to see what it is about."""
+async def _add_assignee_to_conversation(uow: UnitOfWork, ticket: Ticket, *, actor: str) -> None:
+    """Make the assignee a participant, so that they can see the ticket's conversation."""
     if ticket.assignee is not None and ticket.links.conversation_id is not None:
         await ensure_participant(uow, ticket.links.conversation_id, [ticket.assignee], actor=actor)
 
 
-async def _with_conversation(
+async def _lock_with_conversation(
     uow: UnitOfWork, ticket_id: TicketId
 ) -> tuple[Ticket, Conversation | None]:
-    """Both locked, the conversation first."""
+    """Lock and return a ticket and its conversation. The conversation is locked first."""
     conversation_id = await uow.tickets.conversation_of(ticket_id)
     conversation = None
     if conversation_id is not None:
         conversation = await uow.conversations.find(conversation_id)
     ticket = await uow.tickets.get(ticket_id)
     if ticket.links.conversation_id != (conversation and conversation.id):
-        raise VersionConflict  # two customers were made one
+        raise VersionConflict  # its customer was merged concurrently
     return ticket, conversation
 
 
-async def _move(
+async def _change_status(
     uow: UnitOfWork, ticket: Ticket, status: TicketStatus, *, actor: str, tell: Conversation | None
 ) -> None:
-    """``tell``: whose customer hears that it is resolved, and may object."""
+    """Change the status. A resolution is announced in the conversation ``tell``, if given."""
     tenant = await uow.tenants.get(ticket.tenant_id)
     at = await uow.now()
-    is_news = status is TicketStatus.RESOLVED is not ticket.status
+    is_newly_resolved = status is TicketStatus.RESOLVED is not ticket.status
     ticket.move(status, actor=actor, sla=tenant.sla, at=at)
-    if tell is None or not is_news or not (await uow.customers.get(tell.customer_id)).may_be_told:
+    if (
+        tell is None
+        or not is_newly_resolved
+        or not (await uow.customers.get(tell.customer_id)).may_be_told
+    ):
         return
-    # written for staff, perhaps by the AI: what a reply would have to prove, no notice repeats
+    # The subject was written for staff, perhaps by the AI. Omit it if it holds a claim that the
+    # reply check would require evidence for.
     is_plain = not any(find_claims(ticket.subject, currency=tenant.currency))
     subject = ticket.subject if is_plain else ""
     line = resolved_line(await language_for(uow, tell), ticket.number, subject)

@@ -1,0 +1,1 @@
+"""The turn engine, which runs the AI's replies."""

@@ -16,10 +16,10 @@ MAX_STORE_WAIT: Final = timedelta(seconds=45)
 async def has_unstored_messages(
     uow: UnitOfWork, conversation: Conversation, *, now: datetime
 ) -> bool:
-    """Whether the turn should wait for a message that the inbox has accepted but not stored.
+    """Check whether the turn should wait for a message that is accepted but not yet stored.
 
-    The quiet window starts when a message is stored, so it says nothing about these. The caller
-    holds the conversation's lock, which keeps the answer true until it commits.
+    The debounce window starts when a message is stored, so it does not cover these messages. The
+    caller holds the conversation's lock, so the result stays valid until it commits.
     """
     since = conversation.first_unanswered_at
     if since is None or now - since > MAX_STORE_WAIT:

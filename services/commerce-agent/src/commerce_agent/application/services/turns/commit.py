@@ -1,4 +1,4 @@
-"""The transaction that makes a draft the reply, on the condition that nothing has changed."""
+"""Commits a draft as the turn's reply, provided that the conversation has not changed."""
 
 from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.shop_agent import Draft
@@ -20,22 +20,22 @@ from shared.messaging.port import Claim
 
 
 class EmptyDraft(Exception):
-    """The agent came back with a text in which nothing can be sent."""
+    """The agent returned a draft with nothing to send."""
 
 
 async def commit_reply(
     uow: UnitOfWork, reading: TurnContext, draft: Draft, *, lease: Lease, claim: Claim
 ) -> bool:
-    """Commit the draft, or hand over where it is one template too many.
+    """Commit the draft, or hand over to staff after too many fallback replies.
 
-    ``False``: lease, owner or what the customer said has changed, or nothing of what this would
-    answer is left; the unit of work must be left without a commit.
+    Returns ``False`` if the lease, the owner or the customer's messages changed, or nothing is left
+    to answer. The caller must then leave the unit of work without committing.
 
     Raises:
-        ClaimLost: somebody else has finished this work.
+        ClaimLost: another worker took over the task.
         EmptyDraft: the draft is empty.
     """
-    bubbles = _bubbles(draft)
+    parts = _message_parts(draft)
     begun = await uow.conversations.begin_commit(
         lease,
         owner_epoch=reading.owner_epoch,
@@ -50,30 +50,30 @@ async def commit_reply(
     if draft.fault is not None and conversation.fail() >= FAILED_TURNS_BEFORE_HAND_OVER:
         failed = HandOver(reason="failed_turns", summary=f"No good answer: {draft.fault}")
         await hand_over_to_staff(uow, conversation, failed)
-    elif not await _reply(uow, begun, reading, draft, bubbles, lease):
+    elif not await _queue_reply(uow, begun, reading, draft, parts, lease):
         return False
     uow.tx.finish_with_commit(claim)
     await uow.commit()
     return True
 
 
-async def _reply(
+async def _queue_reply(
     uow: UnitOfWork,
     begun: ReplyCommitContext,
     reading: TurnContext,
     draft: Draft,
-    bubbles: list[MessagePart],
+    parts: list[MessagePart],
     lease: Lease,
 ) -> bool:
-    """``False``: all that this would answer was revoked."""
+    """Queue the reply and end the turn. Returns ``False`` if all its messages were revoked."""
     conversation, reply_id = begun.conversation, ReplyId(new_id())
     answered = await uow.messages.answer(conversation.id, reading.read, by=reply_id)
     if not answered.count:
         return False
     await uow.sends.add(
-        conversation, bubbles, kind=SendKind.AI, reply_id=reply_id, turn_id=reading.turn_id
+        conversation, parts, kind=SendKind.AI, reply_id=reply_id, turn_id=reading.turn_id
     )
-    await _ask(uow, draft, reply_id)
+    await _link_recaps(uow, draft, reply_id)
     await uow.turns.end(
         reading.turn_id,
         TurnOutcome.REPLIED,
@@ -86,7 +86,7 @@ async def _reply(
     conversation.reply(
         turn_id=reading.turn_id,
         reply_id=reply_id,
-        bubbles=len(bubbles),
+        bubbles=len(parts),
         lease_epoch=lease.epoch,
         real=draft.fault is None,
         at=begun.now,
@@ -94,8 +94,8 @@ async def _reply(
     return True
 
 
-async def _ask(uow: UnitOfWork, draft: Draft, reply_id: ReplyId) -> None:
-    """From the moment this reply has left, a yes agrees to the recap in it."""
+async def _link_recaps(uow: UnitOfWork, draft: Draft, reply_id: ReplyId) -> None:
+    """Link the draft's recaps to this reply: once it is sent, a yes confirms them."""
     for block in draft.blocks:
         if block.question is not None:
             order = await uow.orders.find(block.question.order_id)
@@ -103,10 +103,10 @@ async def _ask(uow: UnitOfWork, draft: Draft, reply_id: ReplyId) -> None:
                 order.ask_in(reply_id, block.question.recap)
 
 
-def _bubbles(draft: Draft) -> list[MessagePart]:
+def _message_parts(draft: Draft) -> list[MessagePart]:
     text = insert_blocks(to_whatsapp(draft.text), draft.blocks)
     texts = [MessagePart(body=body) for body in split_message(text)]
-    pictures = [MessagePart(media={"type": "image", "path": path}) for path in draft.images]
-    if not texts and not pictures:
+    images = [MessagePart(media={"type": "image", "path": path}) for path in draft.images]
+    if not texts and not images:
         raise EmptyDraft
-    return [*texts, *pictures]
+    return [*texts, *images]

@@ -1,4 +1,4 @@
-"""What a turn has before it: the messages that wait, the journal so far, the past."""
+"""The context of a turn: pending messages, the journal so far and the conversation history."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -29,29 +29,29 @@ from commerce_agent.domain.services.turn_rules import MAX_DISCARDS
 from commerce_agent.domain.value_objects.ids import MessageId, TurnId
 
 MAX_HISTORY_MESSAGES: Final = 30
-"""Messages of the settled past that a prompt gets."""
+"""The number of already answered messages that a prompt receives."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TurnContext:
-    """A turn as it was read, under the conversation's lock."""
+    """A turn's context, as loaded under the conversation's lock."""
 
     turn_id: TurnId
     discards: int
     owner_epoch: int
     inbound_seq: int
-    """What the customer had said; if they go on, the draft is discarded."""
+    """The customer's message counter at load time. If it advances, the draft is discarded."""
     read: tuple[MessageId, ...]
     """The messages that the draft will answer."""
     entries: list[JournalEntry]
-    """The journal as the agent may see it."""
+    """The journal entries visible to the agent."""
     next_step: int
     turn: Turn
     remembered: CachedHistory
 
     @property
     def last_draft(self) -> bool:
-        """No more drafts may be discarded: this one answers what it has read."""
+        """True if no more drafts may be discarded: this one is sent even if new messages arrive."""
         return self.discards >= MAX_DISCARDS
 
 
@@ -72,14 +72,14 @@ async def read_turn(
     cached: CachedHistory | None,
     left: timedelta,
 ) -> TurnContext:
-    """Journal what is new, in a new turn if none is open, and gather what the agent needs.
+    """Journal new messages, starting a turn if none is open, and build the agent's context.
 
-    ``rejected`` is a draft that did not commit because something changed; ``left`` is the rest of
-    the turn's time.
+    ``rejected`` is a draft that failed to commit because something changed; ``left`` is the turn's
+    remaining time.
     """
-    journal = await _listen(uow, scene, lease=lease, rejected=rejected)
+    journal = await _journal_new_messages(uow, scene, lease=lease, rejected=rejected)
     visible = _visible(journal.entries, scene.waiting)
-    remembered = _past(scene, cached)
+    remembered = _history(scene, cached)
     return TurnContext(
         turn_id=journal.turn_id,
         discards=journal.discards,
@@ -88,15 +88,15 @@ async def read_turn(
         read=tuple(e.body.message_id for e in visible if isinstance(e.body, CustomerMessageStep)),
         entries=visible,
         next_step=step_after(journal.entries),
-        turn=_turn(conversation, scene, journal.turn_id, lease, remembered.history, left),
+        turn=_build_turn(conversation, scene, journal.turn_id, lease, remembered.history, left),
         remembered=remembered,
     )
 
 
-async def _listen(
+async def _journal_new_messages(
     uow: UnitOfWork, scene: TurnSnapshot, *, lease: Lease, rejected: Draft | None
 ) -> _Journal:
-    """Append what the customer said since the last step; a draft that knew nothing of it goes."""
+    """Append new customer messages to the journal, and discard a draft that predates them."""
     turn = scene.open_turn
     if turn is None:
         return await _begin(uow, scene, lease)
@@ -104,15 +104,15 @@ async def _listen(
     latest = {
         e.body.message_id: e.body.text for e in entries if isinstance(e.body, CustomerMessageStep)
     }
-    heard = [_heard(message) for message in scene.waiting]
-    fresh = [each for each in heard if latest.get(each.message_id) != each.text]
+    steps = [_message_step(message) for message in scene.waiting]
+    fresh = [each for each in steps if latest.get(each.message_id) != each.text]
     discards = turn.discards
     if not fresh:
         return _Journal(turn.id, entries, discards)
-    draft = rejected.text if rejected else _unsent(entries)
+    draft = rejected.text if rejected else _unsent_draft(entries)
     has_read_something = any(message.id in latest for message in scene.waiting)
     if draft is not None and discards >= MAX_DISCARDS and has_read_something:
-        return _Journal(turn.id, entries, discards)  # what is new is the next turn
+        return _Journal(turn.id, entries, discards)  # the next turn gets the new messages
     added: list[DraftDiscardedStep | CustomerMessageStep] = [*fresh]
     if draft is not None:
         added.insert(0, DraftDiscardedStep(draft=draft))
@@ -124,7 +124,7 @@ async def _listen(
 
 
 async def _begin(uow: UnitOfWork, scene: TurnSnapshot, lease: Lease) -> _Journal:
-    entries = _numbered([_heard(message) for message in scene.waiting], first=0)
+    entries = _numbered([_message_step(message) for message in scene.waiting], first=0)
     turn = await uow.turns.begin(
         lease.conversation_id,
         llm_config_name=scene.tenant.llm_config_name,
@@ -142,7 +142,7 @@ def _numbered(
     ]
 
 
-def _heard(message: PendingMessage) -> CustomerMessageStep:
+def _message_step(message: PendingMessage) -> CustomerMessageStep:
     return CustomerMessageStep(
         message_id=message.id,
         text=text_for_agent(message.content_type, message.body, message.content),
@@ -155,15 +155,17 @@ def _heard(message: PendingMessage) -> CustomerMessageStep:
     )
 
 
-def _unsent(entries: list[JournalEntry]) -> str | None:
-    """The draft that a dead worker left at the end of the journal."""
+def _unsent_draft(entries: list[JournalEntry]) -> str | None:
+    """Return the draft that a crashed worker left at the end of the journal, if any."""
     last = entries[-1].body if entries else None
     return last.text if isinstance(last, ModelResponseStep) and not last.tool_calls else None
 
 
 def _visible(entries: list[JournalEntry], waiting: Sequence[PendingMessage]) -> list[JournalEntry]:
-    """The journal without what is no longer waiting (revoked, answered by a person) and without
-    the earlier wording of what was edited."""
+    """Filter out messages that are no longer pending, and the old versions of edited ones.
+
+    A message stops being pending when it is revoked or staff answer it.
+    """
     open_ids = {message.id for message in waiting}
     last = {e.body.message_id: e.step for e in entries if isinstance(e.body, CustomerMessageStep)}
     return [
@@ -174,14 +176,14 @@ def _visible(entries: list[JournalEntry], waiting: Sequence[PendingMessage]) -> 
     ]
 
 
-def _past(scene: TurnSnapshot, cached: CachedHistory | None) -> CachedHistory:
+def _history(scene: TurnSnapshot, cached: CachedHistory | None) -> CachedHistory:
     if scene.history is None:
         assert cached is not None
         return cached
     return CachedHistory(scene.stamp, scene.history)
 
 
-def _turn(
+def _build_turn(
     conversation: Conversation,
     scene: TurnSnapshot,
     turn_id: TurnId,
@@ -210,7 +212,7 @@ def _turn(
 
 
 def shop_info(tenant: Tenant) -> ShopInfo:
-    """What prompts and templates may say of a shop."""
+    """Collect the shop details that prompts and templates may use."""
     profile, language = tenant.profile, tenant.language.value
     delivery = delivery_terms(tenant.selling.shipping, tenant.currency, language)
     return ShopInfo(

@@ -1,4 +1,4 @@
-"""Reading a turn: taking the conversation, seeing what there is to answer, or closing the claim."""
+"""Loads a turn: takes the conversation's lease and reads what there is to answer."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -25,10 +25,10 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from shared.kernel.ids import ConversationId
 from shared.messaging.port import Claim, Postpone
 
-_SUSPENDED: Final = timedelta(minutes=5)
-"""How long the turns of a suspended shop wait before they look again."""
-_LOOK_AGAIN: Final = timedelta(seconds=1)
-_PICTURES_MAY_TAKE: Final = timedelta(seconds=20)
+_SUSPENDED_RETRY_DELAY: Final = timedelta(minutes=5)
+"""Delay before the turn of a suspended shop is tried again."""
+_RECHECK_DELAY: Final = timedelta(seconds=1)
+_IMAGE_DOWNLOAD_WAIT: Final = timedelta(seconds=20)
 
 
 class ConversationTaken(Exception):
@@ -37,7 +37,7 @@ class ConversationTaken(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TurnContextLoader:
-    """Reads the turn of one claim. Without anything to answer it finishes the claim."""
+    """Loads the turn of one claim, or finishes the claim if there is nothing to answer."""
 
     uow: UnitOfWorkFactory
     prompts: PromptCache
@@ -45,11 +45,13 @@ class TurnContextLoader:
     claim: Claim
 
     async def take(self, worker: UUID) -> tuple[Lease, TurnContext] | None:
-        """Take the conversation and read, in one transaction; ``None``: the claim is finished.
+        """Take the lease and load the turn in one transaction.
+
+        ``None`` means the claim is finished.
 
         Raises:
-            ConversationTaken: another worker has it.
-            ClaimLost: somebody else has finished this work.
+            ConversationTaken: another worker holds the lease.
+            ClaimLost: another worker took over the task.
             Postpone: the shop is suspended.
         """
         conversation_id = ConversationId(UUID(self.claim.key))
@@ -60,30 +62,30 @@ class TurnContextLoader:
             )
             if isinstance(lease, LeaseTaken):
                 raise ConversationTaken
-            if lease is None:  # merged into another, where its messages have a turn of their own
+            if lease is None:  # merged into another conversation, which has its own turn
                 uow.tx.finish_with_commit(self.claim)
                 await uow.commit()
                 return None
-            reading = await self._read(uow, lease, cached, left=self.limits.deadline)
-        await self._remember(conversation_id, reading, cached)
-        return None if reading is None else (lease, reading)
+            context = await self._read(uow, lease, cached, left=self.limits.deadline)
+        await self._cache_history(conversation_id, context, cached)
+        return None if context is None else (lease, context)
 
     async def again(
         self, lease: Lease, *, rejected: Draft | None, left: timedelta
     ) -> TurnContext | None:
-        """The turn as it stands now; ``None``: there is none any more and the claim is finished.
+        """Reload the turn. ``None`` means that it has ended and the claim is finished.
 
-        ``rejected`` is a draft that did not commit; ``left`` is the rest of the turn's time.
+        ``rejected`` is a draft that failed to commit; ``left`` is the turn's remaining time.
 
         Raises:
-            Fenced: another worker has the conversation.
-            ClaimLost: somebody else has finished this work.
+            Fenced: another worker holds the conversation.
+            ClaimLost: another worker took over the task.
         """
         cached = await self.prompts.get(self.claim.tenant_id, lease.conversation_id)
         async with self.uow(self.claim.tenant_id) as uow:
-            reading = await self._read(uow, lease, cached, left=left, rejected=rejected)
-        await self._remember(lease.conversation_id, reading, cached)
-        return reading
+            context = await self._read(uow, lease, cached, left=left, rejected=rejected)
+        await self._cache_history(lease.conversation_id, context, cached)
+        return context
 
     async def _read(
         self,
@@ -95,68 +97,70 @@ class TurnContextLoader:
         rejected: Draft | None = None,
     ) -> TurnContext | None:
         conversation = await lock_and_check_lease(uow, lease)
-        scene = None
+        snapshot = None
         if conversation.owner is Owner.AI:
             stamp = cached.stamp if cached else None
-            scene = await uow.scenes.read(
+            snapshot = await uow.scenes.read(
                 conversation, known_stamp=stamp, history=MAX_HISTORY_MESSAGES
             )
-        if scene is None or not await self._is_to_answer(uow, conversation, scene):
+        if snapshot is None or not await self._should_answer(uow, conversation, snapshot):
             await self.close(uow, lease)
             return None
         if conversation.state is ConversationState.PAYMENT:
             # a tool may have written this state just after the order moved on
             await uow.conversations.follow_orders(conversation.customer_id)
-        reading = await read_turn(
-            uow, conversation, scene, lease=lease, rejected=rejected, cached=cached, left=left
+        context = await read_turn(
+            uow, conversation, snapshot, lease=lease, rejected=rejected, cached=cached, left=left
         )
         await uow.commit()
-        return reading
+        return context
 
-    async def _is_to_answer(
-        self, uow: UnitOfWork, conversation: Conversation, scene: TurnSnapshot
+    async def _should_answer(
+        self, uow: UnitOfWork, conversation: Conversation, snapshot: TurnSnapshot
     ) -> bool:
-        """Whether there is anything for the AI to answer."""
-        if not scene.waiting:
+        """Check whether the AI should answer now; otherwise end, postpone or hand over the turn."""
+        if not snapshot.waiting:
             conversation.settle(oldest_waiting=None)
-            if scene.open_turn is not None:
-                await uow.turns.end(scene.open_turn.id, TurnOutcome.NOTHING_LEFT)
+            if snapshot.open_turn is not None:
+                await uow.turns.end(snapshot.open_turn.id, TurnOutcome.NOTHING_LEFT)
             return False
-        if not scene.tenant.is_active:
-            raise Postpone(_SUSPENDED)
-        if scene.inbox_is_behind and await has_unstored_messages(uow, conversation, now=scene.now):
-            raise Postpone(_LOOK_AGAIN)
-        if _picture_is_coming(scene) and await uow.scenes.sees_pictures(
-            scene.tenant.llm_config_name
+        if not snapshot.tenant.is_active:
+            raise Postpone(_SUSPENDED_RETRY_DELAY)
+        if snapshot.inbox_is_behind and await has_unstored_messages(
+            uow, conversation, now=snapshot.now
         ):
-            raise Postpone(_LOOK_AGAIN)
-        refusal = self.limits.refusal(conversation, scene)
-        if refusal is not None:
-            await hand_over_to_staff(uow, conversation, refusal)
-        return refusal is None
+            raise Postpone(_RECHECK_DELAY)
+        if _is_image_pending(snapshot) and await uow.scenes.sees_pictures(
+            snapshot.tenant.llm_config_name
+        ):
+            raise Postpone(_RECHECK_DELAY)
+        handover = self.limits.refusal(conversation, snapshot)
+        if handover is not None:
+            await hand_over_to_staff(uow, conversation, handover)
+        return handover is None
 
     async def close(self, uow: UnitOfWork, lease: Lease) -> None:
-        """Give the conversation back and finish the claim."""
+        """Release the lease and finish the claim."""
         await uow.conversations.release_lease(lease)
         uow.tx.finish_with_commit(self.claim)
         await uow.commit()
 
-    async def _remember(
+    async def _cache_history(
         self,
         conversation_id: ConversationId,
-        reading: TurnContext | None,
+        context: TurnContext | None,
         cached: CachedHistory | None,
     ) -> None:
-        if reading is not None and reading.remembered is not cached:
-            await self.prompts.put(self.claim.tenant_id, conversation_id, reading.remembered)
+        if context is not None and context.remembered is not cached:
+            await self.prompts.put(self.claim.tenant_id, conversation_id, context.remembered)
 
 
-def _picture_is_coming(scene: TurnSnapshot) -> bool:
-    """Whether one is still being fetched that a moment of waiting may show."""
+def _is_image_pending(snapshot: TurnSnapshot) -> bool:
+    """Check whether a recent pending message has an image that is still being downloaded."""
     return any(
         message.content_type == "image"
         and "media" in message.content
         and "file" not in message.content
-        and scene.now - message.sent_at < _PICTURES_MAY_TAKE
-        for message in scene.waiting
+        and snapshot.now - message.sent_at < _IMAGE_DOWNLOAD_WAIT
+        for message in snapshot.waiting
     )

@@ -1,4 +1,4 @@
-"""The journal of a running turn: its only memory, written step by step, fenced."""
+"""The journal of a running turn: its only persistent state, written step by step under a lease."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -21,10 +21,10 @@ from shared.kernel.ids import TenantId
 
 
 async def lock_and_check_lease(uow: UnitOfWork, lease: Lease) -> Conversation:
-    """Lock the conversation and make sure that we still hold it.
+    """Lock the conversation and check that the lease is still valid.
 
     Raises:
-        Fenced: another worker took it, or it was merged into another.
+        Fenced: another worker took the conversation, or it was merged into another.
     """
     conversation = await uow.conversations.find(lease.conversation_id)
     if conversation is None or conversation.lease_epoch != lease.epoch:
@@ -33,13 +33,16 @@ async def lock_and_check_lease(uow: UnitOfWork, lease: Lease) -> Conversation:
 
 
 def step_after(entries: Sequence[JournalEntry]) -> int:
-    """The number of the next step. The one after an answer with tool calls belongs to their
-    results, whenever they come: it is part of the effects' keys."""
+    """Return the number of the next step.
+
+    The step after a model response with tool calls is reserved for their results, because it is
+    part of the effects' keys.
+    """
     last = max(entries, key=lambda entry: entry.step, default=None)
     if last is None:
         return 0
-    asked = isinstance(last.body, ModelResponseStep) and bool(last.body.tool_calls)
-    return last.step + (2 if asked else 1)
+    has_tool_calls = isinstance(last.body, ModelResponseStep) and bool(last.body.tool_calls)
+    return last.step + (2 if has_tool_calls else 1)
 
 
 @dataclass(slots=True)
@@ -52,7 +55,7 @@ class TurnJournal:
     lease: Lease
     owner_epoch: int
     entries: list[JournalEntry]
-    """What the agent may see, in order."""
+    """The entries visible to the agent, in order."""
     next_step: int
 
     @property
@@ -85,12 +88,14 @@ class TurnJournal:
 
     @property
     def _tool_step(self) -> int:
-        """All calls of one answer share a step, the one after it, so that a worker who resumes
-        finds the same key for the same call."""
-        spoken = (
+        """The step that all tool calls of the latest model response share.
+
+        A resuming worker thus derives the same effect key for the same call.
+        """
+        steps = (
             e.step + 1 for e in reversed(self.entries) if isinstance(e.body, ModelResponseStep)
         )
-        return next(spoken, self.next_step)
+        return next(steps, self.next_step)
 
     async def _write(self, entry: JournalEntry) -> None:
         async with self.uow(self.tenant_id) as uow:

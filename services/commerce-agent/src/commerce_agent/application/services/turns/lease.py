@@ -1,6 +1,6 @@
-"""Holding a conversation while the model thinks: renewed in the background, given back at the end.
+"""Conversation leases: renewed in the background during a turn and released at its end.
 
-Fencing makes a lost lease harmless; noticing it early only saves the model's time.
+Fencing makes a lost lease harmless. Detecting the loss early only saves model time.
 """
 
 import asyncio
@@ -30,14 +30,14 @@ class TurnDeadlineExceeded(Exception):
 
 @dataclass(slots=True)
 class HeldLease:
-    """A lease that is being renewed, and the clock of the turn that runs under it."""
+    """A lease that is being renewed, with the deadline of the turn that runs under it."""
 
     lease: Lease
     ends: float
-    """On the event loop's clock."""
+    """The turn's deadline, on the event loop's clock."""
     is_lost: bool = False
     given_back: bool = False
-    """A transaction of the turn has given it back."""
+    """True once one of the turn's transactions has released the lease."""
     _scope: asyncio.Timeout | None = field(default=None, repr=False)
 
     @property
@@ -46,7 +46,7 @@ class HeldLease:
         return timedelta(seconds=max(0.0, self.ends - asyncio.get_running_loop().time()))
 
     async def run(self, work: Awaitable[T]) -> T:
-        """Wait for the model, no longer than the turn and the lease last.
+        """Await ``work`` until the turn's deadline passes or the lease is lost.
 
         Raises:
             TurnDeadlineExceeded: the turn's deadline has passed.
@@ -67,7 +67,7 @@ class HeldLease:
             self._scope = None
 
     def lose(self) -> None:
-        """Stop what runs under the lease, or would run next."""
+        """Mark the lease as lost, and cancel current and future work under it."""
         self.is_lost = True
         self.ends = asyncio.get_running_loop().time()
         if self._scope is not None:
@@ -75,15 +75,17 @@ class HeldLease:
 
 
 class LeaseKeeper:
-    """Holds conversations for the turns of one worker process. The leases of a tenant are renewed
-    together, every third of ``for_``: a thousand turns that wait for a slow model cost no more
-    transactions than one."""
+    """Renews the conversation leases of one worker process.
+
+    A tenant's leases are renewed in one transaction, every third of ``for_``, so the cost does not
+    grow with the number of turns.
+    """
 
     def __init__(
         self, uow: UnitOfWorkFactory, *, for_: timedelta, sleep: Sleep = asyncio.sleep
     ) -> None:
         self._uow = uow
-        self._for = for_
+        self._duration = for_
         self._sleep = sleep
         self._held: dict[TenantId, dict[Lease, HeldLease]] = {}
         self._renewing: dict[TenantId, asyncio.Task[None]] = {}
@@ -92,26 +94,26 @@ class LeaseKeeper:
     async def hold(
         self, tenant_id: TenantId, lease: Lease, *, deadline: timedelta
     ) -> AsyncIterator[HeldLease]:
-        """Renew the lease while the block runs; give it back afterwards, unless the block did."""
+        """Renew the lease while the block runs, then release it unless the block did."""
         held = HeldLease(lease, asyncio.get_running_loop().time() + deadline.total_seconds())
-        self._keep(tenant_id, held)
+        self._start_renewing(tenant_id, held)
         try:
             yield held
         finally:
-            await self._drop(tenant_id, lease)
+            await self._stop_renewing(tenant_id, lease)
             if not held.given_back:
-                with suppress(Unavailable):  # then it runs out by itself
+                with suppress(Unavailable):  # the lease then expires by itself
                     async with self._uow(tenant_id) as work:
                         await work.conversations.release_lease(lease)
                         await work.commit()
 
-    def _keep(self, tenant_id: TenantId, held: HeldLease) -> None:
+    def _start_renewing(self, tenant_id: TenantId, held: HeldLease) -> None:
         if tenant_id not in self._held:
             self._held[tenant_id] = {}
             self._renewing[tenant_id] = asyncio.create_task(self._renew(tenant_id), name="leases")
         self._held[tenant_id][held.lease] = held
 
-    async def _drop(self, tenant_id: TenantId, lease: Lease) -> None:
+    async def _stop_renewing(self, tenant_id: TenantId, lease: Lease) -> None:
         del self._held[tenant_id][lease]
         if not self._held[tenant_id]:
             del self._held[tenant_id]
@@ -121,16 +123,16 @@ class LeaseKeeper:
 
     async def _renew(self, tenant_id: TenantId) -> None:
         while True:
-            await self._sleep(self._for.total_seconds() / 3)
+            await self._sleep(self._duration.total_seconds() / 3)
             leases = list(self._held[tenant_id])
             try:
                 async with self._uow(tenant_id) as work:
-                    ours = await work.conversations.renew_leases(leases, for_=self._for)
+                    renewed = await work.conversations.renew_leases(leases, for_=self._duration)
                     await work.commit()
             except Exception as error:  # noqa: BLE001 - two more renewals fit into the lease
                 log.warning("leases_not_renewed", error=type(error).__name__, leases=len(leases))
                 continue
             for lease in leases:
                 held = self._held[tenant_id].get(lease)
-                if held is not None and lease not in ours:
+                if held is not None and lease not in renewed:
                     held.lose()

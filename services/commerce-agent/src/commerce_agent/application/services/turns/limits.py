@@ -1,4 +1,4 @@
-"""How long a turn may take, and when a person should answer instead."""
+"""Limits on a turn's duration, and the conditions that hand a conversation to staff."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -11,14 +11,14 @@ from llm_worker.domain.entities.llm_budget import LLMBudgetSpent
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TurnLimits:
-    """How long a turn may take and how many a customer may have."""
+    """Time and rate limits of turns."""
 
     lease: timedelta = timedelta(seconds=30)
     deadline: timedelta = timedelta(seconds=90)
     turns_per_hour: int = 60
 
     def refusal(self, conversation: Conversation, scene: TurnSnapshot) -> HandOver | None:
-        """Why a person should answer this instead of the AI."""
+        """Return the reason to hand over to staff instead of answering, if there is one."""
         since = conversation.first_unanswered_at
         if since is not None and scene.now - since > MAX_MESSAGE_AGE:
             return HandOver(
@@ -30,7 +30,7 @@ class TurnLimits:
                 reason="too_many_replies",
                 summary="Many replies in a few minutes: perhaps a machine is writing.",
             )
-        if scene.open_turn is not None:  # what was begun is ended
+        if scene.open_turn is not None:  # a turn in progress may finish
             return None
         if scene.recent_turns >= self.turns_per_hour:
             return HandOver(

@@ -1,4 +1,4 @@
-"""Handing a conversation to staff because the shop's models refuse to answer."""
+"""Hand-over to staff when the shop's models are misconfigured."""
 
 from commerce_agent.application.ports.shop_agent import AgentMisconfigured
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff

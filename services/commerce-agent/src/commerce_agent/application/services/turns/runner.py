@@ -1,4 +1,4 @@
-"""One worker's run of one conversation's turn, between taking the lease and giving it back."""
+"""Runs one turn, from taking the conversation's lease to releasing it."""
 
 import random
 from dataclasses import dataclass
@@ -38,7 +38,7 @@ log = structlog.get_logger()
 
 @dataclass(slots=True)
 class TurnRun:
-    """One worker's work on one claim."""
+    """One worker's run of one claimed turn."""
 
     uow: UnitOfWorkFactory
     agent: ShopAgent
@@ -57,59 +57,59 @@ class TurnRun:
         return self.held.lease
 
     async def answer(self, first: TurnContext) -> None:
-        """Think and commit; read and do it again if something changed meanwhile.
+        """Run the agent and commit its reply; reload and repeat if the conversation changed.
 
         Raises:
-            Fenced: another worker has the conversation.
-            ClaimLost: somebody else has finished this work.
+            Fenced: another worker holds the conversation.
+            ClaimLost: another worker took over the task.
             Postpone: no model can answer now.
         """
-        reading: TurnContext | None = first
-        while reading is not None:
+        context: TurnContext | None = first
+        while context is not None:
             rejected: Draft | None = None
             try:
-                outcome = await self._think(reading)
+                outcome = await self._run_agent(context)
             except Fenced:
-                pass  # reading again finds out whether the lease or only the owner has changed
+                pass  # reloading shows whether the lease or only the owner changed
             except AgentUnavailable as error:
                 await self._defer(error)
                 return
             else:
                 if isinstance(outcome, Draft):
-                    if await self._commit(reading, outcome):
+                    if await self._commit(context, outcome):
                         return
                     rejected = outcome
-            reading = await self.reader.again(self.lease, rejected=rejected, left=self.held.left)
+            context = await self.reader.again(self.lease, rejected=rejected, left=self.held.left)
         self.held.given_back = True
 
-    async def _think(self, reading: TurnContext) -> Draft | HandedOver:
+    async def _run_agent(self, context: TurnContext) -> Draft | HandedOver:
         journal = TurnJournal(
             uow=self.uow,
             tenant_id=self.tenant_id,
-            turn_id=reading.turn_id,
+            turn_id=context.turn_id,
             lease=self.lease,
-            owner_epoch=reading.owner_epoch,
-            entries=reading.entries,
-            next_step=reading.next_step,
+            owner_epoch=context.owner_epoch,
+            entries=context.entries,
+            next_step=context.next_step,
         )
-        with bound_contextvars(**self._ids(reading)):
+        with bound_contextvars(**self._ids(context)):
             try:
-                return await self.held.run(self.agent.run(reading.turn, journal))
+                return await self.held.run(self.agent.run(context.turn, journal))
             except TurnDeadlineExceeded as error:
                 raise AgentUnavailable(cause="turn_deadline") from error
 
-    async def _commit(self, reading: TurnContext, draft: Draft) -> bool:
+    async def _commit(self, context: TurnContext, draft: Draft) -> bool:
         async with self.uow(self.tenant_id) as uow:
-            committed = await commit_reply(uow, reading, draft, lease=self.lease, claim=self.claim)
+            committed = await commit_reply(uow, context, draft, lease=self.lease, claim=self.claim)
         if committed:
             self.held.given_back = True
             log.info(
-                "turn_ended", fault=draft.fault, discards=reading.discards, **self._ids(reading)
+                "turn_ended", fault=draft.fault, discards=context.discards, **self._ids(context)
             )
         return committed
 
-    def _ids(self, reading: TurnContext) -> dict[str, str]:
-        return {**self._conversation_ids(), "turn_id": str(reading.turn_id)}
+    def _ids(self, context: TurnContext) -> dict[str, str]:
+        return {**self._conversation_ids(), "turn_id": str(context.turn_id)}
 
     def _conversation_ids(self) -> dict[str, str]:
         return {

@@ -1,8 +1,8 @@
-"""The turn engine: one answer at a time to everything a customer said and nobody answered.
+"""The turn engine: one reply at a time to all of a customer's unanswered messages.
 
-A worker takes the conversation's lease, reads, lets the agent think without any transaction open,
-and commits the reply on the condition that nothing has changed meanwhile. Everything it writes is
-fenced by the lease's epoch; whatever it leaves behind when it dies, the next worker goes on with.
+A worker takes the conversation's lease, loads the turn, runs the agent with no transaction open,
+and commits the reply if nothing has changed meanwhile. Every write is fenced by the lease's epoch.
+If the worker dies, the next one resumes from the journal.
 """
 
 import random
@@ -31,13 +31,13 @@ from commerce_agent.domain.value_objects.conversation_state import Owner
 from shared.kernel.ids import ConversationId, new_id
 from shared.messaging.port import Claim, Postpone
 
-_TAKEN: Final = timedelta(seconds=1)
-"""Least wait for a conversation that another worker has."""
+_LEASE_RETRY_DELAY: Final = timedelta(seconds=1)
+"""Minimum delay before retrying a conversation that another worker holds."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TurnService:
-    """Handles ``conversation.turn``."""
+    """Runs the AI's turns (``conversation.turn``)."""
 
     uow: UnitOfWorkFactory
     agent: ShopAgent
@@ -52,8 +52,8 @@ class TurnService:
         """Answer one conversation.
 
         Raises:
-            ClaimLost: somebody else has this work.
-            Postpone: another worker has the conversation, or no model can answer now.
+            ClaimLost: another worker took over the task.
+            Postpone: another worker holds the conversation, or no model can answer now.
         """
         reader = TurnContextLoader(
             uow=self.uow, prompts=self.prompts, limits=self.limits, claim=claim
@@ -61,20 +61,20 @@ class TurnService:
         try:
             taken = await reader.take(self.new_worker())
         except ConversationTaken as error:
-            raise Postpone(self._soon()) from error
+            raise Postpone(self._retry_delay()) from error
         if taken is not None:
-            await self._hold(claim, reader, *taken)
+            await self._run_under_lease(claim, reader, *taken)
         conversation_id = ConversationId(UUID(claim.key))
         await self.announcements.conversation_changed(claim.tenant_id, conversation_id)
 
-    async def _hold(
-        self, claim: Claim, reader: TurnContextLoader, lease: Lease, reading: TurnContext
+    async def _run_under_lease(
+        self, claim: Claim, reader: TurnContextLoader, lease: Lease, context: TurnContext
     ) -> None:
         async with self.leases.hold(claim.tenant_id, lease, deadline=self.limits.deadline) as held:
             try:
-                await self._run(claim, reader, held).answer(reading)
-            except Fenced as error:  # the row, if it is still ours, is looked at again soon
-                raise Postpone(self._soon()) from error
+                await self._run(claim, reader, held).answer(context)
+            except Fenced as error:  # the task, if still ours, is retried soon
+                raise Postpone(self._retry_delay()) from error
 
     def _run(self, claim: Claim, reader: TurnContextLoader, held: HeldLease) -> TurnRun:
         return TurnRun(
@@ -95,5 +95,5 @@ class TurnService:
                 uow, conversation, HandOver(reason=code, summary="The AI could not answer.")
             )
 
-    def _soon(self) -> timedelta:
-        return _TAKEN * self.rng.uniform(1, 2)
+    def _retry_delay(self) -> timedelta:
+        return _LEASE_RETRY_DELAY * self.rng.uniform(1, 2)

@@ -1,5 +1,7 @@
-"""Work of the kind ``webhook.deliver``: a job's ``callback_url`` is told that it has ended, or an
-endpoint of an event, at least once, signed by the rules of Standard Webhooks."""
+"""Delivery of outgoing webhooks (``webhook.deliver``): job callbacks and shop events.
+
+Delivery is at least once, and requests are signed according to Standard Webhooks.
+"""
 
 import random
 from collections import Counter
@@ -26,25 +28,25 @@ log = structlog.get_logger()
 
 USER_AGENT: Final = "ai-platform-webhooks/1"
 MAX_CONCURRENT_CALLS: Final = 12
-"""Of one process; conversations need its places too, and receivers may be slow."""
+"""Per process. Slow receivers must not use up the task slots that conversations need."""
 MAX_CALLS_PER_TENANT: Final = 6
 
 
 @dataclass(slots=True)
 class CallLimiter:
-    """How many calls are open: receivers that hang must not take the worker from customers."""
+    """Concurrency limit for webhook calls, so that hanging receivers cannot block the worker."""
 
     rng: random.Random
     _open: Counter[TenantId] = field(default_factory=Counter)
 
     @contextmanager
     def line(self, tenant_id: TenantId) -> Iterator[None]:
-        """Hold a line. Raises `Postpone` when there is none."""
+        """Hold a call slot. Raises `Postpone` if none is free."""
         if (
             self._open.total() >= MAX_CONCURRENT_CALLS
             or self._open[tenant_id] >= MAX_CALLS_PER_TENANT
         ):
-            # far apart: thousands may wait, and each look costs a claim
+            # Spread retries widely: thousands of tasks may be waiting, and each costs a claim.
             raise Postpone(timedelta(seconds=self.rng.uniform(1, 10)))
         self._open[tenant_id] += 1
         try:
@@ -55,8 +57,11 @@ class CallLimiter:
 
 @dataclass(frozen=True, slots=True)
 class CallbackService:
-    """Intent → call → outcome. A crash in between leaves the claim, and the next worker calls
-    again with the same ``webhook-id``."""
+    """Records an attempt, calls the receiver, then records the result.
+
+    After a crash in between, the task remains and the next worker calls again with the same
+    ``webhook-id``.
+    """
 
     desk: DeliveryRepository
     sender: CallbackSender
@@ -64,25 +69,23 @@ class CallbackService:
     rng: random.Random
 
     async def handle(self, claim: Claim) -> None:
-        """Make one attempt.
+        """Make one delivery attempt.
 
         Raises:
-            ClaimLost: it is another worker's.
-            Postpone: too many calls are open, or the endpoint is left alone for a while.
-            UnreadableCallbackTask: the work names nothing to tell.
+            ClaimLost: another worker took over the task.
+            Postpone: too many calls are open, or the endpoint's circuit breaker is open.
+            UnreadableCallbackTask: the task names neither a job nor a delivery.
         """
-        told = CallbackSubject.by(claim)
+        subject = CallbackSubject.by(claim)
         with self.lines.line(claim.tenant_id):
-            callback = await self.desk.begin(claim, told)
+            callback = await self.desk.begin(claim, subject)
             if callback is None:
                 return
-            answered = await self.sender.send(callback.url, signed_headers(callback), callback.body)
+            result = await self.sender.send(callback.url, signed_headers(callback), callback.body)
         again = None
-        if answered.error is not None and not answered.final:
-            again = retry_delay_after(
-                callback.failures + 1, asked=answered.retry_after, rng=self.rng
-            )
-        await self.desk.settle(claim, callback, answered, again=again)
+        if result.error is not None and not result.final:
+            again = retry_delay_after(callback.failures + 1, asked=result.retry_after, rng=self.rng)
+        await self.desk.settle(claim, callback, result, again=again)
         log.info(
             "callback_attempted",
             tenant_id=str(claim.tenant_id),
@@ -90,14 +93,14 @@ class CallbackService:
             job_id=callback.job_id and str(callback.job_id),
             endpoint_id=callback.endpoint_id and str(callback.endpoint_id),
             attempt=callback.number,
-            status=answered.status,
-            error=answered.error,
+            status=result.status,
+            error=result.error,
             again_seconds=None if again is None else round(again.total_seconds()),
         )
 
 
 def signed_headers(callback: Callback) -> dict[str, str]:
-    """Standard Webhooks."""
+    """Build the request headers, with the Standard Webhooks signature."""
     message_id = str(callback.id)
     return {
         "content-type": "application/json",
