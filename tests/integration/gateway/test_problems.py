@@ -61,10 +61,10 @@ async def test_what_is_not_json_is_said_to_be_none(
     ("path", "unknown", "detail"),
     [
         ("/v1/jobs?stauts=FAILED&limit=1", "stauts", "did you mean status?"),
-        ("/v1/jobs?metadata=7", "metadata", "There is no such parameter"),
-        ("/v1/crm/tickets?offset=5", "offset", "There is no such parameter"),
-        ("/v1/llm-budget?Limit", "Limit", "There is no such parameter"),
-        (f"/v1/jobs?{'x' * 5000}=1", "x" * 100, "There is no such parameter"),
+        ("/v1/jobs?metadata=7", "metadata", "Unknown parameter"),
+        ("/v1/crm/tickets?offset=5", "offset", "Unknown parameter"),
+        ("/v1/llm-budget?Limit", "Limit", "Unknown parameter"),
+        (f"/v1/jobs?{'x' * 5000}=1", "x" * 100, "Unknown parameter"),
     ],
 )
 async def test_parameters_that_nobody_knows_are_refused(

@@ -1,9 +1,9 @@
-"""What controllers ask for. Everything is read from the container that the lifespan built; nothing
-is made here.
+"""FastAPI dependencies that give controllers the caller, the tenant and the container's services.
 
-They are coroutines although they wait for nothing: FastAPI runs a plain function in a thread, which
-costs a request more than all of them together. Those of every request ask for the caller
-themselves, because each dependency has its price."""
+They are coroutines although they await nothing, because FastAPI runs a plain function in a thread,
+which is far slower. The tenant dependencies call `current_caller` directly rather than through
+``Depends``, because every dependency adds overhead.
+"""
 
 from typing import Annotated, cast
 
@@ -75,19 +75,19 @@ from shared.kernel.ids import TenantId
 
 
 class TenantHidden(NotFound):
-    """There is no such tenant, for this caller."""
+    """Also raised for another caller's tenant, so that its existence is not revealed."""
 
     code = "tenant_not_found"
-    message = "There is no such tenant, for this caller."
+    message = "Tenant not found."
 
 
 def get_container(connection: HTTPConnection) -> Container:
-    """The container of the application that serves this request."""
+    """Return the container of the application that serves this request."""
     return cast(Container, connection.scope["state"]["container"])
 
 
 async def current_caller(request: Request) -> Caller:
-    """Whose key came with the request; `ApiRoute` has looked before the body was read."""
+    """Return the caller that `ApiRoute` authenticated. Raises `Unauthorized`."""
     caller = request.scope["state"].get("caller")
     if not isinstance(caller, Caller):
         raise Unauthorized
@@ -98,13 +98,13 @@ CurrentCaller = Annotated[Caller, Depends(current_caller)]
 
 
 async def helpdesk_for(request: Request) -> HelpdeskServices:
-    """The desk as the caller sees it. Raises `Unauthorized` where nobody has looked who that is."""
+    """Return the helpdesk services limited to what the caller may see. Raises `Unauthorized`."""
     caller = await current_caller(request)
     return get_container(request).desk_for(caller.viewer)
 
 
 async def signed_in_member(caller: CurrentCaller) -> UserId:
-    """Raises `MembersOnly`."""
+    """Return the signed-in member's id. Raises `MembersOnly` for an API key."""
     if caller.member_id is None:
         raise MembersOnly
     return caller.member_id
@@ -114,7 +114,7 @@ SignedInMember = Annotated[UserId, Depends(signed_in_member)]
 
 
 class PathTenant:
-    """Dependency: the tenant of the path, if the key is its own and has the scope."""
+    """Dependency for the tenant in the path. It must be the caller's, who must have the scope."""
 
     def __init__(self, scope: Scope) -> None:
         self._scope = scope
@@ -129,8 +129,10 @@ class PathTenant:
 
 
 class CallerTenant:
-    """Dependency: the tenant that the key itself names, for routes without one in the path. Any of
-    the scopes opens it."""
+    """Dependency for the caller's tenant, on routes without one in the path.
+
+    Any one of the scopes grants access.
+    """
 
     def __init__(self, *scopes: Scope) -> None:
         self.opens = scopes
@@ -145,8 +147,7 @@ class CallerTenant:
 
 
 class CallerTenantOrPlatform:
-    """Dependency: the tenant that the key names, or ``None`` for an operator, whose things are the
-    platform's own."""
+    """Dependency for the caller's tenant, or ``None`` for an operator (the platform)."""
 
     def __init__(self, scope: Scope) -> None:
         self.opens = (Scope.PLATFORM, scope)
@@ -158,7 +159,7 @@ class CallerTenantOrPlatform:
 
 
 class OperatorOnly:
-    """Dependency: whoever runs the platform."""
+    """Dependency that requires a platform operator's key."""
 
     opens = (Scope.PLATFORM,)
 
@@ -287,7 +288,7 @@ async def get_conversation_queries(request: Request) -> ConversationQueries:
 
 
 async def get_unfiltered_conversation_queries(request: Request) -> ConversationQueries:
-    """For what came of the caller's own change, be it out of their sight now."""
+    """Return queries without the visibility filter, to show what the caller just changed."""
     return get_container(request).desk_for(None).conversation_queries
 
 
@@ -436,7 +437,7 @@ Readiness = Annotated[ReadinessService, Depends(get_readiness)]
 
 
 class TenantOrOperator:
-    """Dependency: the tenant of the path, for its own keys and for operators."""
+    """Dependency for the tenant in the path, open to its own keys and to operators."""
 
     opens = (Scope.PLATFORM, Scope.TENANT_READ)
 

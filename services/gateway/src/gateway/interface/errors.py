@@ -1,4 +1,4 @@
-"""Every refusal as a problem (RFC 9457): one place maps the kinds of error to HTTP."""
+"""Map errors to HTTP problem responses (RFC 9457)."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -45,7 +45,7 @@ _STATUS: tuple[tuple[type[DomainError], int], ...] = (
     (TooMany, 429),
     (Unavailable, 503),
 )
-"""The first that fits counts, so the special ones stand before their kind."""
+"""The first match wins, so subclasses come before their base classes."""
 
 _CODES = {
     400: "bad_request",
@@ -56,16 +56,16 @@ _CODES = {
     415: "unsupported_media_type",
 }
 _RETRY_AFTER = timedelta(seconds=1)
-_MOST_ERRORS = 100
-"""Wrong fields that are named; the detail counts them all."""
-_LONGEST_NAME = 100
+_MAX_ERRORS = 100
+"""Invalid fields listed in a response. ``detail`` still counts all of them."""
+_MAX_NAME_LENGTH = 100
 
 HandledError: TypeAlias = DomainError | HTTPException | RequestValidationError
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Problem:
-    """What went wrong, as the caller is told. ``code`` never changes its meaning."""
+    """An error response's content. The meaning of a ``code`` never changes."""
 
     status: int
     code: str
@@ -76,7 +76,7 @@ class Problem:
 
 
 def response(problem: Problem, scope: Scope) -> Response:
-    """The problem as an answer; it names the request, so that the log line can be found."""
+    """Build a problem response. It includes the request id, to find the matching log line."""
     body: dict[str, Any] = {
         "type": "about:blank",
         "title": HTTPStatus(problem.status).phrase,
@@ -99,7 +99,7 @@ def response(problem: Problem, scope: Scope) -> Response:
 
 
 def from_domain_error(error: DomainError, *, conditional: bool = False) -> Problem:
-    """What a domain error means over HTTP; ``conditional``: the request came with If-Match."""
+    """Map a domain error to a problem. ``conditional`` means that the request had If-Match."""
     status = next((status for kind, status in _STATUS if isinstance(error, kind)), 500)
     if conditional and isinstance(error, VersionConflict):
         status = 412
@@ -109,7 +109,7 @@ def from_domain_error(error: DomainError, *, conditional: bool = False) -> Probl
     if isinstance(error, TooMany | Unavailable):
         wait = error.retry_after or _RETRY_AFTER
         headers["retry-after"] = str(max(1, ceil(wait.total_seconds())))
-    data = {name: _plain(value) for name, value in error.data.items()}
+    data = {name: _to_json_value(value) for name, value in error.data.items()}
     return Problem(
         status=status,
         code=error.code,
@@ -120,7 +120,7 @@ def from_domain_error(error: DomainError, *, conditional: bool = False) -> Probl
 
 
 def from_http_error(error: HTTPException) -> Problem:
-    """What the framework refused: no such route, wrong method, too large."""
+    """Map a framework error, such as an unknown route or an oversized body, to a problem."""
     code = _CODES.get(error.status_code, HTTPStatus(error.status_code).phrase.lower())
     return Problem(
         status=error.status_code,
@@ -131,24 +131,24 @@ def from_http_error(error: HTTPException) -> Problem:
 
 
 def from_validation_error(error: RequestValidationError) -> Problem:
-    """Which fields are wrong; what was sent in them is not repeated."""
-    wrong = error.errors()
-    count = f"{len(wrong)} fields are" if len(wrong) > 1 else "1 field is"
+    """List the invalid fields in a problem, without echoing their values."""
+    invalid = error.errors()
+    count = f"{len(invalid)} fields are" if len(invalid) > 1 else "1 field is"
     return Problem(
         status=422,
         code="validation_failed",
         detail=f"{count} not valid",
-        errors=[_field(problem) for problem in wrong[:_MOST_ERRORS]],
+        errors=[_field_error(problem) for problem in invalid[:_MAX_ERRORS]],
     )
 
 
 def internal_error() -> Problem:
-    """Something broke that should not; the log knows more than the caller."""
-    return Problem(status=500, code="internal_error", detail="This is our fault, not yours.")
+    """Return the 500 problem. The details go only to the log."""
+    return Problem(status=500, code="internal_error", detail="An unexpected server error occurred.")
 
 
 def error_response(error: HandledError, scope: Scope) -> Problem:
-    """Any refusal that a route may raise, answered as this request deserves."""
+    """Map any error that a route may raise to a problem."""
     if isinstance(error, DomainError):
         conditional = any(name == b"if-match" for name, _ in scope["headers"])
         return from_domain_error(error, conditional=conditional)
@@ -158,7 +158,7 @@ def error_response(error: HandledError, scope: Scope) -> Problem:
 
 
 def install(app: FastAPI) -> None:
-    """Answer every refusal of this application with a problem."""
+    """Install exception handlers that respond with problems."""
 
     async def refuse(request: Request, error: Exception) -> Response:
         assert isinstance(error, HandledError)
@@ -173,7 +173,7 @@ def install(app: FastAPI) -> None:
 
 
 def errors(*statuses: int) -> dict[int | str, dict[str, Any]]:
-    """For a route's ``responses``: these statuses answer with a problem."""
+    """Document these statuses as problem responses, for a route's ``responses``."""
     return {
         status: {
             "description": HTTPStatus(status).phrase,
@@ -183,22 +183,22 @@ def errors(*statuses: int) -> dict[int | str, dict[str, Any]]:
     }
 
 
-def _field(problem: Mapping[str, Any]) -> dict[str, str]:
-    where, *path = problem["loc"]
-    if where == "body":
+def _field_error(problem: Mapping[str, Any]) -> dict[str, str]:
+    location, *path = problem["loc"]
+    if location == "body":
         if problem["type"] == "json_invalid":
             return {"pointer": "#", "detail": "this is not JSON"}
         pointer = "".join(f"/{_escaped(str(part))}" for part in path)
         return {"pointer": f"#{pointer}", "detail": problem["msg"]}
-    name = str(path[0]) if path else ""  # behind it may stand which of several values is meant
-    return {"in": str(where), "parameter": name, "detail": problem["msg"]}
+    name = str(path[0]) if path else ""  # the rest of the path is an index into a list of values
+    return {"in": str(location), "parameter": name, "detail": problem["msg"]}
 
 
 def _escaped(part: str) -> str:
-    return part[:_LONGEST_NAME].replace("~", "~0").replace("/", "~1")
+    return part[:_MAX_NAME_LENGTH].replace("~", "~0").replace("/", "~1")
 
 
-def _plain(value: Any) -> Any:
+def _to_json_value(value: Any) -> Any:
     if isinstance(value, list | tuple):
-        return [_plain(each) for each in value]
+        return [_to_json_value(each) for each in value]
     return value if isinstance(value, str | int | float | None) else str(value)

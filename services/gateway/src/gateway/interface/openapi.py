@@ -1,5 +1,6 @@
-"""The OpenAPI document: what FastAPI derives from the routes, with our problems and our keys."""
+"""Build the OpenAPI document: FastAPI's output plus error responses, security and summaries."""
 
+import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Final
 
@@ -13,14 +14,20 @@ from gateway.interface import errors
 from gateway.interface.http.api_route import ApiRoute
 
 DESCRIPTION = """\
-Send an API key as `Authorization: Bearer aip_…`, or the token of `POST /v1/sessions`. The tenant
-comes from it; a tenant in the path (its id or its slug) must be its own, anything else is answered
-`404`. Each operation says which scope it needs.
+**Authentication.** Send an API key (`aip_…`) or a session token from `POST /v1/sessions` as
+`Authorization: Bearer …`. It determines the tenant. A tenant in the path (its id or slug) must be
+the same one, or the response is `404`. Each operation lists the scope that it needs.
 
-Lists are pages: `limit` (1 to 200) and the `cursor` that the last page gave as `next_cursor`.
-Refusals are problems (RFC 9457) with a stable `code`. Creating POSTs take an `Idempotency-Key`;
-updates take `If-Match` with the `ETag` that was read. Times are RFC 3339, money is
-`{"amount": 25000, "currency": "IDR"}` in minor units.
+**Errors** are problem details (RFC 9457) with a stable `code`. Each operation names its specific
+errors. In addition, an unknown id returns `404`, a missing scope `403 scope_missing` and an invalid
+field `422 validation_failed`.
+
+**Pagination.** Lists take a `limit` (1 to 200) and a `cursor`, the previous page's `next_cursor`.
+
+**Retries and concurrent updates.** POST requests accept an `Idempotency-Key`. Updates accept
+`If-Match` with the `ETag` of an earlier read, and return `412` if the resource has changed since.
+
+**Formats.** Times are RFC 3339. Money is in minor units: `{"amount": 25000, "currency": "IDR"}`.
 """
 
 _KEY: Final = "HTTPBearer"
@@ -33,7 +40,7 @@ _KEYS: dict[str, Any] = {
 _PROBLEM: dict[str, Any] = {
     "type": "object",
     "title": "Problem",
-    "description": "RFC 9457. `code` is stable; `detail` is for people.",
+    "description": "An error (RFC 9457). `code` is stable; `detail` is a human-readable message.",
     "required": ["type", "title", "status", "detail", "code"],
     "properties": {
         "type": {"type": "string"},
@@ -42,7 +49,7 @@ _PROBLEM: dict[str, Any] = {
         "detail": {"type": "string"},
         "code": {"type": "string", "examples": ["product_not_found"]},
         "request_id": {"type": "string"},
-        "data": {"type": "object", "description": "What the code speaks of."},
+        "data": {"type": "object", "description": "Details that depend on `code`."},
         "errors": {
             "type": "array",
             "items": {
@@ -62,10 +69,13 @@ _IDEMPOTENCY_KEY: dict[str, Any] = {
     "name": "Idempotency-Key",
     "in": "header",
     "required": False,
-    "description": "The same key with the same request does it once and answers the same; kept "
-    "for a day.",
+    "description": (
+        "Repeating a request with the same key returns the first response without repeating the "
+        "work. Keys expire after a day."
+    ),
     "schema": {"type": "string", "maxLength": 200},
 }
+_SENTENCE_END: Final = re.compile(r"\.(?:\s|\Z)")
 _BINARY: Final = {"type": "string", "format": "binary"}
 _OUTGOING_WEBHOOK: dict[str, Any] = {
     "operationId": "receive_event",
@@ -97,7 +107,7 @@ _OUTGOING_WEBHOOK: dict[str, Any] = {
 
 
 def install(app: FastAPI) -> None:
-    """Replace the application's document by the completed one."""
+    """Make the application serve the completed OpenAPI document."""
 
     def document() -> dict[str, Any]:
         if app.openapi_schema is None:
@@ -127,19 +137,19 @@ def _name_operations(document: dict[str, Any], app: FastAPI) -> None:
 
 
 def _scopes(app: FastAPI) -> Mapping[tuple[str, str], Collection[Scope]]:
-    """Of what wants a key, by path and method: any one of these opens it. None: every key does."""
+    """Return each authenticated route's scopes. Any one grants access; with none, any key does."""
     return {
-        (route.path, method.lower()): sorted(set(_asked(route.dependant)))
+        (route.path, method.lower()): sorted(set(_required_scopes(route.dependant)))
         for route in iter_route_contexts(app.routes)
         if route.path and isinstance(route.original_route, ApiRoute)
         for method in route.methods or ()
     }
 
 
-def _asked(dependant: Dependant) -> Iterator[Scope]:
+def _required_scopes(dependant: Dependant) -> Iterator[Scope]:
     for each in dependant.dependencies:
         yield from getattr(each.call, "opens", ())
-        yield from _asked(each)
+        yield from _required_scopes(each)
 
 
 def _completed(
@@ -153,27 +163,34 @@ def _completed(
         schemas.pop(unused, None)
     for path, method, operation in _operations(document):
         if (path, method) in scopes:
-            wanted = scopes[path, method]
-            operation["security"] = [{_KEY: [scope]} for scope in wanted] or [{_KEY: []}]
-        answers = operation["responses"]
-        answers |= {
-            str(status): told
-            for status, told in errors.errors(*_refusals(method, operation)).items()
+            required = scopes[path, method]
+            operation["security"] = [{_KEY: [scope]} for scope in required] or [{_KEY: []}]
+        if description := operation.get("description"):
+            operation["summary"] = _summary(description)
+        responses = operation["responses"]
+        responses |= {
+            str(status): problem
+            for status, problem in errors.errors(*_common_error_statuses(method, operation)).items()
         }
-        if _takes_a_key(method, operation):
+        if _accepts_idempotency_key(method, operation):
             operation.setdefault("parameters", []).append(_IDEMPOTENCY_KEY)
         _describe_file(operation.get("requestBody", {}).get("content", {}))
-        for response in answers.values():
+        for response in responses.values():
             _describe_file(response.get("content", {}))
             _describe_stream(response.get("content", {}))
     document["webhooks"] = {"event": {"post": _OUTGOING_WEBHOOK}}
     return document
 
 
+def _summary(description: str) -> str:
+    """Return the first sentence of a route's docstring, on one line and without the full stop."""
+    return " ".join(_SENTENCE_END.split(description, maxsplit=1)[0].split())
+
+
 def _describe_file(content: dict[str, Any]) -> None:
     """List `application/octet-stream` for files, the only binary type that some generators know.
 
-    Uploads are recognised by their bytes, so the declared type does not matter to us.
+    Uploads are recognised by their bytes, so the declared type does not matter.
     """
     if "*/*" in content or any(media.get("schema") == _BINARY for media in content.values()):
         content["application/octet-stream"] = {"schema": _BINARY}
@@ -186,8 +203,8 @@ def _describe_stream(content: dict[str, Any]) -> None:
             media["schema"] = {"type": "string"}
 
 
-def _refusals(method: str, operation: dict[str, Any]) -> Iterator[int]:
-    """The statuses that what stands around every route may refuse this one with."""
+def _common_error_statuses(method: str, operation: dict[str, Any]) -> Iterator[int]:
+    """Yield the error statuses that middleware and authentication can return for an operation."""
     yield from (400, 503)
     if "422" in operation["responses"]:
         yield 422
@@ -195,11 +212,11 @@ def _refusals(method: str, operation: dict[str, Any]) -> Iterator[int]:
         yield from (401, 403, 404, 422)
     if "requestBody" in operation:
         yield from (408, 413)
-    if _takes_a_key(method, operation):
+    if _accepts_idempotency_key(method, operation):
         yield from (409, 422)
 
 
-def _takes_a_key(method: str, operation: dict[str, Any]) -> bool:
+def _accepts_idempotency_key(method: str, operation: dict[str, Any]) -> bool:
     return method == "post" and bool(operation.get("security"))
 
 

@@ -1,4 +1,4 @@
-"""Rendering HTML: templates that escape, and a policy that lets nothing else in."""
+"""HTML rendering with auto-escaping templates and a strict Content Security Policy."""
 
 from pathlib import Path
 from typing import Any
@@ -20,7 +20,7 @@ POLICY = (
     "font-src 'self'; connect-src 'self'; manifest-src 'self'; base-uri 'none'; "
     "form-action 'self'; frame-ancestors 'none'"
 )
-"""Everything from this server, nothing inline. ``blob:`` is for pictures fetched with a key."""
+"""Same-origin resources only, nothing inline. ``blob:`` allows images fetched with an API key."""
 
 _templates = Environment(
     loader=FileSystemLoader(_HERE / "templates"),
@@ -33,20 +33,20 @@ _templates.filters |= FILTERS
 
 
 def page(template: str, **values: Any) -> HTMLResponse:
-    """Render a page of this server."""
+    """Render a template as an HTML response."""
     return HTMLResponse(
         _templates.get_template(template).render(values),
         headers={
             "content-security-policy": POLICY,
             "cache-control": "no-cache",
-            # without any referrer browsers do not say either which site a form was sent from
+            # With "no-referrer", browsers would also hide a form's origin.
             "referrer-policy": "same-origin",
         },
     )
 
 
 class VendoredFiles(StaticFiles):
-    """Scripts, styles and pictures; browsers keep them and ask whether they have changed."""
+    """Static scripts, styles and images, which browsers cache and revalidate."""
 
     def __init__(self) -> None:
         super().__init__(directory=STATIC)

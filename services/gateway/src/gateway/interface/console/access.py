@@ -1,6 +1,6 @@
-"""Who is at the console: the session's cookie, and proof that a form is the console's own.
+"""Console authentication: the session cookie and CSRF protection.
 
-On plain http a password would travel readably, so beyond this machine signing in needs TLS.
+Signing in from another machine requires TLS, because plain HTTP would expose the password.
 """
 
 from dataclasses import dataclass
@@ -25,14 +25,12 @@ _FORM_TOKEN = "x-form-token"  # noqa: S105 - a header's name
 
 
 class CsrfCheckFailed(Forbidden):
-    """This did not come from the console's own page. Load it again."""
-
     code = "foreign_form"
-    message = "This did not come from the console's own page. Load it again."
+    message = "This request did not come from the console. Reload the page and try again."
 
 
 class SignedOut(Exception):
-    """Nobody is signed in; the browser is sent to the login page."""
+    """There is no valid session, so the browser must go to the login page."""
 
     def __init__(self, request: Request) -> None:
         self.request = request
@@ -40,7 +38,7 @@ class SignedOut(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConsoleSession:
-    """A member of staff at the console of one shop."""
+    """A staff member signed in to one shop's console."""
 
     session: Session
     caller: Caller
@@ -51,18 +49,18 @@ class ConsoleSession:
         return self.session.tenant_id
 
     def require(self, scope: Scope) -> None:
-        """Raises `ScopeMissing`."""
+        """Check that the member has the scope. Raises `ScopeMissing`."""
         self.caller.require(scope)
 
 
 def is_secure(request: Request) -> bool:
-    """Whether the browser reaches us by TLS, which a proxy in front may have ended."""
+    """Check whether the browser uses TLS, which a proxy may have terminated."""
     public = get_container(request).settings.http.public_base_url or ""
     return request.url.scheme == "https" or public.startswith("https://")
 
 
 def may_sign_in(request: Request) -> bool:
-    """By TLS, or from this machine."""
+    """Check that the request uses TLS or is addressed to a loopback host."""
     return is_secure(request) or is_loopback(host_of(request.headers.get("host", "")))
 
 
@@ -72,7 +70,10 @@ def client_address_of(request: Request) -> str | None:
 
 
 def cookie_name(request: Request) -> str:
-    """``__Host-`` binds a cookie to this host and to TLS; browsers refuse it on plain http."""
+    """Return the session cookie's name.
+
+    The ``__Host-`` prefix binds a cookie to this host and to TLS; browsers reject it on plain HTTP.
+    """
     return "__Host-session" if is_secure(request) else "session"
 
 
@@ -96,9 +97,12 @@ def delete_session_cookie(request: Request, response: Response) -> None:
 
 @controls_access
 async def require_console_session(request: Request) -> ConsoleSession:
-    """Raises `SignedOut`; and `CsrfCheckFailed` when something is to change and the page's own
-    token
-    is missing."""
+    """Authenticate the request by its session cookie.
+
+    Raises:
+        SignedOut: there is no valid session.
+        CsrfCheckFailed: a state-changing request lacks the page's CSRF token.
+    """
     login = get_container(request).login
     token = request.cookies.get(cookie_name(request))
     session = await login.session(token)
@@ -122,7 +126,7 @@ CurrentSession = Annotated[ConsoleSession, Depends(require_console_session)]
 
 
 async def redirect_to_login(_: Request, error: Exception) -> Response:
-    """A page is redirected; a part of one tells htmx to load the login page whole."""
+    """Redirect to the login page. For an htmx request, tell htmx to load the full page."""
     assert isinstance(error, SignedOut)
     if "hx-request" in error.request.headers:
         return Response(status_code=401, headers={"hx-redirect": LOGIN})

@@ -1,4 +1,4 @@
-"""How the console's pages write what the database holds: names, times, WhatsApp's formatting."""
+"""Jinja filters that format names, times, money and WhatsApp markup for the console."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -30,8 +30,8 @@ _STYLES: Final = (
 _CODE: Final = re.compile(r"```(.+?)```", re.DOTALL)
 _MARKS: Final = re.compile(r"([*_~`])(\S.*?)\1")
 _TONES: Final = 8
-_AI_MAY_TAKE: Final = timedelta(minutes=1)
-_TOLD: Final = {
+_AI_GRACE_PERIOD: Final = timedelta(minutes=1)
+_ACTIVITY_TEXTS: Final = {
     "conversation.taken_over": "{actor} took over",
     "conversation.paused": "Somebody typed on the shop's phone: the AI waits",
     "conversation.returned": "{actor} returned it to the AI",
@@ -44,54 +44,55 @@ _TOLD: Final = {
 
 
 def whatsapp(text: str) -> Markup:
-    """A message as WhatsApp shows it: bold, italic, struck, code and links. Everything else that
-    looks like markup is text."""
-    return Markup("").join(_pieces(text))
+    """Render WhatsApp markup (bold, italic, strikethrough, code, links) and escape the rest."""
+    return Markup("").join(_render_parts(text))
 
 
 def plain(text: str | None) -> str:
-    """The same without the marks, for one line of a list."""
+    """Strip WhatsApp markup, for a one-line preview."""
     return _MARKS.sub(r"\2", text or "")
 
 
 def initials(name: str) -> str:
-    """Two letters for a round picture."""
+    """Return up to two initials for an avatar."""
     return "".join(word[0].upper() for word in name.split()[:2]) or "?"
 
 
 def tone(name: str) -> str:
-    """One of eight calm colours, always the same for a name."""
-    return f"tone-{sum((place + 1) * ord(letter) for place, letter in enumerate(name)) % _TONES}"
+    """Return one of eight colour classes, always the same for a given name."""
+    return f"tone-{sum((index + 1) * ord(letter) for index, letter in enumerate(name)) % _TONES}"
 
 
 def words(code: str | None) -> str:
-    """A code such as ``customer_asked`` as people read it."""
+    """Turn a code such as ``customer_asked`` into words."""
     return (code or "").replace("_", " ")
 
 
 @pass_context
 def clock(context: Context, at: datetime) -> str:
-    """The time of day by the shop's clock, the page's ``zone``."""
+    """Format the time of day in the page's ``zone``, the shop's time zone."""
     return f"{at.astimezone(context['zone']):%H:%M}"
 
 
 @pass_context
 def day(context: Context, at: datetime) -> str:
-    """The date by the shop's clock."""
+    """Format the date in the shop's time zone."""
     local = at.astimezone(context["zone"])
     return "Today" if _is_today(context, local) else f"{local.day} {local:%B %Y}"
 
 
 @pass_context
 def when(context: Context, at: datetime) -> str:
-    """The time of today, the day of what is older."""
+    """Format today's timestamps as a time, and older ones as a date."""
     local = at.astimezone(context["zone"])
     return f"{local:%H:%M}" if _is_today(context, local) else f"{local.day} {local:%b}"
 
 
 def attached(message: MessageRow) -> Mapping[str, Any] | None:
-    """What the page tells of a file: ``type``, and ``path`` once it is here or ``problem`` if it
-    will never be; ``None``: the message has none."""
+    """Return a message's attachment details, or ``None`` if it has no attachment.
+
+    They hold ``type``, and ``path`` once the file is stored or ``problem`` if it cannot be.
+    """
     if message.by in ("customer", "phone"):
         if "media" not in message.content:
             return None
@@ -100,13 +101,13 @@ def attached(message: MessageRow) -> Mapping[str, Any] | None:
 
 
 def size(count: int) -> str:
-    """Bytes as people read them."""
+    """Format a byte count as kB or MB."""
     return f"{count / 1e6:.1f} MB" if count >= 1e5 else f"{max(1, round(count / 1e3))} kB"
 
 
 @pass_context
 def ago(context: Context, since: datetime) -> str:
-    """How long that is, in one unit. The page's script goes on counting."""
+    """Format the elapsed time in a single unit. The page's script keeps it up to date."""
     minutes = int((context["now"] - since).total_seconds() // 60)
     if minutes < 60:
         return f"{max(minutes, 0)} min"
@@ -115,16 +116,16 @@ def ago(context: Context, since: datetime) -> str:
 
 @pass_context
 def waiting(context: Context, row: ConversationRow) -> datetime | None:
-    """Since when a customer waits for somebody; the AI is given a moment."""
+    """Return when the customer began waiting for a reply, allowing the AI a grace period."""
     since = row.waiting_since
-    if since is None or (row.owner is Owner.AI and context["now"] - since < _AI_MAY_TAKE):
+    if since is None or (row.owner is Owner.AI and context["now"] - since < _AI_GRACE_PERIOD):
         return None
     return since
 
 
 @pass_context
 def told(context: Context, event: ActivityRow) -> str:
-    """What was done, in a sentence. ``names`` of the page are those of members and labels."""
+    """Describe an activity event in a sentence, using the page's member and label ``names``."""
     names = context["names"]
     parts = {
         name: names.get(str(value), words(str(value or "nobody")))
@@ -132,16 +133,16 @@ def told(context: Context, event: ActivityRow) -> str:
     }
     if event.name == "conversation.assigned" and parts["actor"] == parts["assignee"]:
         return f"It is {parts['actor']}'s now"
-    return _TOLD.get(event.name, event.name).format_map(parts)
+    return _ACTIVITY_TEXTS.get(event.name, event.name).format_map(parts)
 
 
 def attempts(turn: TurnRow) -> int:
-    """How often a model was called for it, also in vain."""
+    """Count a turn's model calls, including failed ones."""
     return sum(1 + len(call.get("failures", ())) for call in _calls(turn))
 
 
 def cost(turn: TurnRow) -> int:
-    """Of the calls that answered, in billionths of a dollar."""
+    """Sum the cost of a turn's successful model calls, in billionths of a dollar."""
     return sum(call["cost_nanos"] for call in _calls(turn))
 
 
@@ -150,7 +151,7 @@ def _calls(turn: TurnRow) -> list[Mapping[str, Any]]:
 
 
 def dollars(nanos: int) -> str:
-    """Billionths of a dollar as money; a model without a price costs nothing that we know of."""
+    """Format billionths of a dollar. Zero means that the model has no known price."""
     return f"${nanos / 1e9:.4f}" if nanos else "no price set"
 
 
@@ -159,12 +160,12 @@ def money(amount: Money) -> str:
 
 
 def name(row: ConversationRow) -> str:
-    """What staff call the customer."""
+    """Return the customer's display name."""
     return row.customer_name or row.customer_phone or row.address.partition("@")[0]
 
 
 def indented(value: object) -> str:
-    """JSON to read. Tools' results are JSON text as a rule; what is not is shown as it is."""
+    """Pretty-print JSON, which most tool results are. Other text is returned unchanged."""
     try:
         data = orjson.loads(value) if isinstance(value, str) else value
     except orjson.JSONDecodeError:
@@ -173,28 +174,25 @@ def indented(value: object) -> str:
 
 
 FILTERS: Final = {
-    each.__name__: each
-    for each in (
-        whatsapp,
-        plain,
-        initials,
-        tone,
-        words,
-        clock,
-        day,
-        when,
-        ago,
-        waiting,
-        told,
-        attached,
-        size,
-        attempts,
-        cost,
-        dollars,
-        money,
-        name,
-        indented,
-    )
+    "whatsapp": whatsapp,
+    "strip_markup": plain,
+    "initials": initials,
+    "avatar_colour": tone,
+    "words": words,
+    "time_of_day": clock,
+    "day": day,
+    "time_or_date": when,
+    "ago": ago,
+    "waiting": waiting,
+    "describe_activity": told,
+    "attachment_details": attached,
+    "size": size,
+    "attempts": attempts,
+    "cost": cost,
+    "dollars": dollars,
+    "money": money,
+    "name": name,
+    "pretty_json": indented,
 }
 
 
@@ -203,9 +201,9 @@ def _is_today(context: Context, local: datetime) -> bool:
     return local.date() == today.date()
 
 
-def _pieces(text: str) -> Iterator[Markup]:
-    for place, part in enumerate(_CODE.split(text)):
-        if place % 2:
+def _render_parts(text: str) -> Iterator[Markup]:
+    for index, part in enumerate(_CODE.split(text)):
+        if index % 2:
             yield Markup("<code>{}</code>").format(part)
         else:
             yield from _linked(part)
@@ -213,17 +211,17 @@ def _pieces(text: str) -> Iterator[Markup]:
 
 def _linked(text: str) -> Iterator[Markup]:
     end = 0
-    for found in _LINK.finditer(text):
-        yield _styled(text[end : found.start()])
+    for match in _LINK.finditer(text):
+        yield _styled(text[end : match.start()])
         yield Markup(
             '<a href="{0}" target="_blank" rel="noopener noreferrer nofollow">{0}</a>'
-        ).format(found[0])
-        end = found.end()
+        ).format(match[0])
+        end = match.end()
     yield _styled(text[end:])
 
 
 def _styled(text: str) -> Markup:
-    shown = str(escape(text))
+    html = str(escape(text))
     for tag, marked in _STYLES:
-        shown = marked.sub(rf"<{tag}>\1</{tag}>", shown)
-    return Markup(shown)  # noqa: S704 - escaped above; only our own tags were added
+        html = marked.sub(rf"<{tag}>\1</{tag}>", html)
+    return Markup(html)  # noqa: S704 - escaped above; only our own tags were added

@@ -1,5 +1,7 @@
-"""The inbox: conversations, the thread of one, and what staff do there. Pages are whole or in part:
-a browser asks for the page, htmx takes from it what it needs."""
+"""The console's inbox: the conversation list, message threads and staff actions.
+
+Routes return full pages or fragments; htmx picks the parts it needs from either.
+"""
 
 from dataclasses import dataclass
 from typing import Annotated, Any, TypeAlias
@@ -46,25 +48,25 @@ from shared.kernel.ids import ConversationId
 
 router = APIRouter(include_in_schema=False)
 
-_PAGE = 50
-_MOST = 200
-_BESIDE = 5
-"""Of the customer's orders and tickets, the latest."""
+_PAGE_SIZE = 50
+_MAX_PAGE_SIZE = 200
+_SIDEBAR_ITEMS = 5
+"""How many of the customer's latest orders and tickets the sidebar shows."""
 
 
 @dataclass(frozen=True, slots=True)
 class InboxFilter:
-    """Which conversations the list shows, as its address says it."""
+    """The conversation list's filter, as given in the URL."""
 
     owner: Owner | None = None
     status: ConversationStatus | None = None
     mine: bool = False
-    """Only what belongs to who looks."""
+    """Only conversations assigned to the signed-in member."""
     text: str = ""
-    count: int = _PAGE
+    count: int = _PAGE_SIZE
 
     def address(self, **changed: Any) -> str:
-        wanted = {
+        params = {
             "owner": self.owner,
             "status": self.status,
             "mine": "true" if self.mine else "",
@@ -73,8 +75,8 @@ class InboxFilter:
         } | changed
         parts = {
             name: str(value)
-            for name, value in wanted.items()
-            if value and (name, value) != ("count", _PAGE)
+            for name, value in params.items()
+            if value and (name, value) != ("count", _PAGE_SIZE)
         }
         return f"?{urlencode(parts)}" if parts else ""
 
@@ -84,18 +86,18 @@ async def _filter(
     status: ConversationStatus | None = None,
     mine: bool = False,
     text: Annotated[str, Query(max_length=100)] = "",
-    count: Annotated[int, Query(ge=1, le=_MOST)] = _PAGE,
+    count: Annotated[int, Query(ge=1, le=_MAX_PAGE_SIZE)] = _PAGE_SIZE,
 ) -> InboxFilter:
     return InboxFilter(owner, status, mine, text.strip(), count)
 
 
 TemplateContext: TypeAlias = dict[str, Any]
 CurrentFilter = Annotated[InboxFilter, Depends(_filter)]
-PageSize = Annotated[int, Query(ge=1, le=_MOST)]
+PageSize = Annotated[int, Query(ge=1, le=_MAX_PAGE_SIZE)]
 
 
 class InboxView:
-    """What the pages are made of, read as the member of staff may."""
+    """Loads and renders inbox pages with the signed-in member's visibility."""
 
     def __init__(
         self,
@@ -117,19 +119,23 @@ class InboxView:
         self.channels, self.tenants, self.staff = channels, tenants, staff
 
     async def page(self, conversation_id: ConversationId | None = None) -> Response:
-        """The whole inbox, with one conversation open."""
+        """Render the full inbox, optionally with one conversation open."""
         tenant_id = self.desk.tenant_id
         shop = await self.tenants.get(tenant_id)
-        which = ConversationFilter(
+        filters = ConversationFilter(
             owner=self.wanted.owner,
             status=self.wanted.status,
             assignee=self.desk.session.user_id if self.wanted.mine else None,
             text=self.wanted.text or None,
         )
-        rows = await self.conversations.list(tenant_id, which, limit=self.wanted.count)
+        rows = await self.conversations.list(tenant_id, filters, limit=self.wanted.count)
         channels = await self.channels.list(tenant_id)
-        open_one = await self._open(conversation_id) if conversation_id else {"conversation": None}
-        longer = min(self.wanted.count + _PAGE, _MOST)
+        context = (
+            await self._conversation_context(conversation_id)
+            if conversation_id
+            else {"conversation": None}
+        )
+        next_count = min(self.wanted.count + _PAGE_SIZE, _MAX_PAGE_SIZE)
         return page(
             "console/inbox.html",
             zone=ZoneInfo(shop.timezone),
@@ -144,23 +150,27 @@ class InboxView:
             wanted=self.wanted,
             filter=self.wanted.address(),
             here=HOME + (f"/{conversation_id}" if conversation_id else "") + self.wanted.address(),
-            more=self.wanted.address(count=longer)
-            if rows.next_cursor and longer > self.wanted.count
+            more=self.wanted.address(count=next_count)
+            if rows.next_cursor and next_count > self.wanted.count
             else "",
-            **open_one,
+            **context,
         )
 
-    async def thread(self, conversation_id: ConversationId, *, count: int = _PAGE) -> Response:
-        """The thread alone."""
+    async def thread(self, conversation_id: ConversationId, *, count: int = _PAGE_SIZE) -> Response:
+        """Render only the message thread."""
         conversation = await self.conversations.get(self.desk.tenant_id, conversation_id)
-        return await self._part("thread", conversation, await self._thread(conversation, count))
+        return await self._fragment(
+            "thread", conversation, await self._thread_context(conversation, count)
+        )
 
     async def about(self, conversation_id: ConversationId) -> Response:
-        """The customer, with what belongs to them."""
+        """Render the sidebar with the customer's details, orders and tickets."""
         conversation = await self.conversations.get(self.desk.tenant_id, conversation_id)
-        return await self._part("about", conversation, await self._about(conversation))
+        return await self._fragment(
+            "about", conversation, await self._sidebar_context(conversation)
+        )
 
-    async def _part(
+    async def _fragment(
         self, name: str, conversation: ConversationRow, values: TemplateContext
     ) -> Response:
         shop = await self.tenants.get(self.desk.tenant_id)
@@ -172,8 +182,8 @@ class InboxView:
             **values,
         )
 
-    async def _open(self, conversation_id: ConversationId) -> TemplateContext:
-        # one after the other: a page must not hold half of the pool's connections
+    async def _conversation_context(self, conversation_id: ConversationId) -> TemplateContext:
+        # Query sequentially, so that one page does not hold half of the connection pool.
         conversation = await self.conversations.get(self.desk.tenant_id, conversation_id)
         quick_replies = await self.desks.quick_replies(self.desk.tenant_id)
         draft = await self.conversations.draft(
@@ -184,20 +194,20 @@ class InboxView:
             "may_write": self.desk.caller.may(Scope.CONVERSATIONS_WRITE),
             "draft": draft.text if draft else "",
             "quick_replies": [reply for reply in quick_replies.data if reply.active],
-            **await self._thread(conversation, _PAGE),
-            **await self._about(conversation),
+            **await self._thread_context(conversation, _PAGE_SIZE),
+            **await self._sidebar_context(conversation),
         }
 
-    async def _thread(self, conversation: ConversationRow, count: int) -> TemplateContext:
-        tenant_id, which = self.desk.tenant_id, conversation.id
-        messages = await self.conversations.messages(tenant_id, which, limit=count)
-        notes = await self.conversations.notes(tenant_id, which, limit=count)
-        activity = await self.conversations.activity(tenant_id, which, limit=count)
+    async def _thread_context(self, conversation: ConversationRow, count: int) -> TemplateContext:
+        tenant_id, conversation_id = self.desk.tenant_id, conversation.id
+        messages = await self.conversations.messages(tenant_id, conversation_id, limit=count)
+        notes = await self.conversations.notes(tenant_id, conversation_id, limit=count)
+        activity = await self.conversations.activity(tenant_id, conversation_id, limit=count)
         names: dict[str, str] = {}
         if activity.data:
             names |= {str(label.id): label.name for label, _ in await self.desks.labels(tenant_id)}
             names |= {str(member.id): member.name for member in await self.staff.list(tenant_id)}
-        longer = min(count + _PAGE, _MOST)
+        next_count = min(count + _PAGE_SIZE, _MAX_PAGE_SIZE)
         return {
             "thread": merge_timeline(
                 messages.data[::-1],
@@ -207,19 +217,19 @@ class InboxView:
             ),
             "names": names,
             "shown": count,
-            "earlier": longer if messages.next_cursor and longer > count else None,
+            "earlier": next_count if messages.next_cursor and next_count > count else None,
         }
 
-    async def _about(self, conversation: ConversationRow) -> TemplateContext:
+    async def _sidebar_context(self, conversation: ConversationRow) -> TemplateContext:
         tenant_id, customer_id = self.desk.tenant_id, conversation.customer_id
         customer = await self.customers.get(tenant_id, customer_id)
-        orders = await self.orders.list(tenant_id, customer_id=customer_id, limit=_BESIDE)
-        wanted = TicketFilter(customer_id=customer_id)
-        tickets = await self.tickets.list(tenant_id, wanted, limit=_BESIDE)
+        orders = await self.orders.list(tenant_id, customer_id=customer_id, limit=_SIDEBAR_ITEMS)
+        ticket_filter = TicketFilter(customer_id=customer_id)
+        tickets = await self.tickets.list(tenant_id, ticket_filter, limit=_SIDEBAR_ITEMS)
         labels = await self.desks.labels_on(tenant_id, conversation.id)
-        every_label = await self.desks.labels(tenant_id)
+        all_labels = await self.desks.labels(tenant_id)
         members = await self.staff.list(tenant_id)
-        standing = {label.label_id for label in labels}
+        applied = {label.label_id for label in labels}
         return {
             "customer": customer,
             "orders": orders.data,
@@ -228,7 +238,7 @@ class InboxView:
             "participants": await self.conversations.participants(tenant_id, conversation.id),
             "members": [member for member in members if member.active],
             "free_labels": [
-                label for label, _ in every_label if label.active and label.id not in standing
+                label for label, _ in all_labels if label.active and label.id not in applied
             ],
         }
 
@@ -243,27 +253,27 @@ async def console_home() -> Response:
 
 @router.get(HOME)
 async def inbox_page(read: CurrentInboxView) -> Response:
-    """The list, and nothing open."""
+    """Render the inbox with no conversation open."""
     return await read.page()
 
 
 @router.get(HOME + "/{conversation_id}")
 async def conversation_page(conversation_id: ConversationId, read: CurrentInboxView) -> Response:
-    """The list with one conversation open."""
+    """Render the inbox with one conversation open."""
     return await read.page(conversation_id)
 
 
 @router.get(HOME + "/{conversation_id}/messages")
 async def messages_fragment(
-    conversation_id: ConversationId, read: CurrentInboxView, shown: PageSize = _PAGE
+    conversation_id: ConversationId, read: CurrentInboxView, shown: PageSize = _PAGE_SIZE
 ) -> Response:
-    """The thread alone."""
+    """Render only the message thread."""
     return await read.thread(conversation_id, count=shown)
 
 
 @router.get(HOME + "/{conversation_id}/about")
 async def details_fragment(conversation_id: ConversationId, read: CurrentInboxView) -> Response:
-    """The customer and their orders."""
+    """Render the customer sidebar."""
     return await read.about(conversation_id)
 
 
@@ -274,7 +284,7 @@ async def reply_trace_fragment(
     desk: CurrentSession,
     explanations: ReplyTraces,
 ) -> Response:
-    """What the AI read, asked and was told before it wrote this."""
+    """Render the trace of an AI reply: its input, tool calls and tool results."""
     desk.require(Scope.CONVERSATIONS_READ)
     turn = await explanations.why(desk.tenant_id, conversation_id, message_id)
     return page("console/parts/why.html", turn=turn)
@@ -288,9 +298,8 @@ async def send_message_or_note(
     conversations: Conversations,
     inbox: Inbox,
 ) -> Response:
-    """Answer as a person, and the AI is silent from now on; or ``as`` a ``note`` write to
-    colleagues, and the customer never sees it."""
-    desk, form = _writer(read.desk), await read_form(request)
+    """Send a staff reply, which takes over from the AI, or with ``as=note`` an internal note."""
+    desk, form = _require_write(read.desk), await read_form(request)
     tenant_id, text, actor = desk.tenant_id, form.get("text", ""), desk.caller.name
     if form.get("as") == "note":
         await inbox.write_note(tenant_id, conversation_id, text, actor=actor)
@@ -309,8 +318,8 @@ async def resend_message(
     read: CurrentInboxView,
     files: ChatFilesDep,
 ) -> Response:
-    """Say once more what did not arrive."""
-    desk, text = _writer(read.desk), (await read_form(request)).get("text", "")
+    """Resend a message that was not delivered."""
+    desk, text = _require_write(read.desk), (await read_form(request)).get("text", "")
     await files.send_again(
         desk.tenant_id, conversation_id, message_id, text, actor=desk.caller.name
     )
@@ -326,9 +335,11 @@ async def send_file(
     x_file_name: Annotated[str, Header(max_length=2000)] = "",
     x_caption: Annotated[str, Header(max_length=10_000)] = "",
 ) -> Response:
-    """Answer with a file, the body. Its name and the text below it come in headers, which nobody
-    logs, encoded as in an address."""
-    desk = _writer(read.desk)
+    """Send the request body as a file.
+
+    The name and caption come URL-encoded in headers, because headers are not logged.
+    """
+    desk = _require_write(read.desk)
     await files.send(
         desk.tenant_id,
         conversation_id,
@@ -349,17 +360,17 @@ async def download_file(
     files: ChatFilesDep,
     range: Annotated[str | None, Header(max_length=100)] = None,
 ) -> Response:
-    """What came or went with a message."""
+    """Serve a message's attachment."""
     desk.require(Scope.CONVERSATIONS_READ)
-    found = await files.get(desk.tenant_id, conversation_id, message_id)
-    return file_response(found.data, found.mimetype, found.filename, wanted=range)
+    attachment = await files.get(desk.tenant_id, conversation_id, message_id)
+    return file_response(attachment.data, attachment.mimetype, attachment.filename, wanted=range)
 
 
 @router.post(HOME + "/{conversation_id}/take-over")
 async def take_over(
     conversation_id: ConversationId, read: CurrentInboxView, conversations: Conversations
 ) -> Response:
-    desk = _writer(read.desk)
+    desk = _require_write(read.desk)
     await conversations.take_over(
         desk.tenant_id, conversation_id, actor=desk.caller.name, member_id=desk.session.user_id
     )
@@ -370,7 +381,7 @@ async def take_over(
 async def return_to_ai(
     conversation_id: ConversationId, read: CurrentInboxView, conversations: Conversations
 ) -> Response:
-    desk = _writer(read.desk)
+    desk = _require_write(read.desk)
     await conversations.return_to_ai(desk.tenant_id, conversation_id, actor=desk.caller.name)
     return await read.page(conversation_id)
 
@@ -379,19 +390,19 @@ async def return_to_ai(
 async def resolve(
     conversation_id: ConversationId, read: CurrentInboxView, inbox: Inbox
 ) -> Response:
-    """Nothing is left to do; the AI has the conversation again."""
-    desk = _writer(read.desk)
-    done = InboxChanges(status=ConversationStatus.RESOLVED)
-    await inbox.change(desk.tenant_id, conversation_id, done, actor=desk.caller.name)
+    """Resolve the conversation, which returns it to the AI."""
+    desk = _require_write(read.desk)
+    changes = InboxChanges(status=ConversationStatus.RESOLVED)
+    await inbox.change(desk.tenant_id, conversation_id, changes, actor=desk.caller.name)
     return await read.page(conversation_id)
 
 
 @router.post(HOME + "/{conversation_id}/snooze")
 async def snooze(conversation_id: ConversationId, read: CurrentInboxView, inbox: Inbox) -> Response:
-    """Nothing is to be done until the customer writes."""
-    desk = _writer(read.desk)
-    later = InboxChanges(status=ConversationStatus.SNOOZED)
-    await inbox.change(desk.tenant_id, conversation_id, later, actor=desk.caller.name)
+    """Snooze the conversation until the customer writes."""
+    desk = _require_write(read.desk)
+    changes = InboxChanges(status=ConversationStatus.SNOOZED)
+    await inbox.change(desk.tenant_id, conversation_id, changes, actor=desk.caller.name)
     return await read.page(conversation_id)
 
 
@@ -399,11 +410,13 @@ async def snooze(conversation_id: ConversationId, read: CurrentInboxView, inbox:
 async def assign(
     request: Request, conversation_id: ConversationId, read: CurrentInboxView, inbox: Inbox
 ) -> Response:
-    """Give it to a member, who answers from then on, or to nobody."""
-    desk = _writer(read.desk)
+    """Assign the conversation to a member, who replies from then on, or unassign it."""
+    desk = _require_write(read.desk)
     member = (await read_form(request)).get("member")
-    given = InboxChanges(assignee=_member(member)) if member else InboxChanges(unassign=True)
-    await inbox.change(desk.tenant_id, conversation_id, given, actor=desk.caller.name)
+    changes = (
+        InboxChanges(assignee=_parse_member_id(member)) if member else InboxChanges(unassign=True)
+    )
+    await inbox.change(desk.tenant_id, conversation_id, changes, actor=desk.caller.name)
     return await read.about(conversation_id)
 
 
@@ -411,10 +424,10 @@ async def assign(
 async def mark_read(
     conversation_id: ConversationId, read: CurrentInboxView, inbox: Inbox
 ) -> Response:
-    """Staff have looked at what the customer wrote."""
-    desk = _writer(read.desk)
-    looked = InboxChanges(read=True)
-    await inbox.change(desk.tenant_id, conversation_id, looked, actor=desk.caller.name)
+    """Mark the customer's messages as read."""
+    desk = _require_write(read.desk)
+    changes = InboxChanges(read=True)
+    await inbox.change(desk.tenant_id, conversation_id, changes, actor=desk.caller.name)
     return await read.page(conversation_id)
 
 
@@ -422,7 +435,7 @@ async def mark_read(
 async def add_label(
     conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxView, labels: Labels
 ) -> Response:
-    desk = _writer(read.desk)
+    desk = _require_write(read.desk)
     await labels.apply(desk.tenant_id, [conversation_id], [label_id], actor=desk.caller.name)
     return await read.about(conversation_id)
 
@@ -431,19 +444,19 @@ async def add_label(
 async def remove_label(
     conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxView, labels: Labels
 ) -> Response:
-    desk = _writer(read.desk)
+    desk = _require_write(read.desk)
     await labels.remove(desk.tenant_id, conversation_id, label_id, actor=desk.caller.name)
     return await read.about(conversation_id)
 
 
-def _member(written: str) -> UserId:
-    """Raises `MemberNotFound`."""
+def _parse_member_id(raw: str) -> UserId:
+    """Parse a member id. Raises `MemberNotFound`."""
     try:
-        return UserId(UUID(written))
+        return UserId(UUID(raw))
     except ValueError as error:
         raise MemberNotFound from error
 
 
-def _writer(desk: ConsoleSession) -> ConsoleSession:
+def _require_write(desk: ConsoleSession) -> ConsoleSession:
     desk.require(Scope.CONVERSATIONS_WRITE)
     return desk

@@ -1,4 +1,4 @@
-"""The people at a conversation: who is there, who takes part, and what one has begun to write."""
+"""Console routes for a conversation's presence, participants and reply drafts."""
 
 from fastapi import APIRouter, Request, Response
 
@@ -22,11 +22,11 @@ async def presence_fragment(
     rows: ConversationList,
     presence: PresenceDep,
 ) -> Response:
-    """Who else is here."""
+    """Render the other members who have the conversation open."""
     desk.require(Scope.CONVERSATIONS_READ)
     await rows.get(desk.tenant_id, conversation_id)
-    there = await presence.at(desk.tenant_id, conversation_id)
-    others = [each for each in there if each.member_id != desk.session.user_id]
+    present = await presence.at(desk.tenant_id, conversation_id)
+    others = [each for each in present if each.member_id != desk.session.user_id]
     return page("console/parts/people.html", people=others)
 
 
@@ -38,7 +38,7 @@ async def update_presence(
     rows: ConversationList,
     presence: PresenceDep,
 ) -> Response:
-    """Say that one looks or writes, or has gone."""
+    """Record that the member is viewing, is typing or has left."""
     desk.require(Scope.CONVERSATIONS_READ)
     await rows.get(desk.tenant_id, conversation_id)
     me, name = desk.session.user_id, desk.caller.name
@@ -54,7 +54,7 @@ async def save_draft(
     inbox: Inbox,
     presence: PresenceDep,
 ) -> Response:
-    """Keep what one has begun to write."""
+    """Save the member's reply draft."""
     desk.require(Scope.CONVERSATIONS_WRITE)
     text, me = (await read_form(request)).get("text", ""), desk.session.user_id
     await inbox.keep_draft(desk.tenant_id, conversation_id, me, text)
@@ -66,7 +66,7 @@ async def save_draft(
 async def add_participant(
     conversation_id: ConversationId, member_id: UserId, read: CurrentInboxView, inbox: Inbox
 ) -> Response:
-    """Let a member take part."""
+    """Add a member to the conversation's participants."""
     desk = read.desk
     desk.require(Scope.CONVERSATIONS_WRITE)
     await inbox.add_participant(desk.tenant_id, conversation_id, member_id, actor=desk.caller.name)
@@ -77,7 +77,7 @@ async def add_participant(
 async def remove_participant(
     conversation_id: ConversationId, member_id: UserId, read: CurrentInboxView, inbox: Inbox
 ) -> Response:
-    """They take part no longer."""
+    """Remove a member from the conversation's participants."""
     desk = read.desk
     desk.require(Scope.CONVERSATIONS_WRITE)
     await inbox.remove_participant(

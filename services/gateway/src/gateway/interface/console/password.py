@@ -45,7 +45,7 @@ async def change_password(request: Request, desk: CurrentSession) -> Response:
 
 
 def _form(desk: ConsoleSession, *, error: str | None = None) -> Response:
-    """Render the form; with an error too the status is 200, because htmx shows no other."""
+    """Render the form. The status is 200 even with an error, as htmx ignores other statuses."""
     return page(
         "console/password.html", session=desk.session, form_token=desk.form_token, error=error
     )

@@ -1,4 +1,4 @@
-"""Tells an open console that something in its shop changed; the page then asks for it again."""
+"""The event stream that tells an open console to reload when its shop changes."""
 
 from collections.abc import AsyncIterator
 from typing import Annotated
@@ -22,14 +22,16 @@ async def stream(
     live: LiveEvents,
     seen: Annotated[StreamCursor | None, Depends(resume_cursor)],
 ) -> AsyncIterator[ServerSentEvent]:
-    """`changed`, at once and whenever anything did that this person may see. Ends after ten
-    minutes; the page comes back with the id of what it heard last."""
+    """Send `changed` at once and after each change that the member may see.
+
+    The stream ends after ten minutes; the page then reconnects with its last event id.
+    """
     desk.require(Scope.CONVERSATIONS_READ)
-    async for news in live.news(
+    async for event in live.news(
         desk.tenant_id, desk.caller, seen=seen, lasting=MAX_STREAM_DURATION
     ):
-        if isinstance(news, TransientEvent):
-            yield ServerSentEvent(event=news.kind, data={})
+        if isinstance(event, TransientEvent):
+            yield ServerSentEvent(event=event.kind, data={})
             continue
-        place = news if isinstance(news, StreamCursor) else news.place
-        yield ServerSentEvent(event="changed", id=str(place), data={})
+        cursor = event if isinstance(event, StreamCursor) else event.place
+        yield ServerSentEvent(event="changed", id=str(cursor), data={})

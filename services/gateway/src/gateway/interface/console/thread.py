@@ -1,4 +1,4 @@
-"""A thread as staff read it: messages, notes and what was done, by time."""
+"""Merge a conversation's messages, notes and activity into one timeline."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -11,7 +11,7 @@ from commerce_agent.domain.entities.note import Note
 
 @dataclass(frozen=True, slots=True)
 class TimelineEntry:
-    """One of the three."""
+    """A timeline entry: a message, a note or an activity event."""
 
     id: UUID
     at: datetime
@@ -27,20 +27,23 @@ def merge_timeline(
     *,
     complete: bool,
 ) -> list[TimelineEntry]:
-    """All of it, oldest first. The messages stand in the order that they came in; where there are
-    earlier ones than these (not ``complete``), what happened among those is left out too."""
-    beside = sorted(
+    """Merge the three lists, oldest first, keeping the messages in their given order.
+
+    If older messages exist (not ``complete``), notes and events before the first message are left
+    out too.
+    """
+    others = sorted(
         [
             *(TimelineEntry(note.id, note.created_at, note=note) for note in notes),
             *(TimelineEntry(event.id, event.at, event=event) for event in events),
         ],
-        key=lambda line: line.at,
+        key=lambda entry: entry.at,
     )
     if messages and not complete:
-        beside = [line for line in beside if line.at >= messages[0].at]
-    lines: list[TimelineEntry] = []
+        others = [entry for entry in others if entry.at >= messages[0].at]
+    entries: list[TimelineEntry] = []
     for message in messages:
-        while beside and beside[0].at < message.at:
-            lines.append(beside.pop(0))
-        lines.append(TimelineEntry(message.id, message.at, message=message))
-    return [*lines, *beside]
+        while others and others[0].at < message.at:
+            entries.append(others.pop(0))
+        entries.append(TimelineEntry(message.id, message.at, message=message))
+    return [*entries, *others]

@@ -1,4 +1,4 @@
-"""What staff do with tickets: beside a conversation, and all that wait for somebody."""
+"""Console routes for tickets, in the ticket list and in a conversation's sidebar."""
 
 from typing import Annotated, Final
 from uuid import UUID
@@ -26,14 +26,14 @@ from shared.kernel.ids import ConversationId
 
 router = APIRouter(include_in_schema=False)
 
-_SUBJECT: Final = 80
-"""Characters of a message that name the ticket about it."""
-_SHOWN: Final = 100
+_MAX_SUBJECT_LENGTH: Final = 80
+"""A ticket created from a message takes this many characters of it as its subject."""
+_PAGE_SIZE: Final = 100
 LIST: Final = "/console/tickets"
 
 
 class TicketListView:
-    """The page of all tickets, as the member of staff may read them."""
+    """Loads and renders the ticket list with the signed-in member's visibility."""
 
     def __init__(
         self,
@@ -50,11 +50,11 @@ class TicketListView:
         self._tenants, self._staff = tenants, staff
 
     async def page(self) -> Response:
-        """What is to do, or what is done, the newest first."""
+        """Render the unsolved tickets, or with ``done`` the solved ones, newest first."""
         tenant_id = self.desk.tenant_id
         shop = await self._tenants.get(tenant_id)
-        wanted = TicketFilter(unsolved=not self._done)
-        found = await self._tickets.list(tenant_id, wanted, limit=_SHOWN)
+        filters = TicketFilter(unsolved=not self._done)
+        tickets = await self._tickets.list(tenant_id, filters, limit=_PAGE_SIZE)
         return page(
             "console/tickets.html",
             zone=ZoneInfo(shop.timezone),
@@ -64,7 +64,7 @@ class TicketListView:
             shop=shop,
             channels=(await self._channels.list(tenant_id)).data,
             to_do=await self._tickets.to_do(tenant_id),
-            tickets=found.data,
+            tickets=tickets.data,
             names={member.id: member.name for member in await self._staff.list(tenant_id)},
             done=self._done,
             here=LIST + ("?done=true" if self._done else ""),
@@ -76,7 +76,7 @@ CurrentTicketListView = Annotated[TicketListView, Depends()]
 
 @router.get(LIST)
 async def ticket_list_page(read: CurrentTicketListView) -> Response:
-    """All that wait for somebody, also those of no conversation."""
+    """Render the ticket list, including tickets without a conversation."""
     return await read.page()
 
 
@@ -84,7 +84,7 @@ async def ticket_list_page(read: CurrentTicketListView) -> Response:
 async def move_ticket_from_list(
     request: Request, ticket_id: TicketId, read: CurrentTicketListView, tickets: Tickets
 ) -> Response:
-    """Give a ticket another status."""
+    """Change a ticket's status and render the list."""
     await _move(request, ticket_id, read.desk, tickets)
     return await read.page()
 
@@ -97,11 +97,11 @@ async def open_ticket(
     read: CurrentInboxView,
     tickets: Tickets,
 ) -> Response:
-    """See to what the customer wrote. Of one message there is one ticket, however often asked."""
+    """Create a ticket from a message. Idempotent: a message gets at most one ticket."""
     desk, text = read.desk, (await read_form(request)).get("text", "")
     desk.require(Scope.TICKETS_WRITE)
     draft = TicketDraft(
-        subject=tidy_line(text.strip().partition("\n")[0], longest=_SUBJECT),
+        subject=tidy_line(text.strip().partition("\n")[0], longest=_MAX_SUBJECT_LENGTH),
         description="\n".join(tidy_line(line, longest=len(text)) for line in text.splitlines()),
         links=TicketLinks(conversation_id=conversation_id),
         source_key=f"message {message_id}",
@@ -118,7 +118,7 @@ async def move_ticket(
     read: CurrentInboxView,
     tickets: Tickets,
 ) -> Response:
-    """Give one of the customer's tickets another status."""
+    """Change a ticket's status and render the customer sidebar."""
     await _move(request, ticket_id, read.desk, tickets)
     return await read.about(conversation_id)
 
@@ -127,7 +127,7 @@ async def _move(
     request: Request, ticket_id: TicketId, desk: ConsoleSession, tickets: Tickets
 ) -> None:
     desk.require(Scope.TICKETS_WRITE)
-    wanted = (await read_form(request)).get("status", "")
-    if wanted not in tuple(TicketStatus):
+    status = (await read_form(request)).get("status", "")
+    if status not in tuple(TicketStatus):
         raise IllegalTicketTransition
-    await tickets.move(desk.tenant_id, ticket_id, TicketStatus(wanted), actor=desk.caller.name)
+    await tickets.move(desk.tenant_id, ticket_id, TicketStatus(status), actor=desk.caller.name)

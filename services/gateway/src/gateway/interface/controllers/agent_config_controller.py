@@ -1,4 +1,4 @@
-"""How each agent of the pipeline answers, in versions of which one is published."""
+"""Routes for the versioned configurations of the job pipeline's agents."""
 
 from typing import Annotated
 
@@ -36,8 +36,11 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def list_agent_configs(
     tenant: Reader, agents: Agents, limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[AgentConfigResponse]:
-    """The published agents, yours before the platform's. `name` is the configuration whose jobs an
-    agent answers; `default` stands for all that have none of their own."""
+    """List the published agent configurations.
+
+    Yours take precedence over the platform's. `name` is the LLM configuration whose jobs the agent
+    handles; `default` applies to those without an agent of their own.
+    """
     page = await agents.list(tenant, limit=limit, cursor=cursor)
     return page_of(page, AgentConfigResponse.of)
 
@@ -46,8 +49,8 @@ async def list_agent_configs(
 async def get_agent_config(
     name: str, type: AgentType, tenant: Reader, agents: Agents, response: Response
 ) -> AgentConfigResponse:
-    """The published version."""
-    return _answer(await agents.get(tenant, name, type), response)
+    """Get the published version of an agent configuration."""
+    return _to_response(await agents.get(tenant, name, type), response)
 
 
 @router.put("/{name}/{type}", responses=errors(409, 412))
@@ -60,17 +63,20 @@ async def save_agent_config(
     expected: ExpectedVersion,
     response: Response,
 ) -> AgentConfigResponse:
-    """Save the next version of your agent, the first one if there is none. Once published, workers
-    use it within five seconds."""
+    """Save a new version of your agent configuration.
+
+    Creates the configuration if it does not exist. Workers use a published version within five
+    seconds. Returns 422 `invalid_agent_config` for invalid settings.
+    """
     agent = await agents.save(
         tenant, body.agent(tenant, name, type), publish=body.publish, expected_version=expected
     )
-    return _answer(agent, response)
+    return _to_response(agent, response)
 
 
 @router.delete("/{name}/{type}", status_code=204)
 async def withdraw_agent_config(name: str, type: AgentType, tenant: Writer, agents: Agents) -> None:
-    """Publish none of your versions; the platform's, if any, answers again."""
+    """Unpublish your agent configuration. The platform's, if any, applies again."""
     await agents.withdraw(tenant, name, type)
 
 
@@ -83,7 +89,7 @@ async def list_agent_config_versions(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[AgentConfigResponse]:
-    """What was saved of this agent, the newest first."""
+    """List the versions of an agent configuration, newest first."""
     page = await agents.versions(tenant, name, type, limit=limit, cursor=cursor)
     return page_of(page, AgentConfigResponse.of)
 
@@ -97,18 +103,24 @@ async def publish_agent_config(
     agents: Agents,
     response: Response,
 ) -> AgentConfigResponse:
-    """Let that version of yours answer from now on."""
-    return _answer(await agents.publish(tenant, name, type, body.version), response)
+    """Publish a version of your agent configuration.
+
+    Returns 404 `version_not_found` for an unknown version.
+    """
+    return _to_response(await agents.publish(tenant, name, type, body.version), response)
 
 
 @router.post("/{name}/{type}/rollback", responses=errors(409))
 async def roll_back_agent_config(
     name: str, type: AgentType, tenant: Writer, agents: Agents, response: Response
 ) -> AgentConfigResponse:
-    """Let the version before the published one answer again."""
-    return _answer(await agents.roll_back(tenant, name, type), response)
+    """Roll your agent configuration back to the previous version.
+
+    Returns 409 `no_earlier_version` if there is none.
+    """
+    return _to_response(await agents.roll_back(tenant, name, type), response)
 
 
-def _answer(agent: AgentConfig, response: Response) -> AgentConfigResponse:
+def _to_response(agent: AgentConfig, response: Response) -> AgentConfigResponse:
     set_etag(response, agent.version)
     return AgentConfigResponse.of(agent)

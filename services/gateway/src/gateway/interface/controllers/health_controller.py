@@ -1,4 +1,4 @@
-"""Whether the gateway lives, whether the platform can work, and its figures."""
+"""Routes for liveness, readiness and Prometheus metrics."""
 
 from fastapi import APIRouter, Depends, Request
 from prometheus_client import CONTENT_TYPE_LATEST
@@ -21,7 +21,7 @@ class HealthResponse(BaseModel):
 
 
 class ReadinessResponse(BaseModel):
-    """``cache: degraded`` is still ready: without it everything is slower and nothing wrong."""
+    """Readiness checks. `cache: degraded` still counts as ready: it only slows the platform."""
 
     status: str
     checks: dict[str, str]
@@ -29,7 +29,7 @@ class ReadinessResponse(BaseModel):
 
 @router.get("/health", dependencies=PUBLIC)
 async def health() -> HealthResponse:
-    """This process answers. Nothing else is asked."""
+    """Check that the gateway process is alive. No dependencies are checked."""
     return HealthResponse(status="ok")
 
 
@@ -37,7 +37,10 @@ async def health() -> HealthResponse:
     "/ready", response_model=ReadinessResponse, responses=errors.errors(503), dependencies=PUBLIC
 )
 async def ready(request: Request, readiness: Readiness) -> ReadinessResponse | Response:
-    """The database answers and every service that was asked for is at work."""
+    """Check that the database and all required services are running.
+
+    Returns 503 `not_ready` with the result of each check if one is missing.
+    """
     checks = await readiness.checks()
     missing = [name for name, state in checks.items() if state == "missing"]
     if not missing:
@@ -61,7 +64,7 @@ async def operator_unless_local(request: Request) -> None:
 
 @router.get("/metrics", include_in_schema=False, dependencies=[Depends(operator_unless_local)])
 async def metrics(request: Request) -> Response:
-    """The metrics of this process and of those beside it, in Prometheus' text format."""
+    """Return the Prometheus metrics of this process and the other local platform processes."""
     run_dir = get_container(request).settings.observability.run_dir
     body = await merged_metrics.read_all("gateway", run_dir)
     return Response(body, headers={"content-type": CONTENT_TYPE_LATEST})

@@ -1,4 +1,4 @@
-"""LLM jobs: submitted, watched, cancelled and done again."""
+"""Routes to submit, watch, cancel and retry LLM jobs."""
 
 from collections.abc import AsyncIterator
 from datetime import datetime, timedelta
@@ -49,7 +49,6 @@ from shared.kernel.ids import TenantId
 router = APIRouter(tags=["jobs"], route_class=ApiRoute)
 
 MAX_WAIT_SECONDS = 60
-"""Seconds."""
 
 Reader = Annotated[TenantId, Depends(CallerTenant(Scope.JOBS_READ))]
 Writer = Annotated[TenantId, Depends(CallerTenant(Scope.JOBS_WRITE))]
@@ -57,7 +56,9 @@ Wait = Annotated[
     int,
     BeforeValidator(require_digits),
     Query(
-        ge=0, le=MAX_WAIT_SECONDS, description="Seconds to wait for the job's end before answering."
+        ge=0,
+        le=MAX_WAIT_SECONDS,
+        description="Seconds to wait for the job to finish before responding.",
     ),
 ]
 
@@ -73,7 +74,7 @@ PathJobId = Annotated[JobId, Depends(_job_id)]
 
 
 class _MetadataFilter:
-    """Parameters named ``metadata.<key>``: a JSON value where it reads as one, else a text."""
+    """Dependency that reads ``metadata.<key>`` query parameters as JSON, or else as text."""
 
     reads = (_METADATA,)
 
@@ -85,11 +86,11 @@ class _MetadataFilter:
         }
 
 
-async def _seen_job(job_id: PathJobId, tenant: Reader, looks: JobStatuses) -> JobStatusDTO:
+async def _load_path_job(job_id: PathJobId, tenant: Reader, looks: JobStatuses) -> JobStatusDTO:
     return await looks.get(tenant, job_id)
 
 
-PathJob = Annotated[JobStatusDTO, Depends(_seen_job)]
+PathJob = Annotated[JobStatusDTO, Depends(_load_path_job)]
 
 
 @router.post("/v1/jobs", status_code=202, responses=errors(429))
@@ -101,15 +102,20 @@ async def submit_job(
     response: Response,
     wait: Wait = 0,
 ) -> JobResponse:
-    """Accept a prompt for the workers. With `wait` the answer comes when the job has ended, or
-    after so many seconds with how it stands then; either way the job goes on. The same request
-    again, by its `Idempotency-Key`, tells how its job stands by then."""
+    """Submit an LLM job.
+
+    With `wait`, the response comes when the job finishes, or after that many seconds with its
+    current status; the job keeps running either way. Repeating the request with the same
+    `Idempotency-Key` returns the job's current status. Returns 422 `unknown_llm_config` or
+    `unknown_prompt_template` for an unknown name and 429 `llm_budget_spent` if the daily budget is
+    used up.
+    """
     container = get_container(request)
     if earlier is None:
         job = await wait_for_submitted_job(container, tenant, body, wait, request)
     else:
-        job = await _made(container.job_looks, tenant, earlier)
-        job = await _until_ended(request, container.job_watch, tenant, job, wait)
+        job = await _original_job(container.job_looks, tenant, earlier)
+        job = await _wait_until_finished(request, container.job_watch, tenant, job, wait)
     response.headers["location"] = location(job)
     return JobResponse.of(job)
 
@@ -123,13 +129,18 @@ async def list_jobs(
     cursor: Cursor = None,
     status: Annotated[list[JobStatus], Query(description="Any of these.", max_length=6)] = [],  # noqa: B006
     config_name: Annotated[str | None, Query(max_length=100)] = None,
-    created_from: Annotated[datetime | None, Query(description="This moment or later.")] = None,
+    created_from: Annotated[
+        datetime | None, Query(description="Only jobs created at or after this time.")
+    ] = None,
     created_before: datetime | None = None,
     batch_id: UUID | None = None,
 ) -> PageOf[JobResponse]:
-    """The jobs, newest first. `metadata.<key>=<value>` keeps those whose metadata have it; a value
-    that is written as JSON (`7`, `true`, `"7"`) is that value, anything else a text."""
-    which = JobFilter(
+    """List jobs, newest first.
+
+    Filter by metadata with `metadata.<key>=<value>`. A value that is valid JSON (`7`, `true`,
+    `"7"`) is compared as JSON, any other as text.
+    """
+    filters = JobFilter(
         statuses=frozenset(status),
         config_name=config_name,
         created_from=created_from,
@@ -138,7 +149,7 @@ async def list_jobs(
         batch_id=batch_id,
     )
     async with open_jobs(tenant) as work:
-        page = await work.jobs.list_jobs(which, limit=limit, cursor=cursor)
+        page = await work.jobs.list_jobs(filters, limit=limit, cursor=cursor)
     return page_of(page, JobResponse.of)
 
 
@@ -146,8 +157,11 @@ async def list_jobs(
 async def submit_batch(
     body: BatchCreate, tenant: Writer, submissions: Submissions, response: Response
 ) -> BatchAccepted:
-    """Accept up to 1000 jobs, all or none: `422 invalid_job_batch` says which one cannot be
-    accepted, and why."""
+    """Submit a batch of up to 1000 jobs.
+
+    Either all jobs are accepted or none. Returns 422 `invalid_job_batch` with the invalid job and
+    the reason, and 429 `llm_budget_spent` if the daily budget is used up.
+    """
     batch = await submissions.submit_batch(tenant, body.dtos(), body.metadata)
     response.headers["location"] = f"/v1/batches/{batch.batch_id}"
     return BatchAccepted.model_validate(batch)
@@ -155,7 +169,7 @@ async def submit_batch(
 
 @router.get("/v1/batches/{batch_id}", response_model=BatchResponse)
 async def get_batch(batch_id: UUID, tenant: Reader, open_jobs: JobUnitOfWorkDep) -> BatchDTO:
-    """How far a batch is. `/v1/jobs?batch_id=` lists its jobs."""
+    """Get a batch's progress. `/v1/jobs?batch_id=` lists its jobs."""
     async with open_jobs(tenant) as work:
         return await work.jobs.get_batch(batch_id)
 
@@ -164,14 +178,17 @@ async def get_batch(batch_id: UUID, tenant: Reader, open_jobs: JobUnitOfWorkDep)
 async def get_job(
     job: PathJob, tenant: Reader, watch: JobWatcherDep, request: Request, wait: Wait = 0
 ) -> JobResponse:
-    """How a job stands, at once or when it has ended."""
-    return JobResponse.of(await _until_ended(request, watch, tenant, job, wait))
+    """Get a job's status and result, optionally waiting for it to finish."""
+    return JobResponse.of(await _wait_until_finished(request, watch, tenant, job, wait))
 
 
 @router.post("/v1/jobs/{job_id}/cancel", responses=errors(409))
 async def cancel_job(job_id: PathJobId, tenant: Writer, open_jobs: JobUnitOfWorkDep) -> JobResponse:
-    """Stop a job that has not ended; the call of a model under way is aborted. Again changes
-    nothing."""
+    """Cancel a job and abort any model call in progress.
+
+    Cancelling again has no effect. Returns 409 `illegal_job_transition` if the job has completed or
+    failed.
+    """
     async with open_jobs(tenant) as work:
         job = await work.jobs.cancel_job(job_id)
         await work.commit()
@@ -187,9 +204,13 @@ async def retry_job(
     earlier: PreviousResponse,
     response: Response,
 ) -> JobResponse:
-    """Do a job that has ended again, as a new job that names it in `retry_of`."""
+    """Retry a finished job as a new job.
+
+    The new job refers to the original in `retry_of`. Returns 409 `job_not_finished` if the job has
+    not finished and 429 `llm_budget_spent` if the daily budget is used up.
+    """
     if earlier is not None:
-        job = await _made(looks, tenant, earlier)
+        job = await _original_job(looks, tenant, earlier)
     else:
         async with open_jobs(tenant) as work:
             job = await work.jobs.retry_job(job_id)
@@ -206,7 +227,7 @@ async def list_job_attempts(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[AttemptResponse]:
-    """Every call of a model that was made for the job, in order."""
+    """List the model calls made for a job, in order."""
     async with open_jobs(tenant) as work:
         page = await work.jobs.list_attempts(job_id, limit=limit, cursor=cursor)
     return page_of(page, AttemptResponse.of)
@@ -219,12 +240,16 @@ async def job_events(
     watch: JobWatcherDep,
     last_event_id: Annotated[str | None, Header(max_length=100)] = None,
 ) -> AsyncIterator[ServerSentEvent]:
-    """`status`: the job as it stands, at once and with each change, the last time when it has
-    ended; its id may come back as `Last-Event-ID`. With `stream`, between them `delta`: more text;
-    and `reset`: what was told is void. Ends with the job, or after ten minutes."""
-    news = watch.news(tenant, job, seen=last_event_id, lasting=MAX_STREAM_DURATION)
-    async for each in news:
-        yield _event(each)
+    """Stream a job's progress as server-sent events.
+
+    `status` carries the job: at once, on each change, and last when it finishes. Send its id as
+    `Last-Event-ID` to resume. For a job submitted with `stream`, `delta` carries more text and
+    `reset` means that the text so far must be discarded. The stream ends with the job, or after ten
+    minutes.
+    """
+    updates = watch.news(tenant, job, seen=last_event_id, lasting=MAX_STREAM_DURATION)
+    async for update in updates:
+        yield _event(update)
 
 
 async def wait_for_submitted_job(
@@ -234,47 +259,54 @@ async def wait_for_submitted_job(
     wait: int,
     request: Request | None = None,
 ) -> JobStatusDTO:
-    """A new job when it has ended, after ``wait`` seconds, or when the sender of ``request`` has
-    hung up. Raises as `JobSubmissions.submit`."""
+    """Submit a job and return its status once it finishes.
+
+    Returns early after ``wait`` seconds or when the client of ``request`` disconnects. Raises the
+    errors of `JobSubmissions.submit`.
+    """
     submissions, watch = container.job_submissions, container.job_watch
     if wait == 0:
         return await submissions.submit(tenant, body.dto())
-    new = watch.new_id()
-    async with watch.hearing(tenant, new) as heard:  # who listens beforehand misses nothing
-        job = await submissions.submit(tenant, body.dto(new))
-        end = watch.until_ended(tenant, job, timedelta(seconds=wait), heard)
-        return await (end if request is None else while_connected(request, end, otherwise=job))
+    job_id = watch.new_id()
+    async with watch.hearing(tenant, job_id) as subscription:  # subscribe first to miss no update
+        job = await submissions.submit(tenant, body.dto(job_id))
+        finished = watch.until_ended(tenant, job, timedelta(seconds=wait), subscription)
+        return await (
+            finished if request is None else while_connected(request, finished, otherwise=job)
+        )
 
 
-async def _made(looks: JobStatusReader, tenant: TenantId, earlier: StoredResponse) -> JobStatusDTO:
-    """The job that was made when the request came for the first time."""
-    return await looks.get(tenant, JobId.parse(orjson.loads(earlier.body)["job_id"]))
+async def _original_job(
+    statuses: JobStatusReader, tenant: TenantId, stored: StoredResponse
+) -> JobStatusDTO:
+    """Load the job that the first request with this idempotency key created."""
+    return await statuses.get(tenant, JobId.parse(orjson.loads(stored.body)["job_id"]))
 
 
-async def _until_ended(
+async def _wait_until_finished(
     request: Request, watch: JobWatcher, tenant: TenantId, job: JobStatusDTO, wait: int
 ) -> JobStatusDTO:
     if wait == 0 or job.status.is_final:
         return job
-    end = watch.until_ended(tenant, job, timedelta(seconds=wait))
-    return await while_connected(request, end, otherwise=job)
+    finished = watch.until_ended(tenant, job, timedelta(seconds=wait))
+    return await while_connected(request, finished, otherwise=job)
 
 
-def _event(news: JobUpdate) -> ServerSentEvent:
-    if isinstance(news, StatusUpdate):
-        return ServerSentEvent(event="status", id=news.stamp, data=JobResponse.of(news.job))
-    told = {"run": news.run, "attempt": news.attempt}
-    if isinstance(news, TextReset):
-        return ServerSentEvent(event="reset", data=told)
-    return ServerSentEvent(event="delta", data={**told, "text": news.text})
+def _event(update: JobUpdate) -> ServerSentEvent:
+    if isinstance(update, StatusUpdate):
+        return ServerSentEvent(event="status", id=update.stamp, data=JobResponse.of(update.job))
+    fields = {"run": update.run, "attempt": update.attempt}
+    if isinstance(update, TextReset):
+        return ServerSentEvent(event="reset", data=fields)
+    return ServerSentEvent(event="delta", data={**fields, "text": update.text})
 
 
 def location(job: JobStatusDTO) -> str:
     return f"/v1/jobs/{job.job_id}"
 
 
-def _json_or_text(written: str) -> Any:
+def _json_or_text(raw: str) -> Any:
     try:
-        return orjson.loads(written)
+        return orjson.loads(raw)
     except ValueError:
-        return written
+        return raw

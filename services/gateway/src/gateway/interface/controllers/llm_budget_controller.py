@@ -1,4 +1,4 @@
-"""What a shop may spend on models in a day."""
+"""Routes for a shop's daily LLM budget."""
 
 from typing import Annotated
 
@@ -18,7 +18,7 @@ async def get_llm_budget(
     tenant: Annotated[TenantId, Depends(CallerTenant(Scope.MODELS_READ))],
     open_models: LLMUnitOfWorkDep,
 ) -> BudgetResponse:
-    """The limits, and what today has used of them."""
+    """Get the daily LLM budget and today's usage."""
     async with open_models(tenant) as work:
         return BudgetResponse.of(await work.budget.get(), await work.budget.today())
 
@@ -29,9 +29,9 @@ async def set_llm_budget(
     tenant: Annotated[TenantId, Depends(CallerTenant(Scope.MODELS_WRITE))],
     open_models: LLMUnitOfWorkDep,
 ) -> BudgetResponse:
-    """Replace all limits; what is left out is no limit."""
+    """Replace the daily LLM budget. An omitted limit means unlimited."""
     async with open_models(tenant) as work:
         await work.budget.save(body.budget())
-        answer = BudgetResponse.of(await work.budget.get(), await work.budget.today())
+        response = BudgetResponse.of(await work.budget.get(), await work.budget.today())
         await work.commit()
-    return answer
+    return response

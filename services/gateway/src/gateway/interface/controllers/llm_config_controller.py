@@ -1,4 +1,4 @@
-"""Models that answer: the platform's, and a shop's own with its own key."""
+"""Routes for LLM configurations: the platform's, and a shop's own with its own API key."""
 
 from typing import Annotated
 
@@ -39,10 +39,14 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_llm_config(
     body: LLMConfigCreate, tenant: Writer, models: Models, response: Response
 ) -> LLMConfigResponse:
-    """Add a model of your own. One with the name of a platform's stands in front of it."""
+    """Create an LLM configuration.
+
+    It overrides a platform configuration of the same name. Returns 409 `llm_config_exists` if you
+    already have one with this name and 422 `invalid_llm_config` for invalid settings.
+    """
     config = await models.create(tenant, body.config(tenant, body.name))
     response.headers["location"] = f"/v1/llm-configs/{config.name}"
-    return _answer(config, response)
+    return _to_response(config, response)
 
 
 @router.get("")
@@ -53,7 +57,10 @@ async def list_llm_configs(
     cursor: Cursor = None,
     inactive: bool = False,
 ) -> PageOf[LLMConfigResponse]:
-    """The models that you may use, by name; `inactive` adds those that are out of use."""
+    """List the LLM configurations available to you, sorted by name.
+
+    Set `inactive` to include deactivated ones.
+    """
     page = await models.list(tenant, inactive=inactive, limit=limit, cursor=cursor)
     return page_of(page, LLMConfigResponse.of)
 
@@ -62,8 +69,8 @@ async def list_llm_configs(
 async def get_llm_config(
     name: str, tenant: Reader, models: Models, response: Response
 ) -> LLMConfigResponse:
-    """The model that answers under this name: yours, else the platform's."""
-    return _answer(await models.get(tenant, name), response)
+    """Get an LLM configuration by name: yours, or else the platform's."""
+    return _to_response(await models.get(tenant, name), response)
 
 
 @router.put("/{name}", responses=errors(409, 412))
@@ -75,20 +82,27 @@ async def save_llm_config(
     expected: ExpectedVersion,
     response: Response,
 ) -> LLMConfigResponse:
-    """Save the next version of your model, the first one if there is none. Workers use it within
-    five seconds."""
+    """Save a new version of your LLM configuration.
+
+    Creates the configuration if it does not exist. Workers use it within five seconds. Returns 422
+    `invalid_llm_config` for invalid settings and 403 `llm_key_not_allowed` for a key source that
+    you may not use.
+    """
     config = await models.update(
         tenant,
         name,
-        lambda present: body.config(tenant, name, present),
+        lambda current: body.config(tenant, name, current),
         expected_version=expected,
     )
-    return _answer(config, response)
+    return _to_response(config, response)
 
 
 @router.delete("/{name}", status_code=204)
 async def deactivate_llm_config(name: str, tenant: Writer, models: Models) -> None:
-    """Put your model out of use; the platform's of that name, if any, answers again."""
+    """Deactivate your LLM configuration.
+
+    The platform's configuration of the same name, if any, applies again.
+    """
     await models.deactivate(tenant, name)
 
 
@@ -96,18 +110,21 @@ async def deactivate_llm_config(name: str, tenant: Writer, models: Models) -> No
 async def list_llm_config_versions(
     name: str, tenant: Reader, models: Models, limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[LLMConfigVersionResponse]:
-    """What was saved under this name, the newest first."""
+    """List the versions of an LLM configuration, newest first."""
     page = await models.versions(tenant, name, limit=limit, cursor=cursor)
     return page_of(page, LLMConfigVersionResponse.of_version)
 
 
 @router.post("/{name}/test")
 async def test_llm_config(name: str, tenant: Tester, models: Models) -> ProbeResponse:
-    """Test the model with a tool call and its result, which costs a few tokens. `ok` says whether
-    both worked; `503 llm_probe_unanswered` when no worker has tried within 30 seconds."""
+    """Test an LLM configuration with a tool call and its result.
+
+    This costs a few tokens. `ok` is true if both steps worked. Returns 503 `llm_probe_unanswered`
+    if no worker ran the test within 30 seconds.
+    """
     return ProbeResponse.of(await models.test(tenant, name))
 
 
-def _answer(config: LLMConfig, response: Response) -> LLMConfigResponse:
+def _to_response(config: LLMConfig, response: Response) -> LLMConfigResponse:
     set_etag(response, config.version)
     return LLMConfigResponse.of(config)

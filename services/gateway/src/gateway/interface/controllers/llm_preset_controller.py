@@ -1,4 +1,4 @@
-"""Well-known model services that a configuration can name as its `preset`."""
+"""Route that lists the well-known model services that a configuration can use as `preset`."""
 
 from fastapi import APIRouter, Depends
 
@@ -14,5 +14,5 @@ router = APIRouter(prefix="/v1/llm-presets", tags=["models"], route_class=ApiRou
 
 @router.get("", dependencies=[Depends(CallerTenantOrPlatform(Scope.MODELS_READ))])
 async def list_llm_presets() -> PageOf[PresetResponse]:
-    """List the presets, with the provider and address that each one sets."""
+    """List the LLM presets with the provider and base URL that each one sets."""
     return PageOf(data=[PresetResponse.of(preset) for preset in Preset])

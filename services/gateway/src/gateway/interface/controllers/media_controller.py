@@ -1,4 +1,4 @@
-"""Pictures of products, for everybody who was given their address."""
+"""Public route that serves product images to anyone who has the URL."""
 
 from fastapi import APIRouter, Response
 
@@ -11,11 +11,11 @@ router = APIRouter(include_in_schema=False)
 
 @router.get(MEDIA_PREFIX + "{path:path}", dependencies=PUBLIC)
 async def get_product_image(path: str, pictures: ProductImages) -> Response:
-    """Never anything but a picture, whatever its bytes would say to a browser that guesses."""
-    picture = await pictures.get(path)
+    """Serve a product image, with headers that stop browsers from running it as a page."""
+    image = await pictures.get(path)
     return Response(
-        picture.data,
-        media_type=picture.mimetype,
+        image.data,
+        media_type=image.mimetype,
         headers={
             "cache-control": "public, max-age=31536000, immutable",
             "content-security-policy": "default-src 'none'; sandbox",

@@ -1,4 +1,4 @@
-"""The pages beside the API: where to go from here, and the API's documentation."""
+"""Routes for the landing page, the API reference and the favicon."""
 
 from fastapi import APIRouter, Request
 from starlette.responses import FileResponse, HTMLResponse, Response
@@ -12,13 +12,13 @@ router = APIRouter(include_in_schema=False)
 
 @router.get("/", dependencies=PUBLIC)
 async def landing(request: Request) -> HTMLResponse:
-    """Links to what this server has."""
+    """Render the landing page, which links to this server's other pages."""
     return page("landing.html", simulator=get_container(request).settings.http.simulator_enabled)
 
 
 @router.get("/docs", dependencies=PUBLIC)
 async def docs() -> HTMLResponse:
-    """The OpenAPI document, to read and to try out."""
+    """Render the interactive API reference."""
     return page("docs.html")
 
 

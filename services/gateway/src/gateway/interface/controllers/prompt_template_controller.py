@@ -1,4 +1,4 @@
-"""System prompts in versions, of which one is published."""
+"""Routes for prompt templates: versioned system prompts with one published version."""
 
 from typing import Annotated
 
@@ -39,19 +39,26 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_prompt_template(
     body: PromptTemplateCreate, tenant: Writer, templates: Templates, response: Response
 ) -> PromptTemplateResponse:
-    """Add a template of your own. One with the name of a platform's stands in front of it."""
+    """Create a prompt template.
+
+    It overrides a platform template of the same name. Returns 409 `prompt_template_exists` if you
+    already have one with this name and 422 `invalid_template` for a syntax error.
+    """
     template = await templates.create(
         tenant, body.name, body=body.body, description=body.description, publish=body.publish
     )
     response.headers["location"] = f"/v1/prompt-templates/{template.name}"
-    return _answer(template, response)
+    return _to_response(template, response)
 
 
 @router.get("")
 async def list_prompt_templates(
     tenant: Reader, templates: Templates, limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[PromptTemplateResponse]:
-    """The published templates, yours before the platform's, by name."""
+    """List the published prompt templates, sorted by name.
+
+    Yours take precedence over the platform's.
+    """
     page = await templates.list(tenant, limit=limit, cursor=cursor)
     return page_of(page, PromptTemplateResponse.of)
 
@@ -60,8 +67,8 @@ async def list_prompt_templates(
 async def get_prompt_template(
     name: str, tenant: Reader, templates: Templates, response: Response
 ) -> PromptTemplateResponse:
-    """The published version."""
-    return _answer(await templates.get(tenant, name), response)
+    """Get the published version of a prompt template."""
+    return _to_response(await templates.get(tenant, name), response)
 
 
 @router.put("/{name}", responses=errors(409, 412))
@@ -73,8 +80,11 @@ async def save_prompt_template(
     expected: ExpectedVersion,
     response: Response,
 ) -> PromptTemplateResponse:
-    """Save the next version of your template, the first one if there is none. Once published,
-    workers use it within five seconds."""
+    """Save a new version of your prompt template.
+
+    Creates the template if it does not exist. Workers use a published version within five seconds.
+    Returns 422 `invalid_template` for a syntax error.
+    """
     template = await templates.update(
         tenant,
         name,
@@ -83,12 +93,15 @@ async def save_prompt_template(
         publish=body.publish,
         expected_version=expected,
     )
-    return _answer(template, response)
+    return _to_response(template, response)
 
 
 @router.delete("/{name}", status_code=204)
 async def withdraw_prompt_template(name: str, tenant: Writer, templates: Templates) -> None:
-    """Publish none of your versions; the platform's of that name, if any, answers again."""
+    """Unpublish your prompt template.
+
+    The platform's template of the same name, if any, applies again.
+    """
     await templates.withdraw(tenant, name)
 
 
@@ -96,7 +109,7 @@ async def withdraw_prompt_template(name: str, tenant: Writer, templates: Templat
 async def list_prompt_template_versions(
     name: str, tenant: Reader, templates: Templates, limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[PromptTemplateResponse]:
-    """What was saved under this name, the newest first."""
+    """List the versions of a prompt template, newest first."""
     page = await templates.versions(tenant, name, limit=limit, cursor=cursor)
     return page_of(page, PromptTemplateResponse.of)
 
@@ -105,27 +118,37 @@ async def list_prompt_template_versions(
 async def publish_prompt_template(
     name: str, body: PublishBody, tenant: Writer, templates: Templates, response: Response
 ) -> PromptTemplateResponse:
-    """Let that version of yours answer from now on."""
-    return _answer(await templates.publish(tenant, name, body.version), response)
+    """Publish a version of your prompt template.
+
+    Returns 404 `version_not_found` for an unknown version.
+    """
+    return _to_response(await templates.publish(tenant, name, body.version), response)
 
 
 @router.post("/{name}/rollback", responses=errors(409))
 async def roll_back_prompt_template(
     name: str, tenant: Writer, templates: Templates, response: Response
 ) -> PromptTemplateResponse:
-    """Let the version before the published one answer again."""
-    return _answer(await templates.roll_back(tenant, name), response)
+    """Roll your prompt template back to the previous version.
+
+    Returns 409 `no_earlier_version` if there is none.
+    """
+    return _to_response(await templates.roll_back(tenant, name), response)
 
 
 @router.post("/{name}/render")
 async def render_prompt_template(
     name: str, body: RenderBody, tenant: Reader, templates: Templates
 ) -> RenderedTemplateResponse:
-    """The prompt as a job with these variables would get it."""
+    """Render a prompt template with the given variables, as a job would.
+
+    Returns 404 `version_not_found` for an unknown version, and 422 `template_values_missing`,
+    `template_value_invalid` or `rendered_template_too_long` if the variables do not fit.
+    """
     text = await templates.render(tenant, name, body.variables, version=body.version)
     return RenderedTemplateResponse(text=text)
 
 
-def _answer(template: PromptTemplate, response: Response) -> PromptTemplateResponse:
+def _to_response(template: PromptTemplate, response: Response) -> PromptTemplateResponse:
     set_etag(response, template.version)
     return PromptTemplateResponse.of(template)

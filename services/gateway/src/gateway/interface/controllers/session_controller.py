@@ -1,5 +1,4 @@
-"""Signing in as a member of staff, for programs that people work with: they may then do what the
-member's role may, and see what the member sees."""
+"""Routes for staff sessions. A session token has the member's role and visibility."""
 
 from fastapi import APIRouter, Request, Response
 
@@ -23,7 +22,12 @@ own = APIRouter(tags=["members"])
 
 @router.post("/v1/sessions", status_code=201, responses=errors(401, 403, 429), dependencies=PUBLIC)
 async def sign_in(body: SessionCreate, request: Request) -> NewSessionResponse:
-    """Sign in with e-mail and password. Beyond this machine that needs TLS."""
+    """Sign in with e-mail and password.
+
+    Returns 401 `wrong_login` for wrong credentials, 401 `password_not_set` if the member has no
+    password for the shop, 403 `no_shop` if they do not belong to it, 403 `tls_needed` for a remote
+    request without TLS and 429 `too_many_logins` after repeated failures.
+    """
     if not may_sign_in(request):
         raise TlsRequired
     login = get_container(request).login
@@ -35,7 +39,7 @@ async def sign_in(body: SessionCreate, request: Request) -> NewSessionResponse:
 
 @own.get("/v1/sessions/current", response_model=StaffSessionResponse, name="get_current_session")
 async def get_session(request: Request, caller: CurrentCaller) -> Session:
-    """Who has signed in, in which shop."""
+    """Get the signed-in member and their shop. Returns 403 `members_only` for an API key."""
     login = get_container(request).login
     session = await login.session(bearer(request))
     if caller.member_id is None or session is None:
@@ -45,7 +49,7 @@ async def get_session(request: Request, caller: CurrentCaller) -> Session:
 
 @own.delete("/v1/sessions/current", status_code=204)
 async def sign_out(request: Request, caller: CurrentCaller) -> Response:
-    """End the session everywhere."""
+    """Sign out and revoke the session token. Returns 403 `members_only` for an API key."""
     token = bearer(request)
     if caller.member_id is None or token is None:
         raise MembersOnly
@@ -57,7 +61,12 @@ async def sign_out(request: Request, caller: CurrentCaller) -> Response:
 async def change_password(
     body: PasswordChange, request: Request, caller: CurrentCaller
 ) -> Response:
-    """Change your own password for this shop. Ends all your sessions there, this one too."""
+    """Change your own password for this shop.
+
+    Ends all your sessions in the shop, including this one. Returns 403 `wrong_password` if the
+    current password is wrong, 403 `tls_needed` for a remote request without TLS and 429
+    `too_many_logins` after repeated failures.
+    """
     session = await get_session(request, caller)
     if not may_sign_in(request):
         raise TlsRequired

@@ -1,4 +1,4 @@
-"""A shop as it changes: server-sent events."""
+"""Route that streams a shop's changes as server-sent events."""
 
 from collections.abc import AsyncIterator
 from datetime import timedelta
@@ -21,7 +21,7 @@ MAX_STREAM_DURATION: Final = timedelta(minutes=10)
 
 
 async def caller_tenant(caller: CurrentCaller) -> TenantId:
-    """Any key of a shop's: what it hears depends on its scopes."""
+    """Return the caller's tenant. No scope is required: scopes only filter the events."""
     if caller.tenant_id is None:
         raise TenantHidden
     return caller.tenant_id
@@ -30,7 +30,7 @@ async def caller_tenant(caller: CurrentCaller) -> TenantId:
 async def resume_cursor(
     last_event_id: Annotated[str | None, Header(max_length=100)] = None,
 ) -> StreamCursor | None:
-    """Raises `BadCursor`."""
+    """Parse the ``Last-Event-ID`` header. Raises `BadCursor`."""
     try:
         return None if last_event_id is None else StreamCursor.read(last_event_id)
     except ValueError as error:
@@ -44,18 +44,22 @@ async def stream_events(
     caller: CurrentCaller,
     live: LiveEvents,
 ) -> AsyncIterator[ServerSentEvent]:
-    """`changed` says what has happened and to what; read it again. `ready` comes first. With the id
-    of either as `Last-Event-ID` nothing in between is missed. `presence` says who is at a
-    conversation, `draft` that your own draft there has changed. Ends after ten minutes."""
-    async for news in live.news(tenant, caller, seen=seen, lasting=MAX_STREAM_DURATION):
-        yield _event(news)
+    """Stream the shop's changes as server-sent events.
+
+    `ready` comes first. `changed` names an event and the affected ids; fetch those resources again.
+    Send the id of either as `Last-Event-ID` to resume without gaps. `presence` lists the members in
+    a conversation, and `draft` means that your own draft changed. The stream ends after ten
+    minutes. Returns 422 `bad_cursor` for an invalid `Last-Event-ID`.
+    """
+    async for event in live.news(tenant, caller, seen=seen, lasting=MAX_STREAM_DURATION):
+        yield _event(event)
 
 
-def _event(news: StreamCursor | StreamEvent | TransientEvent) -> ServerSentEvent:
-    if isinstance(news, TransientEvent):
-        return ServerSentEvent(event=news.kind, data=news.body)
-    if isinstance(news, StreamCursor):
-        return ServerSentEvent(event="ready", id=str(news), data={})
-    ids = {name: value for name, value in news.body.items() if name.endswith("_id")}
-    told = {"name": news.name, "at": news.occurred_at.isoformat(), "ids": ids}
-    return ServerSentEvent(event="changed", id=str(news.place), data=told)
+def _event(event: StreamCursor | StreamEvent | TransientEvent) -> ServerSentEvent:
+    if isinstance(event, TransientEvent):
+        return ServerSentEvent(event=event.kind, data=event.body)
+    if isinstance(event, StreamCursor):
+        return ServerSentEvent(event="ready", id=str(event), data={})
+    ids = {name: value for name, value in event.body.items() if name.endswith("_id")}
+    fields = {"name": event.name, "at": event.occurred_at.isoformat(), "ids": ids}
+    return ServerSentEvent(event="changed", id=str(event.place), data=fields)

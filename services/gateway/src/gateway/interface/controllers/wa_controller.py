@@ -1,4 +1,4 @@
-"""WhatsApp for integrators: sending, and the sessions behind the numbers."""
+"""Routes to send WhatsApp messages and manage the WAHA sessions behind a shop's numbers."""
 
 import base64
 from typing import Annotated, Any
@@ -40,9 +40,13 @@ Sender = Annotated[TenantId, Depends(CallerTenant(Scope.CONVERSATIONS_WRITE))]
 async def send_whatsapp_message(
     body: SendBody, tenant: Sender, caller: CurrentCaller, sending: WhatsAppSenderDep
 ) -> SentMessageResponse:
-    """Tell a customer something, by phone number or conversation. Who answers in the conversation
-    does not change; to answer as a person, post to the conversation's messages. A customer who has
-    opted out is told nothing: 409 `customer_opted_out`."""
+    """Send a WhatsApp message to a phone number or conversation.
+
+    This does not take the conversation over; to reply as staff, post to the conversation's
+    messages. Returns 409 `customer_opted_out` if the customer has opted out, and 422
+    `channel_needed` if `channel_id` is omitted and the shop does not have exactly one active
+    channel.
+    """
     if body.conversation_id is not None:
         conversation, sent = await sending.to_conversation(
             tenant, ConversationId(body.conversation_id), body.text, actor=caller.name
@@ -59,7 +63,7 @@ async def send_whatsapp_message(
 async def list_whatsapp_sessions(
     tenant: Reader, channels: ChannelList, limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[WhatsAppSessionResponse]:
-    """The sessions of the shop's WAHA numbers, as their servers last reported them."""
+    """List the shop's WAHA sessions with their last reported status."""
     page = await channels.list(tenant, limit=limit, cursor=cursor, kind="waha")
     return page_of(
         page,
@@ -77,9 +81,13 @@ async def list_whatsapp_sessions(
 async def get_whatsapp_session(
     channel_id: ChannelId, tenant: Reader, channels: ChannelList, sessions: Sessions
 ) -> WhatsAppSessionResponse:
-    """How a number's session is right now, asked of its server."""
+    """Get a session's live status from its WAHA server.
+
+    Returns 409 `nothing_to_pair` for a simulated channel and 503 `waha_unavailable` if the server
+    cannot be reached.
+    """
     state = await sessions.status(tenant, channel_id)
-    return await _answer(tenant, channel_id, state, channels)
+    return await _to_response(tenant, channel_id, state, channels)
 
 
 @router.get(
@@ -93,7 +101,11 @@ async def get_qr_code(
     sessions: Sessions,
     accept: Annotated[str, Header()] = "image/png",
 ) -> Response | QrResponse:
-    """The code to scan with the phone: a PNG, or JSON when `Accept` prefers it."""
+    """Get the QR code that links a phone to a session.
+
+    The response is a PNG, or JSON if `Accept` includes `application/json`. Returns 422
+    `waha_refused` unless the session's status is `scan_qr_code`.
+    """
     png = await sessions.qr(tenant, channel_id)
     if "application/json" in accept:
         return QrResponse(data=base64.b64encode(png).decode())
@@ -104,36 +116,52 @@ async def get_qr_code(
 async def start_whatsapp_session(
     channel_id: ChannelId, tenant: Writer, channels: ChannelList, sessions: Sessions
 ) -> WhatsAppSessionResponse:
-    """Start the session, with its events going to this number's webhook. WAHA is told all it needs
-    if it does not know the session, or not our webhook or its present secret; a session that runs
-    and knows them stays as it is."""
+    """Start a session and point its events at the channel's webhook.
+
+    The session is created or reconfigured if WAHA lacks it, the webhook or the current secret. A
+    running session that is up to date is left alone. Returns 409 `nothing_to_pair` for a simulated
+    channel and 503 `waha_unavailable` if the server cannot be reached.
+    """
     state = await sessions.start(tenant, channel_id)
-    return await _answer(tenant, channel_id, state, channels)
+    return await _to_response(tenant, channel_id, state, channels)
 
 
 @router.post("/sessions/{channel_id}/restart", responses=errors(409, 503))
 async def restart_whatsapp_session(
     channel_id: ChannelId, tenant: Writer, channels: ChannelList, sessions: Sessions
 ) -> WhatsAppSessionResponse:
-    """Stop and start the session; it keeps its login."""
+    """Restart a session without unlinking the phone.
+
+    Returns 409 `nothing_to_pair` for a simulated channel and 503 `waha_unavailable` if the server
+    cannot be reached.
+    """
     state = await sessions.restart(tenant, channel_id)
-    return await _answer(tenant, channel_id, state, channels)
+    return await _to_response(tenant, channel_id, state, channels)
 
 
 @router.post("/sessions/{channel_id}/logout", responses=errors(409, 503))
 async def logout_whatsapp_session(
     channel_id: ChannelId, tenant: Writer, channels: ChannelList, sessions: Sessions
 ) -> WhatsAppSessionResponse:
-    """Unlink the phone, so that it or another one can be linked. Conversations stay."""
+    """Unlink the phone from a session.
+
+    The same or another phone can then be linked; conversations remain. Returns 409
+    `nothing_to_pair` for a simulated channel and 503 `waha_unavailable` if the server cannot be
+    reached.
+    """
     state = await sessions.logout(tenant, channel_id)
-    return await _answer(tenant, channel_id, state, channels)
+    return await _to_response(tenant, channel_id, state, channels)
 
 
 @router.post("/sessions/{channel_id}/pairing-code", responses=errors(409, 503))
 async def request_pairing_code(
     channel_id: ChannelId, body: PairingCodeRequest, tenant: Writer, sessions: Sessions
 ) -> PairingCodeResponse:
-    """Request a code to type into the phone instead of scanning the QR code."""
+    """Request a code to type into the phone instead of scanning the QR code.
+
+    Returns 422 `waha_refused` unless the session's status is `scan_qr_code`, and 422 `bad_phone`
+    for an invalid number.
+    """
     return PairingCodeResponse(code=await sessions.pairing_code(tenant, channel_id, body.phone))
 
 
@@ -141,7 +169,10 @@ async def request_pairing_code(
 async def get_passkey_challenge(
     channel_id: ChannelId, tenant: Writer, sessions: Sessions
 ) -> dict[str, Any]:
-    """Get the WebAuthn request options of a session in `passkey_required`."""
+    """Get the WebAuthn request options for linking with a passkey.
+
+    Returns 422 `waha_refused` unless the session's status is `passkey_required`.
+    """
     return await sessions.passkey_challenge(tenant, channel_id)
 
 
@@ -153,16 +184,22 @@ async def submit_passkey(
     channels: ChannelList,
     sessions: Sessions,
 ) -> WhatsAppSessionResponse:
-    """Send the challenge as signed by a browser on https://web.whatsapp.com."""
+    """Submit the passkey challenge as signed by a browser on https://web.whatsapp.com.
+
+    Returns 422 `waha_refused` unless the session's status is `passkey_required`.
+    """
     state = await sessions.submit_passkey(tenant, channel_id, body.model_dump(by_alias=True))
-    return await _answer(tenant, channel_id, state, channels)
+    return await _to_response(tenant, channel_id, state, channels)
 
 
 @router.get("/sessions/{channel_id}/passkey/confirmation", responses=errors(409, 503))
 async def get_passkey_confirmation(
     channel_id: ChannelId, tenant: Writer, sessions: Sessions
 ) -> PairingCodeResponse:
-    """Get the code to compare with the phone's, in `passkey_confirmation_required`."""
+    """Get the passkey confirmation code to compare with the phone's.
+
+    Returns 422 `waha_refused` unless the session's status is `passkey_confirmation_required`.
+    """
     return PairingCodeResponse(code=await sessions.passkey_code(tenant, channel_id))
 
 
@@ -170,12 +207,15 @@ async def get_passkey_confirmation(
 async def confirm_passkey(
     channel_id: ChannelId, tenant: Writer, channels: ChannelList, sessions: Sessions
 ) -> WhatsAppSessionResponse:
-    """Confirm that the phone shows the same code."""
+    """Confirm that the phone shows the same passkey code.
+
+    Returns 422 `waha_refused` unless the session's status is `passkey_confirmation_required`.
+    """
     state = await sessions.confirm_passkey(tenant, channel_id)
-    return await _answer(tenant, channel_id, state, channels)
+    return await _to_response(tenant, channel_id, state, channels)
 
 
-async def _answer(
+async def _to_response(
     tenant: TenantId, channel_id: ChannelId, state: SessionState, channels: ChannelList
 ) -> WhatsAppSessionResponse:
     channel = await channels.get(tenant, channel_id)

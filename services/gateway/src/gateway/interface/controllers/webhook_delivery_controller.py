@@ -1,4 +1,4 @@
-"""What receivers were told, once more, and the secret that signs the callbacks of jobs."""
+"""Routes to list and replay webhook deliveries, and for the secret that signs job callbacks."""
 
 from typing import Annotated
 from uuid import UUID
@@ -37,7 +37,7 @@ async def list_deliveries(
     state: DeliveryState | None = None,
     job_id: UUID | None = None,
 ) -> PageOf[DeliveryResponse]:
-    """What was told to the `callback_url` of jobs and to endpoints, newest first."""
+    """List deliveries to job callback URLs and webhook endpoints, newest first."""
     page = await deliveries.list(tenant, state=state, job_id=job_id, limit=limit, cursor=cursor)
     return page_of(page, DeliveryResponse.model_validate)
 
@@ -46,7 +46,7 @@ async def list_deliveries(
 async def get_delivery(
     delivery_id: UUID, tenant: DeliveryReader, deliveries: Deliveries
 ) -> DeliveryDetails:
-    """One, with the log of its attempts."""
+    """Get a webhook delivery with the log of its attempts."""
     return DeliveryDetails.of(*await deliveries.get(tenant, delivery_id))
 
 
@@ -56,18 +56,24 @@ async def get_delivery(
 async def replay_delivery(
     delivery_id: UUID, tenant: DeliveryWriter, deliveries: Deliveries
 ) -> DeliveryRow:
-    """Send it again now, whatever has become of it. The `webhook-id` stays the same."""
+    """Send a webhook delivery again, whatever its state. The `webhook-id` stays the same."""
     return await deliveries.replay(tenant, delivery_id)
 
 
 @router.get("/v1/webhook-secret", response_model=WebhookSecretResponse)
 async def get_webhook_secret(tenant: Reader, secrets: SigningSecrets) -> WebhookSecretStatus:
-    """Since when there is a secret. The secret itself is shown when it is made, and never again."""
+    """Get the status of the secret that signs job callbacks.
+
+    The secret itself is shown only when it is created.
+    """
     return await secrets.status(tenant)
 
 
 @router.post("/v1/webhook-secret/rotate")
 async def rotate_webhook_secret(tenant: Writer, secrets: SigningSecrets) -> NewWebhookSecret:
-    """Make the first secret, or a new one. For a day callbacks are signed with the one before
-    too, so that receivers can change over in their own time."""
+    """Create or rotate the secret that signs job callbacks.
+
+    For one day, callbacks are also signed with the previous secret, so receivers have time to
+    switch.
+    """
     return NewWebhookSecret.of(*await secrets.rotate(tenant))

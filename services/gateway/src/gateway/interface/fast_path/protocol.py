@@ -100,7 +100,7 @@ class FastPathHttp(BoundedHttp):
             self.flow.pause_reading()
         elif self._may_offer(data) and self._offer(data):
             self._taken = data
-            self._in_hand()
+            self._mark_busy()
         else:
             super().data_received(data)
 
@@ -177,4 +177,4 @@ class FastPathHttp(BoundedHttp):
             self.on_response_complete()
         else:
             self._answered = True
-            self._waiting[self] = None
+            self._idle[self] = None

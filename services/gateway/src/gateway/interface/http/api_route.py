@@ -1,4 +1,4 @@
-"""How every REST route is entered: the key first, then the body; a repeated POST once."""
+"""The route class of the REST API: authentication, query parameter checks and idempotency keys."""
 
 import hashlib
 import re
@@ -33,50 +33,55 @@ log = structlog.get_logger()
 Handler: TypeAlias = Callable[[Request], Coroutine[Any, Any, Response]]
 
 _QUOTED = re.compile(r'"((?:[^"\\]|\\["\\])*)"\Z')
-_KEPT_HEADERS = ("content-type", "etag", "location")
+_STORED_HEADERS = ("content-type", "etag", "location")
 _REPLAYED: Final = "idempotency-replayed"
-_PATIENCE: Final = "wait="
-"""The parameter that says how long the sender waits for the answer, not what is to be done."""
+_WAIT_PARAMETER: Final = "wait="
+"""Excluded from the fingerprint: it sets how long the client waits, not what the request does."""
 
 
 async def stored_response(request: Request) -> StoredResponse | None:
-    earlier: StoredResponse | None = getattr(request.state, "earlier_answer", None)
-    return earlier
+    stored: StoredResponse | None = getattr(request.state, "earlier_answer", None)
+    return stored
 
 
 PreviousResponse = Annotated[StoredResponse | None, Depends(stored_response)]
-"""What was answered when this request came for the first time. A route that asks for it is entered
-again, to tell how the thing that it made stands now; all others repeat the answer."""
+"""The stored response, when a request repeats an idempotency key.
+
+A route that depends on this runs again to report its resource's current state. All other routes
+replay the stored response.
+"""
 
 
 class ApiRoute(APIRoute):
-    """Authenticates before FastAPI reads the body, so that strangers cannot make it parse one."""
+    """A route that authenticates before reading the body, so anonymous bodies are never parsed."""
 
     def get_route_handler(self) -> Handler:
-        answer = super().get_route_handler()
+        route_handler = super().get_route_handler()
         template = self.path
         parameters = QueryParameters.of(self.dependant)
-        tells_anew = any(each.call is stored_response for each in self.dependant.dependencies)
+        reruns_on_replay = any(each.call is stored_response for each in self.dependant.dependencies)
 
         async def handle(request: Request) -> Response:
             parameters.check(request)
-            return await answer(request)
+            return await route_handler(request)
 
         async def enter(request: Request) -> Response:
             container = get_container(request)
             caller = await authenticate(request)
-            if "refusal" in request.scope["state"]:  # a shortcut has tried
+            if "refusal" in request.scope["state"]:  # the fast path already failed with this error
                 raise request.scope["state"]["refusal"]
-            given = request.headers.get("idempotency-key")
-            if request.method != "POST" or given is None:
+            header = request.headers.get("idempotency-key")
+            if request.method != "POST" or header is None:
                 return await handle(request)
-            attempt = await _attempt(request, caller, f"POST {template}", _key(given))
-            earlier = await container.idempotency.begin(attempt)
-            if earlier is None:
-                return await _once(container.idempotency, attempt, request, handle)
-            if not tells_anew or earlier.status >= 400:
-                return _replayed(earlier)
-            request.state.earlier_answer = earlier
+            attempt = await _idempotent_request(
+                request, caller, f"POST {template}", _parse_key(header)
+            )
+            stored = await container.idempotency.begin(attempt)
+            if stored is None:
+                return await _handle_and_store(container.idempotency, attempt, request, handle)
+            if not reruns_on_replay or stored.status >= 400:
+                return _replayed(stored)
+            request.state.earlier_answer = stored
             response = await handle(request)
             response.headers[_REPLAYED] = "true"
             return response
@@ -87,7 +92,7 @@ class ApiRoute(APIRoute):
 async def authenticate(request: Request) -> Caller:
     """Identify the caller by the bearer token, and store it for routes and log lines.
 
-    Raises: as `Authentication.caller`.
+    Raises the errors of `Authentication.caller`.
     """
     authorization = request.headers.get("authorization")
     identify = partial(get_container(request).authentication.caller, authorization)
@@ -98,30 +103,32 @@ async def authenticate(request: Request) -> Caller:
     return caller
 
 
-async def _attempt(request: Request, caller: Caller, route: str, key: str) -> IdempotentRequest:
-    seen = hashlib.sha256()
-    asked = "&".join(
-        part for part in request.url.query.split("&") if not part.startswith(_PATIENCE)
+async def _idempotent_request(
+    request: Request, caller: Caller, route: str, key: str
+) -> IdempotentRequest:
+    digest = hashlib.sha256()
+    query = "&".join(
+        part for part in request.url.query.split("&") if not part.startswith(_WAIT_PARAMETER)
     )
-    for part in (request.url.path, asked, str(caller.member_id or "")):
-        seen.update(part.encode() + b"\n")
-    seen.update(await request.body())
+    for part in (request.url.path, query, str(caller.member_id or "")):
+        digest.update(part.encode() + b"\n")
+    digest.update(await request.body())
     return IdempotentRequest(
         holder=caller.tenant_id or caller.key_id,
         tenant_id=caller.tenant_id,
         route=route,
         key=key,
-        fingerprint=seen.digest(),
+        fingerprint=digest.digest(),
     )
 
 
-async def _once(
+async def _handle_and_store(
     store: IdempotencyStore, attempt: IdempotentRequest, request: Request, handle: Handler
 ) -> Response:
-    """Handle a request whose key was just taken, and keep what is answered."""
+    """Handle the first request with an idempotency key and store its response."""
     try:
-        response = await _settled(request, handle)
-    except CommitUnclear as error:  # the key stays taken, or the next try might do it twice
+        response = await _handle_or_problem(request, handle)
+    except CommitUnclear as error:  # keep the key locked, or a retry might repeat the work
         raise OutcomeUnknown from error
     except Exception:
         await store.forget(attempt)
@@ -130,20 +137,20 @@ async def _once(
         await store.forget(attempt)
     else:
         try:
-            await store.finish(attempt, _answer(response))
+            await store.finish(attempt, _to_stored(response))
         except Unavailable:
-            # it is done all the same; who asks again hears `OutcomeUnknown`
+            # The work is done regardless. A retry gets `OutcomeUnknown`.
             log.warning("idempotent_answer_not_kept", route=attempt.route)
     return response
 
 
-def _replayed(earlier: StoredResponse) -> Response:
-    headers = {**earlier.headers, _REPLAYED: "true"}
-    return Response(earlier.body, status_code=earlier.status, headers=headers)
+def _replayed(stored: StoredResponse) -> Response:
+    headers = {**stored.headers, _REPLAYED: "true"}
+    return Response(stored.body, status_code=stored.status, headers=headers)
 
 
-async def _settled(request: Request, handle: Handler) -> Response:
-    """A refusal is an answer like any other: the second request gets the same."""
+async def _handle_or_problem(request: Request, handle: Handler) -> Response:
+    """Turn expected errors into responses, so that they are stored and replayed too."""
     try:
         return await handle(request)
     except CommitUnclear:
@@ -152,20 +159,20 @@ async def _settled(request: Request, handle: Handler) -> Response:
         return errors.response(errors.error_response(error, request.scope), request.scope)
 
 
-def _answer(response: Response) -> StoredResponse:
-    headers = {name: response.headers[name] for name in _KEPT_HEADERS if name in response.headers}
+def _to_stored(response: Response) -> StoredResponse:
+    headers = {name: response.headers[name] for name in _STORED_HEADERS if name in response.headers}
     return StoredResponse(status=response.status_code, body=bytes(response.body), headers=headers)
 
 
 def bearer(request: Request) -> str | None:
-    """The token that came with the request."""
+    """Return the request's bearer token, if any."""
     return authentication.bearer(request.headers.get("authorization"))
 
 
-def _key(given: str) -> str:
-    """The draft's form is a quoted string; most clients send it bare."""
-    quoted = _QUOTED.match(given.strip())
-    key = re.sub(r"\\(.)", r"\1", quoted[1]) if quoted else given.strip()
+def _parse_key(header: str) -> str:
+    """Parse an Idempotency-Key: a quoted string in the IETF draft, but usually sent bare."""
+    quoted = _QUOTED.match(header.strip())
+    key = re.sub(r"\\(.)", r"\1", quoted[1]) if quoted else header.strip()
     if not 1 <= len(key) <= 200 or not key.isascii() or not key.isprintable():
-        raise HTTPException(400, "an Idempotency-Key has 1 to 200 printable ASCII characters")
+        raise HTTPException(400, "Idempotency-Key must be 1 to 200 printable ASCII characters.")
     return key

@@ -1,4 +1,4 @@
-"""What surrounds every request: an id, one log line, metrics, safe headers, no naked failure."""
+"""Middleware for request ids, access logs, metrics, security headers and unhandled errors."""
 
 import logging
 import os
@@ -30,9 +30,9 @@ SECONDS = Histogram(
     buckets=(0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10),
 )
 
-_SANE_ID = re.compile(r"[A-Za-z0-9._-]{8,64}\Z")
+_VALID_ID = re.compile(r"[A-Za-z0-9._-]{8,64}\Z")
 _METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
-_QUIET = frozenset({"/health", "/ready", "/metrics", "/static"})
+_QUIET_ROUTES = frozenset({"/health", "/ready", "/metrics", "/static"})
 SAFE_HEADERS = {
     b"x-content-type-options": b"nosniff",
     b"x-frame-options": b"DENY",
@@ -42,12 +42,15 @@ SAFE_HEADERS = {
     b"content-security-policy": b"default-src 'none'; frame-ancestors 'none'",
     b"cache-control": b"no-store",
 }
-"""A route that needs more says so itself; these fill in what it left open."""
+"""Default security headers. A route overrides one by setting it."""
 
 
 class RequestContext:
-    """Wraps the whole application. A failure that nobody expected becomes a problem of status 500
-    and a log line with its trace, here and nowhere else."""
+    """The outermost ASGI middleware.
+
+    It is the only place that turns an unexpected exception into a 500 response and logs its
+    traceback.
+    """
 
     def __init__(self, app: ASGIApp, *, now: Callable[[], float] = perf_counter) -> None:
         self._app = app
@@ -58,9 +61,9 @@ class RequestContext:
             await self._app(scope, receive, send)
             return
         request_id = resolve_request_id(scope["headers"])
-        # a copy of its own: what one request learns (its caller, say) is no other's to see
+        # Copy the state, so that one request's data (such as its caller) cannot leak to another.
         scope["state"] = {**scope.get("state", {}), "request_id": request_id}
-        began = self._now()
+        started = self._now()
         status, complete = 0, False
 
         def send_dressed(message: Message) -> Awaitable[None]:
@@ -73,32 +76,32 @@ class RequestContext:
                 complete = message["type"] == "http.response.body" and not message.get("more_body")
             return send(message)
 
-        named = REQUEST_ID.set(request_id)
+        token = REQUEST_ID.set(request_id)
         try:
             await self._app(scope, receive, send_dressed)
         except Exception as error:
             log.error("http_request_failed", route=_route(scope), exc_info=error)
             if status and not complete:
-                raise  # half an answer has left: only closing the connection is honest
+                raise  # the response has started, so the only option is to close the connection
             if not status:
                 await errors.response(errors.internal_error(), scope)(scope, receive, send_dressed)
         finally:
             caller = scope["state"].get("caller")
-            record_request(scope["method"], _route(scope), status, self._now() - began, caller)
-            REQUEST_ID.reset(named)
+            record_request(scope["method"], _route(scope), status, self._now() - started, caller)
+            REQUEST_ID.reset(token)
 
 
 def record_request(
     method: str, route: str, status: int, seconds: float, caller: Caller | None
 ) -> None:
-    """Count a request and write its log line; status 0: nothing was answered."""
+    """Record a request's metrics and log line. Status 0 means that no response was sent."""
     meters = _meters(method if method in _METHODS else "OTHER", route, status)
     meters.requests.inc()
     meters.seconds.observe(seconds)
     if meters.silent:
         return
-    say = log.debug if meters.routine else log.info
-    say(
+    write_log = log.debug if meters.routine else log.info
+    write_log(
         "http_request",
         method=meters.method,
         route=route,
@@ -110,7 +113,7 @@ def record_request(
 
 @dataclass(frozen=True, slots=True)
 class _Meters:
-    """Where requests of one kind are counted: finding the place costs more than counting."""
+    """The metrics of one method, route and status, cached because the label lookup is slow."""
 
     method: str
     requests: Counter
@@ -119,9 +122,9 @@ class _Meters:
     silent: bool
 
 
-@cache  # as many as the metrics' registry keeps itself
+@cache  # no larger than the metrics registry itself
 def _meters(method: str, route: str, status: int) -> _Meters:
-    routine = route in _QUIET
+    routine = route in _QUIET_ROUTES
     return _Meters(
         method=method,
         requests=REQUESTS.labels(method, route, status),
@@ -132,32 +135,32 @@ def _meters(method: str, route: str, status: int) -> _Meters:
 
 
 def _safe_headers(given: Iterable[Header]) -> Iterable[Header]:
-    """Those that the answer leaves open."""
-    said = {name for name, _ in given}
-    return [header for header in SAFE_HEADERS.items() if header[0] not in said]
+    """Return the security headers that the response has not set itself."""
+    names = {name for name, _ in given}
+    return [header for header in SAFE_HEADERS.items() if header[0] not in names]
 
 
 def resolve_request_id(headers: Iterable[Header]) -> str:
-    """The id that a request's sender gave it, if that can be repeated; else a new one."""
+    """Return the client's ``X-Request-Id`` if it is well formed, or else a new id."""
     for name, value in headers:
-        if name == b"x-request-id" and _SANE_ID.match(given := str(value, "latin-1")):
+        if name == b"x-request-id" and _VALID_ID.match(given := str(value, "latin-1")):
             return given
     return next(_IDS)
 
 
 def _new_ids() -> Iterator[str]:
-    """Unlike those of any other process, and no secret: the kernel is asked once, for the first."""
-    ours = os.urandom(10).hex()
+    """Generate request ids from a random per-process prefix and a counter. They are not secret."""
+    prefix = os.urandom(10).hex()
     for number in count(1):
-        yield f"{ours}{number:012x}"
+        yield f"{prefix}{number:012x}"
 
 
 _IDS = _new_ids()
 
 
 def _route(scope: Scope) -> str:
-    """The template, never the path: paths hold phone numbers."""
-    named = scope["state"].get("route")
-    if named:
-        return str(named)
+    """Return the route template. Never the path, which can contain phone numbers."""
+    route = scope["state"].get("route")
+    if route:
+        return str(route)
     return str(getattr(scope.get("route"), "path", "unmatched"))

@@ -1,4 +1,4 @@
-"""Waiting for as long as somebody waits for us."""
+"""Stop waiting for a result when the client disconnects."""
 
 import asyncio
 from collections.abc import Coroutine
@@ -8,35 +8,35 @@ from fastapi import Request
 
 T = TypeVar("T")
 
-_UNWATCHED = 0.5
-"""Seconds before the connection is looked at: hardly anybody gives up sooner."""
+_WATCH_DELAY_SECONDS = 0.5
+"""Delay before watching the connection: clients rarely disconnect sooner."""
 
 
 async def while_connected(request: Request, waiting: Coroutine[Any, Any, T], otherwise: T) -> T:
-    """What ``waiting`` brings, or ``otherwise`` when whoever asked has hung up.
+    """Await ``waiting``, or return ``otherwise`` if the client disconnects first.
 
-    The request's body has been read before.
+    The request body must already have been read.
     """
-    patience = asyncio.timeout(None)
+    timeout = asyncio.timeout(None)
     watching: asyncio.Handle | asyncio.Task[None]
 
     def watch() -> None:
         nonlocal watching
-        watching = asyncio.create_task(_end_with_the_connection(request, patience))
+        watching = asyncio.create_task(_expire_on_disconnect(request, timeout))
 
-    watching = asyncio.get_running_loop().call_later(_UNWATCHED, watch)
+    watching = asyncio.get_running_loop().call_later(_WATCH_DELAY_SECONDS, watch)
     try:
-        async with patience:
+        async with timeout:
             return await waiting
     except TimeoutError:
-        if not patience.expired():
+        if not timeout.expired():
             raise
         return otherwise
     finally:
         watching.cancel()
 
 
-async def _end_with_the_connection(request: Request, patience: asyncio.Timeout) -> None:
+async def _expire_on_disconnect(request: Request, timeout: asyncio.Timeout) -> None:
     while (await request.receive())["type"] != "http.disconnect":
         pass
-    patience.reschedule(asyncio.get_running_loop().time())
+    timeout.reschedule(asyncio.get_running_loop().time())

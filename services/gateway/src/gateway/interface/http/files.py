@@ -1,4 +1,4 @@
-"""Answers that are files which somebody else made: shown as what they are, and never run."""
+"""Responses for user-supplied files, with headers that stop browsers from executing them."""
 
 import re
 from typing import Final
@@ -8,25 +8,27 @@ from starlette.responses import Response
 
 from shared.media.kinds import extension_of, kind_of
 
-_SHOWN: Final = frozenset({"image", "voice", "video"})
+_INLINE_KINDS: Final = frozenset({"image", "voice", "video"})
 _RANGE: Final = re.compile(r"bytes=(\d*)-(\d*)")
 
 
 def file_response(data: bytes, mimetype: str, name: str | None, *, wanted: str | None) -> Response:
-    """Pictures, sound and films to look at, everything else to keep. ``wanted`` is the request's
-    ``Range``: players ask for a part to jump there."""
+    """Serve images, audio and video inline, and other files as downloads.
+
+    ``wanted`` is the request's ``Range`` header, which media players use to seek.
+    """
     kind = kind_of(mimetype)
-    called = quote(name or f"{kind}.{extension_of(mimetype)}", safe="")
+    filename = quote(name or f"{kind}.{extension_of(mimetype)}", safe="")
     headers = {
         "accept-ranges": "bytes",
         "cache-control": "private, max-age=86400, immutable",
         "content-disposition": (
-            f"{'inline' if kind in _SHOWN else 'attachment'}; filename*=UTF-8''{called}"
+            f"{'inline' if kind in _INLINE_KINDS else 'attachment'}; filename*=UTF-8''{filename}"
         ),
         "content-security-policy": "default-src 'none'; sandbox",
         "cross-origin-resource-policy": "same-origin",
     }
-    part = _part(wanted, len(data))
+    part = _parse_range(wanted, len(data))
     if part is None:
         return Response(data, media_type=mimetype, headers=headers)
     if not part:
@@ -35,12 +37,12 @@ def file_response(data: bytes, mimetype: str, name: str | None, *, wanted: str |
     return Response(data[part.start : part.stop], 206, headers, mimetype)
 
 
-def _part(wanted: str | None, size: int) -> range | None:
-    """``None``: all of it, also for what we do not understand; an empty range: beyond the end."""
-    asked = _RANGE.fullmatch(wanted or "")
-    if asked is None or asked[0] == "bytes=-":
+def _parse_range(header: str | None, size: int) -> range | None:
+    """Parse a ``Range`` header. ``None`` means the whole file; an empty range is unsatisfiable."""
+    match = _RANGE.fullmatch(header or "")
+    if match is None or match[0] == "bytes=-":
         return None
-    if not asked[1]:
-        return range(max(0, size - int(asked[2])), size)
-    first = int(asked[1])
-    return range(first, min(int(asked[2]) + 1, size) if asked[2] else size)
+    if not match[1]:
+        return range(max(0, size - int(match[2])), size)
+    first = int(match[1])
+    return range(first, min(int(match[2]) + 1, size) if match[2] else size)

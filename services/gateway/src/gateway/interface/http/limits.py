@@ -1,4 +1,4 @@
-"""Bounds on what a request may bring: how much, how slowly, and no NUL in its address."""
+"""Middleware that limits the size and read time of request bodies, and rejects NUL in URLs."""
 
 import asyncio
 import re
@@ -11,60 +11,64 @@ from gateway.interface import errors
 
 MAX_BODY_BYTES = 1_000_000
 MAX_BATCH_BODY_BYTES = 5_000_000
-"""A thousand jobs of five kilobytes each."""
+"""Enough for 1000 jobs of 5 kB each."""
 BATCH_PATH = "/v1/jobs/batch"
 MAX_PRODUCT_IMAGE_BYTES = 5_000_000
 MAX_SHEET_BYTES = 25_000_000
-"""A catalogue of two hundred thousand rows."""
+"""Enough for a catalogue of 200,000 rows."""
 MAX_CHAT_FILE_BYTES = 16_000_000
 MAX_CHAT_FILE_BODY_BYTES = 22_000_000
-"""One of those in base64, with room for its text."""
+"""The largest chat file in base64, plus its caption."""
 _CHAT = re.compile(
     r"/(?:v1/crm/tenants/[^/]+/conversations|simulator/api/tenants/[^/]+/customers)/[^/]+/messages"
 )
 _CONSOLE_FILES = re.compile(r"/console/inbox/[^/]+/files")
-_PATIENCE = timedelta(seconds=20)
-_LONG_PATIENCE = 120.0
-"""Seconds for what may be large."""
+_READ_TIMEOUT = timedelta(seconds=20)
+_LARGE_BODY_TIMEOUT_SECONDS = 120.0
+"""The read timeout for routes that accept large bodies."""
 
 
 class ContentTooLarge(HTTPException):
     def __init__(self, limit: int) -> None:
-        super().__init__(413, f"the body is larger than {limit} bytes", {"connection": "close"})
+        super().__init__(
+            413, f"The request body is larger than {limit} bytes.", {"connection": "close"}
+        )
 
 
 class BodyTooSlow(HTTPException):
     def __init__(self) -> None:
-        super().__init__(408, "the body did not arrive in time", {"connection": "close"})
+        super().__init__(408, "Timed out reading the request body.", {"connection": "close"})
 
 
 class RequestLimits:
-    """Stands before FastAPI, which would read a body of any size for as long as it takes."""
+    """ASGI middleware for body limits. FastAPI alone would read any size for any length of time."""
 
-    def __init__(self, app: ASGIApp, *, patience: timedelta = _PATIENCE) -> None:
+    def __init__(self, app: ASGIApp, *, patience: timedelta = _READ_TIMEOUT) -> None:
         self._app = app
-        self._patience = patience.total_seconds()
+        self._timeout_seconds = patience.total_seconds()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
         limit = _limit(scope)
-        refused = _refuse(scope, limit)
-        if refused is not None:
-            await errors.response(errors.from_http_error(refused), scope)(scope, receive, send)
+        error = _early_error(scope, limit)
+        if error is not None:
+            await errors.response(errors.from_http_error(error), scope)(scope, receive, send)
             return
-        patience = self._patience if limit < MAX_CHAT_FILE_BYTES else _LONG_PATIENCE
-        await self._app(scope, _Bounded(receive, limit, patience), send)
+        timeout = (
+            self._timeout_seconds if limit < MAX_CHAT_FILE_BYTES else _LARGE_BODY_TIMEOUT_SECONDS
+        )
+        await self._app(scope, _LimitedReceive(receive, limit, timeout), send)
 
 
-class _Bounded:
-    """A ``receive`` that counts the body and its time; disconnects may be awaited for ever."""
+class _LimitedReceive:
+    """A ``receive`` that limits the body's size and time. Waiting for a disconnect is unlimited."""
 
     def __init__(self, receive: Receive, limit: int, patience: float) -> None:
         self._receive = receive
         self._limit = limit
-        self._seen = 0
+        self._bytes_read = 0
         self._ended = False
         self._deadline = asyncio.get_running_loop().time() + patience
 
@@ -77,9 +81,9 @@ class _Bounded:
         except TimeoutError as error:
             raise BodyTooSlow from error
         if message["type"] == "http.request":
-            self._seen += len(message.get("body", b""))
+            self._bytes_read += len(message.get("body", b""))
             self._ended = not message.get("more_body", False)
-            if self._seen > self._limit:
+            if self._bytes_read > self._limit:
                 raise ContentTooLarge(self._limit)
         return message
 
@@ -103,9 +107,9 @@ def _is_sheet(scope: Scope) -> bool:
     return path.startswith("/v1/crm/tenants/") and path.endswith("/import")
 
 
-def _refuse(scope: Scope, limit: int) -> HTTPException | None:
+def _early_error(scope: Scope, limit: int) -> HTTPException | None:
     if "\0" in scope["path"] or b"%00" in scope["query_string"] or b"\0" in scope["query_string"]:
-        return HTTPException(400, "an address holds no NUL")
+        return HTTPException(400, "The URL must not contain NUL characters.")
     for name, value in scope["headers"]:
         if name == b"content-length" and value.isdigit() and int(value[:12]) > limit:
             return ContentTooLarge(limit)

@@ -1,4 +1,4 @@
-"""Where a request came from, and where it was addressed to."""
+"""Helpers for a request's host, origin and client address."""
 
 import re
 from collections.abc import Sequence
@@ -10,17 +10,17 @@ from starlette.requests import Request
 _FORWARDED = ("forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip")
 _DEFAULT_PORTS = {"http": ":80", "https": ":443"}
 _HOST = re.compile(r"(\[[0-9a-f:.]+\]|[0-9a-z.-]+)(?::[0-9]{1,5})?", re.IGNORECASE)
-"""All of a Host header: ``urlsplit`` finds ``::1`` in ``[::1].evil.example``."""
+"""Matches a whole Host header. ``urlsplit`` would find ``::1`` in ``[::1].evil.example``."""
 
 
 def host_of(header: str) -> str:
-    """The name in a Host header; empty when it is none."""
-    found = _HOST.fullmatch(header)
-    return found[1].lower() if found else ""
+    """Return the host name in a Host header, or an empty string if it is malformed."""
+    match = _HOST.fullmatch(header)
+    return match[1].lower() if match else ""
 
 
 def is_loopback(host: str) -> bool:
-    """Whether this names the machine itself."""
+    """Check whether a host is ``localhost`` or a loopback address."""
     if host == "localhost":
         return True
     try:
@@ -30,7 +30,7 @@ def is_loopback(host: str) -> bool:
 
 
 def is_local(request: Request) -> bool:
-    """Check that the request came from this machine and names no proxy."""
+    """Check that the request came from this machine and has no proxy headers."""
     peer = request.client.host if request.client else ""
     return is_loopback(peer) and not any(name in request.headers for name in _FORWARDED)
 
@@ -45,7 +45,7 @@ def origin_of(url: str) -> str:
 def client_address(
     request: Request, trusted_proxies: Sequence[IPv4Network | IPv6Network]
 ) -> str | None:
-    """Return the client's IPv4 address, or its IPv6 /64, within which it can choose any address.
+    """Return the client's IPv4 address, or its IPv6 /64, since it can use any address in that.
 
     ``X-Forwarded-For`` is read from the right, and only as far as trusted proxies wrote it.
     """

@@ -1,5 +1,7 @@
-"""Bounds that uvicorn leaves open: how much may come that is no body, and how slowly a request may
-begin. Without them one connection could fill the memory with a single header that never ends."""
+"""A uvicorn HTTP protocol that limits header size, header read time and idle connections.
+
+Without these limits, one endless header could exhaust the memory.
+"""
 
 import asyncio
 import resource
@@ -11,107 +13,109 @@ from typing import Any, ClassVar
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 MAX_HEADER_BYTES = 65_536
-"""Of one request: its first line, headers, the frames of its chunks, trailers."""
-_PATIENCE = timedelta(seconds=20)
-"""For the first line and the headers."""
+"""Limit on a request's non-body bytes: request line, headers, chunk framing and trailers."""
+_HEADER_TIMEOUT = timedelta(seconds=20)
+"""Time allowed for the request line and headers."""
 _TOO_LARGE = (
     b"HTTP/1.1 431 Request Header Fields Too Large\r\n"
     b"content-length: 0\r\nconnection: close\r\n\r\n"
 )
-_OTHER_FILES = 128
-"""Kept free for the database, the cache, files, and those who are just being let in."""
-_MOST_CONNECTIONS = 65_536
+_RESERVED_FILES = 128
+"""File descriptors reserved for the database, the cache, files and incoming connections."""
+_MAX_CONNECTIONS = 65_536
 
 
 def max_connections() -> int:
-    """How many connections this process may have open; first takes all the files it may have.
+    """Raise the open-file limit to its maximum and return the connections that it allows.
 
-    At the limit nobody could be let in any more, not even who asks whether we are well.
+    If file descriptors ran out, not even health checks could connect.
     """
     _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    with suppress(ValueError, OSError):  # macOS names a limit that it does not allow
+    with suppress(ValueError, OSError):  # macOS reports a hard limit that it then rejects
         resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
-    files = _MOST_CONNECTIONS if hard == resource.RLIM_INFINITY else hard
-    return min(_MOST_CONNECTIONS, max(files - _OTHER_FILES, files // 2))
+    files = _MAX_CONNECTIONS if hard == resource.RLIM_INFINITY else hard
+    return min(_MAX_CONNECTIONS, max(files - _RESERVED_FILES, files // 2))
 
 
 class BoundedHttp(HttpToolsProtocol):
-    """Hangs up on those who send headers without end, or begin and never finish; and, when there
-    are more connections than files, on those who have waited longest without asking anything."""
+    """An HTTP protocol that closes connections with oversized or slow headers.
 
-    patience = _PATIENCE
-    most = _MOST_CONNECTIONS
-    """Connections; `max_connections` in a process of our own."""
-    _waiting: ClassVar["dict[BoundedHttp, None]"] = {}
-    """Connections of the process without a request in hand, the longest waiting first."""
+    Above the connection limit, it also closes the connections that have been idle longest.
+    """
+
+    patience = _HEADER_TIMEOUT
+    most = _MAX_CONNECTIONS
+    """The connection limit. A process that runs only the gateway sets it to `max_connections`."""
+    _idle: ClassVar["dict[BoundedHttp, None]"] = {}
+    """This process's connections with no request in progress, longest idle first."""
 
     def __init__(self, *args: Any, **more: Any) -> None:
         super().__init__(*args, **more)
-        self._other = 0
-        self._begins = True
-        """The headers of the present request are not complete."""
+        self._non_body_bytes = 0
+        self._reading_headers = True
+        """True until the current request's headers are complete."""
         self._timer: asyncio.TimerHandle | None = None
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
-        self._be_patient()
-        self._waiting[self] = None
+        self._start_header_timer()
+        self._idle[self] = None
         if len(self.connections) > self.most:
-            self._shed(len(self.connections) - self.most * 3 // 4)
+            self._close_idle(len(self.connections) - self.most * 3 // 4)
 
     def connection_lost(self, exc: Exception | None) -> None:
-        self._relax()
-        self._waiting.pop(self, None)
+        self._cancel_header_timer()
+        self._idle.pop(self, None)
         super().connection_lost(exc)
 
     def data_received(self, data: bytes) -> None:
-        self._other += len(data)
+        self._non_body_bytes += len(data)
         super().data_received(data)
-        if self._other > MAX_HEADER_BYTES:
-            self._hang_up()
-        elif self._begins and self._timer is None:  # most requests are here at once and need none
-            self._be_patient()
+        if self._non_body_bytes > MAX_HEADER_BYTES:
+            self._close_too_large()
+        elif self._reading_headers and self._timer is None:  # most arrive whole and need no timer
+            self._start_header_timer()
 
     def on_message_begin(self) -> None:
         super().on_message_begin()
-        self._begins = True
-        self._other = 0
+        self._reading_headers = True
+        self._non_body_bytes = 0
 
     def on_headers_complete(self) -> None:
-        self._in_hand()
+        self._mark_busy()
         super().on_headers_complete()
 
     def on_response_complete(self) -> None:
         super().on_response_complete()
-        if self.timeout_keep_alive_task is not None:  # it is open, and no request came in advance
-            self._waiting[self] = None
+        if self.timeout_keep_alive_task is not None:  # still open, with no pipelined request
+            self._idle[self] = None
 
     def on_body(self, body: bytes) -> None:
-        self._other -= len(body)
+        self._non_body_bytes -= len(body)
         super().on_body(body)
 
-    def _in_hand(self) -> None:
-        """A request is there: from now on it is the other side that waits."""
-        self._begins = False
+    def _mark_busy(self) -> None:
+        """Stop the header timer and take the connection off the idle list."""
+        self._reading_headers = False
         if self._timer is not None:
-            self._relax()
-        self._waiting.pop(self, None)
+            self._cancel_header_timer()
+        self._idle.pop(self, None)
 
-    def _be_patient(self) -> None:
+    def _start_header_timer(self) -> None:
         seconds = self.patience.total_seconds()
         self._timer = self.loop.call_later(seconds, self.transport.close)
 
-    def _relax(self) -> None:
+    def _cancel_header_timer(self) -> None:
         if self._timer is not None:
             self._timer.cancel()
             self._timer = None
 
-    def _shed(self, count: int) -> None:
-        for waiting in list(islice(self._waiting, count)):
-            del self._waiting[waiting]
+    def _close_idle(self, count: int) -> None:
+        for waiting in list(islice(self._idle, count)):
+            del self._idle[waiting]
             waiting.transport.abort()
 
-    def _hang_up(self) -> None:
-        if self._begins and not self.transport.is_closing():
+    def _close_too_large(self) -> None:
+        if self._reading_headers and not self.transport.is_closing():
             self.transport.write(_TOO_LARGE)
         self.transport.close()

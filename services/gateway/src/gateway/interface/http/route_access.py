@@ -1,4 +1,4 @@
-"""Closes every route that does not declare how it is accessed.
+"""Require authentication by default on every route that declares no access control.
 
 A route needs an API key or a member's token unless one of its dependencies is marked with
 `controls_access`: `PUBLIC`, the console's session cookie, the simulator's check.
@@ -43,14 +43,14 @@ def require_key_by_default(app: FastAPI, *, public_paths: Collection[str]) -> No
     ``public_paths`` names the public mounts and Starlette routes, which have no dependencies.
 
     Raises:
-        TypeError: a route is of a kind that cannot be closed.
+        TypeError: a route is of a kind that cannot be protected.
     """
     app.router.routes[:] = [
-        _closed(context, public_paths) for context in iter_route_contexts(app.routes)
+        _protected(context, public_paths) for context in iter_route_contexts(app.routes)
     ]
 
 
-def _closed(context: RouteContext, public_paths: Collection[str]) -> BaseRoute:
+def _protected(context: RouteContext, public_paths: Collection[str]) -> BaseRoute:
     route = context.original_route
     if isinstance(route, APIRoute):
         kind = _route_class(type(route), needs_key=not _has_access_control(context.dependant))

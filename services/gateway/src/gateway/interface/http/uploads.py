@@ -1,4 +1,4 @@
-"""Files that come as the body of a request, kept on disk while they are read."""
+"""Helpers for routes whose request body is a file."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -7,13 +7,13 @@ from typing import Any, BinaryIO, Final, cast
 
 from fastapi import Request
 
-_IN_MEMORY: Final = 1 << 20
+_MAX_BYTES_IN_MEMORY: Final = 1 << 20
 
 
 @asynccontextmanager
 async def spooled_body(request: Request) -> AsyncIterator[BinaryIO]:
-    """The whole body as a file that can be sought in. `RequestLimits` bounds it."""
-    with SpooledTemporaryFile(_IN_MEMORY) as file:
+    """Spool the body to a seekable temporary file. `RequestLimits` limits its size."""
+    with SpooledTemporaryFile(_MAX_BYTES_IN_MEMORY) as file:
         async for part in request.stream():
             file.write(part)
         file.seek(0)
@@ -21,6 +21,6 @@ async def spooled_body(request: Request) -> AsyncIterator[BinaryIO]:
 
 
 def file_body(*media_types: str) -> dict[str, Any]:
-    """What the API's document says of a route that takes a file."""
+    """Return the ``openapi_extra`` of a route whose body is a file."""
     content = {kind: {"schema": {"type": "string", "format": "binary"}} for kind in media_types}
     return {"requestBody": {"required": True, "content": content}}

@@ -1,5 +1,8 @@
-"""What the webhooks have in common: a place in the house, the body within a time, stored, 200.
-Plain ASGI, because these are the hot routes and a framework would cost more than the work itself.
+"""Base ASGI endpoint for incoming webhooks.
+
+It limits concurrency per tenant, reads the body with a timeout, verifies it, stores it and returns
+200. It is plain ASGI because these are the busiest routes, and a framework would cost more than the
+work itself.
 """
 
 import asyncio
@@ -25,42 +28,43 @@ from shared.kernel.ids import TenantId
 
 UUID_PATTERN = r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
 MAX_IN_FLIGHT = 256
-_SHARE = 3
-"""A tenant may hold so many times the places that are free: alone three quarters of all."""
-_PATIENCE = timedelta(seconds=10)
-"""For the body to arrive and to be stored."""
+_TENANT_SHARE = 3
+"""A tenant may hold this many times the free slots: at most three quarters of all slots."""
+_TIMEOUT = timedelta(seconds=10)
+"""Time allowed to read and store the body."""
 CONTENT_LENGTH = "content-length"
 MAX_HEADER_LENGTH = 256
 
 
 class TooBusy(Unavailable):
-    """Too many events are being stored at this moment."""
-
     code = "too_busy"
-    message = "Too many events are being stored at this moment."
+    message = "Too many webhook requests are in progress. Try again shortly."
 
 
 class ClientGone(Exception):
-    """The sender hung up; there is nobody to answer."""
+    """The client disconnected, so no response can be sent."""
 
 
 class TenantBulkhead:
-    """Bounds how many webhooks are in the house at once, and so the memory they take. Whoever has
-    many is refused before whoever has few: a tenant's flood always leaves places to others."""
+    """A limit on concurrent webhook requests, and so on their memory use.
+
+    Tenants with many requests in flight are rejected first, so one tenant's flood always leaves
+    slots for the others.
+    """
 
     def __init__(self, places: int = MAX_IN_FLIGHT) -> None:
         self._free = places
         self._held: dict[int, int] = {}
-        """By the tenant's number: unlike a UUID it is hashed without Python code."""
+        """Slots held, keyed by the tenant id as an int, which hashes faster than a UUID."""
 
     def enter(self, tenant_id: TenantId) -> None:
-        """Take a place, to be given back with `leave`.
+        """Take a slot, to be released with `leave`.
 
         Raises:
-            TooBusy: there is none left for this tenant.
+            TooBusy: no slot is left for this tenant.
         """
         held = self._held.get(tenant_id.int, 0)
-        if held >= _SHARE * self._free:
+        if held >= _TENANT_SHARE * self._free:
             raise TooBusy(retry_after=timedelta(seconds=1))
         self._held[tenant_id.int] = held + 1
         self._free -= 1
@@ -73,12 +77,12 @@ class TenantBulkhead:
 
 
 class WebhookTarget(NamedTuple):
-    """What a path says, and what it is answered once the event is stored."""
+    """A parsed webhook path, with its prebuilt 200 response."""
 
     tenant_id: TenantId
     source: str
     endpoint_id: UUID | None
-    """The channel or payment account; ``None``: whichever the sender proves to know."""
+    """The channel or payment account. If ``None``, the signature decides which."""
     start: Message
     body: Message
 
@@ -96,88 +100,88 @@ class WebhookTarget(NamedTuple):
 
 
 class WebhookEndpoint(ABC):
-    """Verify, store, answer. What differs between senders is how they prove who they are.
+    """Base class for webhook endpoints. Subclasses verify their sender's signature.
 
-    A stored event is answered right here. Everything else goes through `RequestContext`, like every
-    other answer: its log line, id and headers would be a tenth of what a stored event costs.
+    Successful requests are answered directly, to save the cost of a log line, request id and
+    security headers. Errors go through `RequestContext` like any other response.
     """
 
     route: ClassVar[str]
 
     def __init__(
-        self, room: TenantBulkhead | None = None, *, patience: timedelta = _PATIENCE
+        self, room: TenantBulkhead | None = None, *, patience: timedelta = _TIMEOUT
     ) -> None:
         self.room = room or TenantBulkhead()
-        self._patience = patience.total_seconds()
-        self._refuse = RequestContext(_refuse)
+        self._timeout_seconds = patience.total_seconds()
+        self._send_error = RequestContext(_send_error)
         self._stored = REQUESTS.labels("POST", self.route, 200)
         self._seconds = SECONDS.labels(self.route)
 
     @abstractmethod
     def address(self, path: str) -> WebhookTarget:
-        """Raises `UnknownEndpoint`."""
+        """Parse the request path. Raises `UnknownEndpoint`."""
 
     @abstractmethod
     def headers(self, given: Sequence[tuple[bytes, bytes]]) -> dict[str, str]:
-        """Those that are read, ``content-length`` among them."""
+        """Return the headers that this endpoint uses, including ``content-length``."""
 
     @abstractmethod
     def admit(
         self, container: Container, to: WebhookTarget, headers: Mapping[str, str]
     ) -> Awaitable[None]:
-        """Refuse what cannot be right, before anybody reads a body of a megabyte."""
+        """Reject a request that cannot be valid, before its body is read."""
 
     @abstractmethod
     async def event(
         self, container: Container, to: WebhookTarget, headers: dict[str, str], body: bytes
     ) -> InboxEvent:
-        """What is stored. Raises `BadSignature`."""
+        """Verify the signature and build the event to store. Raises `BadSignature`."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         began = perf_counter()
         try:
-            if "refusal" in scope["state"]:  # a shortcut has tried
+            if "refusal" in scope["state"]:  # the fast path already failed with this error
                 raise scope["state"]["refusal"]
             address = self.address(scope["path"])
             if scope["method"] != "POST":
-                raise HTTPException(405, "webhooks are posted", {"allow": "POST"})
+                raise HTTPException(405, "Webhooks must use POST.", {"allow": "POST"})
             self.room.enter(address.tenant_id)
             try:
                 await self._accept(scope, receive, address)
             finally:
                 self.room.leave(address.tenant_id)
-        except Exception as error:  # noqa: BLE001 - the context tells those expected from others
+        except Exception as error:  # noqa: BLE001  # - `RequestContext` handles unexpected errors
             scope["state"] = {**scope["state"], "route": self.route, "refusal": error}
-            await self._refuse(scope, receive, send)
+            await self._send_error(scope, receive, send)
         else:
             await send(address.start)
             await send(address.body)
             self.count_stored(began)
 
     def count_stored(self, began: float) -> None:
-        """Count a 200 whose request came at ``began``, by `perf_counter`."""
+        """Record the metrics of a 200 response. ``began`` is a `perf_counter` time."""
         self._stored.inc()
         self._seconds.observe(perf_counter() - began)
 
     async def _accept(self, scope: Scope, receive: Receive, address: WebhookTarget) -> None:
         container: Container = scope["state"]["container"]
         headers = self.headers(scope["headers"])
-        announced = headers.pop(CONTENT_LENGTH, "")
+        content_length = headers.pop(CONTENT_LENGTH, "")
         await self.admit(container, address, headers)
         body: bytes | None = None
         try:
-            async with asyncio.timeout(self._patience):
-                body = await _body(announced, receive)
+            async with asyncio.timeout(self._timeout_seconds):
+                body = await _read_body(content_length, receive)
                 event = await self.event(container, address, headers, body)
                 await CRMTaskPublisher(container.inbox).publish_webhook_task(event)
         except TimeoutError as error:
             if body is None:
                 raise BodyTooSlow from error
-            # stored or not, a second delivery of it does no harm
-            raise Unavailable("the event could not be stored in time") from error
+            # Whether or not it was stored, a redelivery is harmless.
+            raise Unavailable("Timed out storing the event.") from error
 
 
-async def _refuse(scope: Scope, receive: Receive, send: Send) -> None:
+async def _send_error(scope: Scope, receive: Receive, send: Send) -> None:
     error: Exception = scope["state"]["refusal"]
     if isinstance(error, ClientGone):
         return
@@ -186,8 +190,8 @@ async def _refuse(scope: Scope, receive: Receive, send: Send) -> None:
     await errors.response(errors.error_response(error, scope), scope)(scope, receive, send)
 
 
-async def _body(announced: str, receive: Receive) -> bytes:
-    if announced.isdecimal() and int(announced) > MAX_BODY_BYTES:
+async def _read_body(content_length: str, receive: Receive) -> bytes:
+    if content_length.isdecimal() and int(content_length) > MAX_BODY_BYTES:
         raise ContentTooLarge(MAX_BODY_BYTES)
     chunks: list[bytes] = []
     size = 0

@@ -1,4 +1,4 @@
-"""Every route of the gateway, in one list."""
+"""The list of the gateway's routers."""
 
 from fastapi import FastAPI
 
@@ -26,11 +26,12 @@ from gateway.interface.simulator import api, events, page
 
 
 def include_routes(app: FastAPI) -> None:
-    """All routes but the webhooks, which stand before the framework.
+    """Add all routes except the incoming webhooks, which bypass FastAPI.
 
-    A request is held against one route after the other, so those that are asked most come first.
-    They are taken as they are: ``include_router`` would build each a second time, during the first
-    request, only to add a prefix or dependencies, of which the application has none."""
+    Routes are matched in order, so the busiest come first. They are added directly because
+    ``include_router`` would rebuild each one during the first request, only to add a prefix or
+    dependencies that this application does not use.
+    """
     for router in (
         job_controller.router,
         *CRM_ROUTERS,

@@ -1,4 +1,4 @@
-"""Everything below ``/v1/crm`` that needs a key."""
+"""The routers of the authenticated ``/v1/crm`` routes."""
 
 from gateway.interface.controllers.crm import (
     api_key_controller,
@@ -27,7 +27,7 @@ CRM_ROUTERS = tuple(
     for controller in (
         tenant_controller,
         channel_controller,
-        sheet_controller,  # before those that take "export" for an id
+        sheet_controller,  # before the routes that would match "export" as an id
         product_controller,
         order_controller,
         payment_controller,

@@ -1,4 +1,4 @@
-"""The sandbox's payment page: what a customer sees behind a payment link where no money moves."""
+"""The checkout page of the sandbox payment provider, where no real money moves."""
 
 from datetime import datetime
 from typing import Annotated
@@ -25,14 +25,12 @@ log = structlog.get_logger()
 
 router = APIRouter(prefix="/pay", include_in_schema=False)
 
-_LONGEST_AMOUNT = 12
+_MAX_AMOUNT_DIGITS = 12
 
 
 class BadForm(Invalid):
-    """This form was not filled in on the payment page."""
-
     code = "bad_form"
-    message = "This form was not filled in on the payment page."
+    message = "The payment form is invalid. Reload the page and try again."
 
 
 async def sandbox_page(request: Request) -> SandboxPage:
@@ -44,7 +42,7 @@ Sandbox = Annotated[SandboxPage, Depends(sandbox_page)]
 
 @router.get("/{code}", dependencies=PUBLIC)
 async def show_payment_page(code: str, request: Request, sandbox: Sandbox) -> HTMLResponse:
-    """The page as it stands. `404` unless a shop's sandbox made it."""
+    """Render the page in the payment's current state. Returns 404 for an unknown code."""
     payment = await sandbox.payments.of_code(code)
     accepted = request.headers.get("accept-language", "")
     language = language_of(request.query_params.get("lang"), accepted, payment.language)
@@ -55,7 +53,7 @@ async def show_payment_page(code: str, request: Request, sandbox: Sandbox) -> HT
         outcome=OUTCOMES[language].get(payment.state),
         language=language,
         other_language="en" if language == "id" else "id",
-        closes_at=_moment(payment.closes_at, payment.timezone, language),
+        closes_at=_format_time(payment.closes_at, payment.timezone, language),
         money=lambda money: format_money(money, language),
         is_untold="untold" in request.query_params,
     )
@@ -63,20 +61,20 @@ async def show_payment_page(code: str, request: Request, sandbox: Sandbox) -> HT
 
 @router.post("/{code}", dependencies=PUBLIC)
 async def submit_payment_form(code: str, request: Request, sandbox: Sandbox) -> Response:
-    """What the customer clicked; then the page again."""
+    """Apply the action that the customer chose and redirect back to the page."""
     form = parse_qs((await request.body()).decode("latin-1"))
-    action, amount = _read(form)
+    action, amount = _parse_form(form)
     language = "en" if form.get("lang") == ["en"] else "id"
     back = f"/pay/{code}?lang={language}"
     try:
-        payment, told = await sandbox.act(code, action, amount=amount)
-    except SandboxPaymentEnded:  # clicked twice, or in another window: the page says how it stands
+        payment, notifications = await sandbox.act(code, action, amount=amount)
+    except SandboxPaymentEnded:  # a double click or another window: show the current state
         return RedirectResponse(back, status_code=303)
-    statuses = {await _tell(request, payment, body) for body in told}
+    statuses = {await _notify_webhook(request, payment, body) for body in notifications}
     return RedirectResponse(back if statuses == {200} else f"{back}&untold", status_code=303)
 
 
-def _read(form: dict[str, list[str]]) -> tuple[SandboxAction, int | None]:
+def _parse_form(form: dict[str, list[str]]) -> tuple[SandboxAction, int | None]:
     try:
         action = SandboxAction(form["do"][0])
     except (KeyError, ValueError) as error:
@@ -84,16 +82,18 @@ def _read(form: dict[str, list[str]]) -> tuple[SandboxAction, int | None]:
     if action is not SandboxAction.PAY_OTHER:
         return action, None
     amount = form.get("amount", [""])[0]
-    if not (amount.isascii() and amount.isdecimal() and len(amount) <= _LONGEST_AMOUNT):
-        raise BadForm("the amount is a whole number")
+    if not (amount.isascii() and amount.isdecimal() and len(amount) <= _MAX_AMOUNT_DIGITS):
+        raise BadForm("The amount must be a whole number.")
     if int(amount) == 0:
-        raise BadForm("nobody pays nothing")
+        raise BadForm("The amount must be greater than zero.")
     return action, int(amount)
 
 
-async def _tell(request: Request, payment: SandboxPayment, body: bytes) -> int:
-    """Through the webhook's own door, as a provider does. What is not heard is not repeated: the
-    shop asks by itself."""
+async def _notify_webhook(request: Request, payment: SandboxPayment, body: bytes) -> int:
+    """Post a notification to the payment webhook, as a real provider would.
+
+    A failed notification is not retried, because the shop also polls the status.
+    """
     path = f"{PREFIX}sandbox/{payment.tenant_id}/{payment.account_id}"
     headers = {"content-type": "application/json", "user-agent": "AI Platform sandbox"}
     webhook, state = request.state.payment_webhook, request.scope["state"]
@@ -103,7 +103,7 @@ async def _tell(request: Request, payment: SandboxPayment, body: bytes) -> int:
     return status
 
 
-def _moment(moment: datetime, timezone: str, language: str) -> str:
-    here = moment.astimezone(ZoneInfo(timezone))
-    written: str = format_datetime(here, "d MMMM, HH:mm", locale=language)
-    return f"{written} {here:%Z}"
+def _format_time(moment: datetime, timezone: str, language: str) -> str:
+    local = moment.astimezone(ZoneInfo(timezone))
+    text: str = format_datetime(local, "d MMMM, HH:mm", locale=language)
+    return f"{text} {local:%Z}"

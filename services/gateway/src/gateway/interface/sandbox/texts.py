@@ -1,4 +1,4 @@
-"""What the sandbox's payment page says, in the customer's language."""
+"""Translations for the sandbox payment page."""
 
 import re
 from collections.abc import Mapping
@@ -78,8 +78,8 @@ _LANGUAGE = re.compile(r"\b(id|en)\b", re.IGNORECASE)
 
 
 def language_of(wanted: str | None, accepted: str, shop: str) -> str:
-    """What was clicked, else the first that the browser accepts, else the shop's."""
+    """Choose the language: the one selected, else the browser's first, else the shop's."""
     if wanted is not None and wanted in TEXTS:
         return wanted
-    found = _LANGUAGE.search(accepted)
-    return found[1].lower() if found else shop
+    match = _LANGUAGE.search(accepted)
+    return match[1].lower() if match else shop

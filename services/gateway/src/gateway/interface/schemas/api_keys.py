@@ -1,4 +1,4 @@
-"""API keys over HTTP."""
+"""Response schema for API keys."""
 
 from datetime import datetime
 from uuid import UUID

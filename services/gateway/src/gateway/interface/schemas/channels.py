@@ -1,4 +1,4 @@
-"""WhatsApp numbers over HTTP."""
+"""Request and response schemas for channels."""
 
 from typing import Literal
 
@@ -12,12 +12,14 @@ class ChannelCreate(RequestBody):
     kind: Literal["waha", "simulator"]
     name: str = Field(max_length=100)
     session: str = Field(default="default", max_length=54, description="WAHA's session name.")
-    base_url: str | None = Field(default=None, max_length=500, description="Of the WAHA server.")
-    api_key: str | None = Field(default=None, max_length=500, description="Of the WAHA server.")
+    base_url: str | None = Field(default=None, max_length=500, description="The WAHA server's URL.")
+    api_key: str | None = Field(
+        default=None, max_length=500, description="The WAHA server's API key."
+    )
 
 
 class ChannelUpdate(RequestBody):
-    """Fields that are left out stay as they are."""
+    """Changes to a channel. Omitted fields keep their values."""
 
     name: str | None = Field(default=None, max_length=100)
     session: str | None = Field(default=None, max_length=54)
@@ -43,9 +45,11 @@ class ChannelResponse(ResponseBody):
 
 
 class ChannelCreated(ChannelResponse):
-    webhook_secret: str = Field(description="Shown this once: the HMAC key for WAHA.")
+    webhook_secret: str = Field(description="The HMAC key for WAHA. Shown only once.")
 
 
 class NewSecret(ResponseBody):
     webhook_url: str
-    webhook_secret: str = Field(description="Shown this once; the one before is still accepted.")
+    webhook_secret: str = Field(
+        description="Shown only once. The previous secret is still accepted."
+    )

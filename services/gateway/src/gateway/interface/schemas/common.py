@@ -1,4 +1,4 @@
-"""What all requests and answers have in common: money, pages, versions, and text one can keep."""
+"""Base schemas and shared types: money, pagination and ETags."""
 
 import re
 from collections.abc import Callable, Container
@@ -14,14 +14,16 @@ from shared.kernel.money import Money
 T = TypeVar("T")
 
 _ETAG = re.compile(r'"(\d{1,9})"\Z', re.ASCII)
-_NOT_TEXT = re.compile("[\0\ud800-\udfff]")
+_UNSTORABLE_CHARACTERS = re.compile("[\0\ud800-\udfff]")
 MAX_BODY_VALUES = 10_000
-"""In one body; a product with a hundred variants has a third of that. Every value too much would
-get its own line in the refusal."""
+"""Limit on the values in one body, since each invalid value produces its own validation error.
+
+A product with a hundred variants has about a third of this.
+"""
 
 
 class RequestBody(BaseModel):
-    """What comes in: fields nobody knows are refused, so a typo is not silently a default."""
+    """Base class for request bodies. Unknown fields are rejected, so a typo is never ignored."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -29,25 +31,25 @@ class RequestBody(BaseModel):
 
     @model_validator(mode="before")
     @classmethod
-    def _can_be_kept(cls, value: Any) -> Any:
+    def _check_storable(cls, value: Any) -> Any:
         parts = [value]
-        for part in parts:  # it grows meanwhile: no recursion, however deep
+        for part in parts:  # grows during the loop, so deep nesting needs no recursion
             if isinstance(part, str):
-                if _NOT_TEXT.search(part):
-                    raise ValueError("text must hold neither NUL nor half a surrogate pair")
+                if _UNSTORABLE_CHARACTERS.search(part):
+                    raise ValueError("text must not contain NUL characters or unpaired surrogates")
             elif isinstance(part, dict | list):
                 parts += [*part, *part.values()] if isinstance(part, dict) else part
                 if len(parts) > cls.most_values:
-                    raise ValueError(f"a body holds at most {cls.most_values} values")
+                    raise ValueError(f"a body may contain at most {cls.most_values} values")
         return value
 
     def changes(self) -> dict[str, Any]:
-        """The fields that were sent, whatever their value."""
+        """Return the fields that the client sent, including those set to null."""
         return {name: getattr(self, name) for name in self.model_fields_set}
 
 
 class ResponseBody(BaseModel):
-    """What goes out, read from entities and rows by the names of their fields."""
+    """Base class for response bodies, filled from entity and row attributes by field name."""
 
     model_config = ConfigDict(from_attributes=True)
 
@@ -55,12 +57,12 @@ class ResponseBody(BaseModel):
 def read_fields(
     source: object, schema: type[BaseModel], *, but: Container[str] = ()
 ) -> dict[str, Any]:
-    """What has the names of the schema's fields, but for some that are made otherwise."""
+    """Return the attributes of ``source`` that match the schema's fields, except ``but``."""
     return {name: getattr(source, name) for name in schema.model_fields if name not in but}
 
 
 class MoneyAmount(BaseModel):
-    """Minor units of the currency; the rupiah has none, so 25000 is Rp25.000."""
+    """An amount in the currency's minor units. The rupiah has none, so 25000 is Rp25.000."""
 
     model_config = ConfigDict(from_attributes=True, extra="forbid")
 
@@ -72,14 +74,14 @@ class MoneyAmount(BaseModel):
 
 
 class Cost(ResponseBody):
-    """Exact, in whole units of the currency."""
+    """An exact cost in US dollars, as a decimal string."""
 
     amount: str = Field(pattern=r"^[0-9]+(\.[0-9]+)?$", examples=["0.000123"])
     currency: Literal["USD"] = "USD"
 
     @classmethod
     def of(cls, nanos: int) -> "Cost":
-        """From billionths of a US dollar."""
+        """Build a cost from billionths of a US dollar."""
         return cls.model_validate(cls.fields_of(nanos))
 
     @staticmethod
@@ -89,48 +91,53 @@ class Cost(ResponseBody):
 
 
 class PageOf(BaseModel, Generic[T]):
-    """``next_cursor`` is null on the last page."""
+    """One page of a list. `next_cursor` is null on the last page."""
 
     data: list[T]
     next_cursor: str | None = None
 
 
 def page_of(page: Page[Any], schema: Callable[[Any], T]) -> PageOf[T]:
-    """A page of rows as a page of answers."""
+    """Convert a page of rows to a page of response bodies."""
     return PageOf(data=[schema(row) for row in page.data], next_cursor=page.next_cursor)
 
 
 def require_digits(value: Any) -> Any:
-    """Python reads more as a whole number than anybody means: ``1_0``, ``5.0``, and with spaces."""
+    """Reject integer spellings that would otherwise parse: ``1_0``, ``5.0``, or with spaces."""
     if isinstance(value, str) and not re.fullmatch(r"-?[0-9]+", value):
-        raise ValueError("a whole number is written in digits")
+        raise ValueError("must be an integer written in digits only")
     return value
 
 
 Limit = Annotated[
     int,
     BeforeValidator(require_digits),
-    Query(ge=1, le=200, description="Entries on a page."),
+    Query(ge=1, le=200, description="Maximum number of items on the page."),
 ]
 Cursor = Annotated[
-    str | None, Query(max_length=500, description="`next_cursor` of the page before.")
+    str | None, Query(max_length=500, description="The previous page's `next_cursor`.")
 ]
 
 
 def set_etag(response: Response, version: int) -> None:
-    """Give an answer the ETag that an update may ask for."""
+    """Set the ETag that a later update can send as ``If-Match``."""
     response.headers["etag"] = f'"{version}"'
 
 
 def expected_version(
     if_match: Annotated[
-        str | None, Header(description="The ETag that was read; 412 if it has changed.")
+        str | None,
+        Header(
+            description=(
+                "The ETag from an earlier read. Returns 412 if the resource has changed since."
+            )
+        ),
     ] = None,
 ) -> int | None:
-    """The version an update insists on; ``None``: it takes any.
+    """Parse ``If-Match`` into the version that an update requires, or ``None`` for any.
 
     Raises:
-        VersionConflict: the tag is none that this server made.
+        VersionConflict: this server did not issue the ETag.
     """
     if if_match is None or if_match.strip() == "*":
         return None

@@ -1,4 +1,4 @@
-"""Conversations over HTTP."""
+"""Request and response schemas for conversations, messages and notes."""
 
 from base64 import b64decode
 from collections.abc import Mapping
@@ -29,10 +29,10 @@ class ConversationResponse(ResponseBody):
     customer_id: CustomerId
     customer_name: str | None
     customer_phone: str | None
-    owner: str = Field(description="ai, person or paused: who answers.")
+    owner: str = Field(description="Who replies: ai, person or paused.")
     owner_reason: str | None
     state: str
-    trouble: str | None = Field(description="What keeps the AI from answering.")
+    trouble: str | None = Field(description="The problem that stops the AI from replying.")
     handover: Mapping[str, Any] | None
     unanswered: int
     first_unanswered_at: datetime | None
@@ -43,28 +43,37 @@ class ConversationResponse(ResponseBody):
     created_at: datetime
     status: ConversationStatus
     priority: TicketPriority
-    unread: int = Field(description="What the customer has written since staff last looked.")
-    waiting_since: datetime | None = Field(description="Since when nobody at all has answered.")
+    unread: int = Field(description="Customer messages that staff have not read.")
+    waiting_since: datetime | None = Field(
+        description="Since when the customer has waited for a reply."
+    )
     assignee: UserId | None
     assignee_name: str | None
     team: str
     snoozed_until: datetime | None
-    ai_returns_at: datetime | None = Field(description="If staff say nothing more.")
+    ai_returns_at: datetime | None = Field(
+        description="When the AI takes over again unless staff reply."
+    )
     labels: list[ConversationLabelResponse]
 
 
 class ConversationUpdate(RequestBody):
-    """What is left out stays. Giving it to a member takes it from the AI; resolving gives it
-    back."""
+    """Changes to a conversation. Omitted fields keep their values.
+
+    Assigning it to a member takes it over from the AI; resolving it returns it to the AI.
+    """
 
     status: ConversationStatus | None = None
     snoozed_until: AwareDatetime | None = Field(
-        default=None, description="With status `snoozed`; without, until the customer writes."
+        default=None,
+        description=(
+            "Used with status `snoozed`. If omitted, the snooze lasts until the customer writes."
+        ),
     )
     priority: TicketPriority | None = None
-    assignee: UserId | None = Field(default=None, description="Null takes it from whoever has it.")
+    assignee: UserId | None = Field(default=None, description="Null removes the assignee.")
     team: str | None = Field(default=None, max_length=80)
-    read: bool = Field(default=False, description="Staff have seen everything.")
+    read: bool = Field(default=False, description="Mark all messages as read.")
 
     def wanted(self) -> InboxChanges:
         return InboxChanges(
@@ -83,12 +92,12 @@ class BulkUpdate(ConversationUpdate):
 
 
 class BulkUpdateResponse(ResponseBody):
-    changed: list[ConversationId] = Field(description="Those that exist.")
+    changed: list[ConversationId] = Field(description="The requested conversations that exist.")
 
 
 class NoteCreate(RequestBody):
     text: str = Field(
-        min_length=1, max_length=4000, description="`@Ani` calls the member of that name."
+        min_length=1, max_length=4000, description="`@Ani` mentions the member with that name."
     )
 
 
@@ -112,7 +121,7 @@ class FileBody(RequestBody):
     name: str | None = Field(default=None, max_length=200)
 
     def decoded(self) -> bytes:
-        """Raises `BadFile`."""
+        """Decode the base64 data. Raises `BadFile`."""
         try:
             return b64decode(self.data, validate=True)
         except ValueError as error:
@@ -122,16 +131,16 @@ class FileBody(RequestBody):
 class StaffMessage(RequestBody):
     text: str = Field(default="", max_length=4096)
     file: FileBody | None = Field(
-        default=None, description="A picture, sound, film or document; the text stands below it."
+        default=None, description="An image, audio, video or document. `text` becomes its caption."
     )
     reply_to: str | None = Field(
         default=None, max_length=256, description="WhatsApp id of a message to quote."
     )
 
     @model_validator(mode="after")
-    def _something(self) -> "StaffMessage":
+    def _require_content(self) -> "StaffMessage":
         if not self.text and self.file is None:
-            raise ValueError("a message has a text, a file, or both")
+            raise ValueError("a message needs a text, a file, or both")
         return self
 
 
@@ -152,7 +161,8 @@ class MessageResponse(ResponseBody):
     error_code: str | None
     error_detail: str | None = Field(default=None, description="Why a send failed.")
     description: str = Field(
-        default="", description="The text, after a bracketed description of what is not text."
+        default="",
+        description="The text, preceded by a bracketed description of any non-text content.",
     )
     recovered: bool
     at: datetime

@@ -1,4 +1,4 @@
-"""Customers over HTTP."""
+"""Request and response schemas for customers."""
 
 from pydantic import Field
 
@@ -15,16 +15,18 @@ class CustomerCreate(RequestBody):
 
 
 class CustomerUpdate(CustomerCreate):
-    """Fields that are left out stay as they are; an empty text clears one."""
+    """Changes to a customer. Omitted fields keep their values; an empty string clears one."""
 
     opted_out: bool | None = Field(
-        default=None, description="Wants no messages that they did not ask for."
+        default=None, description="The customer receives no unsolicited messages."
     )
-    blocked: bool | None = Field(default=None, description="Is kept, but answered by nobody.")
+    blocked: bool | None = Field(
+        default=None, description="Their messages are stored but not answered."
+    )
 
 
 class CustomerMerge(RequestBody):
-    """Who turned out to be the same person, and will be no more."""
+    """The duplicate customer, which is merged in and then ceases to exist."""
 
     customer_id: CustomerId
 
@@ -38,8 +40,8 @@ class CustomerResponse(ResponseBody):
     note: str | None
     opted_out: bool
     blocked: bool
-    total_orders: int = Field(description="Paid and not refunded.")
+    total_orders: int = Field(description="Orders that are paid and not refunded.")
     total_spent: MoneyAmount
-    is_vip: bool = Field(description="By the shop's rule in `…/selling`.")
+    is_vip: bool = Field(description="According to the VIP rule in the shop's selling rules.")
     addresses: list[str]
     version: int

@@ -1,4 +1,4 @@
-"""LLM jobs over HTTP."""
+"""Request and response schemas for LLM jobs."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -23,57 +23,66 @@ JsonObject = dict[str, Any]
 
 class JobCreate(RequestBody):
     prompt: str = Field(
-        description="What is asked, 1 to 100000 characters.",
-        # said here, judged by the prompt itself, whose refusal has its own code
+        description="The user prompt, 1 to 100000 characters.",
+        # Only documented here: `Prompt` validates the length, with its own error code.
         json_schema_extra={"minLength": 1, "maxLength": MAX_PROMPT_LENGTH},
     )
-    config_name: Name = Field(default="default-smart", description="The model that answers.")
+    config_name: Name = Field(default="default-smart", description="The LLM configuration to use.")
     template_name: Name = Field(
-        default="default-assistant", description="The system prompt, with `pipeline: single`."
+        default="default-assistant",
+        description="The system prompt template, for `pipeline: single`.",
     )
     pipeline: Pipeline = Field(
         default=Pipeline.SINGLE,
-        description="`single`: one model, one prompt. `multi`: moderation, router, and the agent "
-        "that it chose.",
+        description=(
+            "`single`: one model call. `multi`: moderation, a router, and the agent that the "
+            "router chooses."
+        ),
     )
     context: JsonObject = Field(
         default_factory=dict,
-        description="For `multi`: `is_followup`, `history`, and what the agents may know.",
+        description="For `multi`: `is_followup`, `history`, and any other context for the agents.",
     )
     needs_moderation: bool = Field(
-        default=False, description="Whether moderation looks first; `multi` alone has one."
+        default=False, description="Run moderation first. Only for `multi`."
     )
     variables: JsonObject = Field(
-        default_factory=dict, description="Values of the template's places."
+        default_factory=dict, description="Values for the template's placeholders."
     )
     max_retries: int | None = Field(
         default=None,
         strict=True,
         ge=0,
         le=MAX_RETRIES_LIMIT,
-        description="Retries after calls that failed; normally JOB_DEFAULT_MAX_RETRIES.",
+        description="Retries after failed model calls. Defaults to JOB_DEFAULT_MAX_RETRIES.",
     )
     priority: int = Field(
-        default=0, strict=True, ge=-10, le=10, description="Higher goes first among your own jobs."
+        default=0,
+        strict=True,
+        ge=-10,
+        le=10,
+        description="Among your own jobs, higher priorities run first.",
     )
     deadline_seconds: float | None = Field(
         default=None,
         ge=1,
         le=MAX_DEADLINE.total_seconds(),
         allow_inf_nan=False,
-        description="A job that has not ended by then fails; normally 3600, and an hour after the "
-        "day has turned where jobs wait for its budget.",
+        description=(
+            "The job fails if it has not finished by then. Defaults to 3600, or, where jobs wait "
+            "for the next day's budget, to one hour into that day."
+        ),
     )
     callback_url: str | None = Field(
         default=None,
         max_length=2000,
-        description="Is told when the job has ended; a public https address.",
+        description="A public https URL that is notified when the job finishes.",
     )
     metadata: JsonObject = Field(
-        default_factory=dict, description="Your own; lists can be filtered by it."
+        default_factory=dict, description="Your own data. Job lists can be filtered by it."
     )
     stream: bool = Field(
-        default=False, description="Tell the text at `/events` while it is written."
+        default=False, description="Stream the text at `/events` as it is generated."
     )
 
     def dto(self, job_id: JobId | None = None) -> JobDTO:
@@ -91,17 +100,17 @@ class BatchCreate(RequestBody):
 
 
 class JobError(ResponseBody):
-    code: str | None = Field(description="Of a job that failed; null while it waits for a retry.")
+    code: str | None = Field(description="The error code; null while the job waits for a retry.")
     detail: str | None
 
 
 class JobResponse(ResponseBody):
     job_id: UUID
     status: JobStatus
-    result: str | None = Field(description="The answer, once the job has completed.")
-    agent_type: AgentRole | None = Field(description="The agent that really answered.")
+    result: str | None = Field(description="The model's output, once the job has completed.")
+    agent_type: AgentRole | None = Field(description="The agent that produced the result.")
     error: JobError | None
-    retry_count: int = Field(description="Retries after calls that were made.")
+    retry_count: int = Field(description="Retries after model calls that were made.")
     max_retries: int
     next_retry_at: datetime | None
     tokens: int
@@ -110,9 +119,11 @@ class JobResponse(ResponseBody):
     cost: Cost
     config_name: str
     template_name: str = Field(
-        description="The template that answered; with `multi` that of the agent, once one has."
+        description=(
+            "The template used. For `multi`, the agent's template once an agent has replied."
+        )
     )
-    template_version: int | None = Field(description="The version of the template that answered.")
+    template_version: int | None = Field(description="The version of the template used.")
     pipeline: Pipeline
     moderation: Mapping[str, Any] | None
     priority: int
@@ -132,26 +143,26 @@ class JobResponse(ResponseBody):
 
     @classmethod
     def json_of(cls, job: JobStatusDTO) -> bytes:
-        """The JSON of `of`, for less: what we made ourselves is not judged again."""
+        """Serialise like `of`, but faster: our own data is not validated again."""
         return orjson.dumps(cls._fields_of(job), default=str, option=orjson.OPT_UTC_Z)
 
     @staticmethod
     def _fields_of(job: JobStatusDTO) -> dict[str, Any]:
         failed = job.error is not None or job.error_code is not None
-        known = vars(job) | {
+        values = vars(job) | {
             "error": {"code": job.error_code, "detail": job.error} if failed else None,
             "tokens": job.tokens,
             "cost": Cost.fields_of(job.cost_nanos),
         }
-        return dict(zip(_JOB_FIELDS, map(known.__getitem__, _JOB_FIELDS), strict=True))
+        return dict(zip(_JOB_FIELDS, map(values.__getitem__, _JOB_FIELDS), strict=True))
 
 
 _JOB_FIELDS = tuple(JobResponse.model_fields)
 
 
 class AttemptResponse(ResponseBody):
-    number: int = Field(description="Counts from 1 within the job.")
-    run: int = Field(description="Rises each time a worker takes the job.")
+    number: int = Field(description="Starts at 1 for each job.")
+    run: int = Field(description="Increases each time a worker claims the job.")
     agent: str
     config_name: str
     model: str
@@ -160,7 +171,7 @@ class AttemptResponse(ResponseBody):
     tokens_in: int
     tokens_out: int
     cost: Cost
-    outcome: str = Field(description="`ok`, the code of an error, or `interrupted`.")
+    outcome: str = Field(description="`ok`, an error code, or `interrupted`.")
     error: str | None
 
     @classmethod
@@ -171,8 +182,10 @@ class AttemptResponse(ResponseBody):
 class BatchResponse(ResponseBody):
     batch_id: UUID
     total: int
-    finished: int = Field(description="Jobs that have ended, however.")
-    counts: Mapping[JobStatus, int] = Field(description="Jobs in each state that any is in.")
+    finished: int = Field(description="Jobs that are completed, failed or cancelled.")
+    counts: Mapping[JobStatus, int] = Field(
+        description="The number of jobs in each status that occurs."
+    )
     metadata: Mapping[str, Any]
     created_at: datetime
 

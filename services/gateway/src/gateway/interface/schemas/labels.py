@@ -1,4 +1,4 @@
-"""Labels over HTTP."""
+"""Request and response schemas for labels."""
 
 from datetime import datetime
 from typing import Annotated
@@ -21,14 +21,18 @@ Labels = Annotated[list[LabelId], Field(min_length=1, max_length=50)]
 class LabelCreate(RequestBody):
     name: Name
     color: Color
-    description: Text = Field(default="", description="Tells people and the AI when to use it.")
+    description: Text = Field(
+        default="", description="Tells staff and the AI when to use the label."
+    )
 
 
 class LabelUpdate(RequestBody):
     name: Name | None = None
     color: Color | None = None
     description: Text | None = None
-    active: bool | None = Field(default=None, description="False: it is not applied any more.")
+    active: bool | None = Field(
+        default=None, description="If false, the label can no longer be applied."
+    )
 
 
 class LabelResponse(ResponseBody):
@@ -41,11 +45,11 @@ class LabelResponse(ResponseBody):
 
 
 class LabelWithCountResponse(LabelResponse):
-    conversations: int = Field(description="On how many it stands.")
+    conversations: int = Field(description="The number of conversations with this label.")
 
 
 class AppliedLabelResponse(ResponseBody):
-    """Who put it there, and why."""
+    """A label on a conversation, with who applied it and why."""
 
     label_id: LabelId
     name: str
@@ -76,15 +80,15 @@ class LabelLinkResponse(ResponseBody):
 
 
 class LabelsAppliedResponse(ResponseBody):
-    """What is new; where a label stood already nothing has changed."""
+    """The newly applied labels. Those that a conversation already had are not listed."""
 
-    batch_id: UUID = Field(description="To be given to `undo`.")
+    batch_id: UUID = Field(description="Pass this to `undo`.")
     applied: list[LabelLinkResponse]
 
     @classmethod
     def of(cls, applied: AppliedLabels) -> "LabelsAppliedResponse":
-        standing = [LabelLinkResponse.model_validate(each) for each in applied.standing]
-        return cls(batch_id=applied.batch_id, applied=standing)
+        links = [LabelLinkResponse.model_validate(each) for each in applied.standing]
+        return cls(batch_id=applied.batch_id, applied=links)
 
 
 class LabelsUndoneResponse(ResponseBody):

@@ -1,4 +1,4 @@
-"""The people of a shop over HTTP."""
+"""Request and response schemas for a shop's members."""
 
 from datetime import datetime
 from typing import Annotated
@@ -25,7 +25,7 @@ class MemberResponse(ResponseBody):
     available: bool
     active: bool
     has_password: bool = Field(
-        default=True, description="False: cannot sign in until an owner sets one."
+        default=True, description="If false, the member cannot sign in until an owner sets one."
     )
     seen_at: datetime | None
     version: int
@@ -34,7 +34,7 @@ class MemberResponse(ResponseBody):
 class MemberCreate(RequestBody):
     email: str = Field(max_length=254)
     name: Name
-    password: Password = Field(description="Opens this shop only.")
+    password: Password = Field(description="Valid for this shop only.")
     role: Role = Role.AGENT
     team: Team = ""
     sees: Visibility = Visibility.ALL
@@ -46,7 +46,7 @@ class MemberUpdate(RequestBody):
     team: Team | None = None
     sees: Visibility | None = None
     available: bool | None = None
-    active: bool | None = Field(default=None, description="Who is not is shut out.")
+    active: bool | None = Field(default=None, description="An inactive member cannot sign in.")
     password: Password | None = Field(
-        default=None, description="Only an owner sets it. Ends the member's sessions."
+        default=None, description="Only an owner can set it. Ends the member's sessions."
     )

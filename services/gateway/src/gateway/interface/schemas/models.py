@@ -1,4 +1,4 @@
-"""Models, templates, agents and budgets over HTTP."""
+"""Request and response schemas for LLM configurations, templates, agents and budgets."""
 
 from datetime import date, datetime, timedelta
 from decimal import Decimal
@@ -28,7 +28,7 @@ NewName = Annotated[
     str,
     Field(
         pattern=r"^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$",
-        description="Letters, digits, `.`, `_`, `-`: it stands in addresses.",
+        description="Letters, digits, `.`, `_` and `-`, because the name is used in URLs.",
         examples=["cashier"],
     ),
 ]
@@ -41,7 +41,7 @@ Price = Annotated[
 ]
 
 
-def _is_for_everybody(provider: ProviderType) -> ProviderType:
+def _reject_scripted(provider: ProviderType) -> ProviderType:
     if provider.is_scripted:
         raise ValueError("scripted models exist in tests only")
     return provider
@@ -49,7 +49,7 @@ def _is_for_everybody(provider: ProviderType) -> ProviderType:
 
 Provider = Annotated[
     ProviderType,
-    AfterValidator(_is_for_everybody),
+    AfterValidator(_reject_scripted),
     WithJsonSchema(
         {"type": "string", "enum": [kind.value for kind in ProviderType if not kind.is_scripted]}
     ),
@@ -57,16 +57,16 @@ Provider = Annotated[
 
 
 def _provider_is_optional(schema: dict[str, Any]) -> None:
-    """A preset stands in for the provider, so generated clients must not require it."""
+    """Mark ``provider`` as optional for generated clients, since a preset can supply it."""
     schema["required"].remove("provider")
 
 
 class LLMConfigBody(RequestBody):
-    """A model as a whole: what is left out is as it normally is, but for the key."""
+    """A complete LLM configuration. Omitted fields get their defaults, except for the API key."""
 
     model_config = ConfigDict(json_schema_extra=_provider_is_optional)
 
-    provider: Provider = Field(description="May be left out where `preset` is given.")
+    provider: Provider = Field(description="Optional if `preset` is given.")
     preset: Preset | None = Field(
         default=None, description="A well-known service; it sets `provider` and `base_url`."
     )
@@ -76,25 +76,30 @@ class LLMConfigBody(RequestBody):
         default=None,
         min_length=1,
         max_length=500,
-        description="Never shown again. Left out, the present one stays while the address does.",
+        description=(
+            "Write-only. If omitted, the current key is kept as long as the URL is unchanged."
+        ),
     )
     api_key_env: str | None = Field(
         default=None,
         pattern=r"^[A-Z][A-Z0-9_]{0,99}$",
-        description="Of the platform's models: the variable of the workers that holds the key.",
+        description=(
+            "For platform configurations: the workers' environment variable that holds the key."
+        ),
     )
     temperature: TemperatureValue | None = Field(
-        default=None, description="Null leaves it to the model. Not sent to models that refuse it."
+        default=None,
+        description="Null uses the model's default. Not sent to models that reject it.",
     )
     reasoning_effort: ReasoningEffort | None = Field(
-        default=None, description="For reasoning models. Null leaves it to the model."
+        default=None, description="For reasoning models. Null uses the model's default."
     )
     max_tokens: Tokens = DEFAULT_MAX_TOKENS
     timeout_seconds: float | None = Field(default=None, gt=0, le=3600, allow_inf_nan=False)
     min_answer_length: int = Field(default=1, strict=True, ge=1, le=10_000)
     price_in_per_million: Price | None = Field(
         default=None,
-        description="US dollars for a million tokens of prompt. Null: the provider's list price.",
+        description="US dollars per million input tokens. Null uses the provider's list price.",
     )
     price_out_per_million: Price | None = None
     price_cache_read_per_million: Price | None = Field(
@@ -102,18 +107,18 @@ class LLMConfigBody(RequestBody):
     )
     price_cache_write_per_million: Price | None = None
     fallbacks: list[Annotated[str, Field(min_length=1, max_length=100)]] = Field(
-        default=[], max_length=5, description="Models to ask in this order instead."
+        default=[], max_length=5, description="Configurations to fall back to, in order."
     )
     structured_output: StructuredOutput = StructuredOutput.AUTO
-    context_tokens: Tokens | None = Field(default=None, description="The largest prompt it takes.")
-    sees_images: bool = Field(
-        default=False, description="Show it the pictures that customers send."
+    context_tokens: Tokens | None = Field(
+        default=None, description="The model's maximum prompt size."
     )
+    sees_images: bool = Field(default=False, description="Pass customers' images to the model.")
 
     @model_validator(mode="before")
     @classmethod
     def _apply_preset(cls, given: Any) -> Any:
-        """Fill in the provider and the address of a preset; invalid input is left to the fields."""
+        """Fill in a preset's provider and base URL. Invalid input is left to field validation."""
         if not isinstance(given, dict) or given.get("preset") not in list(Preset):
             return given
         preset, base_url = Preset(given["preset"]), given.get("base_url")
@@ -128,10 +133,10 @@ class LLMConfigBody(RequestBody):
     def config(
         self, tenant_id: TenantId | None, name: str, present: LLMConfig | None = None
     ) -> LLMConfig:
-        """With the key of the ``present`` one, unless it says another.
+        """Build the configuration, keeping the key of ``present`` unless the body sets one.
 
         Raises:
-            InvalidLLMConfig, KeyNotAllowed, InvalidModelName: as models do.
+            InvalidLLMConfig, KeyNotAllowed, InvalidModelName: from the domain's validation.
         """
         key = None if self.api_key is None else ApiKey(self.api_key.get_secret_value())
         variable = self.api_key_env
@@ -168,33 +173,33 @@ class LLMConfigCreate(LLMConfigBody):
 
 
 class EffectivePrices(ResponseBody):
-    """The prices that calls are counted with now, in US dollars per million tokens."""
+    """The prices currently used to calculate costs, in US dollars per million tokens."""
 
-    known: bool = Field(description="False: costs and budgets count the missing price as 0.")
+    known: bool = Field(description="If false, costs and budgets count the missing price as 0.")
     input: str | None
     output: str | None
-    cache_read: str | None = Field(description="Null: as `input`.")
-    cache_write: str | None = Field(description="Null: as `input`.")
+    cache_read: str | None = Field(description="Null: same as `input`.")
+    cache_write: str | None = Field(description="Null: same as `input`.")
 
     @classmethod
     def of(cls, prices: Prices) -> "EffectivePrices":
         return cls(
             known=prices.is_known,
-            input=_plain(prices.input),
-            output=_plain(prices.output),
-            cache_read=_plain(prices.cache_read),
-            cache_write=_plain(prices.cache_write),
+            input=_format_price(prices.input),
+            output=_format_price(prices.output),
+            cache_read=_format_price(prices.cache_read),
+            cache_write=_format_price(prices.cache_write),
         )
 
 
 class LLMConfigResponse(ResponseBody):
     name: str
     version: int
-    platform: bool = Field(description="It is everybody's; save one of your own to differ.")
+    platform: bool = Field(description="Shared by all shops. Save your own to override it.")
     provider: str
     model: str
     base_url: str | None
-    has_key: bool = Field(description="Whether a key of yours is kept for it.")
+    has_key: bool = Field(description="An API key of yours is stored for it.")
     temperature: float | None
     reasoning_effort: ReasoningEffort | None = None
     preset: Preset | None = None
@@ -207,7 +212,7 @@ class LLMConfigResponse(ResponseBody):
     price_cache_write_per_million: str | None = None
     effective_prices: EffectivePrices | None = None
     retires_on: date | None = Field(
-        default=None, description="The day on which the provider switches the model off, if known."
+        default=None, description="The date on which the provider retires the model, if known."
     )
     fallbacks: list[str]
     structured_output: StructuredOutput
@@ -231,10 +236,10 @@ class LLMConfigResponse(ResponseBody):
             max_tokens=config.max_tokens,
             timeout_seconds=None if config.timeout is None else config.timeout.total_seconds(),
             min_answer_length=config.min_answer_length,
-            price_in_per_million=_plain(config.price_in_per_million),
-            price_out_per_million=_plain(config.price_out_per_million),
-            price_cache_read_per_million=_plain(config.price_cache_read_per_million),
-            price_cache_write_per_million=_plain(config.price_cache_write_per_million),
+            price_in_per_million=_format_price(config.price_in_per_million),
+            price_out_per_million=_format_price(config.price_out_per_million),
+            price_cache_read_per_million=_format_price(config.price_cache_read_per_million),
+            price_cache_write_per_million=_format_price(config.price_cache_write_per_million),
             effective_prices=EffectivePrices.of(prices_of(config)),
             retires_on=retires_on(config),
             fallbacks=list(config.fallbacks),
@@ -257,7 +262,7 @@ class PresetResponse(ResponseBody):
     name: Preset
     title: str
     provider: str
-    base_url: str | None = Field(description="Null: give the address of your own resource.")
+    base_url: str | None = Field(description="Null: you must supply your own resource's URL.")
     needs_key: bool
 
     @classmethod
@@ -279,8 +284,8 @@ class ProbeError(ResponseBody):
 
 class ProbeResponse(ResponseBody):
     config: str
-    ok: bool = Field(description="The model answered.")
-    model: str = Field(description="As its provider names it.")
+    ok: bool = Field(description="The test succeeded.")
+    model: str = Field(description="The provider's name for the model.")
     milliseconds: int
     tokens_in: int
     tokens_out: int
@@ -297,11 +302,13 @@ class ProbeResponse(ResponseBody):
 class PromptTemplateBody(RequestBody):
     body: str = Field(
         max_length=MAX_BODY_LENGTH,
-        description="`{{ name }}` and `{{ order.total }}` are places for values, `{{ note? }}` "
-        "one that may be missing.",
+        description=(
+            "`{{ name }}` and `{{ order.total }}` are placeholders; `{{ note? }}` is an optional "
+            "one."
+        ),
     )
     description: str = Field(default="", max_length=500)
-    publish: bool = Field(default=True, description="Let this version answer from now on.")
+    publish: bool = Field(default=True, description="Publish this version at once.")
 
 
 class PromptTemplateCreate(PromptTemplateBody):
@@ -314,7 +321,7 @@ class PublishBody(RequestBody):
 
 class RenderBody(RequestBody):
     variables: dict[str, Any] = {}
-    version: Version | None = Field(default=None, description="Normally the published one.")
+    version: Version | None = Field(default=None, description="Defaults to the published version.")
 
 
 class RenderedTemplateResponse(ResponseBody):
@@ -324,10 +331,10 @@ class RenderedTemplateResponse(ResponseBody):
 class PromptTemplateResponse(ResponseBody):
     name: str
     version: int
-    platform: bool = Field(description="It is everybody's; save one of your own to differ.")
+    platform: bool = Field(description="Shared by all shops. Save your own to override it.")
     body: str
     description: str
-    variables: list[str] = Field(description="The values that it asks for.")
+    variables: list[str] = Field(description="The variables that the template uses.")
     published: bool
 
     @classmethod
@@ -344,19 +351,22 @@ class PromptTemplateResponse(ResponseBody):
 
 
 class AgentConfigBody(RequestBody):
-    """What is null is as the model's configuration has it."""
+    """An agent's settings. Null fields fall back to the LLM configuration."""
 
     template_name: str = Field(min_length=1, max_length=100)
     llm_config_name: str | None = Field(
-        default=None, min_length=1, max_length=100, description="The model; normally the job's own."
+        default=None,
+        min_length=1,
+        max_length=100,
+        description="The LLM configuration. Defaults to the job's.",
     )
     temperature: TemperatureValue | None = None
     max_tokens: Tokens | None = None
     max_retries: int | None = Field(default=None, strict=True, ge=0, le=20)
-    publish: bool = Field(default=True, description="Let this version answer from now on.")
+    publish: bool = Field(default=True, description="Publish this version at once.")
 
     def agent(self, tenant_id: TenantId | None, name: str, kind: AgentType) -> AgentConfig:
-        """Raises `InvalidName`."""
+        """Build the agent configuration. Raises `InvalidName`."""
         return AgentConfig(
             name=name,
             type=kind,
@@ -373,7 +383,7 @@ class AgentConfigResponse(ResponseBody):
     name: str
     type: AgentType
     version: int
-    platform: bool = Field(description="It is everybody's; save one of your own to differ.")
+    platform: bool = Field(description="Shared by all shops. Save your own to override it.")
     template_name: str
     llm_config_name: str | None
     temperature: float | None
@@ -398,9 +408,7 @@ class AgentConfigResponse(ResponseBody):
 
 
 class CostLimit(RequestBody):
-    amount: str = Field(
-        pattern=r"^[0-9]{1,9}(\.[0-9]{1,9})?$", description="Exact.", examples=["2.50"]
-    )
+    amount: str = Field(pattern="An exact decimal amount.", description="Exact.", examples=["2.50"])
     currency: Literal["USD"]
 
     def nanos(self) -> int:
@@ -408,17 +416,23 @@ class CostLimit(RequestBody):
 
 
 class BudgetBody(RequestBody):
-    """The budget as a whole; null is no limit."""
+    """The complete daily budget. Null means unlimited."""
 
     tokens_per_day: int | None = Field(default=None, strict=True, ge=0, le=2**53)
     cost_per_day: CostLimit | None = None
     concurrency: int | None = Field(
-        default=None, strict=True, ge=1, le=10_000, description="Jobs that run at the same time."
+        default=None,
+        strict=True,
+        ge=1,
+        le=10_000,
+        description="Maximum number of jobs running at once.",
     )
     over_budget: OverBudget = Field(
         default=OverBudget.REFUSE,
-        description="`refuse`: new jobs get 429 until the day turns. `queue`: they wait for it. "
-        "Conversations are handed over to people.",
+        description=(
+            "`refuse`: new jobs get 429 until the next day. `queue`: they wait for the next day. "
+            "In both cases, conversations are handed over to staff."
+        ),
     )
 
     def budget(self) -> LLMBudget:
@@ -431,7 +445,7 @@ class BudgetBody(RequestBody):
 
 
 class UsageResponse(ResponseBody):
-    day: date = Field(description="Of the shop's time zone.")
+    day: date = Field(description="In the shop's time zone.")
     tokens: int
     cost: Cost
     calls: int
@@ -463,5 +477,5 @@ class BudgetResponse(ResponseBody):
         )
 
 
-def _plain(price: Decimal | None) -> str | None:
+def _format_price(price: Decimal | None) -> str | None:
     return None if price is None else f"{price.normalize():f}"

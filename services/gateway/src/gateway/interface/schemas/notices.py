@@ -1,4 +1,4 @@
-"""What customers are told of their orders, over HTTP."""
+"""Request and response schemas for order notification templates."""
 
 from pydantic import Field
 
@@ -9,17 +9,19 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
 from commerce_agent.domain.value_objects.language import Language
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 
-_PLACES = ", ".join(PLACEHOLDERS)
+_PLACEHOLDER_NAMES = ", ".join(PLACEHOLDERS)
 
 
 class NotificationTemplateBody(RequestBody):
     text: str | None = Field(
         default=None,
         max_length=2000,
-        description="Left out: the usual words. Places are written `{{ number }}`, or "
-        f"`{{{{ tracking? }}}}` where there may be no value: {_PLACES}.",
+        description=(
+            f"If omitted, the default text is used. Write placeholders as `{{{{ number }}}}`, or "
+            f"as `{{{{ tracking? }}}}` if it may be missing. Available: {_PLACEHOLDER_NAMES}."
+        ),
     )
-    is_sent: bool = Field(default=True, description="False: customers are not told of this.")
+    is_sent: bool = Field(default=True, description="If false, this notification is not sent.")
 
 
 class NotificationTemplateResponse(ResponseBody):
@@ -27,7 +29,7 @@ class NotificationTemplateResponse(ResponseBody):
     language: Language
     text: str
     is_sent: bool
-    is_usual: bool = Field(description="The platform's words; the shop has none of its own.")
+    is_usual: bool = Field(description="The shop uses the platform's default text.")
 
 
 class NotificationTemplatesResponse(ResponseBody):
@@ -38,7 +40,11 @@ class PreviewBody(RequestBody):
     text: str = Field(max_length=2000)
     language: Language = Language.INDONESIAN
     values: dict[str, str | None] = Field(
-        default={}, max_length=20, description="In place of the examples; null: there is none."
+        default={},
+        max_length=20,
+        description=(
+            "Values to use instead of the examples. Null means that the value is missing."
+        ),
     )
 
 

@@ -1,4 +1,4 @@
-"""Orders, and the rules that they follow, over HTTP."""
+"""Request and response schemas for orders and selling rules."""
 
 from datetime import datetime, time, timedelta
 from typing import Annotated
@@ -21,7 +21,7 @@ Digest = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
 
 
 class LocationBody(RequestBody):
-    """Degrees, WGS 84."""
+    """Coordinates in degrees (WGS 84)."""
 
     latitude: float = Field(ge=-90, le=90)
     longitude: float = Field(ge=-180, le=180)
@@ -31,14 +31,14 @@ class LocationBody(RequestBody):
 
 
 class TierBody(RequestBody):
-    """The fee, in minor units, for everything up to so many kilometres."""
+    """The shipping fee, in minor units, for distances up to `kilometres`."""
 
     kilometres: float = Field(gt=0, le=20_000)
     fee: Fee
 
 
 class ShippingBody(RequestBody):
-    """A flat fee; or, with tiers, one by the distance from the shop. Minor units."""
+    """Shipping fees in minor units: a flat fee, or tiers by distance from the shop."""
 
     flat_fee: Fee = 0
     tiers: list[TierBody] = Field(default=[], max_length=20)
@@ -71,7 +71,7 @@ class ShippingBody(RequestBody):
 
 
 class QuietHoursBody(RequestBody):
-    """When nobody is reminded, by the shop's clock; none where both are the same."""
+    """Hours without reminders, in the shop's time zone. Equal times mean no quiet hours."""
 
     begins: ClockTime = "21:00"
     ends: ClockTime = "08:00"
@@ -85,30 +85,34 @@ class QuietHoursBody(RequestBody):
 
 
 class VipBody(RequestBody):
-    """A customer with so many paid orders, or so much spent in minor units, is a VIP."""
+    """The number of paid orders, or the amount spent in minor units, that makes a VIP."""
 
     orders: int | None = Field(default=None, strict=True, ge=1, le=10**6)
     spent: int | None = Field(default=None, strict=True, ge=1, le=10**12)
 
 
 class SellingBody(RequestBody):
-    """How a shop sells."""
+    """A shop's selling rules."""
 
     order_prefix: str = Field(
         default="",
         pattern=r"^[A-Z0-9]{0,8}$",
-        description="Begins an order's number; empty for the initials of the shop's name.",
+        description="The prefix of order numbers. If empty, the shop's initials are used.",
     )
     hold_minutes: int = Field(
         default=60,
         strict=True,
         ge=5,
         le=10_080,
-        description="For so long a confirmed order keeps its stock while it is not paid.",
+        description="How long stock stays reserved for a confirmed, unpaid order.",
     )
     most_per_line: int = Field(default=100, strict=True, ge=1, le=100_000)
     most_holds: int = Field(
-        default=3, strict=True, ge=1, le=100, description="Unpaid orders of one customer at once."
+        default=3,
+        strict=True,
+        ge=1,
+        le=100,
+        description="Maximum number of unpaid orders per customer.",
     )
     shipping: ShippingBody = ShippingBody()
     remind_minutes: int = Field(
@@ -116,13 +120,15 @@ class SellingBody(RequestBody):
         strict=True,
         ge=0,
         le=1440,
-        description="So long before its hold ends an unpaid order is recalled; 0: never.",
+        description=(
+            "Send a payment reminder this long before the reservation expires. 0 disables it."
+        ),
     )
     quiet_hours: QuietHoursBody = QuietHoursBody()
     vip: VipBody = VipBody()
 
     def rules(self) -> SellingRules:
-        """Raises what `SellingRules` and `ShippingRule` raise."""
+        """Build the rules. Raises the validation errors of `SellingRules` and `ShippingRule`."""
         return SellingRules(
             order_prefix=self.order_prefix,
             hold=timedelta(minutes=self.hold_minutes),
@@ -159,17 +165,17 @@ class ItemAdd(RequestBody):
 
 
 class ItemQuantity(RequestBody):
-    quantity: int = Field(strict=True, ge=0, le=100_000, description="0 takes the line out.")
+    quantity: int = Field(strict=True, ge=0, le=100_000, description="0 removes the line.")
 
 
 class DeliveryBody(RequestBody):
     method: DeliveryMethod
     address: str = Field(default="", max_length=500)
     location: LocationBody | None = None
-    note: str | None = Field(default=None, max_length=500, description="For the shop.")
+    note: str | None = Field(default=None, max_length=500, description="A note for the shop.")
 
     def delivery(self) -> Delivery:
-        """Raises `BadText`, `BadDelivery`, `BadLocation`."""
+        """Build the delivery. Raises `BadText`, `BadDelivery`, `BadLocation`."""
         return Delivery(
             method=self.method,
             address=self.address,
@@ -178,7 +184,7 @@ class DeliveryBody(RequestBody):
 
 
 class Confirmation(RequestBody):
-    """What the customer agreed to, as `show` gave it."""
+    """The recap that the customer agreed to, as returned by `show`."""
 
     recap: Digest
 
@@ -205,7 +211,7 @@ class OrderLineResponse(ResponseBody):
 
 
 class SignedAmount(ResponseBody):
-    """Minor units; a discount is negative."""
+    """An amount in minor units. Discounts are negative."""
 
     amount: int
     currency: str
@@ -236,7 +242,7 @@ class CancellationResponse(ResponseBody):
 
 class OrderResponse(ResponseBody):
     id: OrderId
-    number: str | None = Field(description="For people; given at the confirmation.")
+    number: str | None = Field(description="The human-readable number, assigned on confirmation.")
     customer_id: CustomerId
     status: OrderStatus
     lines: list[OrderLineResponse]
@@ -246,9 +252,9 @@ class OrderResponse(ResponseBody):
     delivery: OrderDeliveryResponse | None
     note: str
     tracking: str
-    expires_at: datetime | None = Field(description="Until then the stock is held unpaid.")
+    expires_at: datetime | None = Field(description="When the stock reservation expires if unpaid.")
     called_off: CancellationResponse | None = Field(
-        description="Who wanted it cancelled while somebody may have been paying."
+        description="A cancellation requested while a payment may have been in progress."
     )
     confirmed_at: datetime | None
     created_at: datetime
@@ -263,11 +269,11 @@ class PriceChangeResponse(ResponseBody):
 
 
 class OrderRecapResponse(ResponseBody):
-    """An order as its customer should be shown it before they agree."""
+    """The order recap to show the customer before they agree."""
 
     order: OrderResponse
-    recap: Digest = Field(description="To be given to `confirm`.")
-    code: str = Field(description="What a customer may write instead of yes.")
+    recap: Digest = Field(description="Pass this to `confirm`.")
+    code: str = Field(description="A code that the customer can send instead of a yes.")
     repriced: list[PriceChangeResponse]
 
     @classmethod

@@ -1,4 +1,4 @@
-"""The people at a conversation over HTTP."""
+"""Request and response schemas for conversation participants, presence and drafts."""
 
 from datetime import datetime
 
@@ -24,7 +24,7 @@ class PresenceResponse(ResponseBody):
     member_id: UserId
     name: str
     doing: PresenceActivity
-    until: datetime = Field(description="If they do not say so again.")
+    until: datetime = Field(description="When the presence expires unless renewed.")
 
 
 class DraftUpdate(RequestBody):

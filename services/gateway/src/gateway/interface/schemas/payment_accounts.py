@@ -1,4 +1,4 @@
-"""Accounts at payment providers over HTTP. Keys come in and never go out."""
+"""Request and response schemas for payment accounts. Keys are write-only."""
 
 from pydantic import Field
 
@@ -7,37 +7,42 @@ from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
 
-_KEY = "Midtrans' server key, Xendit's secret key, anything for the sandbox. Write-only."
+_KEY = "The Midtrans server key, the Xendit secret key, or any text for the sandbox. Write-only."
 _WEBHOOK = (
-    "Xendit's webhook verification token, without which none of its webhooks is accepted; for"
-    " Midtrans a key that signs beside the server key, if there is one. Write-only."
+    "For Xendit, the webhook verification token; its webhooks are rejected without it. For "
+    "Midtrans, an optional second signing key besides the server key. Write-only."
 )
 _SIMULATED = (
-    "Only customers of the simulator get its links. True for the sandbox that a shop gets"
-    " automatically."
+    "Only simulator customers get its payment links. True for the sandbox account that a "
+    "shop gets automatically."
 )
 
 
 class PaymentAccountCreate(RequestBody):
     provider: PaymentProvider
     name: str = Field(max_length=100)
-    is_production: bool = Field(description="Real money; stays as it is for the account's life.")
+    is_production: bool = Field(description="The account moves real money. Cannot be changed.")
     secret_key: str = Field(max_length=500, description=_KEY)
     webhook_secret: str | None = Field(default=None, max_length=500, description=_WEBHOOK)
     is_default: bool | None = Field(
-        default=None, description="New payments go here; by default the shop's first account."
+        default=None,
+        description=(
+            "Use this account for new payments. Defaults to true for the shop's first account."
+        ),
     )
     simulated_only: bool = Field(default=False, description=_SIMULATED)
 
 
 class PaymentAccountUpdate(RequestBody):
-    """Fields that are left out stay as they are."""
+    """Changes to a payment account. Omitted fields keep their values."""
 
     name: str | None = Field(default=None, max_length=100)
     secret_key: str | None = Field(default=None, max_length=500, description=_KEY)
     webhook_secret: str | None = Field(default=None, max_length=500, description=_WEBHOOK)
-    active: bool | None = Field(default=None, description="Switched off it opens no new payments.")
-    is_default: bool | None = Field(default=None, description="New payments go here.")
+    active: bool | None = Field(
+        default=None, description="An inactive account starts no new payments."
+    )
+    is_default: bool | None = Field(default=None, description="Use this account for new payments.")
     simulated_only: bool | None = Field(
         default=None, description=f"{_SIMULATED} If left out, `is_default: true` turns it off."
     )
@@ -57,9 +62,9 @@ class PaymentAccountResponse(ResponseBody):
 
     @classmethod
     def of(cls, account: PaymentAccount, webhook_url: str) -> "PaymentAccountResponse":
-        made = {"has_webhook_secret", "webhook_url"}
+        computed = {"has_webhook_secret", "webhook_url"}
         return cls(
-            **read_fields(account, cls, but=made),
+            **read_fields(account, cls, but=computed),
             has_webhook_secret=account.webhook_secret_ciphertext is not None,
             webhook_url=webhook_url,
         )

@@ -1,4 +1,4 @@
-"""Payments over HTTP."""
+"""Request and response schemas for payments, refunds and reconciliations."""
 
 from datetime import date, datetime
 
@@ -17,13 +17,15 @@ class Refund(RequestBody):
         strict=True,
         ge=1,
         le=10**12,
-        description="Minor units; null: all that is left.",
+        description="In minor units. Null refunds the remaining amount.",
     )
     reason: str = Field(default="", max_length=200)
     by_hand: bool = Field(
         default=False,
-        description="You have sent the money yourself, where the provider cannot: it is only"
-        " written down.",
+        description=(
+            "Only record the refund, because you sent the money yourself. Use this when the "
+            "provider cannot refund."
+        ),
     )
 
 
@@ -31,15 +33,17 @@ class PaymentResponse(ResponseBody):
     id: PaymentId
     order_id: OrderId
     account_id: PaymentAccountId
-    is_production: bool = Field(description="Whether real money moves.")
-    reference: str = Field(description="What the provider calls it by.")
+    is_production: bool = Field(description="The payment moves real money.")
+    reference: str = Field(description="The payment's reference at the provider.")
     status: PaymentStatus
-    amount: MoneyAmount = Field(description="What is asked for.")
-    url: str | None = Field(description="Where the customer pays, while they can.")
+    amount: MoneyAmount = Field(description="The amount requested.")
+    url: str | None = Field(description="The checkout URL, while the payment is open.")
     method: str
     received: MoneyAmount
     refunded: MoneyAmount
-    unapplied: MoneyAmount = Field(description="Money that pays for nothing: refund it.")
+    unapplied: MoneyAmount = Field(
+        description="Money that is not applied to an order and should be refunded."
+    )
     customer_fee: MoneyAmount | None = Field(
         default=None, description="The provider's fee that the customer paid on top of `received`."
     )
@@ -71,7 +75,7 @@ class PaymentResponse(ResponseBody):
 
 
 class PaymentTotalsResponse(ResponseBody):
-    """Minor units."""
+    """A payment's status and totals, in minor units."""
 
     status: str
     captured: int
@@ -87,9 +91,9 @@ class DifferenceResponse(ResponseBody):
 
 
 class ReconciliationResponse(ResponseBody):
-    day: date = Field(description="By the shop's clock.")
+    day: date = Field(description="In the shop's time zone.")
     checked: int
     differences: list[DifferenceResponse] = Field(
-        description="As they were found; our side has been put right since."
+        description="The differences as found. Our records have been corrected since."
     )
     done_at: datetime | None

@@ -1,4 +1,4 @@
-"""The catalogue over HTTP."""
+"""Request and response schemas for products and variants."""
 
 from collections.abc import Mapping
 from typing import Annotated
@@ -52,7 +52,7 @@ class ProductCreate(RequestBody):
 
 
 class ProductUpdate(RequestBody):
-    """Fields that are left out stay as they are."""
+    """Changes to a product. Omitted fields keep their values."""
 
     name: Name | None = None
     category: str | None = Field(default=None, max_length=100)
@@ -62,14 +62,14 @@ class ProductUpdate(RequestBody):
 
 
 class PriceUpdate(RequestBody):
-    """A new amount; the currency may be left out."""
+    """A new price. The currency is optional."""
 
     amount: int = Field(strict=True, ge=0, le=10**12)
     currency: str | None = Field(default=None, pattern=r"^[A-Z]{3}$", examples=["IDR"])
 
 
 class VariantUpdate(RequestBody):
-    """Fields that are left out stay as they are. ``on_hand`` counts reserved ones too."""
+    """Changes to a variant. Omitted fields keep their values; `on_hand` includes reserved stock."""
 
     name: str | None = Field(default=None, max_length=100)
     price: PriceUpdate | None = None
@@ -77,7 +77,7 @@ class VariantUpdate(RequestBody):
     attributes: dict[str, str | None] | None = Field(
         default=None,
         max_length=20,
-        description="Those left out stay. Null as a value removes one, `{}` removes all.",
+        description="Omitted attributes are kept. A null value removes one; `{}` removes all.",
     )
     active: bool | None = None
 
@@ -87,7 +87,7 @@ class VariantResponse(ResponseBody):
     sku: str
     name: str
     price: MoneyAmount
-    stock: int = Field(description="What can be sold: on hand less reserved.")
+    stock: int = Field(description="The quantity available for sale: on hand minus reserved.")
     on_hand: int
     reserved: int
     attributes: Mapping[str, str]
@@ -107,5 +107,5 @@ class ProductResponse(ResponseBody):
 
 class ProductSearchResponse(ResponseBody):
     products: list[ProductResponse] = Field(description="The best matches first.")
-    total: int = Field(description="How many match, also those that are not shown.")
-    near: bool = Field(description="Nothing fits all the words: these are the nearest.")
+    total: int = Field(description="The number of matches, including those not returned.")
+    near: bool = Field(description="No product matches all the words; these are the closest.")

@@ -1,4 +1,4 @@
-"""Quick replies over HTTP."""
+"""Request and response schemas for quick replies."""
 
 from typing import Annotated, Any
 
@@ -14,18 +14,20 @@ Content = Annotated[
     str, Field(min_length=1, max_length=4000, examples=["Halo {{customer.name}}, ada yang bisa?"])
 ]
 Word = Annotated[str, Field(max_length=60)]
-Image = Annotated[str, Field(max_length=300, description="Path of a picture that goes first.")]
+Image = Annotated[
+    str, Field(max_length=300, description="Path of an image to send before the text.")
+]
 
 
 class QuickReplyCreate(RequestBody):
     shortcut: Shortcut
     content: Content
     category: Word = ""
-    team: Word = Field(default="", description="Empty: everybody's.")
+    team: Word = Field(default="", description="If empty, all teams can use it.")
     image: Image = ""
 
     def draft(self) -> ReplyDraft:
-        """Raises `BadShortcut`, `BadText`, `UnknownVariable`, `InvalidTemplate`."""
+        """Build a draft. Raises `BadShortcut`, `BadText`, `UnknownVariable`, `InvalidTemplate`."""
         return ReplyDraft(**self.model_dump())
 
 
@@ -49,7 +51,7 @@ class QuickReplyResponse(ResponseBody):
     team: str
     image: str
     active: bool
-    used: int = Field(description="How often it was sent.")
+    used: int = Field(description="The number of times it was sent.")
     version: int
 
     @classmethod
@@ -71,11 +73,11 @@ class QuickReplyResponse(ResponseBody):
 class ExpandBody(RequestBody):
     text: Annotated[str, Field(min_length=1, max_length=4096)]
     conversation_id: ConversationId | None = Field(
-        default=None, description="Whose customer the variables are about."
+        default=None, description="The conversation whose customer fills the variables."
     )
 
 
 class ExpandedTextResponse(ResponseBody):
     text: str
-    missing: list[str] = Field(description="Variables that were empty and left a gap.")
+    missing: list[str] = Field(description="Variables that had no value and were left blank.")
     image: str

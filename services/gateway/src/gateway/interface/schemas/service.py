@@ -1,4 +1,4 @@
-"""How a shop looks after people, over HTTP."""
+"""Schemas for a shop's service rules: business hours and SLA targets."""
 
 from datetime import date, timedelta
 from typing import Annotated
@@ -16,50 +16,58 @@ Minutes = Annotated[int, Field(strict=True, ge=1, le=86_400)]
 
 
 class ShiftBody(RequestBody):
-    """By the shop's clock; a day ends at ``24:00``."""
+    """Opening hours in the shop's time zone. A day ends at `24:00`."""
 
     opens: Clock
     closes: Clock
 
 
 class TargetBody(RequestBody):
-    """Minutes of working time."""
+    """SLA targets, in minutes of business hours."""
 
     first_reply: Minutes
     resolution: Minutes
 
 
 class ServiceBody(RequestBody):
-    """When somebody is there, and what is promised."""
+    """A shop's business hours, SLA targets and hand-over settings."""
 
     week: list[Annotated[list[ShiftBody], Field(max_length=6)]] = Field(
-        default=[], max_length=7, description="Seven days from Monday; empty: always there."
+        default=[],
+        max_length=7,
+        description="Seven days, starting on Monday. Empty means always open.",
     )
     holidays: list[date] = Field(default=[], max_length=400)
     targets: dict[TicketPriority, TargetBody] = Field(
-        default={}, description="By priority; one that is left out is promised nothing."
+        default={}, description="SLA targets by priority. An omitted priority has no target."
     )
     reopen_days: int = Field(
         default=7,
         strict=True,
         ge=1,
         le=90,
-        description="For so long a customer may object to a solution; then the ticket is closed.",
+        description="Days in which a customer can reopen a resolved ticket. It is then closed.",
     )
     ai_returns_after: int | None = Field(
         default=720,
         strict=True,
         ge=5,
         le=43_200,
-        description="Minutes after staff's last word; null: the AI does not return by itself.",
+        description=(
+            "Minutes after the last staff message until the AI takes over again. Null: never."
+        ),
     )
-    ai_makes_labels: bool = Field(default=False, description="Else it uses those that there are.")
+    ai_makes_labels: bool = Field(
+        default=False, description="Let the AI create labels, not only use existing ones."
+    )
     away: str = Field(
-        default="", max_length=1000, description="Said besides when nobody is there to take over."
+        default="",
+        max_length=1000,
+        description="Extra text for the customer when no staff are available to take over.",
     )
 
     def rules(self) -> ServiceRules:
-        """Raises what `ServiceRules` raises."""
+        """Build the rules. Raises the validation errors of `ServiceRules`."""
         return ServiceRules(
             week=tuple(
                 tuple(Shift.read(shift.opens, shift.closes) for shift in day) for day in self.week
@@ -79,9 +87,9 @@ class ServiceBody(RequestBody):
 
     @classmethod
     def of(cls, rules: ServiceRules) -> "ServiceBody":
-        written = [[shift.written() for shift in day] for day in rules.week]
+        week = [[shift.written() for shift in day] for day in rules.week]
         return cls(
-            week=[[ShiftBody(opens=o, closes=c) for o, c in day] for day in written],
+            week=[[ShiftBody(opens=o, closes=c) for o, c in day] for day in week],
             holidays=sorted(rules.holidays),
             targets={
                 priority: TargetBody(

@@ -1,4 +1,4 @@
-"""Staff who sign in over HTTP."""
+"""Request and response schemas for staff sessions."""
 
 from datetime import datetime
 
@@ -18,7 +18,7 @@ class SessionCreate(RequestBody):
     tenant: str | None = Field(
         default=None,
         max_length=63,
-        description="The shop's slug; else the first that the password opens.",
+        description="The shop's slug. Defaults to the first shop that accepts the password.",
     )
 
 

@@ -1,4 +1,4 @@
-"""Imports over HTTP."""
+"""Response schemas for spreadsheet imports."""
 
 from pydantic import Field
 
@@ -6,14 +6,16 @@ from gateway.interface.schemas.common import ResponseBody
 
 
 class RowErrorResponse(ResponseBody):
-    row: int = Field(description="As spreadsheet programs count; in a vCard file, the line.")
+    row: int = Field(
+        description="The row number as in a spreadsheet program, or the line of a vCard file."
+    )
     column: str
     code: str
     detail: str
 
 
 class ColumnReadResponse(ResponseBody):
-    column: str = Field(description="The header as it stands in the file.")
+    column: str = Field(description="The header as written in the file.")
     field: str
 
 
@@ -25,25 +27,28 @@ class SkippedResponse(ResponseBody):
 class ImportWarningResponse(ResponseBody):
     code: str
     detail: str
-    rows: list[int] = Field(description="The first twenty; empty if it is about the whole file.")
+    rows: list[int] = Field(description="The first 20 rows; empty if it applies to the whole file.")
     count: int = Field(description="The number of rows it applies to.")
 
 
 class ImportResponse(ResponseBody):
     applied: bool = Field(
-        description="False: nothing was changed, for a dry run or a bad row among all or nothing."
+        description=(
+            "False if nothing was changed: in a dry run, or with `all_or_nothing` and an invalid "
+            "row."
+        )
     )
     rows: int
     created: int
     updated: int
     unchanged: int
     failed: int
-    faults: list[RowErrorResponse] = Field(description="The first thousand.")
+    faults: list[RowErrorResponse] = Field(description="The first 1000 row errors.")
     warnings: list[ImportWarningResponse] = Field(
-        default=[], description="Things to check that stopped no row."
+        default=[], description="Possible problems that rejected no row."
     )
     layout: str = Field(
-        default="generic", description="The program whose export this is, or `generic`."
+        default="generic", description="The program that exported the file, or `generic`."
     )
     sheet: str | None = Field(
         default=None, description="The sheet that was read, if the file is a workbook."

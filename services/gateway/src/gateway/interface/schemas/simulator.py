@@ -1,4 +1,4 @@
-"""The simulator's JSON, for its page and for `ai-platform chat`."""
+"""Request and response schemas for the simulator's page and `ai-platform chat`."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -25,7 +25,7 @@ class ShopResponse(ResponseBody):
     language: str
     model: str
     offline: bool
-    label: str = Field(description="What pages show of the model.")
+    label: str = Field(description="The model's display name.")
 
     @classmethod
     def of(cls, shop: SimulatedShop) -> "ShopResponse":
@@ -37,12 +37,12 @@ _SHOP_FIELDS = ("tenant_id", "slug", "name", "channel_id", "language", "model", 
 
 
 class SimulatorInfoResponse(ResponseBody):
-    open: bool = Field(description="No key is needed from where this was asked.")
+    open: bool = Field(description="This client can use the simulator without an API key.")
     tenants: list[ShopResponse]
 
 
 class CustomerBody(RequestBody):
-    """What is left out is invented."""
+    """A simulated customer. Omitted fields are generated."""
 
     name: str | None = Field(default=None, max_length=100)
     phone: str | None = Field(default=None, max_length=30)
@@ -71,7 +71,9 @@ class SimulatorLocationBody(RequestBody):
 class ImageBody(RequestBody):
     data: str = Field(description="Base64, also as a data: URL; at most 2 MB.")
     caption: str = Field(default="", max_length=1024)
-    mimetype: str | None = Field(default=None, description="Not trusted: the bytes are looked at.")
+    mimetype: str | None = Field(
+        default=None, description="Ignored: the type is detected from the data."
+    )
 
 
 class SimulatorFileBody(RequestBody):
@@ -81,22 +83,24 @@ class SimulatorFileBody(RequestBody):
 
 
 class MessageBody(RequestBody):
-    """Exactly one of the four."""
+    """A simulated message, with exactly one of `text`, `location`, `image` and `file`."""
 
     text: str | None = Field(default=None, min_length=1, max_length=4096)
     location: SimulatorLocationBody | None = None
     image: ImageBody | None = None
-    file: SimulatorFileBody | None = Field(default=None, description="Sound, a film or a document.")
+    file: SimulatorFileBody | None = Field(
+        default=None, description="An audio file, video or document."
+    )
 
     @model_validator(mode="after")
-    def _one_thing(self) -> "MessageBody":
+    def _require_one_content(self) -> "MessageBody":
         given = [
             part for part in (self.text, self.location, self.image, self.file) if part is not None
         ]
         if len(given) != 1:
             raise ValueError("give exactly one of text, location, image and file")
         if self.text is not None and not self.text.strip():
-            raise ValueError("a message has something in it")
+            raise ValueError("text must not be blank")
         return self
 
     def sent(self) -> SimulatedContent:
@@ -123,7 +127,9 @@ class SimulatorMessageResponse(ResponseBody):
     from_customer: bool
     text: str
     content: dict[str, Any]
-    status: str = Field(description="sent, stored or seen; the shop's bubbles: unseen or seen.")
+    status: str = Field(
+        description="The customer's messages: sent, stored or seen. The shop's: unseen or seen."
+    )
     created_at: datetime
 
     @classmethod
@@ -145,7 +151,7 @@ class SimulatorMessageResponse(ResponseBody):
 
 class ChatResponse(ResponseBody):
     data: list[SimulatorMessageResponse]
-    owner: str | None = Field(description="ai, person or paused: who answers in this chat.")
+    owner: str | None = Field(description="Who replies in this chat: ai, person or paused.")
 
 
 class ReplyPartResponse(ResponseBody):

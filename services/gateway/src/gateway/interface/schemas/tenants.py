@@ -1,4 +1,4 @@
-"""Shops over HTTP."""
+"""Request and response schemas for tenants (shops)."""
 
 from typing import Annotated, Any
 
@@ -13,7 +13,7 @@ Paragraph = Annotated[str, Field(max_length=4000)]
 
 
 class ProfileBody(RequestBody):
-    """What the agent may say of the shop."""
+    """Facts about the shop that the AI may tell customers."""
 
     about: Paragraph = ""
     address: Line = ""
@@ -23,7 +23,7 @@ class ProfileBody(RequestBody):
     links: list[Line] = Field(default=[], max_length=20)
 
     def profile(self) -> ShopProfile:
-        """Raises what ShopProfile raises."""
+        """Build the profile. Raises the validation errors of `ShopProfile`."""
         return ShopProfile(
             about=self.about,
             address=self.address,
@@ -35,7 +35,7 @@ class ProfileBody(RequestBody):
 
 
 class ProfileUpdate(RequestBody):
-    """Fields that are left out stay as they are; null or an empty value clears one."""
+    """Changes to the profile. Omitted fields keep their values; null or empty clears one."""
 
     about: Paragraph | None = None
     address: Line | None = None
@@ -60,7 +60,7 @@ class TenantCreate(RequestBody):
 
 
 class TenantUpdate(RequestBody):
-    """Fields that are left out stay as they are."""
+    """Changes to a shop. Omitted fields keep their values."""
 
     name: Line | None = None
     timezone: str | None = Field(default=None, max_length=64)

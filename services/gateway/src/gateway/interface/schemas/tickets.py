@@ -1,4 +1,4 @@
-"""Tickets, their boards and templates over HTTP."""
+"""Request and response schemas for tickets, boards and ticket templates."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -47,7 +47,7 @@ Checklist = Annotated[list[ChecklistItemBody], Field(max_length=MAX_CHECKLIST_IT
 
 
 class LinksBody(RequestBody):
-    """What a ticket is about. A conversation or an order brings its customer."""
+    """The records that a ticket is linked to. A conversation or order implies its customer."""
 
     conversation_id: ConversationId | None = None
     customer_id: CustomerId | None = None
@@ -70,7 +70,7 @@ class TicketCreate(LinksBody):
     checklist: Checklist = []
 
     def draft(self) -> TicketDraft:
-        """Raises `BadText`."""
+        """Build the draft. Raises `BadText`."""
         return TicketDraft(
             subject=self.subject,
             description=self.description,
@@ -91,7 +91,7 @@ class TicketUpdate(RequestBody):
     checklist: Checklist | None = None
 
     def wanted(self) -> TicketChanges:
-        """Raises `BadText`."""
+        """Build the changes. Raises `BadText`."""
         return TicketChanges(
             subject=self.subject,
             description=self.description,
@@ -105,33 +105,34 @@ class TicketUpdate(RequestBody):
 
 
 class Assignment(RequestBody):
-    assignee: UserId | None = Field(description="Null: nobody.")
+    assignee: UserId | None = Field(description="Null removes the assignee.")
 
 
 class Move(RequestBody):
-    """To a status; or to a place in a column of the ticket's board, which decides the status."""
+    """The target of a move: a status, or a position in a board column, which sets the status."""
 
     status: TicketStatus | None = None
     column: Name | None = None
     after: TicketId | None = Field(
-        default=None, description="Right behind this ticket; on top if left out."
+        default=None, description="Place it directly after this ticket. If omitted, at the top."
     )
     tell_customer: bool = Field(
-        default=True, description="Of a ticket that becomes resolved, in its conversation."
+        default=True,
+        description="Notify the customer in the conversation if the ticket becomes resolved.",
     )
 
     @model_validator(mode="after")
-    def _either(self) -> "Move":
+    def _require_one_target(self) -> "Move":
         if (self.status is None) == (self.column is None):
-            raise ValueError("either a status or a column")
+            raise ValueError("give either status or column")
         if self.status is not None and self.after is not None:
-            raise ValueError("a place belongs to a column")
+            raise ValueError("after can only be used with column")
         return self
 
 
 class CommentCreate(RequestBody):
     text: Annotated[str, Field(min_length=1, max_length=4000)]
-    public: bool = Field(default=False, description="Sent to the customer as well.")
+    public: bool = Field(default=False, description="Also send it to the customer.")
 
 
 class ChecklistItemResponse(ResponseBody):
@@ -147,7 +148,7 @@ class TicketLinksResponse(ResponseBody):
 
 
 class SlaTimerResponse(ResponseBody):
-    """Counts working time. It stands still while ``due_at`` is null."""
+    """An SLA timer, counted in business hours. It is stopped while `due_at` is null."""
 
     due_at: datetime | None
     warned_at: datetime | None
@@ -166,7 +167,7 @@ class TicketResponse(ResponseBody):
     watchers: list[UserId]
     checklist: list[ChecklistItemResponse]
     links: TicketLinksResponse
-    first_reply: SlaTimerResponse | None = Field(description="Null: nothing is promised.")
+    first_reply: SlaTimerResponse | None = Field(description="Null if there is no SLA target.")
     resolution: SlaTimerResponse | None
     opened_by: str
     created_at: datetime
@@ -185,7 +186,7 @@ class CommentResponse(ResponseBody):
 
 
 class TicketEventResponse(ResponseBody):
-    """One event of the ticket: what happened, who did it, and what it says besides."""
+    """An event in a ticket's history, with its actor and details."""
 
     id: UUID
     name: str = Field(examples=["ticket.moved"])
@@ -206,7 +207,10 @@ class ColumnsBody(RequestBody):
     columns: list[ColumnBody] | None = Field(
         default=None,
         max_length=5,
-        description="Every status in exactly one. Null: the usual ones, or those that there are.",
+        description=(
+            "Each status must be in exactly one column. Null keeps the current columns, or uses "
+            "the defaults for a new board."
+        ),
     )
 
     def wanted(self) -> list[Column] | None:
@@ -219,7 +223,7 @@ class BoardCreate(ColumnsBody):
 
 class BoardUpdate(ColumnsBody):
     name: Name | None = None
-    make_default: bool = Field(default=False, description="New tickets go there from now on.")
+    make_default: bool = Field(default=False, description="Put new tickets on this board.")
 
 
 class ColumnResponse(ResponseBody):
@@ -237,7 +241,7 @@ class BoardResponse(ResponseBody):
 
 
 class TemplateBody(RequestBody):
-    """Subject and description may name ``{{customer.name}}``, ``{{order.number}}`` and so on."""
+    """A ticket template. Subject and description may use variables such as `{{customer.name}}`."""
 
     name: Name
     subject: Subject
@@ -247,7 +251,7 @@ class TemplateBody(RequestBody):
     checklist: list[Subject] = Field(default=[], max_length=MAX_CHECKLIST_ITEMS)
 
     def content(self) -> TemplateDraft:
-        """Raises `BadText`, `UnknownVariable`, `InvalidTemplate`."""
+        """Build the draft. Raises `BadText`, `UnknownVariable`, `InvalidTemplate`."""
         return TemplateDraft(
             name=self.name,
             subject=self.subject,
@@ -278,4 +282,4 @@ class TicketTemplateResponse(ResponseBody):
 
 class AppliedTemplateResponse(ResponseBody):
     ticket: TicketResponse
-    missing: list[str] = Field(description="Variables that were empty and left a gap.")
+    missing: list[str] = Field(description="Variables that had no value and were left blank.")

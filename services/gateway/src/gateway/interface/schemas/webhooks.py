@@ -1,4 +1,4 @@
-"""Webhooks over HTTP: endpoints, what was told to whom, and what it is signed with."""
+"""Request and response schemas for outgoing webhooks: endpoints, deliveries and secrets."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -20,13 +20,15 @@ DeliveryState = Literal["pending", "delivered", "failed"]
 
 class DeliveryResponse(ResponseBody):
     id: UUID = Field(description="The `webhook-id` that the receiver sees in every attempt.")
-    job_id: UUID | None = Field(description="Whose `callback_url` it is for.")
-    endpoint_id: UUID | None = Field(description="Or the endpoint that is told of an event.")
+    job_id: UUID | None = Field(description="The job, if this delivery is a job callback.")
+    endpoint_id: UUID | None = Field(description="The endpoint, if this delivery is a shop event.")
     type: str = Field(examples=["job.completed", "order.paid"])
     url: str
     state: DeliveryState
-    attempts: int = Field(description="Calls that were begun, replays included.")
-    last_status: int | None = Field(description="Null when nobody answered.")
+    attempts: int = Field(description="Attempts started, including replays.")
+    last_status: int | None = Field(
+        description="The last HTTP status; null if there was no response."
+    )
     last_error: str | None
     next_at: datetime | None = Field(description="When the next attempt is due.")
     created_at: datetime
@@ -37,14 +39,14 @@ class DeliveryAttempt(ResponseBody):
     number: int
     started_at: datetime
     milliseconds: int | None = Field(
-        description="Null while it is under way, and when the worker stopped in the middle of it."
+        description="Null while the attempt is running, or if the worker stopped during it."
     )
     status: int | None
     error: str | None
 
 
 class DeliveryDetails(DeliveryResponse):
-    log: list[DeliveryAttempt] = Field(description="The newest attempts, the last first.")
+    log: list[DeliveryAttempt] = Field(description="The most recent attempts, newest first.")
 
     @classmethod
     def of(cls, row: DeliveryRow, attempts: Sequence[DeliveryAttemptRow]) -> "DeliveryDetails":
@@ -53,14 +55,14 @@ class DeliveryDetails(DeliveryResponse):
 
 
 class WebhookSecretResponse(ResponseBody):
-    created_at: datetime | None = Field(description="Null while there is none.")
+    created_at: datetime | None = Field(description="Null if no secret exists yet.")
     previous_valid_until: datetime | None = Field(
-        description="Until then the secret before the present one signs too."
+        description="Until this time, the previous secret also signs."
     )
 
 
 class NewWebhookSecret(WebhookSecretResponse):
-    secret: str = Field(description="Shown this once.", examples=["whsec_…"])
+    secret: str = Field(description="Shown only once.", examples=["whsec_…"])
 
     @classmethod
     def of(cls, secret: str, status: WebhookSecretStatus) -> "NewWebhookSecret":
@@ -77,7 +79,9 @@ Description = Annotated[str, Field(max_length=200)]
 
 class EndpointCreate(RequestBody):
     url: Url
-    events: Events = Field(default=["*"], description="Names, `ticket.*`, or `*` for everything.")
+    events: Events = Field(
+        default=["*"], description="Event names, patterns such as `ticket.*`, or `*` for all."
+    )
     description: Description = ""
 
 
@@ -85,7 +89,9 @@ class EndpointUpdate(RequestBody):
     url: Url | None = None
     events: Events | None = None
     description: Description | None = None
-    active: bool | None = Field(default=None, description="False tells it nothing more.")
+    active: bool | None = Field(
+        default=None, description="If false, no more events are sent to it."
+    )
 
 
 class EndpointResponse(ResponseBody):
@@ -94,18 +100,18 @@ class EndpointResponse(ResponseBody):
     events: list[str]
     description: str
     active: bool
-    stopped_because: str | None = Field(description="Why the platform has switched it off.")
-    failures: int = Field(description="Calls in a row that it has not taken.")
-    rests_until: datetime | None = Field(description="Until then it is left alone.")
+    stopped_because: str | None = Field(description="Why the platform disabled the endpoint.")
+    failures: int = Field(description="The number of consecutive failed attempts.")
+    rests_until: datetime | None = Field(description="Deliveries are paused until this time.")
     previous_valid_until: datetime | None = Field(
-        description="Until then the secret before the present one signs too."
+        description="Until this time, the previous secret also signs."
     )
     created_at: datetime
     version: int
 
 
 class NewEndpointResponse(EndpointResponse):
-    secret: str = Field(description="Shown this once.", examples=["whsec_…"])
+    secret: str = Field(description="Shown only once.", examples=["whsec_…"])
 
     @classmethod
     def of(cls, secret: str, endpoint: EndpointRow) -> "NewEndpointResponse":

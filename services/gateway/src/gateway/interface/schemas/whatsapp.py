@@ -1,4 +1,4 @@
-"""WhatsApp over HTTP: sessions and sending."""
+"""Request and response schemas for WhatsApp sessions and sending."""
 
 from typing import Annotated, Any
 from uuid import UUID
@@ -12,14 +12,16 @@ Text = Annotated[str, Field(min_length=1, max_length=4096)]
 
 
 class WhatsAppSessionResponse(ResponseBody):
-    """``status`` is WAHA's own word in lower case; ``missing``: WAHA knows no such session."""
+    """A WAHA session. `status` is WAHA's in lower case, or `missing` if WAHA does not have it."""
 
     channel_id: ChannelId
     session: str
     status: str
     phone: str | None = None
     engine: str | None = None
-    next_step: str | None = Field(default=None, description="What to do, unless it is `working`.")
+    next_step: str | None = Field(
+        default=None, description="What to do next, unless the status is `working`."
+    )
 
 
 class PairingCodeRequest(RequestBody):
@@ -47,12 +49,13 @@ class QrResponse(ResponseBody):
 
 
 class SendBody(RequestBody):
-    """Either a conversation that exists, or a phone number, which finds or opens one."""
+    """A message to an existing conversation, or to a phone number, which finds or opens one."""
 
     to: str | None = Field(default=None, max_length=40, examples=["+628123456789"])
     conversation_id: UUID | None = None
     channel_id: UUID | None = Field(
-        default=None, description="With `to`; may be left out if there is one active channel."
+        default=None,
+        description="Used with `to`. Optional if the shop has exactly one active channel.",
     )
     text: Text
 
@@ -64,7 +67,7 @@ class SendBody(RequestBody):
 
 
 class SentMessageResponse(ResponseBody):
-    """Queued: each id is one bubble, sent in this order."""
+    """The queued messages, one id each, in sending order."""
 
     conversation_id: ConversationId
     send_ids: list[SendId]

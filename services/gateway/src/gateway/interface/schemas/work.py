@@ -1,4 +1,4 @@
-"""Given-up work over HTTP."""
+"""Response schema for dead letters."""
 
 from datetime import datetime
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""Who may play customers: anybody at this machine, everybody else with a key of the shop."""
+"""Access control for the simulator: open to this machine, otherwise by a shop's API key."""
 
 from typing import Annotated
 
@@ -15,27 +15,28 @@ from shared.kernel.errors import NotFound
 
 
 class SimulatorOff(NotFound):
-    """There is no simulator here."""
-
     code = "no_simulator"
-    message = "There is no simulator here."
+    message = "The simulator is disabled on this server."
 
 
 def is_open(request: Request) -> bool:
-    """Whether no key is needed: the server has no public address and listens on loopback only, and
-    the caller is on this machine and is not another site's page in this machine's browser."""
+    """Check whether this request may use the simulator without a key.
+
+    The server must have no public URL and listen only on loopback. The request must come from this
+    machine, and not from another site's page in a local browser.
+    """
     settings = get_container(request).settings.http
     if settings.is_public or not is_loopback(settings.http_host) or not is_local(request):
         return False
-    # a name that was rebound to 127.0.0.1 still stands in the Host header
-    asked = request.headers.get("host", "")
-    if not is_loopback(host_of(asked)):
+    # After DNS rebinding to 127.0.0.1, the Host header still has the other site's name.
+    host = request.headers.get("host", "")
+    if not is_loopback(host_of(host)):
         return False
-    return request.headers.get("origin") in (None, f"http://{asked}", f"https://{asked}")
+    return request.headers.get("origin") in (None, f"http://{host}", f"https://{host}")
 
 
 async def simulator(request: Request) -> SimulatorService:
-    """Raises SimulatorOff unless the simulator is switched on."""
+    """Return the simulator service. Raises `SimulatorOff` if it is disabled."""
     container = get_container(request)
     if not container.settings.http.simulator_enabled:
         raise SimulatorOff
@@ -47,7 +48,7 @@ Simulator = Annotated[SimulatorService, Depends(simulator)]
 
 @controls_access
 async def caller_unless_open(request: Request, _: Simulator) -> Caller | None:
-    """The key's caller; ``None`` when none is needed. Raises Unauthorized, ScopeMissing."""
+    """Return the caller, or ``None`` if no key is needed. Raises `Unauthorized`, `ScopeMissing`."""
     if is_open(request):
         return None
     caller = await authenticate(request)
@@ -59,7 +60,7 @@ MaybeCaller = Annotated[Caller | None, Depends(caller_unless_open)]
 
 
 async def shop_of_path(tenant: str, caller: MaybeCaller, phones: Simulator) -> SimulatedShop:
-    """The shop whose customers are played. Raises NoSimulator."""
+    """Return the simulated shop named in the path. Raises `NoSimulator`."""
     if caller is None:
         return await phones.shop(tenant)
     if not caller.speaks_for(tenant):

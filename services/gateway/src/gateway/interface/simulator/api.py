@@ -1,4 +1,4 @@
-"""The simulator's routes for its page and for `ai-platform chat`."""
+"""The simulator's API, used by its page and by `ai-platform chat`."""
 
 from collections.abc import Mapping
 from typing import Annotated
@@ -34,15 +34,15 @@ from shared.waha.addresses import ChatAddress, normalise, phone_of
 
 router = APIRouter(prefix="/simulator/api", tags=["simulator"], responses=errors(401, 404))
 
-_FILES = frozenset({"image", "voice", "video", "document"})
+_FILE_TYPES = frozenset({"image", "voice", "video", "document"})
 
 
 def validate_address(address: str) -> ChatAddress:
-    """Raises NoSuchPhone for what is no address of a person."""
-    found = normalise(address)
-    if found is None or phone_of(found) is None:
+    """Normalise a customer's chat address. Raises `NoSuchPhone` if it has no phone number."""
+    normalised = normalise(address)
+    if normalised is None or phone_of(normalised) is None:
         raise NoSuchPhone
-    return found
+    return normalised
 
 
 Address = Annotated[ChatAddress, Depends(validate_address)]
@@ -52,7 +52,10 @@ Address = Annotated[ChatAddress, Depends(validate_address)]
 async def get_info(
     request: Request, caller: MaybeCaller, simulator: Simulator
 ) -> SimulatorInfoResponse:
-    """The shops that can be written to: all of them on this machine, else the key's own."""
+    """List the shops that have a simulator.
+
+    Local requests that need no key see all of them; an API key sees only its own.
+    """
     shops = [
         shop
         for shop in await simulator.shops()
@@ -65,7 +68,7 @@ async def get_info(
 
 @router.get("/tenants/{tenant}/customers")
 async def list_customers(shop: Shop, simulator: Simulator) -> SimulatorCustomersResponse:
-    """The simulated customers, those who wrote last first."""
+    """List the simulated customers, most recently active first."""
     customers = await simulator.customers(shop)
     return SimulatorCustomersResponse(data=[_customer(customer) for customer in customers])
 
@@ -74,7 +77,10 @@ async def list_customers(shop: Shop, simulator: Simulator) -> SimulatorCustomers
 async def add_customer(
     body: CustomerBody, shop: Shop, simulator: Simulator
 ) -> SimulatorCustomerResponse:
-    """A new simulated customer; the same number again is the same one."""
+    """Create a simulated customer, or return the existing one with this number.
+
+    Returns 422 `bad_phone` for an invalid number.
+    """
     return _customer(await simulator.add_customer(shop, name=body.name, phone=body.phone))
 
 
@@ -85,11 +91,11 @@ async def list_messages(
     simulator: Simulator,
     after: Annotated[str | None, Query(max_length=256)] = None,
 ) -> ChatResponse:
-    """What the phone shows, oldest first; at most the latest 200."""
+    """List a simulated chat's latest 200 messages, oldest first."""
     chat = await simulator.chat(shop, address, after=after)
     return ChatResponse(
         data=[
-            SimulatorMessageResponse.of(message, _file(shop.slug, message))
+            SimulatorMessageResponse.of(message, _file_url(shop.slug, message))
             for message in chat.messages
         ],
         owner=chat.owner,
@@ -105,7 +111,12 @@ async def send_message(
     simulator: Simulator,
     deliver: Delivery,
 ) -> SimulatorSentResponse:
-    """Write to the shop as this customer, through the same webhook that WAHA uses."""
+    """Send a message as a simulated customer.
+
+    It goes through the same webhook that WAHA uses. Returns 404 `no_such_phone` for an unknown
+    customer, 422 `bad_picture` or `bad_file` for an unsupported attachment and 503 `not_delivered`
+    if the webhook rejects it.
+    """
     native_id = await simulator.send(shop, address, body.sent(), deliver)
     await get_container(request).cache.publish(topic(shop, address), CHANGED)
     return SimulatorSentResponse(native_id=native_id)
@@ -115,7 +126,10 @@ async def send_message(
 async def get_reply(
     native_id: str, shop: Shop, address: Address, simulator: Simulator
 ) -> ReplyResponse:
-    """What became of a message: whether it is answered, with which bubbles, all sent or not."""
+    """Get the reply to a simulated message, with the delivery state of each part.
+
+    Returns 404 `no_such_phone` for an unknown message.
+    """
     return _reply(await simulator.answer(shop, address, native_id))
 
 
@@ -123,7 +137,7 @@ async def get_reply(
 async def mark_messages_read(
     shop: Shop, address: Address, simulator: Simulator, deliver: Delivery
 ) -> MarkedReadResponse:
-    """The chat is on the screen: the shop's bubbles are read, and WhatsApp tells it so."""
+    """Mark the shop's messages in a simulated chat as read, and send read receipts."""
     return MarkedReadResponse(seen=await simulator.see(shop, address, deliver))
 
 
@@ -138,14 +152,17 @@ async def get_file(
     simulator: Simulator,
     range: Annotated[str | None, Header(max_length=100)] = None,
 ) -> Response:
-    """A picture or another file of a simulated chat."""
+    """Download an attachment from a simulated chat.
+
+    Returns 404 `no_such_phone` if there is no such file.
+    """
     file = await simulator.file(shop, native_id)
     return file_response(file.data or b"", file.mimetype, file.filename, wanted=range)
 
 
-def _file(tenant: str, message: PhoneMessage) -> Mapping[str, str]:
-    """Where the file of a message is, if it has one."""
-    if message.content.get("type") not in _FILES:
+def _file_url(tenant: str, message: PhoneMessage) -> Mapping[str, str]:
+    """Return the URL field for a message's attachment, if it has one."""
+    if message.content.get("type") not in _FILE_TYPES:
         return {}
     return {"url": f"/simulator/api/tenants/{tenant}/media/{message.native_id}"}
 
@@ -161,5 +178,5 @@ def _customer(customer: SimulatedCustomer) -> SimulatorCustomerResponse:
     )
 
 
-def _reply(answer: ReplyState) -> ReplyResponse:
-    return ReplyResponse.model_validate(answer)
+def _reply(state: ReplyState) -> ReplyResponse:
+    return ReplyResponse.model_validate(state)

@@ -1,4 +1,4 @@
-"""From a simulated phone to the shop: through the webhook's own door, signed as WAHA signs."""
+"""Deliver simulated messages through the real webhook endpoint, signed as WAHA signs them."""
 
 from collections.abc import Mapping
 from typing import Annotated, Any
@@ -15,14 +15,12 @@ from shared.security.signatures import hmac_sha512
 
 
 class NotDelivered(Unavailable):
-    """The shop's webhook did not accept the message."""
-
     code = "not_delivered"
     message = "The shop's webhook did not accept the message."
 
 
 def webhook_delivery(request: Request) -> Deliver:
-    """Posts to the webhook of the application that serves this request, in process."""
+    """Return a function that posts to this application's WhatsApp webhook in process."""
     access = get_container(request).webhook_access
 
     async def deliver(shop: SimulatedShop, body: bytes) -> None:
@@ -49,7 +47,7 @@ Delivery = Annotated[Deliver, Depends(webhook_delivery)]
 async def post_in_process(
     app: ASGIApp, path: str, headers: Mapping[str, str], body: bytes, state: Mapping[str, Any]
 ) -> int:
-    """Ask an application of this process; returns the status."""
+    """POST to an ASGI application in this process and return the status code."""
     status = 0
 
     async def receive() -> Message:

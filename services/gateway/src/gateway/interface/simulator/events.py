@@ -1,7 +1,7 @@
-"""A chat that changes while one looks at it: server-sent events.
+"""Server-sent events for a simulated chat.
 
-An event says that something changed, never what: the page reads the chat again. So a lost event
-costs a moment, and the poll makes up for a cache that is away.
+An event only says that something changed, and the page then reloads the chat. A lost event
+therefore causes only a short delay, and polling covers a cache outage.
 """
 
 import asyncio
@@ -23,12 +23,12 @@ from shared.kernel.errors import Unavailable
 router = APIRouter(tags=["simulator"])
 
 CHANGED = orjson.dumps({"type": "changed"})
-_POLL = timedelta(seconds=2)
-_LONGEST = timedelta(minutes=10)
+_POLL_INTERVAL = timedelta(seconds=2)
+_MAX_STREAM_DURATION = timedelta(minutes=10)
 
 
 def topic(shop: SimulatedShop, address: str) -> str:
-    """Where the messenger and the simulator tell of this chat."""
+    """Return the pub/sub topic on which the messenger and the simulator announce chat changes."""
     return f"chat:{shop.tenant_id}:{shop.channel_id}:{address}"
 
 
@@ -40,38 +40,44 @@ def topic(shop: SimulatedShop, address: str) -> str:
 async def stream_chat_events(
     request: Request, shop: Shop, address: str
 ) -> AsyncIterator[ServerSentEvent]:
-    """`changed`: read the chat again; `typing` with `{"on": true}`. Ends after ten minutes."""
-    async for event in chat_changes(get_container(request), shop, address, lasting=_LONGEST):
+    """Stream a simulated chat's changes as server-sent events.
+
+    `changed` means that the chat should be fetched again. `typing` carries `{"on": true}` or
+    `{"on": false}`. The stream ends after ten minutes.
+    """
+    async for event in chat_changes(
+        get_container(request), shop, address, lasting=_MAX_STREAM_DURATION
+    ):
         yield event
 
 
 async def chat_changes(
     container: Container, shop: SimulatedShop, address: str, *, lasting: timedelta
 ) -> AsyncIterator[ServerSentEvent]:
-    """The chat's events for so long, or until the process is told to end."""
+    """Yield the chat's events for ``lasting``, or until the process shuts down."""
     loop = asyncio.get_running_loop()
     ends = loop.time() + lasting.total_seconds()
     phones = container.simulator.phones
-    async with container.cache.subscribe(topic(shop, address)) as heard:
-        stamp = await _stamp(phones, shop, address, "")
+    async with container.cache.subscribe(topic(shop, address)) as subscription:
+        version = await _chat_version(phones, shop, address, "")
         yield _changed()
         while loop.time() < ends and not container.stopping.is_set():
-            event = await _next(heard)
+            event = await _next_event(subscription)
             if event is not None and event.event == "typing":
                 yield event
                 continue
-            present = await _stamp(phones, shop, address, stamp)
-            if event is not None or present != stamp:
+            current = await _chat_version(phones, shop, address, version)
+            if event is not None or current != version:
                 yield _changed()
-            stamp = present
+            version = current
 
 
-async def _next(heard: SubscriptionBuffer) -> ServerSentEvent | None:
-    """The next thing heard; ``None`` after a while of silence."""
-    heard_now = await heard.next(_POLL)
-    if heard_now is None:
+async def _next_event(subscription: SubscriptionBuffer) -> ServerSentEvent | None:
+    """Return the next published event, or ``None`` after the poll interval."""
+    payload = await subscription.next(_POLL_INTERVAL)
+    if payload is None:
         return None
-    message = orjson.loads(heard_now)
+    message = orjson.loads(payload)
     if message.get("type") == "typing":
         return ServerSentEvent(event="typing", data={"on": bool(message.get("on"))})
     return _changed()
@@ -81,8 +87,10 @@ def _changed() -> ServerSentEvent:
     return ServerSentEvent(event="changed", data={})
 
 
-async def _stamp(phones: SimulatedPhones, shop: SimulatedShop, address: str, known: str) -> str:
+async def _chat_version(
+    phones: SimulatedPhones, shop: SimulatedShop, address: str, known: str
+) -> str:
     try:
         return await phones.stamp(shop, address)
-    except Unavailable:  # the stream outlives the database's restart
+    except Unavailable:  # streams survive a database restart
         return known

@@ -1,4 +1,4 @@
-"""The simulator's page: a phone on the screen."""
+"""The simulator's web page, which looks like a WhatsApp chat."""
 
 from typing import Annotated
 
@@ -17,8 +17,10 @@ router = APIRouter(include_in_schema=False)
 
 @router.get("/simulator", dependencies=PUBLIC)
 async def shop_list_page(request: Request, simulator: Simulator) -> HTMLResponse:
-    """The default tenant's simulator, or the oldest one's. Who needs a key is asked for it first,
-    and the key says which shop it is."""
+    """Render the simulator for the default tenant, or else the oldest one.
+
+    If a key is required, the page asks for it first and the key selects the shop.
+    """
     if not is_open(request):
         return _page(None)
     shops = await simulator.shops()

@@ -1,4 +1,4 @@
-"""The API keys of a shop, for its owners."""
+"""Routes for a shop's owners to list and revoke its API keys."""
 
 from typing import Annotated
 
@@ -24,7 +24,10 @@ async def list_api_keys(tenant: Owner, request: Request) -> PageOf[ApiKeyRespons
 
 @router.delete("/{key_id}", status_code=204)
 async def revoke_api_key(key_id: str, tenant: Owner, request: Request) -> Response:
-    """Revoke an API key by its id or prefix. It and its streams stop within ten seconds."""
+    """Revoke an API key by its id or prefix.
+
+    The key and its open streams stop working within ten seconds.
+    """
     authentication = get_container(request).authentication
     await authentication.api_keys.revoke(tenant, key_id)
     authentication.clear_cache()

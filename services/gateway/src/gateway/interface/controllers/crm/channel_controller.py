@@ -1,4 +1,4 @@
-"""A shop's WhatsApp numbers. Secrets are shown once, when they are made."""
+"""Routes for channels, a shop's WhatsApp numbers. Secrets are shown only when created."""
 
 from typing import Annotated
 
@@ -44,7 +44,11 @@ async def create_channel(
     addresses: Addresses,
     response: Response,
 ) -> ChannelCreated:
-    """Connect a number. Put `webhook_url` and `webhook_secret` into WAHA's webhook settings."""
+    """Create a channel for a WhatsApp number.
+
+    Copy `webhook_url` and `webhook_secret` into WAHA's webhook settings; the secret is shown only
+    once. Returns 409 `channel_name_taken` if the shop already uses the name.
+    """
     fields = body.model_dump(exclude={"kind"})
     channel, secret = await channels.create(tenant, kind=ChannelKind(body.kind), **fields)
     row = await rows.get(tenant, channel.id)
@@ -64,9 +68,9 @@ async def list_channels(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[ChannelResponse]:
-    """The shop's numbers, oldest first."""
+    """List the shop's channels, oldest first."""
     page = await rows.list(tenant, limit=limit, cursor=cursor)
-    return page_of(page, lambda row: _answer(row, addresses.webhook(tenant, row.id)))
+    return page_of(page, lambda row: _to_response(row, addresses.webhook(tenant, row.id)))
 
 
 @router.get("/{channel_id}")
@@ -77,10 +81,10 @@ async def get_channel(
     addresses: Addresses,
     response: Response,
 ) -> ChannelResponse:
-    """One number, and whether it works."""
+    """Get a channel and its connection state."""
     row = await rows.get(tenant, channel_id)
     set_etag(response, row.version)
-    return _answer(row, addresses.webhook(tenant, channel_id))
+    return _to_response(row, addresses.webhook(tenant, channel_id))
 
 
 @router.patch("/{channel_id}", responses=errors(409, 412))
@@ -94,7 +98,11 @@ async def update_channel(
     expected: ExpectedVersion,
     response: Response,
 ) -> ChannelResponse:
-    """Change a number's settings; `active: false` closes its webhook."""
+    """Update a channel's settings.
+
+    `active: false` disables its webhook. Returns 409 `channel_name_taken` if the shop already uses
+    the name.
+    """
     await channels.update(tenant, channel_id, **body.changes(), expected_version=expected)
     return await get_channel(channel_id, tenant, rows, addresses, response)
 
@@ -103,7 +111,10 @@ async def update_channel(
 async def rotate_channel_secret(
     channel_id: ChannelId, tenant: Writer, channels: Channels, addresses: Addresses
 ) -> NewSecret:
-    """Make a new webhook secret. Both are accepted until `end-rotation`."""
+    """Rotate a channel's webhook secret.
+
+    The previous secret is also accepted until you call `end-rotation`.
+    """
     secret = await channels.rotate_secret(tenant, channel_id)
     return NewSecret(webhook_url=addresses.webhook(tenant, channel_id), webhook_secret=secret)
 
@@ -117,10 +128,10 @@ async def end_channel_secret_rotation(
     addresses: Addresses,
     response: Response,
 ) -> ChannelResponse:
-    """Refuse the secret before the present one from now on."""
+    """Stop accepting a channel's previous webhook secret."""
     await channels.end_rotation(tenant, channel_id)
     return await get_channel(channel_id, tenant, rows, addresses, response)
 
 
-def _answer(row: object, webhook_url: str) -> ChannelResponse:
+def _to_response(row: object, webhook_url: str) -> ChannelResponse:
     return ChannelResponse.model_validate(row).model_copy(update={"webhook_url": webhook_url})

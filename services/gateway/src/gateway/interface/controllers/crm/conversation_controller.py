@@ -1,4 +1,4 @@
-"""Conversations: to read, to answer as a person, to take from the AI and to give back."""
+"""Routes for conversations: read them, reply as staff, take over and return to the AI."""
 
 from typing import Annotated
 from uuid import UUID
@@ -67,11 +67,14 @@ async def list_conversations(
     unread: bool | None = None,
     search: Annotated[
         str | None,
-        Query(max_length=100, description="In messages, the customer's name, an order's number."),
+        Query(
+            max_length=100,
+            description="Searches message texts, the customer's name and order numbers.",
+        ),
     ] = None,
 ) -> PageOf[ConversationResponse]:
-    """The shop's conversations, the latest message first."""
-    which = ConversationFilter(
+    """List conversations, most recent message first."""
+    filters = ConversationFilter(
         owner=owner,
         status=status,
         priority=priority,
@@ -81,7 +84,7 @@ async def list_conversations(
         unread=unread,
         text=search,
     )
-    page = await rows.list(tenant, which, limit=limit, cursor=cursor)
+    page = await rows.list(tenant, filters, limit=limit, cursor=cursor)
     return page_of(page, ConversationResponse.model_validate)
 
 
@@ -89,7 +92,11 @@ async def list_conversations(
 async def update_conversations(
     body: BulkUpdate, tenant: Writer, caller: CurrentCaller, inbox: Inbox
 ) -> BulkUpdateResponse:
-    """The same change for up to a hundred, each by itself."""
+    """Apply the same update to up to 100 conversations.
+
+    Each conversation is updated separately. Returns 404 `member_not_found` for an unknown assignee
+    and 422 `bad_snooze` for an invalid snooze time.
+    """
     changed = await inbox.change_all(
         tenant, body.conversation_ids, body.wanted(), actor=caller.name
     )
@@ -100,7 +107,7 @@ async def update_conversations(
 async def get_conversation(
     conversation_id: ConversationId, tenant: Reader, rows: ConversationList, response: Response
 ) -> ConversationRow:
-    """One conversation: who answers, and what waits."""
+    """Get a conversation."""
     conversation = await rows.get(tenant, conversation_id)
     set_etag(response, conversation.version)
     return conversation
@@ -115,8 +122,11 @@ async def update_conversation(
     inbox: Inbox,
     rows: UnfilteredConversations,
 ) -> ConversationRow:
-    """Status, priority, whose it is, and that staff have seen it. Who gives it to others may see it
-    in this answer for the last time."""
+    """Update a conversation's status, priority, assignee or read state.
+
+    The response includes the conversation even if reassigning it hides it from the caller. Returns
+    404 `member_not_found` for an unknown assignee and 422 `bad_snooze` for an invalid snooze time.
+    """
     await inbox.change(tenant, conversation_id, body.wanted(), actor=caller.name)
     return await rows.get(tenant, conversation_id)
 
@@ -129,7 +139,7 @@ async def create_note(
     caller: CurrentCaller,
     inbox: Inbox,
 ) -> Note:
-    """Write to colleagues; the customer never sees it."""
+    """Add an internal note to a conversation. The customer never sees it."""
     return await inbox.write_note(tenant, conversation_id, body.text, actor=caller.name)
 
 
@@ -141,7 +151,7 @@ async def list_notes(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[NoteResponse]:
-    """What staff wrote to each other, the latest first."""
+    """List a conversation's internal notes, newest first."""
     page = await rows.notes(tenant, conversation_id, limit=limit, cursor=cursor)
     return page_of(page, NoteResponse.model_validate)
 
@@ -154,7 +164,10 @@ async def list_activity(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[ActivityResponse]:
-    """What happened between the messages, the latest first."""
+    """List a conversation's activity, newest first.
+
+    Activity is what happens besides messages, such as assignments and status changes.
+    """
     page = await rows.activity(tenant, conversation_id, limit=limit, cursor=cursor)
     return page_of(page, ActivityResponse.model_validate)
 
@@ -167,7 +180,7 @@ async def list_messages(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[MessageResponse]:
-    """Both sides of the thread, the latest first."""
+    """List a conversation's incoming and outgoing messages, newest first."""
     page = await rows.messages(tenant, conversation_id, limit=limit, cursor=cursor)
     return page_of(page, MessageResponse.model_validate)
 
@@ -181,8 +194,13 @@ async def send_message(
     conversations: Conversations,
     files: ChatFilesDep,
 ) -> SentMessageResponse:
-    """Answer as a person. This takes the conversation over: the AI is silent until it is returned.
-    A long text becomes several bubbles."""
+    """Send a message as a staff member.
+
+    This takes the conversation over: the AI stops replying until it is returned. A long text is
+    split into several messages. Returns 409 `quick_reply_incomplete` if a quick reply's variable
+    has no value, 422 `nothing_to_send` for an empty message and 422 `bad_file` for an unsupported
+    file.
+    """
     if body.file is None:
         sent = await conversations.send_as_staff(
             tenant,
@@ -218,9 +236,13 @@ async def get_message_file(
     files: ChatFilesDep,
     range: Annotated[str | None, Header(max_length=100)] = None,
 ) -> Response:
-    """What came or went with a message. A customer's file is there a moment after its message."""
-    found = await files.get(tenant, conversation_id, message_id)
-    return file_response(found.data, found.mimetype, found.filename, wanted=range)
+    """Download a message's attachment.
+
+    A customer's file arrives shortly after its message. Returns 404 `no_such_file` until then, and
+    for a message without a file.
+    """
+    file = await files.get(tenant, conversation_id, message_id)
+    return file_response(file.data, file.mimetype, file.filename, wanted=range)
 
 
 @router.post("/{conversation_id}/take-over", response_model=ConversationResponse)
@@ -231,8 +253,11 @@ async def take_over(
     conversations: Conversations,
     rows: ConversationList,
 ) -> ConversationRow:
-    """A person answers from now on; what the AI has not sent yet is not sent. A conversation that
-    was nobody's is the member's who took it."""
+    """Take a conversation over from the AI.
+
+    AI messages that have not been sent yet are cancelled. An unassigned conversation is assigned to
+    the member who takes it over.
+    """
     await conversations.take_over(
         tenant, conversation_id, actor=caller.name, member_id=caller.member_id
     )
@@ -249,7 +274,11 @@ async def return_to_ai(
     conversations: Conversations,
     rows: ConversationList,
 ) -> ConversationRow:
-    """The AI answers again, at once what waits."""
+    """Return a conversation to the AI.
+
+    The AI replies to any unanswered messages at once. Returns 409 `already_with_ai` if the AI
+    already has the conversation.
+    """
     await conversations.return_to_ai(tenant, conversation_id, actor=caller.name)
     return await rows.get(tenant, conversation_id)
 
@@ -258,5 +287,9 @@ async def return_to_ai(
 async def get_reply_trace(
     conversation_id: ConversationId, message_id: UUID, tenant: Reader, explanations: ReplyTraces
 ) -> TurnRow:
-    """Why the AI wrote this bubble: what it read, what its tools said, model, prompt, tokens."""
+    """Get the trace of an AI reply.
+
+    The trace shows what the AI read, its tool results, the model, the prompt and the token counts.
+    Returns 404 `reply_not_found` if the message is not an AI reply.
+    """
     return await explanations.why(tenant, conversation_id, message_id)

@@ -1,4 +1,4 @@
-"""The people who write to the shop."""
+"""Routes for a shop's customers."""
 
 from typing import Annotated
 
@@ -45,7 +45,7 @@ async def list_customers(
         str | None, Query(max_length=100, description="Part of a name or number.")
     ] = None,
 ) -> PageOf[CustomerResponse]:
-    """The shop's customers, newest first."""
+    """List customers, newest first."""
     page = await customers.list(tenant, limit=limit, cursor=cursor, search=search)
     return page_of(page, CustomerResponse.model_validate)
 
@@ -58,18 +58,22 @@ async def create_customer(
     listed: CustomerList,
     response: Response,
 ) -> CustomerRow:
-    """Add a customer by hand; their first message from this number finds them."""
-    made = await customers.create(tenant, **body.model_dump())
-    response.headers["location"] = f"/v1/crm/tenants/{tenant}/customers/{made.id}"
-    set_etag(response, made.version)
-    return await listed.get(tenant, made.id)
+    """Create a customer.
+
+    Messages from this phone number will be linked to the customer. Returns 422 `bad_phone` for an
+    invalid number.
+    """
+    customer = await customers.create(tenant, **body.model_dump())
+    response.headers["location"] = f"/v1/crm/tenants/{tenant}/customers/{customer.id}"
+    set_etag(response, customer.version)
+    return await listed.get(tenant, customer.id)
 
 
 @router.get("/{customer_id}", response_model=CustomerResponse)
 async def get_customer(
     customer_id: CustomerId, tenant: Reader, customers: CustomerList, response: Response
 ) -> CustomerRow:
-    """One customer."""
+    """Get a customer."""
     customer = await customers.get(tenant, customer_id)
     set_etag(response, customer.version)
     return customer
@@ -85,7 +89,7 @@ async def update_customer(
     expected: Annotated[int | None, Depends(expected_version)],
     response: Response,
 ) -> CustomerRow:
-    """Change what the shop knows of a customer."""
+    """Update a customer's profile. Returns 422 `bad_phone` for an invalid number."""
     customer = await customers.update(
         tenant, customer_id, **body.changes(), expected_version=expected
     )
@@ -95,7 +99,11 @@ async def update_customer(
 
 @router.delete("/{customer_id}", status_code=204, responses=errors(409))
 async def erase_customer(customer_id: CustomerId, tenant: Owner, customers: Customers) -> None:
-    """Forget a customer with all that was said, for good. Finished orders stay, without name."""
+    """Erase a customer and their conversations permanently.
+
+    Finished orders remain, without the name. Returns 409 `customer_busy` if the customer has an
+    unfinished order or a message is being sent to them.
+    """
     await customers.forget(tenant, customer_id)
 
 
@@ -108,7 +116,11 @@ async def merge_customers(
     listed: CustomerList,
     response: Response,
 ) -> CustomerRow:
-    """Make two customers one: this one stays, with all that was the other's."""
+    """Merge another customer into this one.
+
+    This customer remains and receives all of the other's data. Returns 422 `same_customer` if both
+    ids are the same.
+    """
     customer = await customers.merge(tenant, customer_id, body.customer_id)
     set_etag(response, customer.version)
     return await listed.get(tenant, customer_id)

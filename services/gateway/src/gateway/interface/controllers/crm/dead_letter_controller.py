@@ -1,4 +1,4 @@
-"""Work that was given up: to look at, and to put back when its cause is gone."""
+"""Routes to list and retry dead letters: tasks that failed permanently."""
 
 from typing import Annotated
 from uuid import UUID
@@ -25,7 +25,7 @@ async def list_dead_letters(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[DeadLetterResponse]:
-    """What was given up, newest first, and why."""
+    """List dead letters with their failure reasons, newest first."""
     page = await letters.list(tenant, limit=limit, cursor=cursor)
     return page_of(page, DeadLetterResponse.model_validate)
 
@@ -36,6 +36,10 @@ async def redrive_dead_letter(
     tenant: Annotated[TenantId, Depends(PathTenant(Scope.WORK_WRITE))],
     letters: DeadLetters,
 ) -> None:
-    """Put the work back into its queue, due now. A job has failed with its work: it is done again
-    as a new one that names it in `retry_of`."""
+    """Put a dead letter's task back on its queue, due now.
+
+    A failed job is final, so it is retried as a new job that refers to it in `retry_of`. Returns
+    409 `dead_letter_already_redriven` on a second call, and 429 `llm_budget_spent` if the daily
+    budget does not allow the new job.
+    """
     await letters.redrive(tenant, dead_letter_id)

@@ -1,4 +1,4 @@
-"""Labels: a shop's own words for its conversations, and where they stand."""
+"""Routes to manage labels and apply them to conversations."""
 
 from typing import Annotated
 
@@ -44,7 +44,7 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_label(
     body: LabelCreate, tenant: Writer, labels: Labels, response: Response
 ) -> Label:
-    """A new label; its name is the only one of the shop."""
+    """Create a label. Returns 409 `label_name_taken` if the shop already uses the name."""
     label = await labels.create(
         tenant, name=body.name, color=body.color, description=body.description
     )
@@ -54,7 +54,7 @@ async def create_label(
 
 @router.get("/tenants/{tenant_id}/labels")
 async def list_labels(tenant: Reader, desk: HelpdeskReader) -> PageOf[LabelResponse]:
-    """All labels, by name."""
+    """List all labels, sorted by name."""
     return PageOf(
         data=[LabelResponse.model_validate(each) for each, _ in await desk.labels(tenant)]
     )
@@ -64,7 +64,7 @@ async def list_labels(tenant: Reader, desk: HelpdeskReader) -> PageOf[LabelRespo
 async def list_labels_with_counts(
     tenant: Reader, desk: HelpdeskReader
 ) -> PageOf[LabelWithCountResponse]:
-    """All labels, each with the number of conversations that it stands on."""
+    """List all labels with the number of conversations that have each."""
     counted = [
         LabelWithCountResponse(
             **LabelResponse.model_validate(label).model_dump(), conversations=conversations
@@ -78,7 +78,7 @@ async def list_labels_with_counts(
 async def get_label(
     label_id: LabelId, tenant: Reader, desk: HelpdeskReader, response: Response
 ) -> Label:
-    """One label."""
+    """Get a label."""
     label = await desk.label(tenant, label_id)
     set_etag(response, label.version)
     return label
@@ -97,7 +97,11 @@ async def update_label(
     expected: ExpectedVersion,
     response: Response,
 ) -> Label:
-    """Change what is given. Where the label stands it changes with it."""
+    """Update a label.
+
+    The change shows on every conversation that has the label. Returns 409 `label_name_taken` if the
+    shop already uses the name.
+    """
     label = await labels.change(tenant, label_id, **body.changes(), expected_version=expected)
     set_etag(response, label.version)
     return label
@@ -107,9 +111,9 @@ async def update_label(
 async def list_conversation_labels(
     conversation_id: ConversationId, tenant: ConversationReader, desk: HelpdeskReader
 ) -> PageOf[AppliedLabelResponse]:
-    """What stands on a conversation, with who put it there and why."""
-    standing = await desk.labels_on(tenant, conversation_id)
-    return PageOf(data=[AppliedLabelResponse.model_validate(each) for each in standing])
+    """List a conversation's labels, with who applied each and why."""
+    applied = await desk.labels_on(tenant, conversation_id)
+    return PageOf(data=[AppliedLabelResponse.model_validate(each) for each in applied])
 
 
 @router.post("/conversations/{conversation_id}/labels", responses=errors(409))
@@ -121,7 +125,11 @@ async def label_conversation(
     labels: Labels,
     desk: HelpdeskReader,
 ) -> LabelsAppliedResponse:
-    """Put labels on a conversation."""
+    """Apply labels to a conversation.
+
+    Returns 404 `label_not_found` for an unknown label and 409 `label_inactive` for a deactivated
+    one.
+    """
     await desk.labels_on(tenant, conversation_id)
     applied = await labels.apply(
         tenant, [conversation_id], body.label_ids, actor=caller.name, reason=body.reason
@@ -137,7 +145,7 @@ async def unlabel_conversation(
     caller: CurrentCaller,
     labels: Labels,
 ) -> None:
-    """Take a label off. Who had put it there stays on record."""
+    """Remove a label from a conversation. The record of who applied it remains."""
     await labels.remove(tenant, conversation_id, label_id, actor=caller.name)
 
 
@@ -145,8 +153,11 @@ async def unlabel_conversation(
 async def apply_labels(
     body: BatchApply, tenant: ConversationWriter, caller: CurrentCaller, labels: Labels
 ) -> LabelsAppliedResponse:
-    """Put all of these labels on all of these conversations. One that does not exist is passed
-    over."""
+    """Apply labels to several conversations.
+
+    Unknown conversations are skipped. Returns 404 `label_not_found` for an unknown label and 409
+    `label_inactive` for a deactivated one.
+    """
     applied = await labels.apply(
         tenant, body.conversation_ids, body.label_ids, actor=caller.name, reason=body.reason
     )
@@ -157,6 +168,8 @@ async def apply_labels(
 async def undo_labels(
     body: BatchUndo, tenant: ConversationWriter, caller: CurrentCaller, labels: Labels
 ) -> LabelsUndoneResponse:
-    """Take off what `apply` has put on, but for what somebody has taken off since."""
-    gone = await labels.undo(tenant, body.batch_id, actor=caller.name)
-    return LabelsUndoneResponse(removed=[LabelLinkResponse.model_validate(each) for each in gone])
+    """Undo a batch of applied labels. Labels that were removed since are skipped."""
+    removed = await labels.undo(tenant, body.batch_id, actor=caller.name)
+    return LabelsUndoneResponse(
+        removed=[LabelLinkResponse.model_validate(each) for each in removed]
+    )

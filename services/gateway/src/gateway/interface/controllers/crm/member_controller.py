@@ -1,4 +1,4 @@
-"""The people who work in a shop and sign in to its console."""
+"""Routes for members: the staff who work in a shop and sign in to its console."""
 
 from typing import Annotated
 
@@ -23,7 +23,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_WRITE))]
 
 @router.get("")
 async def list_members(tenant: Reader, staff: Staff) -> list[MemberResponse]:
-    """Everybody by name, also those who have left."""
+    """List all members by name, including deactivated ones."""
     return [MemberResponse.model_validate(member) for member in await staff.list(tenant)]
 
 
@@ -31,7 +31,11 @@ async def list_members(tenant: Reader, staff: Staff) -> list[MemberResponse]:
 async def add_member(
     body: MemberCreate, tenant: Writer, staff: Staff, caller: CurrentCaller
 ) -> Member:
-    """Let somebody in. Only an owner adds an owner."""
+    """Add a member to the shop.
+
+    Returns 403 `owners_only` if a non-owner adds an owner, and 409 `already_member` if the e-mail
+    address is already a member's.
+    """
     return await staff.add(tenant, **dict(body), by=caller)
 
 
@@ -43,5 +47,10 @@ async def update_member(
     staff: Staff,
     caller: CurrentCaller,
 ) -> Member:
-    """Change a member. `active: false` or a new `password` ends their sessions and streams."""
+    """Update a member.
+
+    `active: false` or a new `password` ends their sessions and streams. Returns 403 `owners_only`
+    for a change that only an owner may make, 403 `current_password_required` for your own password,
+    and 409 `last_owner` if the shop would have no owner left.
+    """
     return await staff.change(tenant, user_id, **body.changes(), by=caller)

@@ -1,4 +1,4 @@
-"""The shop's own words for what its customers are told of their orders."""
+"""Routes for the templates of the order notifications that customers receive."""
 
 from typing import Annotated
 
@@ -31,10 +31,10 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 async def list_notification_templates(
     tenant: Reader, notices: NotificationTemplatesDep
 ) -> NotificationTemplatesResponse:
-    """What customers are told, on which occasion and in which language."""
-    found = await notices.list(tenant)
+    """List the order notification templates for each occasion and language."""
+    templates = await notices.list(tenant)
     return NotificationTemplatesResponse(
-        data=[NotificationTemplateResponse.model_validate(each) for each in found]
+        data=[NotificationTemplateResponse.model_validate(each) for each in templates]
     )
 
 
@@ -42,7 +42,11 @@ async def list_notification_templates(
 async def preview_notification_template(
     body: PreviewBody, _: Reader, notices: NotificationTemplatesDep
 ) -> PreviewResponse:
-    """What a customer would read; nothing is kept or sent."""
+    """Preview a notification template without saving or sending it.
+
+    Returns 422 `invalid_template` for a syntax error and 422 `unknown_place` for an unknown
+    placeholder.
+    """
     return PreviewResponse(text=notices.preview(body.text, body.language, body.values))
 
 
@@ -54,7 +58,11 @@ async def set_notification_template(
     tenant: Writer,
     notices: NotificationTemplatesDep,
 ) -> NotificationTemplate:
-    """Say it in the shop's own words, or not at all."""
+    """Customise or disable an order notification.
+
+    Returns 422 `invalid_template` for a syntax error and 422 `unknown_place` for an unknown
+    placeholder.
+    """
     return await notices.put(tenant, occasion, language, text=body.text, is_sent=body.is_sent)
 
 
@@ -65,5 +73,5 @@ async def reset_notification_template(
     tenant: Writer,
     notices: NotificationTemplatesDep,
 ) -> NotificationTemplate:
-    """Go back to the usual words."""
+    """Reset an order notification to the default template."""
     return await notices.reset(tenant, occasion, language)

@@ -1,4 +1,4 @@
-"""Orders: baskets, their confirmation, and what becomes of them."""
+"""Routes for orders, from the draft basket through confirmation to delivery."""
 
 from typing import Annotated
 
@@ -45,7 +45,10 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_order(
     body: OrderCreate, tenant: Writer, orders: Orders, response: Response
 ) -> Order:
-    """The customer's open basket; a new one when there is none."""
+    """Create a draft order for a customer, or return their existing one.
+
+    Returns 404 `customer_not_found` for an unknown customer.
+    """
     order = await orders.open_draft(tenant, body.customer_id)
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/orders/{order.id}"
     set_etag(response, order.version)
@@ -62,7 +65,7 @@ async def list_orders(
     customer_id: CustomerId | None = None,
     number: Annotated[str | None, Query(max_length=30)] = None,
 ) -> PageOf[OrderResponse]:
-    """Orders, the newest first."""
+    """List orders, newest first."""
     page = await orders.list(
         tenant, limit=limit, cursor=cursor, status=status, customer_id=customer_id, number=number
     )
@@ -73,7 +76,7 @@ async def list_orders(
 async def get_order(
     order_id: OrderId, tenant: Reader, orders: OrderList, response: Response
 ) -> Order:
-    """One order with its lines."""
+    """Get an order with its lines."""
     order = await orders.get(tenant, order_id)
     set_etag(response, order.version)
     return order
@@ -81,7 +84,12 @@ async def get_order(
 
 @router.post("/{order_id}/items", response_model=OrderResponse, responses=errors(409))
 async def add_order_item(order_id: OrderId, body: ItemAdd, tenant: Writer, orders: Orders) -> Order:
-    """Put so many more into the basket, at today's price."""
+    """Add an item to a draft order at its current price.
+
+    The quantity is added to any already in the order. Returns 409 `order_not_open` if the order can
+    no longer be edited, 409 `not_for_sale` for an inactive product and 422 `bad_quantity` for a
+    quantity outside the shop's limit.
+    """
     return await orders.add_item(
         tenant,
         order_id,
@@ -95,7 +103,11 @@ async def add_order_item(order_id: OrderId, body: ItemAdd, tenant: Writer, order
 async def set_order_item(
     order_id: OrderId, variant_id: VariantId, body: ItemQuantity, tenant: Writer, orders: Orders
 ) -> Order:
-    """Have exactly so many of what is in the basket."""
+    """Set the quantity of an item in a draft order.
+
+    Returns 404 `order_line_not_found` if the item is not in the order, 409 `order_not_open` if the
+    order can no longer be edited and 422 `bad_quantity` for a quantity outside the shop's limit.
+    """
     return await orders.set_quantity(tenant, order_id, variant_id, body.quantity)
 
 
@@ -103,7 +115,10 @@ async def set_order_item(
 async def set_order_delivery(
     order_id: OrderId, body: DeliveryBody, tenant: Writer, orders: Orders
 ) -> Order:
-    """Say how the order reaches its customer."""
+    """Set an order's delivery details.
+
+    Returns 409 `order_not_open` if the order can no longer be edited.
+    """
     return await orders.deliver_by(tenant, order_id, body.delivery(), note=body.note)
 
 
@@ -111,7 +126,12 @@ async def set_order_delivery(
 async def create_order_recap(
     order_id: OrderId, tenant: Writer, orders: Orders
 ) -> OrderRecapResponse:
-    """Take over today's prices, work out the fees, and fix what the customer agrees to."""
+    """Create the recap that the customer must agree to.
+
+    Updates the items to current prices and calculates the fees. Pass the returned `recap` to
+    `confirm`. Returns 409 `order_incomplete`, `order_not_open` or `not_for_sale` if the order
+    cannot be offered, and 422 `location_needed` or `too_far` if shipping cannot be priced.
+    """
     return OrderRecapResponse.of(await orders.show(tenant, order_id))
 
 
@@ -119,7 +139,12 @@ async def create_order_recap(
 async def confirm_order(
     order_id: OrderId, body: Confirmation, tenant: Writer, orders: Orders
 ) -> Order:
-    """The customer agreed: hold the stock and give the order its number."""
+    """Confirm an order: reserve its stock and assign its number.
+
+    Returns 409 `recap_outdated` if the order changed after the recap, `out_of_stock` or
+    `not_for_sale` if an item is unavailable, `too_many_holds` if the customer has too many unpaid
+    orders, and `illegal_order_transition` if the order's status does not allow it.
+    """
     return await orders.confirm(tenant, order_id, body.agreed())
 
 
@@ -132,10 +157,12 @@ async def cancel_order(
     caller: CurrentCaller,
     expected: ExpectedVersion,
 ) -> Order:
-    """Call off an order that is not paid; what it held is free again.
+    """Cancel an unpaid order and release its reserved stock.
 
-    While somebody may be paying, their provider is asked first. If it does not answer, the order is
-    still `confirmed` with `called_off`, and is cancelled as soon as that is known.
+    If a payment may be in progress, the provider is asked first. If the provider does not respond,
+    the order stays `confirmed` with `called_off` set, and is cancelled once the payment is known to
+    have ended unpaid. Returns 409 `illegal_order_transition` if the order's status does not allow
+    it.
     """
     return await orders.cancel(
         tenant, order_id, actor=caller.name, reason=body.reason, expected_version=expected
@@ -144,17 +171,26 @@ async def cancel_order(
 
 @router.post("/{order_id}/prepare", response_model=OrderResponse, responses=errors(409))
 async def prepare_order(order_id: OrderId, tenant: Writer, orders: Orders) -> Order:
-    """The shop packs it."""
+    """Mark an order as being prepared.
+
+    Returns 409 `illegal_order_transition` if the order's status does not allow it.
+    """
     return await orders.prepare(tenant, order_id)
 
 
 @router.post("/{order_id}/ship", response_model=OrderResponse, responses=errors(409))
 async def ship_order(order_id: OrderId, body: Shipment, tenant: Writer, orders: Orders) -> Order:
-    """It is on its way."""
+    """Mark an order as shipped.
+
+    Returns 409 `illegal_order_transition` if the order's status does not allow it.
+    """
     return await orders.ship(tenant, order_id, tracking=body.tracking)
 
 
 @router.post("/{order_id}/deliver", response_model=OrderResponse, responses=errors(409))
 async def deliver_order(order_id: OrderId, tenant: Writer, orders: Orders) -> Order:
-    """It has arrived."""
+    """Mark an order as delivered.
+
+    Returns 409 `illegal_order_transition` if the order's status does not allow it.
+    """
     return await orders.deliver(tenant, order_id)

@@ -1,5 +1,4 @@
-"""The people at a conversation: who takes part, who is there just now, and what one has begun to
-write."""
+"""Routes for a conversation's participants, staff presence and reply drafts."""
 
 from collections.abc import Sequence
 from typing import Annotated
@@ -42,7 +41,11 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 async def list_participants(
     conversation_id: ConversationId, tenant: Reader, rows: ConversationList
 ) -> Sequence[ParticipantRow]:
-    """Who takes part beside the one who has it, by name. They see it whatever else they see."""
+    """List a conversation's participants, sorted by name.
+
+    Participants are members besides the assignee. They can see the conversation whatever their
+    role.
+    """
     return await rows.participants(tenant, conversation_id)
 
 
@@ -55,7 +58,10 @@ async def add_participant(
     inbox: Inbox,
     rows: ConversationList,
 ) -> Sequence[ParticipantRow]:
-    """Let a member take part. Doing it twice is once."""
+    """Add a member to a conversation's participants.
+
+    Idempotent. Returns 404 `member_not_found` for an unknown member.
+    """
     await inbox.add_participant(tenant, conversation_id, user_id, actor=caller.name)
     return await rows.participants(tenant, conversation_id)
 
@@ -68,7 +74,7 @@ async def remove_participant(
     caller: CurrentCaller,
     inbox: Inbox,
 ) -> None:
-    """They take part no longer."""
+    """Remove a member from a conversation's participants."""
     await inbox.remove_participant(tenant, conversation_id, user_id, actor=caller.name)
 
 
@@ -76,7 +82,7 @@ async def remove_participant(
 async def list_presence(
     conversation_id: ConversationId, tenant: Reader, rows: ConversationList, presence: PresenceDep
 ) -> Sequence[PresentMember]:
-    """Who looks at it or writes at the moment, by name."""
+    """List the members who are viewing or typing in a conversation, sorted by name."""
     await rows.get(tenant, conversation_id)
     return await presence.at(tenant, conversation_id)
 
@@ -91,7 +97,11 @@ async def update_presence(
     rows: ConversationList,
     presence: PresenceDep,
 ) -> Sequence[PresentMember]:
-    """Say that you look at it or write. It holds for half a minute: say it again in time."""
+    """Report that you are viewing or typing in a conversation.
+
+    Presence expires after 30 seconds, so repeat the call before then. Returns 403 `members_only`
+    for an API key.
+    """
     await rows.get(tenant, conversation_id)
     return await presence.note(tenant, conversation_id, member, caller.name, body.doing)
 
@@ -100,7 +110,7 @@ async def update_presence(
 async def get_draft(
     conversation_id: ConversationId, tenant: Reader, member: SignedInMember, rows: ConversationList
 ) -> DraftRow | DraftResponse:
-    """What you have begun to write; nobody else sees it."""
+    """Get your private reply draft. Returns 403 `members_only` for an API key."""
     return await rows.draft(tenant, conversation_id, member) or DraftResponse()
 
 
@@ -113,6 +123,10 @@ async def save_draft(
     inbox: Inbox,
     presence: PresenceDep,
 ) -> None:
-    """Keep it, instead of what was kept before. An empty text, or answering, forgets it."""
+    """Save your private reply draft, replacing the previous one.
+
+    Saving an empty text or sending a reply deletes the draft. Returns 403 `members_only` for an API
+    key.
+    """
     await inbox.keep_draft(tenant, conversation_id, member, body.text)
     await presence.draft_kept(tenant, conversation_id, member)

@@ -1,4 +1,4 @@
-"""A shop's accounts at payment providers. No answer holds a key."""
+"""Routes for a shop's payment provider accounts. Responses never include keys."""
 
 from typing import Annotated
 
@@ -35,7 +35,12 @@ async def create_payment_account(
     addresses: Addresses,
     response: Response,
 ) -> PaymentAccountResponse:
-    """Connect an account. For Xendit, put `webhook_url` into its dashboard."""
+    """Connect a payment account.
+
+    For Xendit, copy `webhook_url` into its dashboard. Returns 409 `payment_account_name_taken` if
+    the shop already uses the name and 422 `bad_payment_account` for settings that do not fit the
+    provider.
+    """
     account = await accounts.create(tenant, **body.model_dump())
     response.headers["location"] = f"/v1/crm/payment-accounts/{account.id}"
     set_etag(response, account.version)
@@ -46,7 +51,7 @@ async def create_payment_account(
 async def list_payment_accounts(
     tenant: Reader, accounts: PaymentAccounts, addresses: Addresses
 ) -> PageOf[PaymentAccountResponse]:
-    """All accounts, oldest first."""
+    """List all payment accounts, oldest first."""
     return PageOf(
         data=[
             PaymentAccountResponse.of(account, addresses.payment_webhook(account))
@@ -63,7 +68,7 @@ async def get_payment_account(
     addresses: Addresses,
     response: Response,
 ) -> PaymentAccountResponse:
-    """One account."""
+    """Get a payment account."""
     account = await accounts.get(tenant, account_id)
     set_etag(response, account.version)
     return PaymentAccountResponse.of(account, addresses.payment_webhook(account))
@@ -79,7 +84,11 @@ async def update_payment_account(
     expected: ExpectedVersion,
     response: Response,
 ) -> PaymentAccountResponse:
-    """Give it another name or key, switch it off, or let new payments go to it."""
+    """Update a payment account's name, keys, active state or default flag.
+
+    Returns 409 `payment_account_name_taken` if the shop already uses the name and 409
+    `payment_account_off` if an inactive account would become the default.
+    """
     account = await accounts.update(tenant, account_id, **body.changes(), expected_version=expected)
     set_etag(response, account.version)
     return PaymentAccountResponse.of(account, addresses.payment_webhook(account))
@@ -89,7 +98,10 @@ async def update_payment_account(
 async def delete_payment_account(
     account_id: PaymentAccountId, tenant: Writer, accounts: PaymentAccounts
 ) -> None:
-    """Forget an account and its keys; `409 payment_account_in_use` once it took a payment."""
+    """Delete a payment account and its keys.
+
+    Returns 409 `payment_account_in_use` if it has payments.
+    """
     await accounts.delete(tenant, account_id)
 
 
@@ -97,7 +109,7 @@ async def delete_payment_account(
 async def test_payment_account(
     account_id: PaymentAccountId, tenant: Writer, probe: PaymentProbe
 ) -> AccountTestResponse:
-    """Ask the provider with the account's key. No money moves."""
+    """Test a payment account's key with the provider. No money is moved."""
     problem = await probe.ask(tenant, account_id)
     if problem is None:
         return AccountTestResponse(ok=True)

@@ -1,4 +1,4 @@
-"""Payments: links to pay on, what became of them, and money that goes back."""
+"""Routes for payment links, payments, refunds and reconciliations."""
 
 from typing import Annotated
 
@@ -22,7 +22,12 @@ Writer = Annotated[TenantId, Depends(CallerTenant(Scope.ORDERS_WRITE))]
 
 @router.post("/orders/{order_id}/payment", responses=errors(409, 503))
 async def start_payment(order_id: OrderId, tenant: Writer, payments: Payments) -> PaymentResponse:
-    """The order's one live link; a new page when there is none."""
+    """Create a payment link for an order, or return its open one.
+
+    Returns 409 `nothing_to_pay` if the order is not awaiting payment, 409 `no_payment_account` if
+    the shop has no account to use, 409 `payment_too_late` if the reservation is about to expire,
+    and 503 `payment_provider_unavailable` if the provider cannot be reached.
+    """
     return PaymentResponse.of(await payments.start(tenant, order_id))
 
 
@@ -30,9 +35,13 @@ async def start_payment(order_id: OrderId, tenant: Writer, payments: Payments) -
 async def refund_order(
     order_id: OrderId, body: Refund, tenant: Writer, payments: Payments, caller: CurrentCaller
 ) -> PaymentResponse:
-    """Send the money of a paid order back; the order is refunded when nothing of it is left."""
-    paid = await payments.that_paid(tenant, order_id)
-    return await refund_payment(paid, body, tenant, payments, caller)
+    """Refund a paid order in full or in part.
+
+    The order becomes `refunded` once the whole amount is refunded. Returns 409 `not_paid` for an
+    unpaid order, and otherwise the same errors as refunding a payment.
+    """
+    payment_id = await payments.that_paid(tenant, order_id)
+    return await refund_payment(payment_id, body, tenant, payments, caller)
 
 
 @router.get("/payments")
@@ -45,10 +54,10 @@ async def list_payments(
     status: PaymentStatus | None = None,
     reference: Annotated[str | None, Query(max_length=50)] = None,
     unapplied: Annotated[
-        bool, Query(description="Only those with money that pays for nothing.")
+        bool, Query(description="Only payments with money that is not applied to an order.")
     ] = False,
 ) -> PageOf[PaymentResponse]:
-    """Payments, the newest first."""
+    """List payments, newest first."""
     page = await payments.list(
         tenant,
         limit=limit,
@@ -65,7 +74,7 @@ async def list_payments(
 async def get_payment(
     payment_id: PaymentId, tenant: Reader, payments: PaymentList
 ) -> PaymentResponse:
-    """One payment."""
+    """Get a payment."""
     return PaymentResponse.of(await payments.get(tenant, payment_id))
 
 
@@ -77,7 +86,12 @@ async def refund_payment(
     payments: Payments,
     caller: CurrentCaller,
 ) -> PaymentResponse:
-    """Send money back to the customer."""
+    """Refund a payment in full or in part.
+
+    Returns 409 `refund_under_way` while another refund is pending, 422 `bad_refund` if the amount
+    cannot be refunded, 422 `payment_refused` if the provider rejects it and 503
+    `payment_provider_unavailable` if the provider cannot be reached.
+    """
     refunded = await payments.refund(
         tenant,
         payment_id,
@@ -93,6 +107,6 @@ async def refund_payment(
 async def list_reconciliations(
     tenant: Reader, payments: PaymentList, limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[ReconciliationResponse]:
-    """Days whose payments were compared with the providers' books, the latest first."""
+    """List the daily reconciliations of payments with the providers, newest first."""
     page = await payments.reconciliations(tenant, limit=limit, cursor=cursor)
     return page_of(page, ReconciliationResponse.model_validate)

@@ -1,5 +1,6 @@
-"""Payment providers' webhooks: check that the sender knows the account's secret, store the bytes,
-say 200. What they say is a hint; the worker asks the provider.
+"""Webhook endpoint for payment providers: verify the sender, store the body, return 200.
+
+The body is not trusted: the worker asks the provider for the payment's status.
 """
 
 import re
@@ -21,12 +22,12 @@ PREFIX = "/v1/crm/webhook/payments/"
 
 _PROVIDERS = "|".join(PaymentProvider)
 _PATH = re.compile(rf"{PREFIX}({_PROVIDERS})/({UUID_PATTERN})(?:/({UUID_PATTERN}))?\Z")
-_LONGEST_PROOF = 4096
-_KEPT_HEADERS = frozenset({"content-type", "user-agent", "x-request-id", "webhook-id"})
+_MAX_SIGNATURE_HEADER_LENGTH = 4096
+_STORED_HEADERS = frozenset({"content-type", "user-agent", "x-request-id", "webhook-id"})
 
 
 class PaymentWebhook(WebhookEndpoint):
-    """``POST /v1/crm/webhook/payments/{provider}/{tenant_id}[/{account_id}]``."""
+    """The endpoint for ``POST /v1/crm/webhook/payments/{provider}/{tenant_id}[/{account_id}]``."""
 
     route = PREFIX + "{provider}/{tenant_id}"
 
@@ -37,9 +38,9 @@ class PaymentWebhook(WebhookEndpoint):
         return WebhookTarget.of(match[2], match[1], match[3])
 
     def headers(self, given: Sequence[tuple[bytes, bytes]]) -> dict[str, str]:
-        """All of them: each provider has its own to sign with. The last of each name counts."""
+        """Return all headers, since each provider signs with its own. The last duplicate wins."""
         return {
-            name.decode("latin-1"): value[:_LONGEST_PROOF].decode("latin-1")
+            name.decode("latin-1"): value[:_MAX_SIGNATURE_HEADER_LENGTH].decode("latin-1")
             for name, value in given
         }
 
@@ -62,7 +63,7 @@ class PaymentWebhook(WebhookEndpoint):
             endpoint_id=account_id,
             body=body,
             headers={
-                name: headers[name][:MAX_HEADER_LENGTH] for name in _KEPT_HEADERS & headers.keys()
+                name: headers[name][:MAX_HEADER_LENGTH] for name in _STORED_HEADERS & headers.keys()
             },
         )
 

@@ -1,4 +1,4 @@
-"""The catalogue: products and their variants, prices and stock."""
+"""Routes for the catalogue: products, variants, prices and stock."""
 
 from typing import Annotated
 
@@ -46,7 +46,11 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_product(
     body: ProductCreate, tenant: Writer, products: Products, response: Response
 ) -> Product:
-    """Add a product with its variants; prices are in the shop's currency."""
+    """Create a product with its variants.
+
+    Returns 409 `sku_taken` if the shop already uses a SKU and 422 `currency_mismatch` if a price is
+    not in the shop's currency.
+    """
     product = await products.create(tenant, body.draft())
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/products/{product.id}"
     set_etag(response, product.version)
@@ -62,7 +66,7 @@ async def list_products(
     category: Annotated[str | None, Query(max_length=100)] = None,
     active: bool | None = None,
 ) -> PageOf[ProductResponse]:
-    """The catalogue in the order of creation, products out of sale included."""
+    """List products in order of creation, including inactive ones."""
     page = await catalogue.list(
         tenant, limit=limit, cursor=cursor, category=category, active=active
     )
@@ -77,7 +81,7 @@ async def search_products(
     category: Annotated[str | None, Query(max_length=100)] = None,
     limit: Annotated[int, Query(ge=1, le=50)] = 8,
 ) -> SearchResult:
-    """What is for sale, as the assistant finds it in a customer's words: misspelled ones, too."""
+    """Search the products on sale the way the AI does, tolerating misspellings."""
     return await catalogue.search(tenant, query, category=category, limit=limit)
 
 
@@ -85,7 +89,7 @@ async def search_products(
 async def get_product(
     product_id: ProductId, tenant: Reader, catalogue: Catalogue, response: Response
 ) -> ProductRow:
-    """One product with all its variants."""
+    """Get a product with all its variants."""
     product = await catalogue.get(tenant, product_id)
     set_etag(response, product.version)
     return product
@@ -100,7 +104,7 @@ async def update_product(
     expected: ExpectedVersion,
     response: Response,
 ) -> Product:
-    """Change a product; `active: false` takes it out of sale."""
+    """Update a product. `active: false` takes it off sale."""
     product = await products.update(tenant, product_id, **body.changes(), expected_version=expected)
     set_etag(response, product.version)
     return product
@@ -120,7 +124,11 @@ async def add_product_image(
     pictures: ProductImages,
     response: Response,
 ) -> Product:
-    """Add a picture: the body is the file. PATCH the product's `images` to sort or remove some."""
+    """Add an image to a product.
+
+    The request body is the file. PATCH the product's `images` to reorder or remove images. Returns
+    422 `bad_picture` unless the file is a JPEG, PNG or WebP image.
+    """
     product = await pictures.add(tenant, product_id, await request.body())
     set_etag(response, product.version)
     return product
@@ -140,7 +148,7 @@ async def add_variant(
     expected: ExpectedVersion,
     response: Response,
 ) -> Product:
-    """Offer a product another way."""
+    """Add a variant to a product. Returns 409 `sku_taken` if the shop already uses the SKU."""
     product, _ = await products.add_variant(
         tenant, product_id, body.draft(), expected_version=expected
     )
@@ -162,7 +170,11 @@ async def update_variant(
     expected: ExpectedVersion,
     response: Response,
 ) -> Product:
-    """Set a variant's price, stock on hand, name, attributes, or whether it is sold."""
+    """Update a variant's price, stock on hand, name, attributes or active state.
+
+    Returns 409 `stock_below_reserved` if the stock would fall below what orders have reserved, and
+    422 `currency_mismatch` if the price is not in the shop's currency.
+    """
     changes = body.changes()
     if body.price is not None:
         current = (await products.get(tenant, product_id)).variant(variant_id).price

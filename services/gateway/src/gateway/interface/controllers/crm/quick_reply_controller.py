@@ -1,4 +1,4 @@
-"""Quick replies: what staff write every day, behind a shortcut."""
+"""Routes for quick replies: saved texts that staff insert with a shortcut."""
 
 from typing import Annotated
 
@@ -41,7 +41,7 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_quick_reply(
     body: QuickReplyCreate, tenant: Writer, replies: QuickReplies, response: Response
 ) -> QuickReplyResponse:
-    """A new one; its shortcut is the only one of the shop."""
+    """Create a quick reply. Returns 409 `shortcut_taken` if the shop already uses the shortcut."""
     reply = await replies.create(tenant, body.draft())
     set_etag(response, reply.version)
     return QuickReplyResponse.of(reply)
@@ -55,11 +55,15 @@ async def list_quick_replies(
     cursor: Cursor = None,
     category: Annotated[str | None, Query(max_length=60)] = None,
     team: Annotated[
-        str | None, Query(max_length=80, description="Theirs, and everybody's.")
+        str | None,
+        Query(
+            max_length=80,
+            description="Only this team's quick replies and those shared by all teams.",
+        ),
     ] = None,
     search: Annotated[str | None, Query(max_length=100)] = None,
 ) -> PageOf[QuickReplyResponse]:
-    """Quick replies, by shortcut."""
+    """List quick replies, sorted by shortcut."""
     page = await desk.quick_replies(
         tenant, limit=limit, cursor=cursor, category=category, team=team, search=search
     )
@@ -70,21 +74,21 @@ async def list_quick_replies(
 async def suggest_quick_replies(
     tenant: Reader,
     replies: QuickReplies,
-    heard: Annotated[str, Query(max_length=500, description="What the customer said last.")] = "",
+    heard: Annotated[str, Query(max_length=500, description="The customer's last message.")] = "",
     typed: Annotated[
-        str, Query(max_length=33, description="What staff have typed: the shortcut's beginning.")
+        str, Query(max_length=33, description="The start of a shortcut, as typed so far.")
     ] = "",
 ) -> PageOf[QuickReplyResponse]:
-    """Up to five that staff may be looking for, the best first."""
-    found = await replies.suggest(tenant, heard=heard, typed=typed)
-    return PageOf(data=[QuickReplyResponse.of(reply) for reply in found])
+    """Suggest up to five quick replies, best match first."""
+    suggestions = await replies.suggest(tenant, heard=heard, typed=typed)
+    return PageOf(data=[QuickReplyResponse.of(reply) for reply in suggestions])
 
 
 @router.post("/expand")
 async def expand_quick_reply(
     body: ExpandBody, tenant: Reader, caller: CurrentCaller, replies: QuickReplies
 ) -> ExpandedTextResponse:
-    """What a message would say: the shortcut that it begins with written out, the rest kept."""
+    """Expand the shortcut at the start of a text, without sending anything."""
     expanded = await replies.expand(
         tenant, body.text, staff=caller.name, conversation_id=body.conversation_id
     )
@@ -95,7 +99,7 @@ async def expand_quick_reply(
 async def get_quick_reply_by_shortcut(
     shortcut: str, tenant: Reader, replies: QuickReplies
 ) -> QuickReplyResponse:
-    """The active one behind a shortcut, with or without its slash."""
+    """Get an active quick reply by its shortcut. The leading slash is optional."""
     return QuickReplyResponse.of(await replies.behind(tenant, shortcut))
 
 
@@ -103,7 +107,7 @@ async def get_quick_reply_by_shortcut(
 async def get_quick_reply(
     reply_id: QuickReplyId, tenant: Reader, desk: HelpdeskReader, response: Response
 ) -> QuickReplyResponse:
-    """One quick reply."""
+    """Get a quick reply."""
     reply = await desk.quick_reply(tenant, reply_id)
     set_etag(response, reply.version)
     return QuickReplyResponse.of(reply)
@@ -118,7 +122,7 @@ async def update_quick_reply(
     expected: ExpectedVersion,
     response: Response,
 ) -> QuickReplyResponse:
-    """Change what is given."""
+    """Update a quick reply. Returns 409 `shortcut_taken` if the shop already uses the shortcut."""
     reply = await replies.change(tenant, reply_id, **body.wanted(), expected_version=expected)
     set_etag(response, reply.version)
     return QuickReplyResponse.of(reply)
@@ -126,5 +130,5 @@ async def update_quick_reply(
 
 @router.delete("/{reply_id}", status_code=204)
 async def delete_quick_reply(reply_id: QuickReplyId, tenant: Writer, replies: QuickReplies) -> None:
-    """Remove one."""
+    """Delete a quick reply."""
     await replies.remove(tenant, reply_id)

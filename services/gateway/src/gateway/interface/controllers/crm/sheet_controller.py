@@ -1,4 +1,4 @@
-"""Lists from spreadsheets and into them."""
+"""Routes to import and export products and customers as spreadsheets."""
 
 from collections.abc import Awaitable, Callable
 from typing import Annotated, Any, TypeAlias
@@ -24,8 +24,8 @@ Sheets: TypeAlias = CatalogueSheets | CustomerSheets
 
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", route_class=ApiRoute)
 
-DryRun = Annotated[bool, Query(description="Say what would happen, and change nothing.")]
-AllOrNothing = Annotated[bool, Query(description="One bad row keeps all others out.")]
+DryRun = Annotated[bool, Query(description="Report what would happen without changing anything.")]
+AllOrNothing = Annotated[bool, Query(description="Import nothing if any row is invalid.")]
 _FILE = file_body(
     *(form.media_type for form in SheetFormat),
     "application/vnd.ms-excel",
@@ -53,7 +53,8 @@ async def _import_options(
         NumberFormat | None, Query(description="By default inferred for each column.")
     ] = None,
     encoding: Annotated[
-        str | None, Query(description="Of a text file, such as `cp1251`; by default detected.")
+        str | None,
+        Query(description="A text file's encoding, such as `cp1251`; by default detected."),
     ] = None,
 ) -> ImportOptions:
     return ImportOptions(
@@ -64,16 +65,20 @@ async def _import_options(
     )
 
 
-def _routes(
+def _add_routes(
     name: str, sheets: Callable[..., Awaitable[Sheets]], row: str, *, read: Scope, write: Scope
 ) -> None:
-    """The way in and out of a list that ``sheets`` finds; ``row`` is what each row stands for."""
+    """Add the import and export routes for ``name``. ``row`` says what one row represents."""
 
     @router.post(
         f"/{name}/import",
         name=f"import_{name}",
         tags=[name],
-        description=f"Import {name} from a file with one row for each {row}.",
+        description=(
+            f"Import {name} from a file with one row for each {row}. Invalid rows are listed in "
+            "`faults`. Returns 422 `unreadable_file`, `missing_column` or `bad_import_option` if "
+            "the file as a whole cannot be imported."
+        ),
         response_model=ImportResponse,
         responses=errors(409),
         openapi_extra=_FILE,
@@ -95,7 +100,7 @@ def _routes(
         f"/{name}/export",
         name=f"export_{name}",
         tags=[name],
-        description=f"All {name}, as `import` takes them.",
+        description=f"Export all {name} in the format that `import` accepts.",
         response_class=StreamingResponse,
         responses=_DOWNLOAD,
     )
@@ -111,10 +116,10 @@ def _routes(
         )
 
 
-_routes(
+_add_routes(
     "products", get_catalogue_sheets, "SKU", read=Scope.PRODUCTS_READ, write=Scope.PRODUCTS_WRITE
 )
-_routes(
+_add_routes(
     "customers",
     get_customer_sheets,
     "telephone number",

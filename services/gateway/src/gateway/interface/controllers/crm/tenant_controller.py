@@ -1,4 +1,4 @@
-"""Shops: made and listed by the operator, read and changed by themselves."""
+"""Routes for tenants (shops). Operators create and list them; each shop updates itself."""
 
 from typing import Annotated
 
@@ -33,7 +33,11 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_tenant(
     body: TenantCreate, _: Operator, tenants: Tenants, response: Response
 ) -> Tenant:
-    """Open a shop. Operators only; its keys are made with `ai-platform keys create`."""
+    """Create a shop.
+
+    Operators only. Create its API keys with `ai-platform keys create`. Returns 409 `slug_taken` if
+    the slug is in use.
+    """
     fields = body.model_dump(exclude={"profile"})
     tenant = await tenants.create(**fields, profile=body.profile.profile())
     response.headers["location"] = f"/v1/crm/tenants/{tenant.id}"
@@ -45,16 +49,16 @@ async def create_tenant(
 async def list_tenants(
     _: Operator, tenants: TenantList, limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[TenantResponse]:
-    """All shops, oldest first. Operators only."""
+    """List all shops, oldest first. Operators only."""
     return page_of(await tenants.list(limit=limit, cursor=cursor), TenantResponse.model_validate)
 
 
 @router.get("/{tenant_id}", response_model=TenantResponse)
 async def get_tenant(tenant: OwnTenant, tenants: Tenants, response: Response) -> Tenant:
-    """One shop: the key's own, or any for an operator."""
-    found = await tenants.get(tenant)
-    set_etag(response, found.version)
-    return found
+    """Get a shop. Operators can get any shop, other callers only their own."""
+    shop = await tenants.get(tenant)
+    set_etag(response, shop.version)
+    return shop
 
 
 @router.patch("/{tenant_id}", response_model=TenantResponse, responses=errors(409, 412))
@@ -65,7 +69,10 @@ async def update_tenant(
     expected: ExpectedVersion,
     response: Response,
 ) -> Tenant:
-    """Change what the shop says of itself. The currency stays: prices are written in it."""
+    """Update a shop's settings and profile.
+
+    The currency cannot be changed, because prices are stored in it.
+    """
     changes = body.changes()
     if profile := changes.pop("profile", None):
         changes["profile_changes"] = profile.changes()
@@ -76,23 +83,31 @@ async def update_tenant(
 
 @router.get("/{tenant_id}/selling", response_model=SellingBody)
 async def get_selling_rules(tenant: Reader, tenants: Tenants) -> SellingBody:
-    """The rules that orders follow: numbers, holds, quantities, shipping and fees."""
+    """Get the selling rules: order numbers, reservations, quantities, shipping and fees."""
     return SellingBody.of(await tenants.selling(tenant))
 
 
 @router.put("/{tenant_id}/selling", response_model=SellingBody)
 async def set_selling_rules(body: SellingBody, tenant: Writer, tenants: Tenants) -> SellingBody:
-    """Replace them. Confirmed orders keep what they were confirmed with."""
+    """Replace the selling rules.
+
+    Confirmed orders keep their terms. Returns 422 `bad_selling_rules` or `bad_shipping_rule` for
+    inconsistent rules.
+    """
     return SellingBody.of(await tenants.sell_by(tenant, body.rules()))
 
 
 @router.get("/{tenant_id}/service", response_model=ServiceBody)
 async def get_service_rules(tenant: Reader, tenants: Tenants) -> ServiceBody:
-    """When somebody is there, what tickets are promised, when the AI comes back."""
+    """Get the service rules: business hours, SLA targets and automatic return to the AI."""
     return ServiceBody.of(await tenants.service(tenant))
 
 
 @router.put("/{tenant_id}/service", response_model=ServiceBody)
 async def set_service_rules(body: ServiceBody, tenant: Writer, tenants: Tenants) -> ServiceBody:
-    """Replace them. Clocks that run keep their due times."""
+    """Replace the service rules.
+
+    Running SLA timers keep their due times. Returns 422 `bad_service_rules` or `bad_business_hours`
+    for inconsistent rules.
+    """
     return ServiceBody.of(await tenants.serve_by(tenant, body.rules()))

@@ -1,4 +1,4 @@
-"""How tickets are arranged: boards with columns, and templates for what comes often."""
+"""Routes for ticket boards and ticket templates."""
 
 from typing import Annotated
 
@@ -48,7 +48,11 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_board(
     body: BoardCreate, tenant: Writer, boards: TicketBoards, response: Response
 ) -> TicketBoard:
-    """Another board with its own columns."""
+    """Create a ticket board.
+
+    Returns 409 `ticket_board_name_taken` if the shop already uses the name and 422
+    `bad_ticket_board` for invalid columns.
+    """
     board = await boards.create(tenant, name=body.name, columns=body.wanted())
     response.headers["location"] = f"/v1/crm/ticket-boards/{board.id}"
     set_etag(response, board.version)
@@ -57,7 +61,10 @@ async def create_board(
 
 @router.get("/ticket-boards")
 async def list_boards(tenant: Reader, tickets: TicketList) -> PageOf[BoardResponse]:
-    """All boards, the default one first. The first ticket makes it."""
+    """List all ticket boards, the default first.
+
+    The default board is created with the shop's first ticket.
+    """
     boards = await tickets.boards(tenant)
     return PageOf(data=[BoardResponse.model_validate(board) for board in boards])
 
@@ -66,7 +73,7 @@ async def list_boards(tenant: Reader, tickets: TicketList) -> PageOf[BoardRespon
 async def get_board(
     board_id: BoardId, tenant: Reader, tickets: TicketList, response: Response
 ) -> TicketBoard:
-    """One board."""
+    """Get a ticket board."""
     board = await tickets.board(tenant, board_id)
     set_etag(response, board.version)
     return board
@@ -81,7 +88,11 @@ async def update_board(
     expected: ExpectedVersion,
     response: Response,
 ) -> TicketBoard:
-    """Name it otherwise, give it other columns, or make it the default one."""
+    """Update a ticket board's name or columns, or make it the default.
+
+    Returns 409 `ticket_board_name_taken` if the shop already uses the name and 422
+    `bad_ticket_board` for invalid columns.
+    """
     board = await boards.change(
         tenant,
         board_id,
@@ -96,7 +107,11 @@ async def update_board(
 
 @router.delete("/ticket-boards/{board_id}", status_code=204, responses=errors(409))
 async def delete_board(board_id: BoardId, tenant: Writer, boards: TicketBoards) -> None:
-    """Remove a board without tickets."""
+    """Delete a ticket board.
+
+    Returns 409 `ticket_board_in_use` if it is the default board, has tickets or is used by a
+    template.
+    """
     await boards.remove(tenant, board_id)
 
 
@@ -109,7 +124,7 @@ async def list_board_tickets(
     cursor: Cursor = None,
     column: Annotated[str | None, Query(max_length=80, description="A column's name.")] = None,
 ) -> PageOf[TicketResponse]:
-    """A board's tickets in its order, or one column from the top."""
+    """List the tickets of a board or of one of its columns, in board order."""
     page = await tickets.on_board(tenant, board_id, column=column, limit=limit, cursor=cursor)
     return page_of(page, TicketResponse.model_validate)
 
@@ -123,7 +138,10 @@ async def list_board_tickets(
 async def create_ticket_template(
     body: TemplateBody, tenant: Writer, templates: TicketTemplates, response: Response
 ) -> TicketTemplateResponse:
-    """Write once what is opened often."""
+    """Create a ticket template.
+
+    Returns 409 `ticket_template_name_taken` if the shop already uses the name.
+    """
     template = await templates.create(tenant, body.content())
     response.headers["location"] = f"/v1/crm/ticket-templates/{template.id}"
     set_etag(response, template.version)
@@ -134,7 +152,7 @@ async def create_ticket_template(
 async def list_ticket_templates(
     tenant: Reader, tickets: TicketList
 ) -> PageOf[TicketTemplateResponse]:
-    """All templates, by name."""
+    """List all ticket templates, sorted by name."""
     return PageOf(
         data=[TicketTemplateResponse.of(each) for each in await tickets.templates(tenant)]
     )
@@ -144,7 +162,7 @@ async def list_ticket_templates(
 async def get_ticket_template(
     template_id: TicketTemplateId, tenant: Reader, tickets: TicketList, response: Response
 ) -> TicketTemplateResponse:
-    """One template."""
+    """Get a ticket template."""
     template = await tickets.template(tenant, template_id)
     set_etag(response, template.version)
     return TicketTemplateResponse.of(template)
@@ -159,7 +177,11 @@ async def replace_ticket_template(
     expected: ExpectedVersion,
     response: Response,
 ) -> TicketTemplateResponse:
-    """Have the template say this. Tickets that were made from it stay as they are."""
+    """Replace a ticket template.
+
+    Tickets already created from it do not change. Returns 409 `ticket_template_name_taken` if the
+    shop already uses the name.
+    """
     template = await templates.change(
         tenant, template_id, body.content(), expected_version=expected
     )
@@ -171,7 +193,7 @@ async def replace_ticket_template(
 async def delete_ticket_template(
     template_id: TicketTemplateId, tenant: Writer, templates: TicketTemplates
 ) -> None:
-    """Remove a template."""
+    """Delete a ticket template."""
     await templates.remove(tenant, template_id)
 
 
@@ -185,7 +207,11 @@ async def apply_ticket_template(
     caller: CurrentCaller,
     templates: TicketTemplates,
 ) -> AppliedTemplateResponse:
-    """Open a ticket from a template, about a conversation, customer or order."""
+    """Create a ticket from a template.
+
+    Returns 404 `conversation_not_found`, `customer_not_found` or `order_not_found` for an unknown
+    link.
+    """
     applied = await templates.apply(tenant, template_id, body.links(), actor=caller.name)
     return AppliedTemplateResponse(
         ticket=TicketResponse.model_validate(applied.ticket), missing=list(applied.missing)

@@ -1,4 +1,4 @@
-"""Tickets: what the shop has to see through to its end."""
+"""Routes for support tickets."""
 
 from typing import Annotated
 
@@ -43,7 +43,11 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_ticket(
     body: TicketCreate, tenant: Writer, caller: CurrentCaller, tickets: Tickets, response: Response
 ) -> Ticket:
-    """Open a ticket; its clocks begin to run."""
+    """Create a ticket and start its SLA timers.
+
+    Returns 404 `conversation_not_found`, `customer_not_found` or `order_not_found` for an unknown
+    link.
+    """
     ticket = await tickets.open(tenant, body.draft(), actor=caller.name)
     response.headers["location"] = f"/v1/crm/tickets/{ticket.id}"
     set_etag(response, ticket.version)
@@ -63,14 +67,16 @@ async def list_tickets(
     conversation_id: ConversationId | None = None,
     customer_id: CustomerId | None = None,
     order_id: OrderId | None = None,
-    unsolved: Annotated[bool | None, Query(description="Somebody has to do something.")] = None,
-    breached: Annotated[bool | None, Query(description="A promise was broken.")] = None,
+    unsolved: Annotated[
+        bool | None, Query(description="The ticket is not yet resolved or closed.")
+    ] = None,
+    breached: Annotated[bool | None, Query(description="An SLA target was missed.")] = None,
     search: Annotated[
         str | None, Query(max_length=100, description="Part of the subject, or the number.")
     ] = None,
 ) -> PageOf[TicketResponse]:
-    """Tickets, the newest first."""
-    which = TicketFilter(
+    """List tickets, newest first."""
+    filters = TicketFilter(
         status=status,
         priority=priority,
         assignee=assignee,
@@ -82,7 +88,7 @@ async def list_tickets(
         breached=breached,
         text=search,
     )
-    page = await tickets.list(tenant, which, limit=limit, cursor=cursor)
+    page = await tickets.list(tenant, filters, limit=limit, cursor=cursor)
     return page_of(page, TicketResponse.model_validate)
 
 
@@ -90,7 +96,7 @@ async def list_tickets(
 async def get_ticket(
     ticket_id: TicketId, tenant: Reader, tickets: TicketList, response: Response
 ) -> Ticket:
-    """One ticket with its clocks."""
+    """Get a ticket with its SLA timers."""
     ticket = await tickets.get(tenant, ticket_id)
     set_etag(response, ticket.version)
     return ticket
@@ -106,7 +112,10 @@ async def update_ticket(
     expected: ExpectedVersion,
     response: Response,
 ) -> Ticket:
-    """Change what is given. Another priority promises other times."""
+    """Update a ticket.
+
+    Changing the priority changes the SLA targets. Returns 409 `ticket_closed` for a closed ticket.
+    """
     ticket = await tickets.change(
         tenant, ticket_id, body.wanted(), actor=caller.name, expected_version=expected
     )
@@ -118,7 +127,11 @@ async def update_ticket(
 async def assign_ticket(
     ticket_id: TicketId, body: Assignment, tenant: Writer, caller: CurrentCaller, tickets: Tickets
 ) -> Ticket:
-    """Give it to a member, or to nobody."""
+    """Assign a ticket to a member, or unassign it.
+
+    Returns 404 `member_not_found` for an unknown member and 409 `ticket_closed` for a closed
+    ticket.
+    """
     return await tickets.assign(tenant, ticket_id, body.assignee, actor=caller.name)
 
 
@@ -131,7 +144,11 @@ async def move_ticket(
     tickets: Tickets,
     expected: ExpectedVersion,
 ) -> Ticket:
-    """Give it another status, or drop it into a column of its board."""
+    """Move a ticket to another status, or to a column of its board.
+
+    Returns 404 `ticket_column_not_found` for an unknown column and 409 `illegal_ticket_transition`
+    if the current status does not allow the move.
+    """
     if body.status is not None:
         return await tickets.move(
             tenant,
@@ -162,7 +179,11 @@ async def add_ticket_comment(
     caller: CurrentCaller,
     tickets: Tickets,
 ) -> Comment:
-    """Say something about it, for staff or also for the customer."""
+    """Add an internal or public comment to a ticket.
+
+    Returns 409 `ticket_closed` for a closed ticket. A public comment is sent to the customer, and
+    returns 409 `ticket_without_conversation` or `customer_opted_out` if that is not possible.
+    """
     return await tickets.comment(
         tenant, ticket_id, body.text, public=body.public, actor=caller.name
     )
@@ -176,7 +197,7 @@ async def list_ticket_comments(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[CommentResponse]:
-    """What was said, the oldest first."""
+    """List a ticket's comments, oldest first."""
     page = await tickets.comments(tenant, ticket_id, limit=limit, cursor=cursor)
     return page_of(page, CommentResponse.model_validate)
 
@@ -189,6 +210,6 @@ async def list_ticket_history(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[TicketEventResponse]:
-    """Every change, the oldest first."""
+    """List a ticket's change history, oldest first."""
     page = await tickets.history(tenant, ticket_id, limit=limit, cursor=cursor)
     return page_of(page, TicketEventResponse.model_validate)

@@ -1,6 +1,6 @@
-"""WhatsApp's webhooks: check the signature, store the bytes, say 200.
+"""Webhook endpoint for WhatsApp events: verify the signature, store the body, return 200.
 
-Nothing here looks into the body, so nothing in it can go wrong here.
+The body is not parsed here, so malformed content cannot fail the request.
 """
 
 import re
@@ -22,13 +22,15 @@ from shared.kernel.ids import ChannelId
 PREFIX = "/v1/crm/webhook/whatsapp/"
 
 _PATH = re.compile(rf"{PREFIX}({UUID_PATTERN})(?:/({UUID_PATTERN}))?\Z")
-_KEPT_HEADERS = ("user-agent", "x-request-id", "x-webhook-request-id", "x-webhook-timestamp")
+_STORED_HEADERS = ("user-agent", "x-request-id", "x-webhook-request-id", "x-webhook-timestamp")
 SIGNATURE_HEADER = "x-webhook-hmac"
-_READ_HEADERS = {name.encode(): name for name in (*_KEPT_HEADERS, SIGNATURE_HEADER, CONTENT_LENGTH)}
+_USED_HEADERS = {
+    name.encode(): name for name in (*_STORED_HEADERS, SIGNATURE_HEADER, CONTENT_LENGTH)
+}
 
 
 class WhatsAppWebhook(WebhookEndpoint):
-    """``POST /v1/crm/webhook/whatsapp/{tenant_id}[/{channel_id}]``."""
+    """The ASGI endpoint for ``POST /v1/crm/webhook/whatsapp/{tenant_id}[/{channel_id}]``."""
 
     route = PREFIX + "{tenant_id}"
 
@@ -36,11 +38,11 @@ class WhatsAppWebhook(WebhookEndpoint):
         return _address(path)
 
     def headers(self, given: Reversible[tuple[bytes, bytes]]) -> dict[str, str]:
-        """The first of each name counts."""
+        """Return the headers that this endpoint uses. The first duplicate wins."""
         return {
-            read: value[:MAX_HEADER_LENGTH].decode("latin-1")  # which reads any bytes
+            header: value[:MAX_HEADER_LENGTH].decode("latin-1")  # latin-1 accepts any bytes
             for name, value in reversed(given)
-            if (read := _READ_HEADERS.get(name.lower()))
+            if (header := _USED_HEADERS.get(name.lower()))
         }
 
     def admit(

@@ -1,4 +1,4 @@
-"""Addresses that are told of everything that happens in a shop."""
+"""Routes for outgoing webhook endpoints: URLs that receive a shop's events."""
 
 from collections.abc import Sequence
 from typing import Annotated
@@ -43,7 +43,7 @@ Writer = Annotated[TenantId, Depends(CallerTenant(Scope.WEBHOOKS_WRITE))]
 
 @router.get("", response_model=list[EndpointResponse])
 async def list_endpoints(tenant: Reader, endpoints: WebhookEndpointsDep) -> Sequence[EndpointRow]:
-    """All of them, the oldest first."""
+    """List all webhook endpoints, oldest first."""
     return await endpoints.list(tenant)
 
 
@@ -51,7 +51,12 @@ async def list_endpoints(tenant: Reader, endpoints: WebhookEndpointsDep) -> Sequ
 async def create_endpoint(
     body: EndpointCreate, tenant: Writer, endpoints: WebhookEndpointsDep, response: Response
 ) -> NewEndpointResponse:
-    """Tell an address of what happens from now on. The answer holds the secret, this once."""
+    """Register a webhook endpoint.
+
+    It receives events from now on. The signing secret is shown only in this response. Returns 409
+    `too_many_webhook_endpoints` at the shop's limit, 422 `bad_webhook_url` for a URL that is not
+    allowed and 422 `unknown_event` for an unknown event name.
+    """
     secret, endpoint = await endpoints.create(
         tenant, url=body.url, events=body.events, description=body.description
     )
@@ -63,7 +68,7 @@ async def create_endpoint(
 async def get_endpoint(
     endpoint_id: UUID, tenant: Reader, endpoints: WebhookEndpointsDep, response: Response
 ) -> EndpointRow:
-    """One: what it wants to hear of, and how it is."""
+    """Get a webhook endpoint with its subscribed events and state."""
     endpoint = await endpoints.get(tenant, endpoint_id)
     set_etag(response, endpoint.version)
     return endpoint
@@ -78,7 +83,11 @@ async def update_endpoint(
     expected: Annotated[int | None, Depends(expected_version)],
     response: Response,
 ) -> EndpointRow:
-    """Change what is given. One that is switched on again hears of what happens from then on."""
+    """Update a webhook endpoint.
+
+    A re-enabled endpoint receives events from then on. Returns 422 `bad_webhook_url` for a URL that
+    is not allowed and 422 `unknown_event` for an unknown event name.
+    """
     changes = EndpointChanges(**body.changes())
     endpoint = await endpoints.change(tenant, endpoint_id, changes, expected_version=expected)
     set_etag(response, endpoint.version)
@@ -89,7 +98,7 @@ async def update_endpoint(
 async def delete_endpoint(
     endpoint_id: UUID, tenant: Writer, endpoints: WebhookEndpointsDep
 ) -> None:
-    """Tell it nothing more, and forget what it was told."""
+    """Delete a webhook endpoint and its delivery log."""
     await endpoints.remove(tenant, endpoint_id)
 
 
@@ -97,7 +106,11 @@ async def delete_endpoint(
 async def rotate_endpoint_secret(
     endpoint_id: UUID, tenant: Writer, endpoints: WebhookEndpointsDep
 ) -> NewEndpointResponse:
-    """Make a new secret, shown this once. For a day the one before signs too."""
+    """Rotate a webhook endpoint's signing secret.
+
+    The new secret is shown only in this response. For one day, deliveries are also signed with the
+    previous secret.
+    """
     return NewEndpointResponse.of(*await endpoints.rotate_secret(tenant, endpoint_id))
 
 
@@ -105,7 +118,7 @@ async def rotate_endpoint_secret(
 async def ping_endpoint(
     endpoint_id: UUID, tenant: Writer, endpoints: WebhookEndpointsDep
 ) -> DeliveryRow:
-    """Send it a `webhook.ping`; what came of it stands in the log."""
+    """Send a `webhook.ping` event to an endpoint. The result appears in its delivery log."""
     return await endpoints.ping(tenant, endpoint_id)
 
 
@@ -119,7 +132,7 @@ async def list_endpoint_deliveries(
     cursor: Cursor = None,
     state: DeliveryState | None = None,
 ) -> PageOf[DeliveryResponse]:
-    """What it was told, newest first."""
+    """List a webhook endpoint's deliveries, newest first."""
     await endpoints.get(tenant, endpoint_id)
     page = await deliveries.list(
         tenant, endpoint_id=endpoint_id, state=state, limit=limit, cursor=cursor
@@ -131,7 +144,10 @@ async def list_endpoint_deliveries(
 async def replay_endpoint(
     endpoint_id: UUID, body: ReplaySince, tenant: Writer, endpoints: WebhookEndpointsDep
 ) -> ReplayResponse:
-    """Tell it what it has not taken since then, and what happened while it was switched off. At
-    most a thousand of each; the rest by asking again."""
+    """Replay the events that a webhook endpoint missed since a given time.
+
+    This covers failed deliveries and events that occurred while the endpoint was disabled, up to
+    1000 of each. Call again for the rest.
+    """
     replayed = await endpoints.replay_failed(tenant, endpoint_id, since=body.since)
     return ReplayResponse(replayed=replayed)
