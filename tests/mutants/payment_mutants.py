@@ -162,7 +162,7 @@ MONEY = (
         breaks="whatever a customer writes after the recap places the order",
         file=f"{AGENT}/application/agent_tools/confirmation.py",
         old="return asked.question if is_yes else None",
-        new="return asked.question if said else None",
+        new="return asked.question if text else None",
         tests=(f"{SALE}::test_a_model_cannot_say_yes_for_the_customer",),
         says='assert (await order(desk))["status"] == "draft"',
     ),

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from commerce_agent.application.agent_tools import order_results as tell
+from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.destination import DeliveryResolver
@@ -65,7 +65,7 @@ class OrderTools:
         await self.orders.open_draft(
             context.tenant_id,
             context.customer_id,
-            effect=context.change(partial(tell.basket, context)),
+            effect=context.change(partial(order_results.basket, context)),
         )
 
     async def add_to_order(self, context: AgentContext, *, product: str, quantity: int) -> None:
@@ -77,7 +77,7 @@ class OrderTools:
             product_id=product_id,
             variant_id=variant_id,
             quantity=quantity,
-            effect=context.change(partial(tell.basket, context)),
+            effect=context.change(partial(order_results.basket, context)),
         )
 
     async def update_order_item(
@@ -92,7 +92,7 @@ class OrderTools:
         `OrderService.set_quantity`."""
         draft = await self._draft(context)
         line = _line(context, draft, product)
-        effect = context.change(partial(tell.basket, context))
+        effect = context.change(partial(order_results.basket, context))
         if replace_with is None:
             await self.orders.set_quantity(
                 context.tenant_id, draft.id, line.variant_id, quantity, effect=effect
@@ -117,7 +117,7 @@ class OrderTools:
             draft.id,
             _line(context, draft, product).variant_id,
             0,
-            effect=context.change(partial(tell.basket, context)),
+            effect=context.change(partial(order_results.basket, context)),
         )
 
     async def quote_total(
@@ -143,7 +143,9 @@ class OrderTools:
                 context.tenant_id, draft.id, destination, note=note, fence=context.effect()
             )
         await self.orders.show(
-            context.tenant_id, draft.id, effect=context.change(partial(tell.recap, context))
+            context.tenant_id,
+            draft.id,
+            effect=context.change(partial(order_results.recap, context)),
         )
 
     async def confirm_order(
@@ -174,16 +176,18 @@ class OrderTools:
                 in_chat=True,
                 asked_in=asked.reply_id if is_requoted else None,
                 note=note,
-                effect=context.change(partial(tell.placed, context)),
+                effect=context.change(partial(order_results.placed, context)),
             )
         except OutOfStock as error:
-            return tell.insufficient_stock(order, error)
+            return order_results.insufficient_stock(order, error)
         except AnswersSomethingElse as error:
-            ask_again = partial(tell.recap_after_refusal, context, error)
+            ask_again = partial(order_results.recap_after_refusal, context, error)
             await self.orders.show(context.tenant_id, order.id, effect=context.change(ask_again))
         except RecapOutdated:
             await self.orders.show(
-                context.tenant_id, order.id, effect=context.change(partial(tell.recap, context))
+                context.tenant_id,
+                order.id,
+                effect=context.change(partial(order_results.recap, context)),
             )
         return None
 
@@ -203,17 +207,19 @@ class OrderTools:
             context.tenant_id,
             target.id,
             actor=CUSTOMER,
-            effect=context.change(partial(tell.cancelled, context)),
+            effect=context.change(partial(order_results.cancelled, context)),
         )
 
     async def get_order_status(
         self, context: AgentContext, *, order: str | None = None
     ) -> ToolOutcome:
         """Raises `NoOrder`, `UnknownOrder`."""
-        return tell.one_order(context, await self.customer_orders.find(context, order, None))
+        return order_results.one_order(
+            context, await self.customer_orders.find(context, order, None)
+        )
 
     async def get_customer_orders(self, context: AgentContext) -> ToolOutcome:
-        return tell.several_orders(context, await self.customer_orders.placed(context))
+        return order_results.several_orders(context, await self.customer_orders.placed(context))
 
     async def _draft(self, context: AgentContext) -> Order:
         return await self.customer_orders.find(context, None, OrderStatus.DRAFT)

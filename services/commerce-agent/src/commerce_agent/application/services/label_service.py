@@ -226,9 +226,9 @@ async def _resolve_labels(uow: UnitOfWork, names: Sequence[str]) -> Mapping[str,
 
 async def _apply(uow: UnitOfWork, assignments: Sequence[ConversationLabel]) -> AppliedLabels:
     batch_id = new_id()
-    standing = await uow.labels.apply(assignments, batch_id=batch_id) if assignments else ()
+    applied = await uow.labels.apply(assignments, batch_id=batch_id) if assignments else ()
     at = await uow.now()
-    for each in standing:
+    for each in applied:
         uow.tx.record(
             ConversationLabelled(
                 tenant_id=uow.tx.tenant_id,
@@ -239,7 +239,7 @@ async def _apply(uow: UnitOfWork, assignments: Sequence[ConversationLabel]) -> A
                 actor=assignments[0].actor,
             )
         )
-    return AppliedLabels(batch_id=batch_id, standing=standing)
+    return AppliedLabels(batch_id=batch_id, standing=applied)
 
 
 async def _record_unlabelled(uow: UnitOfWork, assignment: LabelAssignment, actor: str) -> None:

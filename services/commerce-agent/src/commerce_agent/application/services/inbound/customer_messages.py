@@ -130,7 +130,7 @@ class CustomerMessageIngestor:
         sent_at = effective_sent_at(event, arrival)
         wanted = parse_opt_keyword(event.text, opted_out=customer.opted_out)
         resolution = _initial_resolution(
-            event, sent_at, now, conversation, customer, is_wish=wanted is not None
+            event, sent_at, now, conversation, customer, is_opt_keyword=wanted is not None
         )
         if channel.restored_at is not None and sent_at < channel.restored_at:
             resolution = (
@@ -266,7 +266,7 @@ def _initial_resolution(
     conversation: Conversation,
     customer: Customer,
     *,
-    is_wish: bool,
+    is_opt_keyword: bool,
 ) -> MessageResolution | None:
     """Return why the message needs no AI reply, or ``None`` if it needs one.
 
@@ -277,5 +277,5 @@ def _initial_resolution(
     if customer.blocked:
         return MessageResolution.REFUSED
     is_over = conversation.status is ConversationStatus.RESOLVED and is_courtesy(event.text)
-    needs_none = is_over or is_wish or not event.answerable
+    needs_none = is_over or is_opt_keyword or not event.answerable
     return MessageResolution.NOTHING_TO_ANSWER if needs_none else None

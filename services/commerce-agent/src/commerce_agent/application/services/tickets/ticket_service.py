@@ -202,8 +202,8 @@ class TicketService:
         async with self.uow(tenant_id) as uow:
             ticket, conversation = await _lock_with_conversation(uow, ticket_id)
             expect_version(ticket.version, expected_version)
-            tell = conversation if tell_customer else None
-            await _change_status(uow, ticket, status, actor=actor, tell=tell)
+            notify_in = conversation if tell_customer else None
+            await _change_status(uow, ticket, status, actor=actor, notify_in=notify_in)
             await uow.commit()
         return ticket
 
@@ -229,8 +229,8 @@ class TicketService:
             expect_version(ticket.version, expected_version)
             board = await uow.ticket_boards.get(ticket.board_id)
             status = board.status_in(column, ticket.status)
-            tell = conversation if tell_customer else None
-            await _change_status(uow, ticket, status, actor=actor, tell=tell)
+            notify_in = conversation if tell_customer else None
+            await _change_status(uow, ticket, status, actor=actor, notify_in=notify_in)
             await uow.tickets.place(ticket, after=after)
             await uow.commit()
         return ticket
@@ -296,23 +296,28 @@ async def _lock_with_conversation(
 
 
 async def _change_status(
-    uow: UnitOfWork, ticket: Ticket, status: TicketStatus, *, actor: str, tell: Conversation | None
+    uow: UnitOfWork,
+    ticket: Ticket,
+    status: TicketStatus,
+    *,
+    actor: str,
+    notify_in: Conversation | None,
 ) -> None:
-    """Change the status. A resolution is announced in the conversation ``tell``, if given."""
+    """Change the status. A resolution is announced in ``notify_in``, if given."""
     tenant = await uow.tenants.get(ticket.tenant_id)
     at = await uow.now()
     is_newly_resolved = status is TicketStatus.RESOLVED is not ticket.status
     ticket.move(status, actor=actor, sla=tenant.sla, at=at)
     if (
-        tell is None
+        notify_in is None
         or not is_newly_resolved
-        or not (await uow.customers.get(tell.customer_id)).may_be_told
+        or not (await uow.customers.get(notify_in.customer_id)).may_be_told
     ):
         return
     # The subject was written for staff, perhaps by the AI. Omit it if it holds a claim that the
     # reply check would require evidence for.
     is_plain = not any(find_claims(ticket.subject, currency=tenant.currency))
     subject = ticket.subject if is_plain else ""
-    line = resolved_line(await language_for(uow, tell), ticket.number, subject)
-    await notify(uow, tell, line, author=actor)
-    tell.objects_until = at + tenant.service.reopen_within
+    line = resolved_line(await language_for(uow, notify_in), ticket.number, subject)
+    await notify(uow, notify_in, line, author=actor)
+    notify_in.objects_until = at + tenant.service.reopen_within

@@ -60,22 +60,22 @@ async def commit_reply(
 async def _queue_reply(
     uow: UnitOfWork,
     begun: ReplyCommitContext,
-    reading: TurnContext,
+    context: TurnContext,
     draft: Draft,
     parts: list[MessagePart],
     lease: Lease,
 ) -> bool:
     """Queue the reply and end the turn. Returns ``False`` if all its messages were revoked."""
     conversation, reply_id = begun.conversation, ReplyId(new_id())
-    answered = await uow.messages.answer(conversation.id, reading.read, by=reply_id)
+    answered = await uow.messages.answer(conversation.id, context.read, by=reply_id)
     if not answered.count:
         return False
     await uow.sends.add(
-        conversation, parts, kind=SendKind.AI, reply_id=reply_id, turn_id=reading.turn_id
+        conversation, parts, kind=SendKind.AI, reply_id=reply_id, turn_id=context.turn_id
     )
     await _link_recaps(uow, draft, reply_id)
     await uow.turns.end(
-        reading.turn_id,
+        context.turn_id,
         TurnOutcome.REPLIED,
         reply_id=reply_id,
         prompt_version=draft.prompt_version,
@@ -84,7 +84,7 @@ async def _queue_reply(
     if conversation.first_unanswered_at is not None:
         await uow.tx.enqueue(turn_task(conversation.id))
     conversation.reply(
-        turn_id=reading.turn_id,
+        turn_id=context.turn_id,
         reply_id=reply_id,
         bubbles=len(parts),
         lease_epoch=lease.epoch,

@@ -94,23 +94,23 @@ async def read_turn(
 
 
 async def _journal_new_messages(
-    uow: UnitOfWork, scene: TurnSnapshot, *, lease: Lease, rejected: Draft | None
+    uow: UnitOfWork, snapshot: TurnSnapshot, *, lease: Lease, rejected: Draft | None
 ) -> _Journal:
     """Append new customer messages to the journal, and discard a draft that predates them."""
-    turn = scene.open_turn
+    turn = snapshot.open_turn
     if turn is None:
-        return await _begin(uow, scene, lease)
+        return await _begin(uow, snapshot, lease)
     entries = await uow.turns.entries(turn.id)
     latest = {
         e.body.message_id: e.body.text for e in entries if isinstance(e.body, CustomerMessageStep)
     }
-    steps = [_message_step(message) for message in scene.waiting]
+    steps = [_message_step(message) for message in snapshot.waiting]
     fresh = [each for each in steps if latest.get(each.message_id) != each.text]
     discards = turn.discards
     if not fresh:
         return _Journal(turn.id, entries, discards)
     draft = rejected.text if rejected else _unsent_draft(entries)
-    has_read_something = any(message.id in latest for message in scene.waiting)
+    has_read_something = any(message.id in latest for message in snapshot.waiting)
     if draft is not None and discards >= MAX_DISCARDS and has_read_something:
         return _Journal(turn.id, entries, discards)  # the next turn gets the new messages
     added: list[DraftDiscardedStep | CustomerMessageStep] = [*fresh]
@@ -123,11 +123,11 @@ async def _journal_new_messages(
     return _Journal(turn.id, [*entries, *new], discards)
 
 
-async def _begin(uow: UnitOfWork, scene: TurnSnapshot, lease: Lease) -> _Journal:
-    entries = _numbered([_message_step(message) for message in scene.waiting], first=0)
+async def _begin(uow: UnitOfWork, snapshot: TurnSnapshot, lease: Lease) -> _Journal:
+    entries = _numbered([_message_step(message) for message in snapshot.waiting], first=0)
     turn = await uow.turns.begin(
         lease.conversation_id,
-        llm_config_name=scene.tenant.llm_config_name,
+        llm_config_name=snapshot.tenant.llm_config_name,
         entries=entries,
         lease_epoch=lease.epoch,
     )
@@ -176,16 +176,16 @@ def _visible(entries: list[JournalEntry], waiting: Sequence[PendingMessage]) -> 
     ]
 
 
-def _history(scene: TurnSnapshot, cached: CachedHistory | None) -> CachedHistory:
-    if scene.history is None:
+def _history(snapshot: TurnSnapshot, cached: CachedHistory | None) -> CachedHistory:
+    if snapshot.history is None:
         assert cached is not None
         return cached
-    return CachedHistory(scene.stamp, scene.history)
+    return CachedHistory(snapshot.stamp, snapshot.history)
 
 
 def _build_turn(
     conversation: Conversation,
-    scene: TurnSnapshot,
+    snapshot: TurnSnapshot,
     turn_id: TurnId,
     lease: Lease,
     history: tuple[HistoryMessage, ...],
@@ -199,14 +199,14 @@ def _build_turn(
         customer_id=conversation.customer_id,
         lease_epoch=lease.epoch,
         owner_epoch=conversation.owner_epoch,
-        llm_config_name=scene.tenant.llm_config_name,
+        llm_config_name=snapshot.tenant.llm_config_name,
         state=conversation.state,
-        shop=shop_info(scene.tenant),
-        customer=scene.customer,
+        shop=shop_info(snapshot.tenant),
+        customer=snapshot.customer,
         history=history,
-        handles=scene.handles,
-        asked=scene.asked,
-        now=scene.now,
+        handles=snapshot.handles,
+        asked=snapshot.asked,
+        now=snapshot.now,
         deadline=left,
     )
 
