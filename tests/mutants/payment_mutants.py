@@ -139,7 +139,7 @@ MONEY = (
         name="lines-not-summed",
         breaks="of one thing that was added twice only the last is held and paid",
         file=f"{AGENT}/domain/entities/order.py",
-        old="return self.set_quantity(variant_id, held.quantity + quantity,",
+        old="return self.set_quantity(variant_id, existing.quantity + quantity,",
         new="return self.set_quantity(variant_id, quantity,",
         tests=(
             "tests/unit/commerce_agent/domain/test_order.py"

@@ -126,7 +126,7 @@ async def test_a_bad_row_says_what_is_wrong_and_stops_no_other(lists: Lists) -> 
         (6, "name", "missing_cell"),
         (7, "", "bad_product"),
     ]
-    assert report.faults[0].detail == "'mahal' is no number"
+    assert report.faults[0].detail == "'mahal' is not a number"
     assert (await lists.written()).count(b"\n") == 3
 
 

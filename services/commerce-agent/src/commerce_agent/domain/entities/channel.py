@@ -1,4 +1,4 @@
-"""The channel: one WhatsApp number of a shop, or its simulation."""
+"""Channel entity: a shop's WhatsApp number, real or simulated."""
 
 import re
 from dataclasses import dataclass, field
@@ -21,24 +21,18 @@ from shared.kernel.ids import ChannelId, TenantId
 
 
 class ChannelNotFound(NotFound):
-    """There is no such channel."""
-
     code = "channel_not_found"
     message = "There is no such channel."
 
 
 class ChannelNameTaken(Conflict):
-    """Another channel of this shop has this name."""
-
     code = "channel_name_taken"
     message = "Another channel of this shop has this name."
 
 
 class BadChannel(Invalid):
-    """These settings do not make a channel."""
-
     code = "bad_channel"
-    message = "These settings do not make a channel."
+    message = "The channel settings are not valid."
 
 
 class ChannelKind(StrEnum):
@@ -47,7 +41,7 @@ class ChannelKind(StrEnum):
 
 
 class ChannelState(StrEnum):
-    """A session's status in WAHA's own words, lower case; what we do not know is ``unknown``."""
+    """WAHA session status in lower case. Unrecognized values map to ``unknown``."""
 
     UNKNOWN = "unknown"
     STARTING = "starting"
@@ -66,17 +60,17 @@ class ChannelState(StrEnum):
 
 @dataclass(eq=False, kw_only=True)
 class Channel(Aggregate):
-    """A number that customers write to. Its secrets are here only sealed."""
+    """A WhatsApp number that customers write to. Secrets are held only in encrypted form."""
 
     id: ChannelId
     tenant_id: TenantId
     kind: ChannelKind
     name: str
     session: str
-    """WAHA's name of the session."""
+    """The WAHA session name."""
     webhook_secret_ciphertext: bytes = field(repr=False)
     previous_webhook_secret_ciphertext: bytes | None = field(default=None, repr=False)
-    """Accepted beside the present one until the rotation is ended."""
+    """Also accepted until the secret rotation ends."""
     api_key_ciphertext: bytes | None = field(default=None, repr=False)
     base_url: str | None = None
     state: ChannelState = ChannelState.UNKNOWN
@@ -84,7 +78,7 @@ class Channel(Aggregate):
     active: bool = True
     version: int = 1
     restored_at: datetime | None = None
-    """Set by a restore. The old installation may have answered what was written before it."""
+    """Time of the last backup restore. The old installation may have answered earlier messages."""
 
     @classmethod
     def create(
@@ -100,14 +94,14 @@ class Channel(Aggregate):
         base_url: str | None = None,
         api_key_ciphertext: bytes | None = None,
     ) -> "Channel":
-        """Connect a number. The id is made before, because the secrets are sealed to it.
+        """Create a channel. The caller generates the id because the secrets are encrypted for it.
 
         Raises:
-            BadChannel: a WAHA channel without a server, or a session name WAHA does not take.
-            BadText: the name.
+            BadChannel: a WAHA channel has no server URL, or the session name is invalid.
+            BadText: the name is invalid.
         """
         if kind is ChannelKind.WAHA and not base_url:
-            raise BadChannel("a WAHA channel needs the address of its server")
+            raise BadChannel("a WAHA channel needs a base_url")
         channel = cls(
             id=channel_id,
             tenant_id=tenant_id,
@@ -116,8 +110,8 @@ class Channel(Aggregate):
             session=_session(session),
             webhook_secret_ciphertext=webhook_secret_ciphertext,
             api_key_ciphertext=api_key_ciphertext,
-            base_url=_server(base_url) if base_url else None,
-            # nothing to pair: a simulated number works from the start
+            base_url=_base_url(base_url) if base_url else None,
+            # A simulated number needs no pairing.
             state=ChannelState.WORKING if kind is ChannelKind.SIMULATOR else ChannelState.UNKNOWN,
         )
         channel._record(
@@ -137,11 +131,11 @@ class Channel(Aggregate):
         api_key_ciphertext: bytes | None = None,
         active: bool | None = None,
     ) -> None:
-        """Change what is given; ``None`` leaves a field as it is."""
+        """Update the given fields; ``None`` leaves a field unchanged."""
         wanted = {
             "name": None if name is None else line(name, field="name", longest=100),
             "session": None if session is None else _session(session),
-            "base_url": None if base_url is None else _server(base_url),
+            "base_url": None if base_url is None else _base_url(base_url),
             "api_key_ciphertext": api_key_ciphertext,
             "active": active,
         }
@@ -161,9 +155,9 @@ class Channel(Aggregate):
             )
 
     def rotate_secret(self, *, new: bytes, previous: bytes, at: datetime) -> None:
-        """Sign with ``new`` from now on and accept ``previous`` until `end_rotation`.
+        """Switch to the ``new`` webhook secret and accept ``previous`` until `end_rotation`.
 
-        Both are sealed, each to its own column: the old secret comes sealed anew.
+        Each ciphertext is bound to its column, so the caller re-encrypts the old secret.
         """
         self.webhook_secret_ciphertext = new
         self.previous_webhook_secret_ciphertext = previous
@@ -172,13 +166,13 @@ class Channel(Aggregate):
         )
 
     def end_rotation(self) -> None:
-        """Accept the present secret only."""
+        """Stop accepting the previous webhook secret."""
         self.previous_webhook_secret_ciphertext = None
 
     def report_state(
         self, state: ChannelState, *, at: datetime, phone: Phone | None = None
     ) -> None:
-        """Keep what the server says of the session; ``phone`` is the paired number, if told."""
+        """Store the session state reported by WAHA and, if given, the paired ``phone``."""
         if phone is not None:
             self.phone = phone
         if state is not self.state:
@@ -198,7 +192,7 @@ _SESSION = re.compile(r"[A-Za-z0-9_-]{1,54}")
 
 def _session(name: str) -> str:
     if not _SESSION.fullmatch(name):
-        raise BadChannel("a session name is 1 to 54 letters, digits, hyphens and underscores")
+        raise BadChannel("a session name must be 1 to 54 letters, digits, hyphens or underscores")
     return name
 
 
@@ -207,21 +201,21 @@ _HOST_NAME = re.compile(r"[a-z0-9_](?:[a-z0-9_-]{0,61}[a-z0-9_])?(?:\.[a-z0-9_-]
 _NUMBER = re.compile(r"[0-9]+|0x[0-9a-f]*")
 
 
-def _server(address: str) -> str:
-    """Only what every reader of addresses understands alike."""
+def _base_url(address: str) -> str:
+    """Validate a base URL, accepting only forms that all URL parsers read the same way."""
     if not _PLAIN_ADDRESS.fullmatch(address):
-        raise BadChannel("base_url holds 1 to 500 printable ASCII characters and no space")
+        raise BadChannel("base_url must be 1 to 500 printable ASCII characters without spaces")
     try:
         parts = urlsplit(address)
         host, _ = parts.hostname, parts.port
     except ValueError as error:
-        raise BadChannel("base_url is not an address") from error
+        raise BadChannel("base_url is not a valid URL") from error
     if parts.scheme not in ("http", "https") or not host:
         raise BadChannel("base_url must start with http:// or https:// and name a host")
     if parts.username is not None or parts.query or parts.fragment:
-        raise BadChannel("base_url holds no user, query or fragment")
+        raise BadChannel("base_url must not contain a user, query or fragment")
     if not (_is_host_name(host) or _is_ip_address(host)):
-        raise BadChannel("base_url names no host that can be reached")
+        raise BadChannel("base_url has an invalid host")
     return address.rstrip("/")
 
 
@@ -231,7 +225,7 @@ def _is_host_name(host: str) -> bool:
 
 
 def _is_ip_address(host: str) -> bool:
-    """Written as everybody writes it: 2130706433 and 0177.0.0.1 are 127.0.0.1 to some."""
+    """Accept standard notation only: some resolvers read 2130706433 as 127.0.0.1."""
     try:
         ip_address(host)
     except ValueError:

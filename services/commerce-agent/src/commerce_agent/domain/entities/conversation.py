@@ -1,4 +1,4 @@
-"""A conversation with one customer on one channel: who answers, what waits, what went wrong."""
+"""Conversation entity: ownership, unanswered messages and failure state of one chat."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -27,26 +27,22 @@ from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
 CUSTOMER: Final = "customer"
-"""The actor of what follows from a customer's message."""
+"""The actor recorded for changes caused by a customer's message."""
 
 
 class ConversationNotFound(NotFound):
-    """There is no such conversation."""
-
     code = "conversation_not_found"
     message = "There is no such conversation."
 
 
 class NotOwnedByPerson(Conflict):
-    """The AI answers in this conversation already."""
-
     code = "already_with_ai"
-    message = "The AI answers in this conversation already."
+    message = "The AI already owns this conversation."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HandOver:
-    """Why staff were asked to go on, in words for them; ``team`` is who should."""
+    """The reason and summary for a hand-over to staff, and the team that should take it."""
 
     reason: str
     summary: str
@@ -55,23 +51,22 @@ class HandOver:
 
 @dataclass(eq=False, kw_only=True)
 class Conversation(Aggregate):
-    """One customer on one channel. Its verbs are called under the row's lock, so what they read is
-    what is true."""
+    """A chat with one customer on one channel. Call its methods only under the row lock."""
 
     id: ConversationId
     tenant_id: TenantId
     channel_id: ChannelId
     customer_id: CustomerId
     address: str
-    """Where replies go."""
+    """The WhatsApp address that replies are sent to."""
     owner: Owner = Owner.AI
     owner_epoch: int = 1
-    """Rises with every change of owner; a reply made under an older one is never sent."""
+    """Incremented on each owner change. A reply drafted under an older epoch is never sent."""
     owner_reason: str | None = None
     lease_epoch: int = 0
-    """Rises with every worker that takes the conversation; an older one may write nothing more."""
+    """Fencing token, incremented when a worker takes the lease. Older holders cannot write."""
     inbound_seq: int = 0
-    """Counts what customers said; a draft made before the latest is discarded."""
+    """Counter of customer messages. A draft made before the latest one is discarded."""
     out_seq: int = 0
     first_unanswered_at: datetime | None = None
     state: ConversationState = ConversationState.GREETING
@@ -81,22 +76,22 @@ class Conversation(Aggregate):
     handover: HandOver | None = None
     last_message_at: datetime | None = None
     objects_until: datetime | None = None
-    """Until then the customer may say that a ticket is not resolved after all, by writing."""
+    """Until this time, a customer message reopens a resolved ticket."""
     status: ConversationStatus = ConversationStatus.OPEN
     priority: TicketPriority = TicketPriority.NONE
     unread: int = 0
-    """What the customer has written since staff last looked."""
+    """Number of customer messages since staff last opened the conversation."""
     waiting_since: datetime | None = None
-    """Since when nobody at all has answered."""
+    """Start of the customer's wait for any reply, from the AI or from staff."""
     assignee: UserId | None = None
     team: str = ""
     owner_since: datetime | None = None
     snoozed_until: datetime | None = None
     ai_returns_at: datetime | None = None
-    """When the AI answers again if staff say nothing more."""
+    """The time at which the AI takes over again unless staff write more."""
 
     def hear(self, *, sent_at: datetime, now: datetime) -> int:
-        """Count a message that waits for an answer; returns its number."""
+        """Register a customer message that needs a reply and return its sequence number."""
         self.inbound_seq += 1
         self.unread += 1
         self.first_unanswered_at = self.first_unanswered_at or now
@@ -111,12 +106,14 @@ class Conversation(Aggregate):
         self.move(ConversationStatus.OPEN, actor=CUSTOMER, at=now)
 
     def hear_anew(self) -> None:
-        """What waits for an answer reads otherwise now: a draft made before knows nothing of it."""
+        """Invalidate drafts in progress because an unanswered message has changed."""
         self.inbound_seq += 1
 
     def settle(self, *, oldest_waiting: datetime | None) -> None:
-        """Some messages wait no longer. What is left waits since it came, but not since before it
-        was given back to the AI."""
+        """Update the wait times after some messages were dealt with.
+
+        ``first_unanswered_at`` never moves back before the last return to the AI.
+        """
         self.waiting_since = oldest_waiting
         if oldest_waiting is None:
             self.first_unanswered_at = None
@@ -126,22 +123,21 @@ class Conversation(Aggregate):
             )
 
     def see(self, sent_at: datetime) -> None:
-        """Move the conversation up in the list, for any message in either direction."""
+        """Update ``last_message_at``, the list's sort key, for a message in either direction."""
         self.last_message_at = max(sent_at, self.last_message_at or sent_at)
 
     def next_send(self) -> int:
-        """The place of one more bubble; bubbles leave in this order."""
+        """Return the next outbound sequence number. Messages are sent in this order."""
         self.out_seq += 1
         return self.out_seq
 
     def take_over(self, *, actor: str, at: datetime, member: UserId | None = None) -> None:
-        """A person answers from here on; doing it twice is once. What was nobody's is ``member``'s
-        then."""
+        """Make staff the owner and, if unassigned, assign it to ``member``. Idempotent."""
         if self.assignee is None and member is not None:
             self.assign(member, self.team, actor=actor, at=at)
         if self.owner is Owner.PERSON:
             return
-        self._become(Owner.PERSON, f"taken over by {actor}", at)
+        self._set_owner(Owner.PERSON, f"taken over by {actor}", at)
         self._record(
             ConversationTakenOver(
                 tenant_id=self.tenant_id,
@@ -153,10 +149,10 @@ class Conversation(Aggregate):
         )
 
     def pause(self, *, at: datetime) -> None:
-        """Somebody typed on the phone: the AI waits. A person who has it keeps it."""
+        """Pause the AI because staff typed on the phone. No effect unless the AI is the owner."""
         if self.owner is not Owner.AI:
             return
-        self._become(Owner.PAUSED, "typed on the phone", at)
+        self._set_owner(Owner.PAUSED, "typed on the phone", at)
         self._record(
             ConversationPaused(
                 tenant_id=self.tenant_id,
@@ -167,15 +163,16 @@ class Conversation(Aggregate):
         )
 
     def return_to_ai(self, *, actor: str, at: datetime, note: str = "") -> None:
-        """The AI answers again, with a clean record; what waits counts as waiting since now.
-        ``note`` tells it what happened meanwhile.
+        """Return the conversation to the AI, resetting its failure state and wait time.
+
+        ``note`` tells the AI what happened in the meantime.
 
         Raises:
             NotOwnedByPerson: the AI has it already.
         """
         if self.owner is Owner.AI:
             raise NotOwnedByPerson
-        self._become(Owner.AI, None, at)
+        self._set_owner(Owner.AI, None, at)
         self.ai_returns_at = None
         self.failed_turns = 0
         self.incident_since = None
@@ -194,8 +191,8 @@ class Conversation(Aggregate):
         )
 
     def hand_over(self, handover: HandOver, *, at: datetime) -> None:
-        """Ask staff to go on; the reason stays until the next hand-over."""
-        self._become(Owner.PERSON, f"handed over: {handover.reason}", at)
+        """Hand the conversation over to staff. The reason is stored until the next hand-over."""
+        self._set_owner(Owner.PERSON, f"handed over: {handover.reason}", at)
         self.handover = handover
         self.state = ConversationState.SUPPORT
         self.first_unanswered_at = None
@@ -217,11 +214,11 @@ class Conversation(Aggregate):
         at: datetime,
         until: datetime | None = None,
     ) -> None:
-        """Give it another status; ``until`` ends a snooze by itself."""
-        wakes = until if status is ConversationStatus.SNOOZED else None
-        if (status, wakes) == (self.status, self.snoozed_until):
+        """Change the status. For a snooze, ``until`` is the time at which it ends."""
+        wake_at = until if status is ConversationStatus.SNOOZED else None
+        if (status, wake_at) == (self.status, self.snoozed_until):
             return
-        before, self.status, self.snoozed_until = self.status, status, wakes
+        before, self.status, self.snoozed_until = self.status, status, wake_at
         self._record(
             ConversationMoved(
                 tenant_id=self.tenant_id,
@@ -230,12 +227,12 @@ class Conversation(Aggregate):
                 actor=actor,
                 before=before.value,
                 after=status.value,
-                until=wakes,
+                until=wake_at,
             )
         )
 
     def assign(self, assignee: UserId | None, team: str, *, actor: str, at: datetime) -> None:
-        """Give it to a member, a team, both or nobody. Raises `BadText`."""
+        """Set or clear the assignee and the team. Raises `BadText`."""
         wanted = (assignee, optional_line(team, field="team", longest=80))
         if wanted == (self.assignee, self.team):
             return
@@ -253,26 +250,28 @@ class Conversation(Aggregate):
 
     @property
     def next_at(self) -> datetime | None:
-        """When time alone will next change something."""
+        """The time of the next scheduled change: the end of a snooze or the return to the AI."""
         return min((at for at in (self.snoozed_until, self.ai_returns_at) if at), default=None)
 
     def delay(self, *, cause: str, at: datetime) -> bool:
-        """No model can answer now. Says whether this begins an incident: the customer is told once
-        per incident."""
-        begins = self.incident_since is None
-        if begins:
+        """Record that no model is available, and return whether this starts a new incident.
+
+        The customer is notified once per incident.
+        """
+        is_new_incident = self.incident_since is None
+        if is_new_incident:
             self.incident_since = at
-        if begins or self.trouble != cause:
+        if is_new_incident or self.trouble != cause:
             self._record(
                 AnswerDelayed(
                     tenant_id=self.tenant_id, conversation_id=self.id, occurred_at=at, cause=cause
                 )
             )
         self.trouble = cause
-        return begins
+        return is_new_incident
 
     def fail(self) -> int:
-        """Count a turn that could not be answered properly; returns how many in a row."""
+        """Count a failed turn and return the number of consecutive failures."""
         self.failed_turns += 1
         return self.failed_turns
 
@@ -286,8 +285,10 @@ class Conversation(Aggregate):
         real: bool,
         at: datetime,
     ) -> None:
-        """A reply is committed, under a lease. A ``real`` one (no safe template) ends the row of
-        failures; either ends the incident, for a model did answer."""
+        """Record a reply committed under a lease, and end any incident.
+
+        Only a ``real`` reply (not a fallback) resets the count of failed turns.
+        """
         if real:
             self.failed_turns = 0
         self.incident_since = None
@@ -305,7 +306,7 @@ class Conversation(Aggregate):
             )
         )
 
-    def _become(self, owner: Owner, reason: str | None, at: datetime) -> None:
+    def _set_owner(self, owner: Owner, reason: str | None, at: datetime) -> None:
         self.owner = owner
         self.owner_since = at
         self.owner_epoch += 1

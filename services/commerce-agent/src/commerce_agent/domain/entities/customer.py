@@ -1,4 +1,4 @@
-"""The customer, as the shop knows them."""
+"""Customer entity: profile, WhatsApp addresses and messaging preferences."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -19,67 +19,55 @@ from shared.kernel.ids import TenantId, new_id
 
 
 class CustomerNotFound(NotFound):
-    """There is no such customer."""
-
     code = "customer_not_found"
     message = "There is no such customer."
 
 
 class AddressTaken(Conflict):
-    """This WhatsApp address belongs to another customer."""
-
     code = "address_taken"
     message = "This WhatsApp address belongs to another customer."
 
 
 class SameCustomer(Invalid):
-    """These are not two customers."""
-
     code = "same_customer"
-    message = "These are not two customers."
+    message = "A customer cannot be merged with themselves."
 
 
 class CustomerBusy(Conflict):
-    """An order of theirs is not finished, or a message is on its way to them."""
-
     code = "customer_busy"
-    message = "An order of theirs is not finished, or a message is on its way to them."
+    message = "This customer has an unfinished order or a message waiting to be sent."
 
 
 class RecipientOptedOut(Conflict):
-    """This customer wants no messages that they did not ask for."""
-
     code = "customer_opted_out"
-    message = "This customer wants no messages that they did not ask for."
+    message = "This customer has opted out of unsolicited messages."
 
 
 class BadAddress(Invalid):
-    """This is no WhatsApp address such as ``628123456789@c.us``."""
-
     code = "bad_whatsapp_address"
-    message = "This is no WhatsApp address such as ``628123456789@c.us``."
+    message = "Invalid WhatsApp address. Use the form 628123456789@c.us."
 
 
 @dataclass(eq=False, kw_only=True)
 class Customer(Aggregate):
-    """A person who writes to the shop, however many WhatsApp addresses they write from."""
+    """A person who writes to the shop, from one or more WhatsApp addresses."""
 
     id: CustomerId
     tenant_id: TenantId
     name: str | None = None
     phone: Phone | None = None
     address: str | None = None
-    """Where orders go."""
+    """The shipping address."""
     language: Language | None = None
-    """``None``: not known yet, the shop's own is used."""
+    """``None`` if unknown; the shop's language is used then."""
     note: str | None = None
     opted_out: bool = False
     blocked: bool = False
-    """Staff want nothing of them: what they write is kept, and nobody answers."""
+    """Blocked by staff: messages are stored but not answered."""
     total_orders: int = 0
-    """Paid and not refunded; written with the orders themselves."""
+    """Number of paid orders that were not refunded. Updated together with the orders."""
     total_spent: int = 0
-    """What those came to, less what was refunded of them, in minor units of the shop's currency."""
+    """Total of those orders less partial refunds, in minor units of the shop's currency."""
     addresses: tuple[str, ...] = ()
     """WhatsApp addresses, oldest first: ``628…@c.us`` and ``…@lid``."""
     version: int = 1
@@ -96,7 +84,7 @@ class Customer(Aggregate):
         language: str | None = None,
         note: str | None = None,
     ) -> "Customer":
-        """Add a customer by hand. Raises `BadText`, `BadPhone`, `UnknownLanguage`."""
+        """Create a customer manually. Raises `BadText`, `BadPhone`, `UnknownLanguage`."""
         customer = cls(
             id=CustomerId(new_id()),
             tenant_id=tenant_id,
@@ -121,12 +109,12 @@ class Customer(Aggregate):
         phone: Phone | None = None,
         push_name: str | None = None,
     ) -> "Customer":
-        """Somebody writes for the first time.
+        """Create a customer from their first message.
 
-        What WhatsApp calls them is tidied, never refused: a message must not be lost over a name.
+        The WhatsApp name is sanitized, never rejected, so that a bad name cannot lose a message.
 
         Raises:
-            BadAddress: an address is none.
+            BadAddress: an address is not a WhatsApp address.
         """
         customer = cls(
             id=CustomerId(new_id()),
@@ -134,8 +122,8 @@ class Customer(Aggregate):
             name=tidy_line(push_name) or None,
             phone=phone,
         )
-        for known in addresses:
-            customer.add_address(known)
+        for address in addresses:
+            customer.add_address(address)
         customer._record(
             CustomerCreated(tenant_id=tenant_id, occurred_at=at, customer_id=customer.id)
         )
@@ -143,7 +131,7 @@ class Customer(Aggregate):
 
     @property
     def may_be_told(self) -> bool:
-        """Whether they may get a message that they did not ask for."""
+        """True if the customer may receive unsolicited messages."""
         return not (self.opted_out or self.blocked)
 
     def change_profile(
@@ -156,13 +144,13 @@ class Customer(Aggregate):
         language: str | None = None,
         note: str | None = None,
     ) -> tuple[str, ...]:
-        """Change what is given: ``None`` leaves a field as it is, an empty text clears it.
+        """Update the given fields; ``None`` leaves a field unchanged and ``""`` clears it.
 
         Returns:
-            The names of the fields that are different now.
+            The names of the changed fields.
 
         Raises:
-            BadText, BadPhone, UnknownLanguage: nothing has changed then.
+            BadText, BadPhone, UnknownLanguage: a value is invalid; nothing is changed.
         """
         wanted = {
             "name": None if name is None else optional_line(name, field="name"),
@@ -190,20 +178,20 @@ class Customer(Aggregate):
         return tuple(changes)
 
     def introduce(self, push_name: str, *, at: datetime) -> None:
-        """Learn what WhatsApp calls them, while they have no name; a name is never overwritten."""
-        called = tidy_line(push_name)
-        if called and self.name is None:
-            self.change_profile(at=at, name=called)
+        """Use the WhatsApp profile name if the customer has no name yet."""
+        name = tidy_line(push_name)
+        if name and self.name is None:
+            self.change_profile(at=at, name=name)
 
     def add_address(self, address: str) -> None:
-        """Learn another WhatsApp address of this person. Raises `BadAddress`."""
+        """Add a WhatsApp address. Raises `BadAddress`."""
         if not _is_whatsapp_address(address):
             raise BadAddress
         if address not in self.addresses:
             self.addresses = (*self.addresses, address)
 
     def opt_out(self, *, at: datetime) -> None:
-        """The customer wants no messages that they did not ask for. Twice changes nothing."""
+        """Opt out of unsolicited messages. Idempotent."""
         if not self.opted_out:
             self.opted_out = True
             self._record(
@@ -211,7 +199,7 @@ class Customer(Aggregate):
             )
 
     def opt_in(self, *, at: datetime) -> None:
-        """The customer takes that back. Twice changes nothing."""
+        """Opt back in to unsolicited messages. Idempotent."""
         if self.opted_out:
             self.opted_out = False
             self._record(
@@ -219,11 +207,11 @@ class Customer(Aggregate):
             )
 
     def block(self, *, at: datetime) -> None:
-        """Answer them no more. Twice changes nothing."""
+        """Stop answering this customer. Idempotent."""
         self._set_blocked(True, at)
 
     def unblock(self, *, at: datetime) -> None:
-        """Answer them again, from the next message on. Twice changes nothing."""
+        """Answer this customer again, starting with the next message. Idempotent."""
         self._set_blocked(False, at)
 
     def _set_blocked(self, blocked: bool, at: datetime) -> None:

@@ -1,4 +1,4 @@
-"""Labels, and how they came to stand on a conversation."""
+"""Labels and their assignment to conversations."""
 
 import re
 from dataclasses import dataclass
@@ -15,57 +15,49 @@ _COLOR = re.compile(r"#[0-9a-f]{6}")
 
 
 class LabelNotFound(NotFound):
-    """There is no such label."""
-
     code = "label_not_found"
     message = "There is no such label."
 
 
 class LabelNameTaken(Conflict):
-    """Another label of this shop has this name."""
-
     code = "label_name_taken"
     message = "Another label of this shop has this name."
 
 
 class LabelInactive(Conflict):
-    """This label is not in use any more."""
-
     code = "label_inactive"
-    message = "This label is not in use any more."
+    message = "This label is inactive."
 
 
 class BadColor(Invalid):
-    """A color is written as ``#e74c3c``."""
-
     code = "bad_color"
-    message = "A color is written as ``#e74c3c``."
+    message = "A color must be a hex code such as #e74c3c."
 
 
 class BadConfidence(Invalid):
-    """A confidence lies between 0 and 1, and only the AI has one."""
-
     code = "bad_confidence"
-    message = "A confidence lies between 0 and 1, and only the AI has one."
+    message = (
+        "Confidence must be between 0 and 1, and is allowed only for labels applied by the AI."
+    )
 
 
 @dataclass(eq=False, kw_only=True)
 class Label(Aggregate):
-    """A shop's word for a kind of conversation."""
+    """A shop-defined tag for conversations."""
 
     id: LabelId
     tenant_id: TenantId
     name: str
     color: str
     description: str = ""
-    """Tells people, and the AI, when to use it."""
+    """Guidance for staff and the AI on when to use the label."""
     active: bool = True
-    """One that is not stays where it stands, and is not applied any more."""
+    """An inactive label stays on its conversations but cannot be applied again."""
     version: int = 1
 
     @classmethod
     def create(cls, tenant_id: TenantId, name: str, color: str, description: str = "") -> "Label":
-        """Raises `BadText`, `BadColor`."""
+        """Create a label. Raises `BadText`, `BadColor`."""
         return cls(
             id=LabelId(new_id()),
             tenant_id=tenant_id,
@@ -82,7 +74,7 @@ class Label(Aggregate):
         description: str | None = None,
         active: bool | None = None,
     ) -> None:
-        """``None`` leaves a field as it is. Raises `BadText`, `BadColor`."""
+        """Update the given fields, skipping ``None``. Raises `BadText`, `BadColor`."""
         self.name, self.color, self.description, self.active = (
             self.name if name is None else line(name, field="name", longest=60),
             self.color if color is None else _color(color),
@@ -94,7 +86,7 @@ class Label(Aggregate):
 
 
 class AppliedBy(StrEnum):
-    """Which kind of somebody put a label on."""
+    """The kind of actor that applied a label."""
 
     AI = "ai"
     PERSON = "person"
@@ -112,9 +104,9 @@ class ConversationLabel:
     actor: str
     reason: str = ""
     confidence: float | None = None
-    """How sure the AI was, 0 to 1."""
+    """The AI's confidence, from 0 to 1."""
     applied_at: datetime | None = None
-    """``None``: it has not been kept yet."""
+    """``None`` until it is stored."""
 
     @classmethod
     def create(
@@ -128,11 +120,11 @@ class ConversationLabel:
         reason: str = "",
         confidence: float | None = None,
     ) -> "ConversationLabel":
-        """``applied_by`` is ``ai``, ``person`` or ``rule``; ``actor`` names which one.
+        """Create a label assignment. ``actor`` names the specific person or rule.
 
         Raises:
-            BadConfidence, BadText: as they say.
-            ValueError: ``applied_by`` is none of the three.
+            BadConfidence, BadText: the confidence or the reason is invalid.
+            ValueError: ``applied_by`` is not ``ai``, ``person`` or ``rule``.
         """
         by = AppliedBy(applied_by)
         if confidence is not None and not (by is AppliedBy.AI and 0 <= confidence <= 1):

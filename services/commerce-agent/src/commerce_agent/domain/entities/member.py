@@ -1,4 +1,4 @@
-"""A person who works in a shop."""
+"""Member entity: a staff user's role and settings in one shop."""
 
 import re
 from dataclasses import dataclass, field
@@ -14,42 +14,34 @@ from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
 
 ONLINE_WINDOW: Final = timedelta(minutes=3)
-"""Whoever asked for something within this time is there."""
+"""A member who made a request within this time counts as online."""
 
 _EMAIL = re.compile(r"[^\s@<>\"]{1,64}@[^\s@<>\"]+\.[^\s@<>\"]+")
 
 
 class MemberNotFound(NotFound):
-    """Nobody in this shop has this id."""
-
     code = "member_not_found"
-    message = "Nobody in this shop has this id."
+    message = "There is no such member in this shop."
 
 
 class AlreadyMember(Conflict):
-    """This person works here already."""
-
     code = "already_member"
-    message = "This person works here already."
+    message = "This person is already a member of the shop."
 
 
 class LastOwner(Conflict):
-    """A shop needs an owner: make somebody else one first."""
-
     code = "last_owner"
-    message = "A shop needs an owner: make somebody else one first."
+    message = "A shop needs at least one owner. Make another member an owner first."
 
 
 class BadEmail(Invalid):
-    """This is no e-mail address."""
-
     code = "bad_email"
-    message = "This is no e-mail address."
+    message = "Invalid e-mail address."
 
 
 @dataclass(eq=False, kw_only=True)
 class Member(Aggregate):
-    """What one user is in one shop; the same person may work in several."""
+    """A user's membership in one shop. A user may be a member of several shops."""
 
     id: UserId
     tenant_id: TenantId
@@ -58,13 +50,13 @@ class Member(Aggregate):
     role: Role = Role.AGENT
     team: str = ""
     sees: Visibility = Visibility.ALL
-    """Which conversations an agent sees; owners and admins see all."""
+    """The conversations visible to an agent. Owners and admins see all."""
     available: bool = True
-    """Whether new conversations may be given to them while they are online."""
+    """If true, new conversations may be assigned to the member while online."""
     active: bool = True
-    """Who is not has no access, but what they did keeps their name."""
+    """An inactive member has no access, but their past actions keep their name."""
     password_hash: str | None = field(default=None, repr=False)
-    """Opens this shop only. Without one the member cannot sign in."""
+    """Valid for this shop only. Without one the member cannot sign in."""
     seen_at: datetime | None = None
     version: int = 1
 
@@ -82,7 +74,7 @@ class Member(Aggregate):
         sees: Visibility = Visibility.ALL,
         password_hash: str | None = None,
     ) -> "Member":
-        """Raises `BadText`, `BadEmail`."""
+        """Create a member. Raises `BadText`, `BadEmail`."""
         member = cls(
             id=user_id,
             tenant_id=tenant_id,
@@ -120,7 +112,7 @@ class Member(Aggregate):
         available: bool | None = None,
         active: bool | None = None,
     ) -> None:
-        """Change what is given; ``None`` leaves a field as it is. Raises `BadText`."""
+        """Update the given fields; ``None`` leaves a field unchanged. Raises `BadText`."""
         wanted = {
             "name": None if name is None else line(name, field="name", longest=80),
             "role": role,
@@ -157,7 +149,7 @@ class Member(Aggregate):
 
 
 def normalize_email(text: str) -> str:
-    """An address as it is compared: trimmed, in lower case. Raises `BadEmail`."""
+    """Trim and lower-case an e-mail address for comparison. Raises `BadEmail`."""
     address = text.strip().lower()
     if len(address) > 254 or not _EMAIL.fullmatch(address):
         raise BadEmail

@@ -1,4 +1,4 @@
-"""Notes: what staff write to each other beside a conversation."""
+"""Internal staff notes on a conversation."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -14,15 +14,13 @@ from shared.kernel.ids import ConversationId, TenantId, new_id
 
 
 class NoteNotFound(NotFound):
-    """There is no such note."""
-
     code = "note_not_found"
     message = "There is no such note."
 
 
 @dataclass(eq=False, kw_only=True)
 class Note(Aggregate):
-    """The customer never sees it."""
+    """An internal note, never shown to the customer."""
 
     id: NoteId
     tenant_id: TenantId
@@ -44,19 +42,19 @@ class Note(Aggregate):
         members: Iterable[Member],
         at: datetime,
     ) -> "Note":
-        """``@Ani`` calls the member of that name. Raises `BadText`."""
-        kept = paragraph(text, field="text")
-        if not kept:
+        """Create a note; ``@Ani`` mentions the member of that name. Raises `BadText`."""
+        cleaned = paragraph(text, field="text")
+        if not cleaned:
             raise BadText("text must not be empty", field="text")
-        called = tuple(each.id for each in members if f"@{each.name}".lower() in kept.lower())
+        mentions = tuple(each.id for each in members if f"@{each.name}".lower() in cleaned.lower())
         note = cls(
             id=NoteId(new_id()),
             tenant_id=tenant_id,
             conversation_id=conversation_id,
             author=author,
-            text=kept,
+            text=cleaned,
             created_at=at,
-            mentions=called,
+            mentions=mentions,
         )
         note._record(
             NoteWritten(
@@ -65,7 +63,7 @@ class Note(Aggregate):
                 occurred_at=at,
                 note_id=note.id,
                 actor=author,
-                mentions=called,
+                mentions=mentions,
             )
         )
         return note

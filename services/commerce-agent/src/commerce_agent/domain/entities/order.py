@@ -1,4 +1,4 @@
-"""The order: from the first item in the basket to the parcel at the door."""
+"""Order entity and its life cycle, from draft to delivery or refund."""
 
 import json
 from collections.abc import Iterable, Mapping
@@ -42,83 +42,67 @@ from shared.kernel.money import CurrencyMismatch, Money
 MAX_LINES = 50
 MAX_NOTE = 500
 MAX_QUANTITY = 100_000
-"""No tenant may allow more of one line than this."""
-_TIME_TO_ASK = timedelta(minutes=1)
-"""So long whoever calls an order off has to find out whether it is paid; then the worker does."""
+"""Upper bound for a tenant's own limit on the quantity per line."""
+_CANCELLATION_CHECK_TIMEOUT = timedelta(minutes=1)
+"""Time a cancelling caller has to check the payment status before a worker takes over."""
 RECAP_TTL = timedelta(minutes=30)
-"""For so long a yes to a recap counts."""
+"""Time during which the customer can confirm a recap."""
 
 
 class OrderNotFound(NotFound):
-    """There is no such order."""
-
     code = "order_not_found"
     message = "There is no such order."
 
 
 class BadOrder(Invalid):
-    """An order cannot be like this."""
-
     code = "bad_order"
-    message = "An order cannot be like this."
+    message = "The order is not valid."
 
 
 class BadQuantity(Invalid):
-    """One orders at least one, and no more than the shop allows. ``data['most']`` says how many."""
+    """Quantity out of range; ``data['most']`` is the limit."""
 
     code = "bad_quantity"
-    message = (
-        "One orders at least one, and no more than the shop allows. ``data['most']`` says how many."
-    )
+    message = "The quantity must be at least 1 and within the shop's limit."
 
 
 class LineNotFound(NotFound):
-    """This order holds no such thing."""
-
     code = "order_line_not_found"
-    message = "This order holds no such thing."
+    message = "This item is not in the order."
 
 
 class NotForSale(Conflict):
-    """This product is not on sale."""
-
     code = "not_for_sale"
-    message = "This product is not on sale."
+    message = "This product is not for sale."
 
 
 class OrderNotOpen(Conflict):
-    """This order cannot be changed any more. ``data['status']`` says why."""
+    """The order is not a draft; ``data['status']`` is its status."""
 
     code = "order_not_open"
-    message = "This order cannot be changed any more. ``data['status']`` says why."
+    message = "This order can no longer be changed."
 
 
 class OrderIncomplete(Conflict):
-    """Something is missing before this order can be confirmed. ``data['missing']`` names it."""
+    """``data['missing']`` names the missing part."""
 
     code = "order_incomplete"
-    message = (
-        "Something is missing before this order can be confirmed. ``data['missing']`` names it."
-    )
+    message = "The order is incomplete and cannot be confirmed yet."
 
 
 class RecapOutdated(Conflict):
-    """The order is not what the customer was shown, or they were shown it too long ago."""
-
     code = "recap_outdated"
-    message = "The order is not what the customer was shown, or they were shown it too long ago."
+    message = "The order has changed since the customer saw the recap, or the recap has expired."
 
 
 class IllegalOrderTransition(Conflict):
-    """An order in this state cannot become that."""
-
     code = "illegal_order_transition"
-    message = "An order in this state cannot become that."
+    message = "The order cannot move from its current status to the requested one."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OrderLine:
-    """Something ordered, under the name and at the price of the moment it was added."""
+    """An ordered variant, with the name and price it had when it was added."""
 
     variant_id: VariantId
     product_id: ProductId
@@ -142,7 +126,7 @@ class PriceChange:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CancellationRequest:
-    """Somebody wants the order cancelled, and it is not known yet whether it has been paid."""
+    """A cancellation that is pending until the order's payment status is known."""
 
     actor: str
     reason: str
@@ -151,10 +135,10 @@ class CancellationRequest:
 
 @dataclass(eq=False, kw_only=True)
 class Order(Aggregate):
-    """What one customer buys, in one currency.
+    """One customer's purchase, in one currency.
 
-    While it is a draft its lines, delivery and charges change; each change makes what the customer
-    was shown worthless. From the confirmation on only its status moves, along `OrderStatus`' graph.
+    Lines, delivery and charges can change only in a draft, and each change invalidates the recap.
+    After confirmation only the status changes, following the `OrderStatus` transitions.
     """
 
     id: OrderId
@@ -164,7 +148,7 @@ class Order(Aggregate):
     created_at: datetime
     status: OrderStatus = OrderStatus.DRAFT
     number: str | None = None
-    """For people, such as ``KB-2611-0042``; given at the confirmation."""
+    """Human-readable number such as ``KB-2611-0042``, assigned on confirmation."""
     lines: tuple[OrderLine, ...] = ()
     delivery: Delivery | None = None
     charges: tuple[Charge, ...] = ()
@@ -172,21 +156,21 @@ class Order(Aggregate):
     shown: Recap | None = None
     shown_at: datetime | None = None
     asked_in: ReplyId | None = None
-    """The reply that carries the recap to the customer; ``None``: staff showed it themselves."""
+    """The reply that delivers the recap to the customer; ``None`` if staff showed it."""
     confirmed_at: datetime | None = None
     expires_at: datetime | None = None
-    """Of a confirmed order: the stock is held until then."""
+    """End of the stock reservation of a confirmed order."""
     called_off: CancellationRequest | None = None
     tracking: str = ""
     is_reversed: bool = False
-    """Of a refunded order: the provider took its money back, nobody sent it."""
+    """True if a refunded order's payment was reversed by the provider, not refunded by staff."""
     version: int = 1
 
     @classmethod
     def start(
         cls, *, tenant_id: TenantId, customer_id: CustomerId, currency: str, at: datetime
     ) -> "Order":
-        """Open an empty basket."""
+        """Create an empty draft order."""
         order = cls(
             id=OrderId(new_id()),
             tenant_id=tenant_id,
@@ -194,35 +178,35 @@ class Order(Aggregate):
             currency=currency,
             created_at=at,
         )
-        order._record(OrderStarted(**order._about(at)))
+        order._record(OrderStarted(**order._event_fields(at)))
         return order
 
     @property
     def is_open(self) -> bool:
-        """Whether its lines may still change."""
+        """True while the order is a draft and its lines can change."""
         return self.status is OrderStatus.DRAFT
 
     def is_overdue(self, at: datetime) -> bool:
-        """Whether it holds stock that nobody paid for in time."""
+        """Check whether the stock reservation has expired without payment."""
         return self.status.holds_stock and self.expires_at is not None and at >= self.expires_at
 
     @property
     def subtotal(self) -> Money:
-        """What the lines come to."""
+        """The sum of the lines, without charges."""
         return sum((each.amount for each in self.lines), Money(0, self.currency))
 
     @property
     def total(self) -> Money:
-        """What the customer pays."""
+        """The amount the customer pays, including charges."""
         return total(self.subtotal, self.charges)
 
     @property
     def recap(self) -> Recap:
-        """Everything that a yes would agree to, as it is now."""
+        """The hash of everything the customer would agree to by confirming now."""
         return Recap.of(self._canonical())
 
     def line(self, variant_id: VariantId) -> OrderLine:
-        """Raises `LineNotFound`."""
+        """Return the line for a variant. Raises `LineNotFound`."""
         for each in self.lines:
             if each.variant_id == variant_id:
                 return each
@@ -231,110 +215,114 @@ class Order(Aggregate):
     def add(
         self, product: Product, variant_id: VariantId, quantity: int, *, most: int, at: datetime
     ) -> OrderLine:
-        """Put so many more into the basket; the same variant again makes its line longer.
+        """Add a quantity of a variant, increasing its line if there is one.
 
-        A line keeps the price it was added at until `reprice`, so one line never has two.
+        A line keeps its original price until `reprice`, so it never has two prices.
 
         Raises:
-            OrderNotOpen: it is no draft.
-            VariantNotFound, NotForSale: there is nothing to add.
-            BadQuantity: none, or the line would hold more than ``most``.
-            BadOrder: the basket has no room for another line.
+            OrderNotOpen: the order is not a draft.
+            VariantNotFound, NotForSale: the variant is unknown or inactive.
+            BadQuantity: the quantity is below 1, or the line would exceed ``most``.
+            BadOrder: the order already has `MAX_LINES` lines.
             CurrencyMismatch: the product is priced in another currency.
         """
-        self._must_be_open()
-        held = next((each for each in self.lines if each.variant_id == variant_id), None)
-        _quantity(quantity, most)
-        if held is not None:
-            return self.set_quantity(variant_id, held.quantity + quantity, most=most, at=at)
+        self._require_open()
+        existing = next((each for each in self.lines if each.variant_id == variant_id), None)
+        _validate_quantity(quantity, most)
+        if existing is not None:
+            return self.set_quantity(variant_id, existing.quantity + quantity, most=most, at=at)
         if len(self.lines) >= MAX_LINES:
             raise BadOrder(f"an order has at most {MAX_LINES} lines")
-        added = self._offered(product, variant_id, quantity)
-        self._put((*self.lines, added))
-        self._record(OrderLineSet(**self._about(at), variant_id=variant_id, quantity=quantity))
+        added = self._new_line(product, variant_id, quantity)
+        self._set_lines((*self.lines, added))
+        self._record(
+            OrderLineSet(**self._event_fields(at), variant_id=variant_id, quantity=quantity)
+        )
         return added
 
     def set_quantity(
         self, variant_id: VariantId, quantity: int, *, most: int, at: datetime
     ) -> OrderLine:
-        """Have exactly so many of what is in the basket. Raises as `add`, and `LineNotFound`."""
-        self._must_be_open()
-        held = self.line(variant_id)
-        _quantity(quantity, most)
-        changed = replace(held, quantity=quantity)
-        if changed != held:
-            self._put(changed if each is held else each for each in self.lines)
-            self._record(OrderLineSet(**self._about(at), variant_id=variant_id, quantity=quantity))
+        """Set the quantity of a line. Raises `OrderNotOpen`, `LineNotFound`, `BadQuantity`."""
+        self._require_open()
+        existing = self.line(variant_id)
+        _validate_quantity(quantity, most)
+        changed = replace(existing, quantity=quantity)
+        if changed != existing:
+            self._set_lines(changed if each is existing else each for each in self.lines)
+            self._record(
+                OrderLineSet(**self._event_fields(at), variant_id=variant_id, quantity=quantity)
+            )
         return changed
 
     def remove(self, variant_id: VariantId, *, at: datetime) -> None:
-        """Take a line out of the basket. Raises `OrderNotOpen`, `LineNotFound`."""
-        self._must_be_open()
-        held = self.line(variant_id)
-        self._put(each for each in self.lines if each is not held)
-        self._record(OrderLineSet(**self._about(at), variant_id=variant_id, quantity=0))
+        """Remove a line. Raises `OrderNotOpen`, `LineNotFound`."""
+        self._require_open()
+        existing = self.line(variant_id)
+        self._set_lines(each for each in self.lines if each is not existing)
+        self._record(OrderLineSet(**self._event_fields(at), variant_id=variant_id, quantity=0))
 
     def deliver_by(self, delivery: Delivery) -> None:
-        """Say how it reaches the customer. Raises `OrderNotOpen`."""
-        self._must_be_open()
+        """Set the delivery method and address. Raises `OrderNotOpen`."""
+        self._require_open()
         if delivery != self.delivery:
             self.delivery = delivery
-            self._forget_shown()
+            self._clear_recap()
 
     def remark(self, note: str) -> None:
-        """Keep what the customer wants the shop to know. Raises `OrderNotOpen`, `BadText`."""
-        self._must_be_open()
-        kept = optional_line(note, field="note", longest=MAX_NOTE)
-        if kept != self.note:
-            self.note = kept
-            self._forget_shown()
+        """Set the customer's note to the shop. Raises `OrderNotOpen`, `BadText`."""
+        self._require_open()
+        cleaned = optional_line(note, field="note", longest=MAX_NOTE)
+        if cleaned != self.note:
+            self.note = cleaned
+            self._clear_recap()
 
     def reprice(self, asked: Mapping[VariantId, Money], *, at: datetime) -> tuple[PriceChange, ...]:
-        """Take over the prices that the shop asks now, all at once.
+        """Update all lines to the shop's current prices.
 
         Returns:
-            What is different, with the old lines: the customer is told, and asked again.
+            The changes, with the old lines, so that the customer can be asked to confirm again.
 
         Raises:
-            OrderNotOpen: it is no draft; confirmed prices stay.
+            OrderNotOpen: the order is not a draft; confirmed prices are final.
             CurrencyMismatch: a price is in another currency.
         """
-        self._must_be_open()
+        self._require_open()
         changes = tuple(
             PriceChange(line=each, price=asked[each.variant_id])
             for each in self.lines
             if each.variant_id in asked and asked[each.variant_id] != each.unit_price
         )
         if any(change.price.currency != self.currency for change in changes):
-            raise CurrencyMismatch(f"this order counts in {self.currency}")
+            raise CurrencyMismatch(f"this order's currency is {self.currency}")
         if changes:
             new = {change.line.variant_id: change.price for change in changes}
-            self._put(
+            self._set_lines(
                 replace(each, unit_price=new.get(each.variant_id, each.unit_price))
                 for each in self.lines
             )
-            self._record(OrderRepriced(**self._about(at), variant_ids=tuple(new)))
+            self._record(OrderRepriced(**self._event_fields(at), variant_ids=tuple(new)))
         return changes
 
     def show(self, rule: ShippingRule, *, at: datetime) -> Recap:
-        """Work out the charges and fix what the customer is about to be shown.
+        """Calculate the charges and record the recap that the customer will be shown.
 
         Raises:
-            OrderNotOpen: it is no draft.
-            OrderIncomplete: it is empty, or nobody said where it goes.
-            BadShippingRule, LocationNeeded, TooFar: it cannot go there.
+            OrderNotOpen: the order is not a draft.
+            OrderIncomplete: it has no lines or no delivery method.
+            BadShippingRule, LocationNeeded, TooFar: it cannot be delivered to that address.
         """
-        self._must_be_open()
+        self._require_open()
         if not self.lines:
             raise OrderIncomplete("the order is empty", missing="lines")
         if self.delivery is None:
-            raise OrderIncomplete("nobody said where the order goes", missing="delivery")
+            raise OrderIncomplete("the order has no delivery method", missing="delivery")
         self.charges = charges(self.subtotal, self.delivery, rule)
         self.shown, self.shown_at, self.asked_in = self.recap, at, None
         return self.shown
 
     def ask_in(self, reply_id: ReplyId, recap: Recap) -> None:
-        """The recap leaves with this reply; one that holds no longer asks nothing."""
+        """Record the reply that delivers the recap. An outdated recap is ignored."""
         if self.is_open and self.shown == recap:
             self.asked_in = reply_id
 
@@ -348,15 +336,17 @@ class Order(Aggregate):
         in_chat: bool = False,
         note: str = "",
     ) -> None:
-        """The customer said yes to what they were shown. ``in_chat``: a yes answers the reply that
-        asked, so none counts for a recap that was made anew and has not left. ``note`` is what they
-        added to their yes, such as a pick-up time; it is appended to the order's note.
+        """Confirm the order against the recap that the customer agreed to.
+
+        With ``in_chat``, the recap must have been sent in a reply: a regenerated recap that was
+        never sent cannot be confirmed. ``note`` is text that came with the confirmation, such as a
+        pick-up time, and is appended to the order's note.
 
         Raises:
-            IllegalOrderTransition: it is no draft.
-            RecapOutdated: it was not this, or longer ago than half an hour.
+            IllegalOrderTransition: the order is not a draft.
+            RecapOutdated: the recap differs from the order or is older than `RECAP_TTL`.
         """
-        self._must_lead_to(OrderStatus.CONFIRMED)
+        self._require_transition(OrderStatus.CONFIRMED)
         if self.shown is None or self.shown_at is None or agreed != self.shown:
             raise RecapOutdated
         if in_chat and self.asked_in is None:
@@ -371,7 +361,7 @@ class Order(Aggregate):
         self.confirmed_at, self.expires_at = at, at + hold
         self._record(
             OrderConfirmed(
-                **self._about(at),
+                **self._event_fields(at),
                 number=self.number,
                 amount=self.total.amount,
                 currency=self.currency,
@@ -380,47 +370,51 @@ class Order(Aggregate):
         )
 
     def hold_until(self, until: datetime, *, at: datetime) -> None:
-        """Keep its stock for longer: somebody is paying, or nobody can tell whether they have.
+        """Extend the stock reservation while a payment is in progress or its status is unknown.
 
         Raises:
-            IllegalOrderTransition: it holds nothing.
+            IllegalOrderTransition: the order has no reserved stock.
         """
         if not self.status.holds_stock:
-            raise IllegalOrderTransition(f"an order that is {self.status.value} holds nothing")
+            raise IllegalOrderTransition(
+                f"an order that is {self.status.value} has no reserved stock"
+            )
         self.expires_at = until
-        self._record(OrderHoldExtended(**self._about(at), expires_at=until))
+        self._record(OrderHoldExtended(**self._event_fields(at), expires_at=until))
 
     def expire(self, *, at: datetime) -> None:
-        """Nobody paid in time. Raises `IllegalOrderTransition`, also before ``expires_at``."""
-        self._must_lead_to(OrderStatus.EXPIRED)
+        """Expire an unpaid order. Raises `IllegalOrderTransition`, also before ``expires_at``."""
+        self._require_transition(OrderStatus.EXPIRED)
         if not self.is_overdue(at):
-            raise IllegalOrderTransition("its time is not over yet")
+            raise IllegalOrderTransition("the order's stock reservation has not expired yet")
         self.status = OrderStatus.EXPIRED
-        self._record(OrderExpired(**self._about(at), number=self.number or ""))
+        self._record(OrderExpired(**self._event_fields(at), number=self.number or ""))
 
     def call_off(self, *, actor: str, reason: str, at: datetime) -> None:
-        """Keep the wish to cancel it until its payment provider has been asked; the first one
-        counts. Raises `IllegalOrderTransition`, `BadText`."""
-        self._must_lead_to(OrderStatus.CANCELLED)
+        """Record a cancellation request, pending a status check with the payment provider.
+
+        Only the first request counts. Raises `IllegalOrderTransition`, `BadText`.
+        """
+        self._require_transition(OrderStatus.CANCELLED)
         if self.called_off is None:
-            why = optional_line(reason, field="reason", longest=500)
-            self.called_off = CancellationRequest(actor=actor, reason=why, at=at)
-            self.expires_at = at + _TIME_TO_ASK
+            cleaned_reason = optional_line(reason, field="reason", longest=500)
+            self.called_off = CancellationRequest(actor=actor, reason=cleaned_reason, at=at)
+            self.expires_at = at + _CANCELLATION_CHECK_TIMEOUT
 
     def cancel(self, *, actor: str, reason: str, at: datetime) -> None:
-        """Call it off before it is paid. Raises `IllegalOrderTransition`, `BadText`."""
-        self._must_lead_to(OrderStatus.CANCELLED)
-        why = optional_line(reason, field="reason", longest=500)
+        """Cancel an unpaid order. Raises `IllegalOrderTransition`, `BadText`."""
+        self._require_transition(OrderStatus.CANCELLED)
+        cleaned_reason = optional_line(reason, field="reason", longest=500)
         self.status = OrderStatus.CANCELLED
-        self._record(OrderCancelled(**self._about(at), actor=actor, reason=why))
+        self._record(OrderCancelled(**self._event_fields(at), actor=actor, reason=cleaned_reason))
 
     def pay(self, *, at: datetime) -> None:
-        """The provider has its money. Raises `IllegalOrderTransition`."""
-        self._must_lead_to(OrderStatus.PAID)
+        """Mark the order as paid. Raises `IllegalOrderTransition`."""
+        self._require_transition(OrderStatus.PAID)
         self.status, self.expires_at = OrderStatus.PAID, None
         self._record(
             OrderPaid(
-                **self._about(at),
+                **self._event_fields(at),
                 number=self.number or "",
                 amount=self.total.amount,
                 currency=self.currency,
@@ -428,33 +422,33 @@ class Order(Aggregate):
         )
 
     def prepare(self, *, at: datetime) -> None:
-        """The shop packs it. Raises `IllegalOrderTransition`."""
-        self._must_lead_to(OrderStatus.PROCESSING)
+        """Mark the order as processing. Raises `IllegalOrderTransition`."""
+        self._require_transition(OrderStatus.PROCESSING)
         self.status = OrderStatus.PROCESSING
-        self._record(OrderPrepared(**self._about(at), number=self.number or ""))
+        self._record(OrderPrepared(**self._event_fields(at), number=self.number or ""))
 
     def ship(self, *, tracking: str = "", at: datetime) -> None:
-        """It is on its way. Raises `IllegalOrderTransition`, `BadText`."""
-        self._must_lead_to(OrderStatus.SHIPPED)
+        """Mark the order as shipped. Raises `IllegalOrderTransition`, `BadText`."""
+        self._require_transition(OrderStatus.SHIPPED)
         self.tracking = optional_line(tracking, field="tracking", longest=100)
         self.status = OrderStatus.SHIPPED
         self._record(
-            OrderShipped(**self._about(at), number=self.number or "", tracking=self.tracking)
+            OrderShipped(**self._event_fields(at), number=self.number or "", tracking=self.tracking)
         )
 
     def deliver(self, *, at: datetime) -> None:
-        """It has arrived. Raises `IllegalOrderTransition`."""
-        self._must_lead_to(OrderStatus.DELIVERED)
+        """Mark the order as delivered. Raises `IllegalOrderTransition`."""
+        self._require_transition(OrderStatus.DELIVERED)
         self.status = OrderStatus.DELIVERED
-        self._record(OrderDelivered(**self._about(at), number=self.number or ""))
+        self._record(OrderDelivered(**self._event_fields(at), number=self.number or ""))
 
     def refund(self, *, at: datetime) -> None:
-        """All of the money went back. Raises `IllegalOrderTransition`."""
-        self._must_lead_to(OrderStatus.REFUNDED)
+        """Mark the order as fully refunded. Raises `IllegalOrderTransition`."""
+        self._require_transition(OrderStatus.REFUNDED)
         self.status = OrderStatus.REFUNDED
         self._record(
             OrderRefunded(
-                **self._about(at),
+                **self._event_fields(at),
                 number=self.number or "",
                 amount=self.total.amount,
                 currency=self.currency,
@@ -462,23 +456,23 @@ class Order(Aggregate):
         )
 
     def reverse(self, *, at: datetime) -> None:
-        """The provider took its money back. Raises `IllegalOrderTransition`."""
-        self._must_lead_to(OrderStatus.REFUNDED)
+        """Mark the order as refunded by a provider reversal. Raises `IllegalOrderTransition`."""
+        self._require_transition(OrderStatus.REFUNDED)
         self.status, self.is_reversed = OrderStatus.REFUNDED, True
         self._record(
             OrderReversed(
-                **self._about(at),
+                **self._event_fields(at),
                 number=self.number or "",
                 amount=self.total.amount,
                 currency=self.currency,
             )
         )
 
-    def _must_be_open(self) -> None:
+    def _require_open(self) -> None:
         if not self.is_open:
             raise OrderNotOpen(status=self.status.value)
 
-    def _must_lead_to(self, target: OrderStatus) -> None:
+    def _require_transition(self, target: OrderStatus) -> None:
         if not self.status.can_transition_to(target):
             raise IllegalOrderTransition(
                 f"an order that is {self.status.value} cannot become {target.value}",
@@ -486,12 +480,12 @@ class Order(Aggregate):
                 target=target.value,
             )
 
-    def _offered(self, product: Product, variant_id: VariantId, quantity: int) -> OrderLine:
+    def _new_line(self, product: Product, variant_id: VariantId, quantity: int) -> OrderLine:
         variant = product.variant(variant_id)
         if not (product.active and variant.active):
             raise NotForSale
         if variant.price.currency != self.currency:
-            raise CurrencyMismatch(f"this order counts in {self.currency}")
+            raise CurrencyMismatch(f"this order's currency is {self.currency}")
         return OrderLine(
             variant_id=variant_id,
             product_id=product.id,
@@ -501,17 +495,17 @@ class Order(Aggregate):
             quantity=quantity,
         )
 
-    def _put(self, lines: Iterable[OrderLine]) -> None:
+    def _set_lines(self, lines: Iterable[OrderLine]) -> None:
         self.lines = tuple(lines)
-        self._forget_shown()
+        self._clear_recap()
 
-    def _forget_shown(self) -> None:
-        """Charges depend on lines and place; what was agreed to is another order now."""
+    def _clear_recap(self) -> None:
+        """Clear the recap, and the charges, which depend on the lines and the address."""
         self.charges = ()
         self.shown = self.shown_at = self.asked_in = None
 
     def _canonical(self) -> str:
-        place = self.delivery
+        delivery = self.delivery
         return json.dumps(
             {
                 "order": str(self.id),
@@ -522,11 +516,11 @@ class Order(Aggregate):
                 ),
                 "charges": [[each.kind, each.label, each.amount.amount] for each in self.charges],
                 "total": self.total.amount,
-                "delivery": place
+                "delivery": delivery
                 and [
-                    place.method,
-                    place.address,
-                    place.location and [place.location.latitude, place.location.longitude],
+                    delivery.method,
+                    delivery.address,
+                    delivery.location and [delivery.location.latitude, delivery.location.longitude],
                 ],
                 "note": self.note,
             },
@@ -534,7 +528,7 @@ class Order(Aggregate):
             separators=(",", ":"),
         )
 
-    def _about(self, at: datetime) -> "_About":
+    def _event_fields(self, at: datetime) -> "_EventFields":
         return {
             "tenant_id": self.tenant_id,
             "occurred_at": at,
@@ -543,8 +537,8 @@ class Order(Aggregate):
         }
 
 
-class _About(TypedDict):
-    """What all events of an order say."""
+class _EventFields(TypedDict):
+    """Fields common to all order events."""
 
     tenant_id: TenantId
     occurred_at: datetime
@@ -552,6 +546,6 @@ class _About(TypedDict):
     customer_id: CustomerId
 
 
-def _quantity(quantity: int, most: int) -> None:
+def _validate_quantity(quantity: int, most: int) -> None:
     if not 1 <= quantity <= min(most, MAX_QUANTITY):
         raise BadQuantity(most=most)

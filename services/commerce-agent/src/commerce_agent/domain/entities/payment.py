@@ -1,4 +1,4 @@
-"""The payment: one attempt of a customer to pay for an order."""
+"""Payment entity: one attempt to pay for an order, with its balance and refunds."""
 
 import random
 from dataclasses import dataclass, field
@@ -22,55 +22,49 @@ from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 
 _LETTERS: Final = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-_CLEAR: Final = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"
-"""Without those that people read as others."""
-_SOONEST: Final = timedelta(seconds=15)
-_LATEST: Final = timedelta(minutes=5)
-_SILENT: Final = timedelta(minutes=1)
-_AFTER_THE_END: Final = timedelta(seconds=5)
-_WATCHED: Final = timedelta(hours=24)
-"""So long after its end an attempt without money is still asked about: a transfer may be late."""
-_REMEMBERED: Final = timedelta(days=180)
-"""And one with money: for months banks take it back, and people refund it at the provider."""
-_RARELY: Final = timedelta(days=7)
-"""At least so often, for a dispute has to be answered in time."""
+_UNAMBIGUOUS_CHARS: Final = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"
+"""Omits characters that are easily confused (0, 1, I, O)."""
+_MIN_CHECK_INTERVAL: Final = timedelta(seconds=15)
+_SLOW_CHECK_INTERVAL: Final = timedelta(minutes=5)
+_MIN_RETRY_DELAY: Final = timedelta(minutes=1)
+_CHECK_DELAY_AFTER_CLOSE: Final = timedelta(seconds=5)
+_UNPAID_POLL_PERIOD: Final = timedelta(hours=24)
+"""Polling period after an unpaid attempt ends, because a transfer may arrive late."""
+_PAID_POLL_PERIOD: Final = timedelta(days=180)
+"""Polling period for a paid attempt: chargebacks and refunds at the provider come for months."""
+_MAX_CHECK_INTERVAL: Final = timedelta(days=7)
+"""Upper bound on the polling interval, so that a dispute is noticed in time to answer it."""
 CONFIRMATION_TIMEOUT: Final = timedelta(hours=2)
-"""How long after its page has closed a payment with an unconfirmed settlement stays open."""
+"""Time that a payment with an unconfirmed settlement stays open after its page closes."""
 MAX_TRANSACTION_IDS: Final = 5
-"""Of transactions without money. Each one costs a request in every check."""
+"""Limit on stored unpaid transactions. Each one costs a request in every status check."""
 
 
 class PaymentNotFound(NotFound):
-    """There is no such payment."""
-
     code = "payment_not_found"
     message = "There is no such payment."
 
 
 class IllegalPaymentTransition(Conflict):
-    """A payment in this state cannot become that."""
-
     code = "illegal_payment_transition"
-    message = "A payment in this state cannot become that."
+    message = "The payment cannot move from its current status to the requested one."
 
 
 class BadRefund(Invalid):
-    """One refunds at least one, and no more than is left: ``data['left']``."""
+    """Refund amount out of range; ``data['left']`` is the remaining amount."""
 
     code = "bad_refund"
-    message = "One refunds at least one, and no more than is left: ``data['left']``."
+    message = "The refund must be greater than zero and at most the remaining amount."
 
 
 class RefundInProgress(Conflict):
-    """An earlier refund of this payment has not ended yet."""
-
     code = "refund_under_way"
-    message = "An earlier refund of this payment has not ended yet."
+    message = "An earlier refund of this payment is still in progress."
 
 
 @dataclass(frozen=True, slots=True)
 class ReportedSettlement:
-    """Money that a provider has reported and that its status has not confirmed."""
+    """A settlement reported by a provider's notification but not confirmed by its status API."""
 
     provider_id: str
     at: datetime
@@ -78,10 +72,10 @@ class ReportedSettlement:
 
 @dataclass(eq=False, kw_only=True)
 class Payment(Aggregate):
-    """One page at a provider, bound to its account and environment for life.
+    """A checkout page at a provider, permanently bound to one account and environment.
 
-    Its status says what the provider said; its balance, which the ledger repeats posting by
-    posting, what became of the money.
+    The status is what the provider reported. The balance tracks the money, and the ledger mirrors
+    it posting by posting.
     """
 
     id: PaymentId
@@ -90,40 +84,40 @@ class Payment(Aggregate):
     account_id: PaymentAccountId
     is_production: bool
     reference: str
-    """What the provider calls it by: ``[A-Za-z0-9-]{1,50}``, unique in its account."""
+    """Our reference at the provider: ``[A-Za-z0-9-]{1,50}``, unique within the account."""
     amount: Money
-    """What is asked for: the order's total."""
+    """The amount requested: the order's total."""
     created_at: datetime
     closes_at: datetime
-    """Nobody can pay on the page after this."""
+    """Expiry time of the checkout page."""
     status: PaymentStatus = PaymentStatus.STARTING
     status_at: datetime
-    """When it became that."""
+    """Time of the last status change."""
     check_at: datetime | None = None
-    """When the provider is asked next; ``None``: never again."""
+    """Time of the next status check with the provider; ``None`` if there are no more."""
     url: str = ""
     provider_id: str = ""
-    """The provider's own name for the page."""
+    """The provider's id for the checkout page."""
     page_token: str = ""
-    """What the provider cancels the page by."""
+    """The token needed to cancel the checkout page at the provider."""
     transaction_ids: tuple[str, ...] = ()
     """Transactions that notifications named, oldest first. No signature covers these ids: one
     counts only if its status is tied to this payment."""
     unconfirmed: ReportedSettlement | None = None
     method: str = ""
     paid_ids: tuple[str, ...] = ()
-    """The provider's names for the money that was counted: two under one reference are two."""
+    """Provider ids of the captures in the balance. One reference can be paid more than once."""
     balance: Balance
     customer_fee: int = 0
     """Paid by the customer to the provider, on top of the balance. It is not the shop's money."""
     by_hand: int = 0
-    """Of what was refunded: what staff sent back themselves, and the provider knows nothing of."""
+    """The part of the refunds that staff paid manually, unknown to the provider."""
     refund_asked: int = 0
-    """What all refunds so far come to once the last one has happened."""
+    """The refunded total once the latest requested refund completes."""
     refund_actor: str = ""
     refund_reason: str = ""
     refunds_dropped: int = 0
-    """How many refunds were asked for and came to nothing."""
+    """Number of requested refunds that were abandoned."""
     version: int = 1
     _postings: list[Posting] = field(default_factory=list, init=False, repr=False)
 
@@ -140,7 +134,10 @@ class Payment(Aggregate):
         closes_at: datetime,
         at: datetime,
     ) -> "Payment":
-        """Mean to open a page; whoever comes next may have to find out whether it was."""
+        """Record a payment attempt before the provider is called.
+
+        This lets a status check recover the attempt after a crash.
+        """
         payment = cls(
             id=PaymentId(new_id()),
             tenant_id=tenant_id,
@@ -152,12 +149,12 @@ class Payment(Aggregate):
             created_at=at,
             closes_at=closes_at,
             status_at=at,
-            check_at=at + _SOONEST,
+            check_at=at + _MIN_CHECK_INTERVAL,
             balance=Balance(currency=amount.currency),
         )
         payment._record(
             PaymentStarted(
-                **payment._about(at),
+                **payment._event_fields(at),
                 amount=amount.amount,
                 currency=amount.currency,
                 closes_at=closes_at,
@@ -167,16 +164,18 @@ class Payment(Aggregate):
 
     @property
     def refund_due(self) -> Money | None:
-        """What was asked to go back and has not, as far as we know."""
+        """The requested refund amount that is not yet known to be refunded."""
         due = self.refund_asked - self.balance.refunded
         return Money(due, self.balance.currency) if due > 0 else None
 
     @property
     def refund_key(self) -> str:
-        """Names the last refund: the provider does it once, however often it is asked. One that
-        came to nothing stays so under its name, so the next has another."""
-        mark = f"-{self.refunds_dropped}" if self.refunds_dropped else ""
-        return f"{self.reference}-R{self.refund_asked}{mark}"
+        """The idempotency key of the latest refund.
+
+        A failed refund stays failed under its key, so the next attempt gets a new one.
+        """
+        suffix = f"-{self.refunds_dropped}" if self.refunds_dropped else ""
+        return f"{self.reference}-R{self.refund_asked}{suffix}"
 
     @property
     def paid_transaction_id(self) -> str:
@@ -184,8 +183,8 @@ class Payment(Aggregate):
         return next((each for each in reversed(self.paid_ids) if each in self.transaction_ids), "")
 
     def open(self, *, url: str, provider_id: str, at: datetime, page_token: str = "") -> None:
-        """The page is there. Raises `IllegalPaymentTransition`."""
-        self._become(PaymentStatus.OPEN, at)
+        """Record that the checkout page exists. Raises `IllegalPaymentTransition`."""
+        self._transition_to(PaymentStatus.OPEN, at)
         self.url, self.provider_id, self.page_token = url, provider_id, page_token
 
     def add_transaction(self, transaction_id: str) -> None:
@@ -214,12 +213,15 @@ class Payment(Aggregate):
         return self.unconfirmed is not None and at < self.closes_at + CONFIRMATION_TIMEOUT
 
     def end(self, status: PaymentStatus, *, at: datetime) -> None:
-        """Nobody paid, and nobody can any more. Raises `IllegalPaymentTransition`."""
-        self._become(status, at)
-        self._record(PaymentEnded(**self._about(at), status=status.value))
+        """End the attempt without payment. Raises `IllegalPaymentTransition`."""
+        self._transition_to(status, at)
+        self._record(PaymentEnded(**self._event_fields(at), status=status.value))
 
     def is_counted(self, paid_id: str) -> bool:
-        """Whether this money is in the balance. A provider that gives no name has one payment."""
+        """Check whether a capture is already in the balance.
+
+        If the provider gives no capture ids, only one capture is counted.
+        """
         return self.status.has_money and (
             not paid_id or not all(self.paid_ids) or paid_id in self.paid_ids
         )
@@ -234,15 +236,15 @@ class Payment(Aggregate):
         at: datetime,
         customer_fee: int = 0,
     ) -> None:
-        """Count money that the provider has; ``applied`` when it pays the order.
+        """Add a capture to the balance; ``applied`` means that it pays for the order.
 
         Raises:
-            IllegalPaymentTransition: this money was counted before.
+            IllegalPaymentTransition: the capture was already counted.
         """
         if self.is_counted(paid_id):
-            raise IllegalPaymentTransition("this money was counted before")
+            raise IllegalPaymentTransition("this capture was already counted")
         if not self.status.has_money:
-            self._become(PaymentStatus.PAID, at)
+            self._transition_to(PaymentStatus.PAID, at)
         if self.balance.captured == 0:
             self.balance = Balance(currency=money.currency)
         self.balance, postings = self.balance.capture(money.amount, applied=applied)
@@ -252,17 +254,19 @@ class Payment(Aggregate):
         self.unconfirmed = None
         self._record(
             PaymentReceived(
-                **self._about(at), amount=money.amount, currency=money.currency, applied=applied
+                **self._event_fields(at),
+                amount=money.amount,
+                currency=money.currency,
+                applied=applied,
             )
         )
 
     def ask_refund(self, amount: int, *, actor: str, reason: str, by_hand: bool = False) -> None:
-        """Mean to send so much back. What staff have sent ``by_hand`` takes the place of what the
-        provider still owes.
+        """Request a refund. A manual one (``by_hand``) replaces a refund pending at the provider.
 
         Raises:
-            BadRefund: nothing, or more than is left.
-            RefundInProgress: the last one has not ended.
+            BadRefund: the amount is below 1 or above the remaining balance.
+            RefundInProgress: the previous refund is still pending.
         """
         if self.refund_due is not None and not by_hand:
             raise RefundInProgress
@@ -274,24 +278,24 @@ class Payment(Aggregate):
         self.refund_actor, self.refund_reason = actor, reason
 
     def drop_refund(self) -> None:
-        """Nobody waits any longer for the provider to send it back."""
+        """Abandon the pending refund request."""
         self.refund_asked = self.balance.refunded
         self.refunds_dropped += 1
 
     def refund(self, amount: int, *, by_hand: bool = False, at: datetime) -> None:
-        """So much went back. Raises `BadRefund`, `IllegalPaymentTransition`."""
+        """Record a completed refund. Raises `BadRefund`, `IllegalPaymentTransition`."""
         if not 1 <= amount <= self.balance.left:
             raise BadRefund(left=self.balance.left)
         asked, whole = self.refund_due is not None, amount == self.balance.left
         target = PaymentStatus.REFUNDED if whole else PaymentStatus.PARTLY_REFUNDED
         if target is not self.status:
-            self._become(target, at)
+            self._transition_to(target, at)
         self.balance, postings = self.balance.refund(amount)
         self._postings.extend(postings)
         self.by_hand += amount if by_hand else 0
         self._record(
             PaymentRefunded(
-                **self._about(at),
+                **self._event_fields(at),
                 amount=amount,
                 currency=self.balance.currency,
                 by_hand=by_hand,
@@ -302,53 +306,69 @@ class Payment(Aggregate):
         self.refund_asked = max(self.refund_asked, self.balance.refunded)
 
     def reverse(self, *, at: datetime) -> None:
-        """The provider took its money back. Raises `IllegalPaymentTransition`."""
-        self._become(PaymentStatus.REVERSED, at)
+        """Record a reversal by the provider. Raises `IllegalPaymentTransition`."""
+        self._transition_to(PaymentStatus.REVERSED, at)
         taken = self.balance.left
         self.balance, postings = self.balance.reverse()
         self._postings.extend(postings)
         self.paid_ids, self.refund_asked, self.customer_fee = (), self.balance.refunded, 0
         self._record(
-            PaymentReversed(**self._about(at), amount=taken, currency=self.balance.currency)
+            PaymentReversed(**self._event_fields(at), amount=taken, currency=self.balance.currency)
         )
 
     def dispute(self, *, at: datetime) -> None:
-        """The customer's bank wants it back. Raises `IllegalPaymentTransition`."""
-        self._become(PaymentStatus.DISPUTED, at)
-        self._record(PaymentDisputed(**self._about(at)))
+        """Record a dispute by the customer's bank. Raises `IllegalPaymentTransition`."""
+        self._transition_to(PaymentStatus.DISPUTED, at)
+        self._record(PaymentDisputed(**self._event_fields(at)))
 
     def keep_disputed(self, *, at: datetime) -> None:
-        """The dispute ended, and the money stayed. Raises `IllegalPaymentTransition`."""
+        """End a dispute in the shop's favour. Raises `IllegalPaymentTransition`."""
         part = self.balance.refunded > 0
-        self._become(PaymentStatus.PARTLY_REFUNDED if part else PaymentStatus.PAID, at)
+        self._transition_to(PaymentStatus.PARTLY_REFUNDED if part else PaymentStatus.PAID, at)
 
     def plan_check(self, at: datetime) -> None:
-        """Decide when the provider is asked again: often while somebody may be paying, then ever
-        more rarely, and at last never: a day after the end, or half a year after the money."""
+        """Schedule the next status check with the provider.
+
+        Checks are frequent while the payment is open, then back off. They stop one day after an
+        unpaid attempt ends, or 180 days after a paid one last changed.
+        """
         if self.status.is_open:
-            due = at + min(max((at - self.created_at) / 4, _SOONEST), _LATEST)
-            closed = self.closes_at + _AFTER_THE_END
+            due = at + min(
+                max((at - self.created_at) / 4, _MIN_CHECK_INTERVAL), _SLOW_CHECK_INTERVAL
+            )
+            closed = self.closes_at + _CHECK_DELAY_AFTER_CLOSE
             self.check_at = min(due, closed) if at < self.closes_at else due
         elif self.refund_due is not None:
-            self.check_at = at + _LATEST
+            self.check_at = at + _SLOW_CHECK_INTERVAL
         else:
-            quiet = at - self.status_at
-            longest = _REMEMBERED if self.status.has_money or self.unconfirmed else _WATCHED
-            is_over = self.status is PaymentStatus.FAILED or quiet > longest
-            self.check_at = None if is_over else at + min(max(2 * quiet, _LATEST), _RARELY)
+            unchanged_for = at - self.status_at
+            poll_period = (
+                _PAID_POLL_PERIOD
+                if self.status.has_money or self.unconfirmed
+                else _UNPAID_POLL_PERIOD
+            )
+            is_over = self.status is PaymentStatus.FAILED or unchanged_for > poll_period
+            self.check_at = (
+                None
+                if is_over
+                else at + min(max(2 * unchanged_for, _SLOW_CHECK_INTERVAL), _MAX_CHECK_INTERVAL)
+            )
 
     def patience(self, at: datetime) -> timedelta:
-        """When to ask again a provider that does not answer: at once where somebody waits, and of
-        an old payment rarely, for its account may be closed for good."""
-        waits = self.status.is_open or self.refund_due is not None
-        return _SILENT if waits else max((at - self.status_at) / 10, _SILENT)
+        """Return the retry delay after the provider failed to respond.
+
+        It is short for an open payment or a pending refund. It grows with the age of other
+        payments, whose account may have been closed.
+        """
+        is_urgent = self.status.is_open or self.refund_due is not None
+        return _MIN_RETRY_DELAY if is_urgent else max((at - self.status_at) / 10, _MIN_RETRY_DELAY)
 
     def pull_postings(self) -> list[Posting]:
-        """Hand over what moved since the last call."""
+        """Return and clear the ledger postings made since the last call."""
         postings, self._postings = self._postings, []
         return postings
 
-    def _become(self, target: PaymentStatus, at: datetime) -> None:
+    def _transition_to(self, target: PaymentStatus, at: datetime) -> None:
         if not self.status.can_become(target):
             raise IllegalPaymentTransition(
                 f"a payment that is {self.status.value} cannot become {target.value}",
@@ -357,7 +377,7 @@ class Payment(Aggregate):
             )
         self.status, self.status_at = target, at
 
-    def _about(self, at: datetime) -> "_About":
+    def _event_fields(self, at: datetime) -> "_EventFields":
         return {
             "tenant_id": self.tenant_id,
             "occurred_at": at,
@@ -367,8 +387,8 @@ class Payment(Aggregate):
         }
 
 
-class _About(TypedDict):
-    """What all events of a payment say."""
+class _EventFields(TypedDict):
+    """Fields common to all payment events."""
 
     tenant_id: TenantId
     occurred_at: datetime
@@ -378,11 +398,14 @@ class _About(TypedDict):
 
 
 def new_reference(order_number: str, attempt: int, rng: random.Random) -> str:
-    """``<order no>-<4 random>-<attempt letter>``. The random part keeps it apart from numbers that
-    another shop, or this one before a restored backup, used in the same account."""
-    mark = "".join(rng.choices(_CLEAR, k=4))
+    """Generate a payment reference: ``<order no>-<4 random>-<attempt letter>``.
+
+    The random part avoids collisions with references that another shop, or this one before a backup
+    restore, used in the same account.
+    """
+    suffix = "".join(rng.choices(_UNAMBIGUOUS_CHARS, k=4))
     letters = ""
     while attempt:
-        attempt, place = divmod(attempt - 1, len(_LETTERS))
-        letters = _LETTERS[place] + letters
-    return f"{order_number}-{mark}-{letters}"
+        attempt, index = divmod(attempt - 1, len(_LETTERS))
+        letters = _LETTERS[index] + letters
+    return f"{order_number}-{suffix}-{letters}"

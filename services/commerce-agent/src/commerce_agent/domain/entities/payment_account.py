@@ -1,4 +1,4 @@
-"""The payment account: where a shop's money arrives."""
+"""Payment account entity: a shop's credentials at a payment provider."""
 
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -16,61 +16,54 @@ from shared.kernel.ids import TenantId
 
 
 class PaymentAccountNotFound(NotFound):
-    """There is no such payment account."""
-
     code = "payment_account_not_found"
     message = "There is no such payment account."
 
 
 class PaymentAccountNameTaken(Conflict):
-    """Another payment account of this shop has this name."""
-
     code = "payment_account_name_taken"
     message = "Another payment account of this shop has this name."
 
 
 class PaymentAccountInUse(Conflict):
-    """Payments were made through this account: switch it off instead."""
-
     code = "payment_account_in_use"
-    message = "Payments were made through this account: switch it off instead."
+    message = "This account has payments and cannot be deleted. Deactivate it instead."
 
 
 class PaymentAccountOff(Conflict):
-    """This payment account is switched off."""
-
     code = "payment_account_off"
-    message = "This payment account is switched off."
+    message = "This payment account is inactive."
 
 
 class BadPaymentAccount(Invalid):
-    """These settings do not make a payment account."""
-
     code = "bad_payment_account"
-    message = "These settings do not make a payment account."
+    message = "The payment account settings are not valid."
 
 
 @dataclass(eq=False, kw_only=True)
 class PaymentAccount(Aggregate):
-    """An account at a provider, in its test or its real environment, which it keeps for life: a
-    payment begun in the one can never be settled by the other. Secrets are here only sealed."""
+    """An account at a payment provider. Secrets are held only in encrypted form.
+
+    Its environment (test or production) never changes, so a payment started in one cannot be
+    settled in the other.
+    """
 
     id: PaymentAccountId
     tenant_id: TenantId
     provider: PaymentProvider
     name: str
     is_production: bool
-    """Whether real money moves."""
+    """True if the account moves real money."""
     secret_key_ciphertext: bytes = field(repr=False)
-    """What we sign in with."""
+    """The API key for requests to the provider."""
     webhook_secret_ciphertext: bytes | None = field(default=None, repr=False)
-    """What the provider shows us, where that is another secret."""
+    """The secret that verifies the provider's webhooks, if it differs from the API key."""
     active: bool = True
-    """Switched off, it opens no new payments; those that are open come to their end."""
+    """An inactive account starts no new payments; open ones run to completion."""
     is_default: bool = False
-    """The one that new payments go to; at most one of a shop, and never one that is off."""
+    """New payments use the default account. A shop has at most one, and it is active."""
     simulated_only: bool = False
-    """Only simulated customers get its links: the shop has not asked for this sandbox."""
+    """Only simulated customers get its links, because the shop did not request this sandbox."""
     version: int = 1
 
     @classmethod
@@ -87,14 +80,14 @@ class PaymentAccount(Aggregate):
         simulated_only: bool = False,
         at: datetime,
     ) -> "PaymentAccount":
-        """Connect an account. The id is made before, because the secrets are sealed to it.
+        """Create an account. The caller generates the id because the secrets are encrypted for it.
 
         Raises:
-            BadPaymentAccount: real money in the sandbox.
-            BadText: the name.
+            BadPaymentAccount: a sandbox account is marked as production.
+            BadText: the name is invalid.
         """
         if provider is PaymentProvider.SANDBOX and is_production:
-            raise BadPaymentAccount("no real money moves in the sandbox")
+            raise BadPaymentAccount("a sandbox account cannot be a production account")
         account = cls(
             id=account_id,
             tenant_id=tenant_id,
@@ -127,12 +120,11 @@ class PaymentAccount(Aggregate):
         is_default: bool | None = None,
         simulated_only: bool | None = None,
     ) -> None:
-        """Change what is given; ``None`` leaves a field as it is. What is switched off is no
-        longer the default.
+        """Update the given fields, skipping ``None``. Deactivation also clears ``is_default``.
 
         Raises:
-            PaymentAccountOff: it should become the default and is off.
-            BadText: the name.
+            PaymentAccountOff: an inactive account would become the default.
+            BadText: the name is invalid.
         """
         will_be_active = self.active if active is None else active
         if is_default and not will_be_active:

@@ -1,4 +1,4 @@
-"""The product and its variants: what a shop sells, for how much, and how many there are."""
+"""Product entity and its variants, with prices and stock."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -25,52 +25,44 @@ from shared.kernel.money import CurrencyMismatch, Money
 
 
 class ProductNotFound(NotFound):
-    """There is no such product."""
-
     code = "product_not_found"
     message = "There is no such product."
 
 
 class VariantNotFound(NotFound):
-    """This product has no such variant."""
-
     code = "variant_not_found"
     message = "This product has no such variant."
 
 
 class SkuTaken(Conflict):
-    """Another variant of this shop has this SKU. ``data['skus']`` names it."""
+    """Duplicate SKU; ``data['skus']`` lists the conflicts."""
 
     code = "sku_taken"
-    message = "Another variant of this shop has this SKU. ``data['skus']`` names it."
+    message = "Another variant of this shop has this SKU."
 
     def __init__(self, skus: Sequence[str]) -> None:
         super().__init__(f"already in use: {', '.join(skus[:5])}", skus=list(skus))
 
 
 class StockBelowReserved(Conflict):
-    """More is promised to customers than that."""
-
     code = "stock_below_reserved"
-    message = "More is promised to customers than that."
+    message = "Stock cannot be lower than the quantity reserved for orders."
 
 
 class BadProduct(Invalid):
-    """A product cannot be like this."""
-
     code = "bad_product"
-    message = "A product cannot be like this."
+    message = "The product is not valid."
 
 
 MAX_VARIANTS = 100
 MAX_PRICE = 10**12
-"""In minor units; beyond it somebody's finger stayed on the zero."""
+"""In minor units. A higher price is assumed to be a typing error."""
 MAX_STOCK = 10**9
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VariantDraft:
-    """A variant as somebody describes it, before it is checked."""
+    """Unvalidated input for a variant."""
 
     sku: str
     price: Money
@@ -82,7 +74,7 @@ class VariantDraft:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProductDraft:
-    """A product as somebody describes it, before it is checked."""
+    """Unvalidated input for a product."""
 
     name: str
     variants: Sequence[VariantDraft]
@@ -94,22 +86,22 @@ class ProductDraft:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Variant:
-    """One size, taste or packing of a product: the thing that is priced, counted and sold."""
+    """One size, flavour or packaging of a product: the unit that is priced, stocked and sold."""
 
     id: VariantId
     sku: str
     name: str
-    """Empty for a product that comes one way only."""
+    """Empty for a product without options."""
     price: Money
     on_hand: int = 0
     reserved: int = 0
-    """Promised to confirmed orders; changed by orders only."""
+    """Units reserved for confirmed orders. Only orders change it."""
     attributes: Mapping[str, str] = field(default_factory=dict)
     active: bool = True
 
     @property
     def stock(self) -> int:
-        """What can be sold."""
+        """Units available for sale."""
         return self.on_hand - self.reserved
 
     @property
@@ -119,7 +111,7 @@ class Variant:
 
 @dataclass(eq=False, kw_only=True)
 class Product(Aggregate):
-    """Something the shop sells. At least one variant, each with a SKU of its own."""
+    """A catalogue item with at least one variant, each with a unique SKU."""
 
     id: ProductId
     tenant_id: TenantId
@@ -128,7 +120,7 @@ class Product(Aggregate):
     category: str = ""
     description: str = ""
     images: tuple[str, ...] = ()
-    """Paths below the media store, the first is the one that is shown."""
+    """Paths relative to the media store. The first is the main image."""
     active: bool = True
     version: int = 1
 
@@ -136,10 +128,10 @@ class Product(Aggregate):
     def create(
         cls, draft: ProductDraft, *, tenant_id: TenantId, currency: str, at: datetime
     ) -> "Product":
-        """Add a product to the catalogue of a shop that counts in ``currency``.
+        """Create a product priced in the shop's ``currency``.
 
         Raises:
-            BadText, BadProduct: a text, number or picture path is out of bounds.
+            BadText, BadProduct: a text, number or image path is invalid.
             CurrencyMismatch: a price is in another currency.
             SkuTaken: two variants share a SKU.
         """
@@ -156,25 +148,25 @@ class Product(Aggregate):
             active=draft.active,
         )
         for variant in draft.variants:
-            product._take(variant, currency=currency)
+            product._append_variant(variant, currency=currency)
         product._record(ProductCreated(tenant_id=tenant_id, occurred_at=at, product_id=product.id))
         return product
 
     def variant(self, variant_id: VariantId) -> Variant:
-        """One of the variants; raises `VariantNotFound`."""
+        """Return a variant by id. Raises `VariantNotFound`."""
         for variant in self.variants:
             if variant.id == variant_id:
                 return variant
         raise VariantNotFound
 
     def rename(self, name: str, *, at: datetime) -> None:
-        """Give it another name. Raises `BadText`."""
+        """Change the name. Raises `BadText`."""
         self._change(at, name=line(name, field="name"))
 
     def describe(
         self, *, at: datetime, category: str | None = None, description: str | None = None
     ) -> None:
-        """Say what it is; ``None`` leaves a field as it is, an empty text clears it."""
+        """Update category and description; ``None`` skips a field and ``""`` clears it."""
         changes = {}
         if category is not None:
             changes["category"] = optional_line(category, field="category", longest=100)
@@ -183,11 +175,11 @@ class Product(Aggregate):
         self._change(at, **changes)
 
     def show(self, images: Iterable[str], *, at: datetime) -> None:
-        """Replace the pictures. Raises `BadProduct` for a path that leaves the media store."""
+        """Replace the images. Raises `BadProduct` for a path outside the media store."""
         self._change(at, images=_images(images))
 
     def retire(self, *, at: datetime) -> None:
-        """Take it out of sale; orders that hold it keep it. Twice changes nothing."""
+        """Withdraw the product from sale without affecting existing orders. Idempotent."""
         if self.active:
             self.active = False
             self._record(
@@ -195,7 +187,7 @@ class Product(Aggregate):
             )
 
     def restore(self, *, at: datetime) -> None:
-        """Put it back on sale. Twice changes nothing."""
+        """Put the product back on sale. Idempotent."""
         if not self.active:
             self.active = True
             self._record(
@@ -203,8 +195,8 @@ class Product(Aggregate):
             )
 
     def add_variant(self, draft: VariantDraft, *, at: datetime) -> Variant:
-        """Offer it another way. Raises as `create` does."""
-        added = self._take(draft, currency=self.variants[0].price.currency)
+        """Add a variant. Raises the same errors as `create`."""
+        added = self._append_variant(draft, currency=self.variants[0].price.currency)
         self._record(
             VariantAdded(
                 tenant_id=self.tenant_id,
@@ -217,18 +209,18 @@ class Product(Aggregate):
         return added
 
     def set_price(self, variant_id: VariantId, price: Money, *, at: datetime) -> None:
-        """Ask another price from now on; confirmed orders keep theirs.
+        """Set a variant's price. Confirmed orders keep their prices.
 
         Raises:
-            VariantNotFound: not one of this product's.
-            BadProduct: the price is negative or absurdly large.
-            CurrencyMismatch: it is in another currency.
+            VariantNotFound: the variant does not belong to this product.
+            BadProduct: the price is negative or above `MAX_PRICE`.
+            CurrencyMismatch: the price is in another currency.
         """
         variant = self.variant(variant_id)
         checked = _price(price, variant.price.currency)
         if checked == variant.price:
             return
-        self._put(replace(variant, price=checked))
+        self._replace_variant(replace(variant, price=checked))
         self._record(
             PriceChanged(
                 tenant_id=self.tenant_id,
@@ -241,20 +233,20 @@ class Product(Aggregate):
         )
 
     def set_stock(self, variant_id: VariantId, on_hand: int, *, at: datetime) -> None:
-        """Say how many were counted on the shelf, those promised to customers included.
+        """Set a variant's on-hand quantity, including reserved units.
 
         Raises:
-            VariantNotFound: not one of this product's.
-            BadProduct: less than none, or absurdly many.
-            StockBelowReserved: fewer than are promised.
+            VariantNotFound: the variant does not belong to this product.
+            BadProduct: the quantity is negative or above `MAX_STOCK`.
+            StockBelowReserved: the quantity is below the reserved units.
         """
         variant = self.variant(variant_id)
-        _count(on_hand)
+        _validate_stock(on_hand)
         if on_hand < variant.reserved:
             raise StockBelowReserved(sku=variant.sku, reserved=variant.reserved, wanted=on_hand)
         if on_hand == variant.on_hand:
             return
-        self._put(replace(variant, on_hand=on_hand))
+        self._replace_variant(replace(variant, on_hand=on_hand))
         self._record(
             StockSet(
                 tenant_id=self.tenant_id,
@@ -274,7 +266,7 @@ class Product(Aggregate):
         attributes: Mapping[str, str] | None = None,
         active: bool | None = None,
     ) -> None:
-        """Change what is given of a variant; ``None`` leaves it as it is."""
+        """Update the given fields of a variant; ``None`` leaves a field unchanged."""
         before = self.variant(variant_id)
         after = replace(
             before,
@@ -289,7 +281,7 @@ class Product(Aggregate):
         )
         if not fields:
             return
-        self._put(after)
+        self._replace_variant(after)
         self._record(
             VariantUpdated(
                 tenant_id=self.tenant_id,
@@ -300,7 +292,7 @@ class Product(Aggregate):
             )
         )
 
-    def _take(self, draft: VariantDraft, *, currency: str) -> Variant:
+    def _append_variant(self, draft: VariantDraft, *, currency: str) -> Variant:
         if len(self.variants) >= MAX_VARIANTS:
             raise BadProduct(f"a product has at most {MAX_VARIANTS} variants")
         sku = _sku(draft.sku)
@@ -311,14 +303,14 @@ class Product(Aggregate):
             sku=sku,
             name=_variant_name(draft.name),
             price=_price(draft.price, currency),
-            on_hand=_count(draft.on_hand),
+            on_hand=_validate_stock(draft.on_hand),
             attributes=_attributes(draft.attributes),
             active=draft.active,
         )
         self.variants = (*self.variants, variant)
         return variant
 
-    def _put(self, changed: Variant) -> None:
+    def _replace_variant(self, changed: Variant) -> None:
         self.variants = tuple(changed if v.id == changed.id else v for v in self.variants)
 
     def _change(self, at: datetime, **values: object) -> None:
@@ -342,7 +334,7 @@ _SKU = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/-]{0,63}")
 def _sku(text: str) -> str:
     sku = text.strip()
     if not _SKU.fullmatch(sku):
-        raise BadProduct("a SKU is 1 to 64 letters, digits and . _ / -")
+        raise BadProduct("a SKU must be 1 to 64 letters, digits or . _ / -")
     return sku
 
 
@@ -352,15 +344,15 @@ def _variant_name(text: str) -> str:
 
 def _price(price: Money, currency: str) -> Money:
     if read_currency(price.currency) != currency:
-        raise CurrencyMismatch(f"this shop counts in {currency}, not {price.currency}")
+        raise CurrencyMismatch(f"this shop's currency is {currency}, not {price.currency}")
     if not 0 <= price.amount <= MAX_PRICE:
-        raise BadProduct("a price is not negative and at most 12 digits")
+        raise BadProduct("a price must not be negative or have more than 12 digits")
     return price
 
 
-def _count(number: int) -> int:
+def _validate_stock(number: int) -> int:
     if not 0 <= number <= MAX_STOCK:
-        raise BadProduct("stock is not negative and at most a billion")
+        raise BadProduct("stock must be between 0 and one billion")
     return number
 
 
@@ -376,9 +368,9 @@ def _attributes(given: Mapping[str, str]) -> dict[str, str]:
 
 
 def _images(paths: Iterable[str]) -> tuple[str, ...]:
-    kept = lines(paths, field="images", most=10, longest=300)
-    for path in kept:
+    cleaned = lines(paths, field="images", most=10, longest=300)
+    for path in cleaned:
         parts = path.split("/")
         if "\\" in path or ":" in path or any(part in ("", ".", "..") for part in parts):
-            raise BadProduct("a picture is named by its path below the media store")
-    return kept
+            raise BadProduct("an image must be a relative path inside the media store")
+    return cleaned

@@ -1,4 +1,4 @@
-"""Quick replies: what staff write every day, behind a shortcut."""
+"""Quick replies: canned responses that staff insert with a shortcut."""
 
 import re
 from dataclasses import dataclass
@@ -12,50 +12,47 @@ from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
 
 _SHORTCUT: Final = re.compile(r"/[a-z0-9][a-z0-9_-]{0,31}")
-_CALLED: Final = re.compile(r"(/[a-z0-9][a-z0-9_-]{0,31})(?:\s+(.*))?", re.DOTALL | re.IGNORECASE)
+_SHORTCUT_AND_TEXT: Final = re.compile(
+    r"(/[a-z0-9][a-z0-9_-]{0,31})(?:\s+(.*))?", re.DOTALL | re.IGNORECASE
+)
 
 
 class QuickReplyNotFound(NotFound):
-    """There is no such quick reply."""
-
     code = "quick_reply_not_found"
     message = "There is no such quick reply."
 
 
 class ShortcutTaken(Conflict):
-    """Another quick reply of this shop has this shortcut."""
-
     code = "shortcut_taken"
     message = "Another quick reply of this shop has this shortcut."
 
 
 class BadShortcut(Invalid):
-    """A shortcut is a slash and 1 to 32 letters, digits, hyphens or underscores: ``/hello``."""
-
     code = "bad_shortcut"
     message = (
-        "A shortcut is a slash and 1 to 32 letters, digits, hyphens or underscores: ``/hello``."
+        "A shortcut must be a slash and 1 to 32 letters, digits, hyphens or underscores, "
+        "such as /hello."
     )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReplyDraft:
-    """What a quick reply holds; checked when it is made. The content may name `variables`.
+    """The validated fields of a quick reply. The content may use template variables.
 
     Raises:
-        BadShortcut, BadText, UnknownVariable, InvalidTemplate: as they say.
+        BadShortcut, BadText, UnknownVariable, InvalidTemplate: a field is invalid.
     """
 
     shortcut: str
     content: str
     category: str = ""
     team: str = ""
-    """Whose it is; empty: everybody's."""
+    """The team that may use it; empty for all staff."""
     image: str = ""
-    """Path of a picture that is sent first, as products have them."""
+    """Media store path of an image that is sent before the text."""
 
     def __post_init__(self) -> None:
-        kept = {
+        cleaned = {
             "shortcut": normalize_shortcut(self.shortcut),
             "content": variables.validate_variables(paragraph(self.content, field="content")),
             "category": optional_line(self.category, field="category", longest=60),
@@ -64,9 +61,9 @@ class ReplyDraft:
             if self.image
             else "",
         }
-        if not kept["content"]:
+        if not cleaned["content"]:
             raise BadText("content must not be empty", field="content")
-        for name, value in kept.items():
+        for name, value in cleaned.items():
             object.__setattr__(self, name, value)
 
 
@@ -77,7 +74,7 @@ class QuickReply(Aggregate):
     draft: ReplyDraft
     active: bool = True
     used: int = 0
-    """How often it was sent."""
+    """Number of times it was sent."""
     version: int = 1
 
     @classmethod
@@ -86,7 +83,7 @@ class QuickReply(Aggregate):
 
 
 def normalize_shortcut(text: str) -> str:
-    """With its slash, in lower case. Raises `BadShortcut`."""
+    """Lower-case a shortcut and add the leading slash. Raises `BadShortcut`."""
     shortcut = f"/{text.strip().lower().removeprefix('/')}"
     if not _SHORTCUT.fullmatch(shortcut):
         raise BadShortcut
@@ -94,6 +91,6 @@ def normalize_shortcut(text: str) -> str:
 
 
 def split_shortcut(text: str) -> tuple[str, str] | None:
-    """The shortcut that a message begins with, and the rest of it."""
-    found = _CALLED.fullmatch(text.strip())
-    return None if found is None else (found[1].lower(), (found[2] or "").strip())
+    """Split a message into its leading shortcut and the remaining text."""
+    match = _SHORTCUT_AND_TEXT.fullmatch(text.strip())
+    return None if match is None else (match[1].lower(), (match[2] or "").strip())

@@ -1,4 +1,4 @@
-"""The tenant: one shop, its language and money, and what its agent may say of it."""
+"""Tenant entity: a shop with its language, currency, profile and rules."""
 
 import re
 from collections.abc import Iterable
@@ -27,42 +27,30 @@ from shared.kernel.ids import TenantId
 
 
 class TenantNotFound(NotFound):
-    """There is no such tenant."""
-
     code = "tenant_not_found"
     message = "There is no such tenant."
 
 
 class SlugTaken(Conflict):
-    """Another tenant has this slug."""
-
     code = "slug_taken"
     message = "Another tenant has this slug."
 
 
 class BadSlug(Invalid):
-    """A slug is 1 to 63 lower-case letters, digits and hyphens, not beginning with a hyphen."""
-
     code = "bad_slug"
     message = (
-        "A slug is 1 to 63 lower-case letters, digits and hyphens, not beginning with a hyphen."
+        "A slug must be 1 to 63 lower-case letters, digits or hyphens, and not start with a hyphen."
     )
 
 
 class UnknownTimezone(Invalid):
-    """This is no time zone of the IANA database, such as ``Asia/Jakarta``."""
-
     code = "unknown_timezone"
-    message = "This is no time zone of the IANA database, such as ``Asia/Jakarta``."
+    message = "Unknown time zone. Use an IANA name such as Asia/Jakarta."
 
 
 class BadLink(Invalid):
-    """A link is an ``https://`` or ``http://`` address with a host, and no blank or backslash."""
-
     code = "bad_link"
-    message = (
-        "A link is an ``https://`` or ``http://`` address with a host, and no blank or backslash."
-    )
+    message = "A link must be an https:// or http:// URL with a host and no spaces or backslashes."
 
 
 class TenantStatus(StrEnum):
@@ -72,22 +60,22 @@ class TenantStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ShopProfile:
-    """What prompts and templates may say of the shop; checked when it is made.
+    """Validated shop details that prompts and templates may use.
 
     Raises:
-        BadText: something is too long or cannot be read.
-        BadLink: a link is none.
+        BadText: a field is too long or contains control characters.
+        BadLink: a link is invalid.
     """
 
     about: str = ""
     address: str = ""
     hours: str = ""
-    """Opening hours in the shop's own words."""
+    """Opening hours as free text."""
     persona: str = ""
-    """How the agent should sound."""
+    """The agent's tone of voice."""
     policies: tuple[str, ...] = ()
     links: tuple[str, ...] = ()
-    """Addresses the agent may send."""
+    """URLs that the agent may send."""
 
     def __post_init__(self) -> None:
         checked = {
@@ -104,13 +92,13 @@ class ShopProfile:
 
 @dataclass(eq=False, kw_only=True)
 class Tenant(Aggregate):
-    """A shop. Everything else of the platform belongs to exactly one."""
+    """A shop. All other data belongs to exactly one tenant."""
 
     id: TenantId
     slug: str
     name: str
     wrapped_key: bytes = field(repr=False)
-    """The shop's own key for its secrets, wrapped by the master key."""
+    """The tenant's data encryption key, wrapped by the master key."""
     currency: str = "IDR"
     timezone: str = "Asia/Jakarta"
     language: Language = Language.INDONESIAN
@@ -136,10 +124,10 @@ class Tenant(Aggregate):
         profile: ShopProfile | None = None,
         llm_config_name: str = "offline",
     ) -> "Tenant":
-        """Open a shop. The id is made before, because the key is wrapped for it.
+        """Create a tenant. The caller generates the id because the key is wrapped for it.
 
         Raises:
-            BadSlug, BadText, UnknownCurrency, UnknownTimezone, UnknownLanguage: as they say.
+            BadSlug, BadText, UnknownCurrency, UnknownTimezone, UnknownLanguage: a field is invalid.
         """
         tenant = cls(
             id=tenant_id,
@@ -169,9 +157,9 @@ class Tenant(Aggregate):
         profile: ShopProfile | None = None,
         llm_config_name: str | None = None,
     ) -> None:
-        """Change what is given; ``None`` leaves a field as it is.
+        """Update the given fields; ``None`` leaves a field unchanged.
 
-        The currency stays: prices and ledgers are written in it.
+        The currency cannot change, because prices and the ledger are stored in it.
         """
         before = (self.name, self.timezone, self.language, self.profile, self.llm_config_name)
         after = (
@@ -190,48 +178,48 @@ class Tenant(Aggregate):
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
 
     def sell_by(self, rules: SellingRules, *, at: datetime) -> None:
-        """Sell by these rules from now on; confirmed orders keep what they were confirmed with."""
+        """Replace the selling rules. Confirmed orders keep their terms."""
         if rules != self.selling:
             self.selling = rules
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("selling",)))
 
     def serve_by(self, rules: ServiceRules, *, at: datetime) -> None:
-        """Look after people by these rules; clocks that run keep their due times."""
+        """Replace the customer service rules. Running SLA timers keep their due times."""
         if rules != self.service:
             self.service = rules
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("service",)))
 
     @property
     def business_hours(self) -> BusinessHours:
-        """When somebody is there."""
+        """The staff's working hours, in the shop's time zone."""
         rules = self.service
         return BusinessHours(week=rules.week, holidays=rules.holidays, zone=ZoneInfo(self.timezone))
 
     @property
     def sla(self) -> Sla:
-        """What the shop promises for its tickets."""
+        """The SLA policy for the shop's tickets."""
         rules = self.service
         return Sla(
             hours=self.business_hours, targets=rules.targets, reopen_within=rules.reopen_within
         )
 
     def order_number(self, sequence: int, *, at: datetime) -> str:
-        """What the ``sequence``-th order of a month is called: ``KB-2611-0042``."""
+        """Format the number of a month's ``sequence``-th order, such as ``KB-2611-0042``."""
         prefix = self.selling.order_prefix or initials(self.name)
         return f"{prefix}-{self.month(at)}-{sequence:04d}"
 
     def month(self, at: datetime) -> str:
-        """``yymm`` by the shop's clock: its orders are counted within it."""
+        """Return ``yymm`` in the shop's time zone. Order numbers restart each month."""
         return at.astimezone(ZoneInfo(self.timezone)).strftime("%y%m")
 
     def suspend(self, *, at: datetime) -> None:
-        """Stop serving this shop; nothing is deleted. A second time changes nothing."""
+        """Suspend the shop without deleting anything. Idempotent."""
         if self.is_active:
             self.status = TenantStatus.SUSPENDED
             self._record(TenantSuspended(tenant_id=self.id, occurred_at=at))
 
     def resume(self, *, at: datetime) -> None:
-        """Serve it again. A second time changes nothing."""
+        """Reactivate a suspended shop. Idempotent."""
         if not self.is_active:
             self.status = TenantStatus.ACTIVE
             self._record(TenantResumed(tenant_id=self.id, occurred_at=at))
@@ -254,8 +242,8 @@ def _timezone(name: str) -> str:
 
 
 def _links(addresses: Iterable[str]) -> tuple[str, ...]:
-    kept = lines(addresses, field="links", most=20, longest=500)
-    for address in kept:
+    cleaned = lines(addresses, field="links", most=20, longest=500)
+    for address in cleaned:
         try:
             parts = urlsplit(address)
         except ValueError as error:
@@ -266,4 +254,4 @@ def _links(addresses: Iterable[str]) -> tuple[str, ...]:
             or re.search(r"[ \\]", address)
         ):
             raise BadLink
-    return kept
+    return cleaned

@@ -1,4 +1,4 @@
-"""The ticket: something that a shop has to see through to its end."""
+"""Support ticket entity, with its status and SLA timers."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -31,36 +31,30 @@ from shared.kernel.events import Aggregate
 from shared.kernel.ids import ConversationId, TenantId, new_id
 
 PLATFORM: Final = "platform"
-"""The actor of what happens by itself."""
-_PROMISES: Final = ("first_reply", "resolution")
+"""The actor recorded for automatic changes."""
+_SLA_TIMERS: Final = ("first_reply", "resolution")
 MAX_CHECKLIST_ITEMS: Final = 50
 MAX_WATCHERS: Final = 50
 
 
 class TicketNotFound(NotFound):
-    """There is no such ticket."""
-
     code = "ticket_not_found"
     message = "There is no such ticket."
 
 
 class IllegalTicketTransition(Conflict):
-    """A ticket in this state cannot become that."""
-
     code = "illegal_ticket_transition"
-    message = "A ticket in this state cannot become that."
+    message = "The ticket cannot move from its current status to the requested one."
 
 
 class TicketClosed(Conflict):
-    """This ticket is closed for good."""
-
     code = "ticket_closed"
-    message = "This ticket is closed for good."
+    message = "This ticket is closed and cannot be changed."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TicketLinks:
-    """What a ticket is about."""
+    """The records that a ticket refers to."""
 
     conversation_id: ConversationId | None = None
     customer_id: CustomerId | None = None
@@ -70,7 +64,7 @@ class TicketLinks:
 
 @dataclass(frozen=True, slots=True)
 class ChecklistItem:
-    """Raises `BadText`."""
+    """One item of a ticket's checklist. Raises `BadText`."""
 
     text: str
     done: bool = False
@@ -81,7 +75,7 @@ class ChecklistItem:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TicketDraft:
-    """What somebody wants to be seen to; checked when it is made. Raises `BadText`."""
+    """Validated input for a new ticket. Raises `BadText`."""
 
     subject: str
     description: str = ""
@@ -92,18 +86,17 @@ class TicketDraft:
     assignee: UserId | None = None
     checklist: tuple[ChecklistItem, ...] = ()
     source_key: str | None = None
-    """What raised it, such as ``payment 0197… paid twice``: of one key there is one ticket, however
-    often its cause is seen."""
+    """Deduplication key for the cause, such as ``payment 0197… paid twice``: one ticket per key."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "subject", line(self.subject, field="subject"))
         object.__setattr__(self, "description", paragraph(self.description, field="description"))
-        _at_most(self.checklist, MAX_CHECKLIST_ITEMS, "checklist")
+        _check_count(self.checklist, MAX_CHECKLIST_ITEMS, "checklist")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Comment:
-    """Something said about a ticket; ``public`` was sent to the customer too."""
+    """A comment on a ticket. A ``public`` one was also sent to the customer."""
 
     id: UUID
     author: str
@@ -114,16 +107,15 @@ class Comment:
 
 @dataclass(eq=False, kw_only=True)
 class Ticket(Aggregate):
-    """Its status moves along `TicketStatus`' graph; nothing changes any more once it is closed.
+    """A support ticket. It follows the `TicketStatus` transitions, and closed is final.
 
-    Two clocks hold the shop to its promise: one until a person has answered, one until the matter
-    is resolved. They stand still while the ticket is pending.
+    It has two SLA timers, first reply and resolution, which pause while it is pending.
     """
 
     id: TicketId
     tenant_id: TenantId
     number: int
-    """For people: the first of a shop is 1."""
+    """Human-readable number, starting at 1 in each shop."""
     subject: str
     opened_by: str
     created_at: datetime
@@ -142,12 +134,12 @@ class Ticket(Aggregate):
     resolved_at: datetime | None = None
     closed_at: datetime | None = None
     next_at: datetime | None = None
-    """When time alone will next change something."""
+    """Time of the next scheduled change: an SLA warning, a breach or automatic closing."""
     version: int = 1
 
     @property
     def is_late(self) -> bool:
-        """Whether a promise was broken."""
+        """True if an SLA target was breached."""
         clocks = (self.first_reply, self.resolution)
         return any(clock is not None and clock.breached_at is not None for clock in clocks)
 
@@ -163,9 +155,9 @@ class Ticket(Aggregate):
         sla: Sla,
         at: datetime,
     ) -> "Ticket":
-        """Begin one. ``opened_by`` is a person, ``ai``, or the part of the platform it came from.
+        """Create a ticket. ``opened_by`` is a person, ``ai`` or a platform component.
 
-        Within a unit of work `open_ticket` does this, with the number and once per source.
+        In a unit of work use `open_ticket`, which assigns the number and deduplicates by source.
         """
         ticket = cls(
             id=TicketId(new_id()),
@@ -182,22 +174,22 @@ class Ticket(Aggregate):
             checklist=draft.checklist,
             source_key=draft.source_key,
         )
-        about = ticket._about(opened_by, at)
-        ticket._record(TicketOpened(**about, number=number, priority=ticket.priority))
-        ticket._promise(sla, at)
-        ticket._keep_time(sla, at)
+        fields = ticket._event_fields(opened_by, at)
+        ticket._record(TicketOpened(**fields, number=number, priority=ticket.priority))
+        ticket._apply_sla_targets(sla, at)
+        ticket._update_timers(sla, at)
         return ticket
 
     @property
     def runs(self) -> bool:
-        """Whether the shop is the one to act."""
+        """True while the ticket waits for the shop, so that its SLA timers run."""
         return self.status in (TicketStatus.OPEN, TicketStatus.IN_PROGRESS)
 
     def move(self, target: TicketStatus, *, actor: str, sla: Sla, at: datetime) -> None:
-        """Give it another status; the one it has changes nothing.
+        """Change the status. Moving to the current status has no effect.
 
         Raises:
-            IllegalTicketTransition: the graph has no such edge.
+            IllegalTicketTransition: the transition is not allowed.
         """
         if target is self.status:
             return
@@ -211,8 +203,8 @@ class Ticket(Aggregate):
             self.closed_at = at
         else:
             self.resolved_at = at if target is TicketStatus.RESOLVED else None
-        self._record(TicketMoved(**self._about(actor, at), before=before, after=target))
-        self._keep_time(sla, at)
+        self._record(TicketMoved(**self._event_fields(actor, at), before=before, after=target))
+        self._update_timers(sla, at)
 
     def edit(
         self,
@@ -222,10 +214,10 @@ class Ticket(Aggregate):
         subject: str | None = None,
         description: str | None = None,
     ) -> None:
-        """Say it in other words; ``None`` leaves a field as it is.
+        """Update the subject and description; ``None`` leaves a field unchanged.
 
         Raises:
-            TicketClosed, BadText: nothing has changed then.
+            TicketClosed, BadText: nothing is changed.
         """
         wanted = {
             "subject": None if subject is None else line(subject, field="subject"),
@@ -239,81 +231,80 @@ class Ticket(Aggregate):
                 self._set(name, value, actor=actor, at=at)
 
     def press(self, priority: TicketPriority, *, actor: str, sla: Sla, at: datetime) -> None:
-        """Give it another priority, and so other promises. Raises `TicketClosed`."""
+        """Change the priority and, with it, the SLA targets. Raises `TicketClosed`."""
         self._must_not_be_closed()
         if priority is not self.priority:
-            self._keep_time(sla, at)
+            self._update_timers(sla, at)
             self._set("priority", priority, actor=actor, at=at)
-            self._promise(sla, at)
-            self._keep_time(sla, at)
+            self._apply_sla_targets(sla, at)
+            self._update_timers(sla, at)
 
     def assign(self, assignee: UserId | None, *, actor: str, at: datetime) -> None:
-        """Give it to somebody, or to nobody. Raises `TicketClosed`."""
+        """Set or clear the assignee. Raises `TicketClosed`."""
         self._must_not_be_closed()
         self._set("assignee", assignee, actor=actor, at=at)
 
     def put_on(self, board_id: BoardId, *, actor: str, at: datetime) -> None:
-        """Have it on another board. Raises `TicketClosed`."""
+        """Move the ticket to another board. Raises `TicketClosed`."""
         self._must_not_be_closed()
         self._set("board_id", board_id, actor=actor, at=at)
 
     def watch(self, watchers: Iterable[UserId], *, actor: str, at: datetime) -> None:
-        """These want to know what happens to it. Raises `BadText`."""
+        """Replace the watchers. Raises `BadText`."""
         wanted = tuple(dict.fromkeys(watchers))
-        _at_most(wanted, MAX_WATCHERS, "watchers")
+        _check_count(wanted, MAX_WATCHERS, "watchers")
         self._set("watchers", wanted, actor=actor, at=at)
 
     def check(self, items: Iterable[ChecklistItem], *, actor: str, at: datetime) -> None:
-        """Have exactly this checklist. Raises `TicketClosed`, `BadText`."""
+        """Replace the checklist. Raises `TicketClosed`, `BadText`."""
         self._must_not_be_closed()
         wanted = tuple(items)
-        _at_most(wanted, MAX_CHECKLIST_ITEMS, "checklist")
+        _check_count(wanted, MAX_CHECKLIST_ITEMS, "checklist")
         self._set("checklist", wanted, actor=actor, at=at)
 
     def comment(self, text: str, *, public: bool, author: str, sla: Sla, at: datetime) -> Comment:
-        """Say something about it; in ``public`` is an answer to the customer.
+        """Add a comment. A ``public`` one counts as a reply to the customer.
 
         Raises:
-            TicketClosed: nobody reads it any more.
-            BadText: there is nothing to say, or too much.
+            TicketClosed: the ticket is closed.
+            BadText: the text is empty or too long.
         """
-        kept = paragraph(text, field="text")
-        if not kept:
+        cleaned = paragraph(text, field="text")
+        if not cleaned:
             raise BadText("text must not be empty", field="text")
         self._must_not_be_closed()
-        said = Comment(id=new_id(), author=author, text=kept, public=public, created_at=at)
-        about = self._about(author, at)
-        self._record(TicketCommented(**about, comment_id=said.id, public=public))
+        created = Comment(id=new_id(), author=author, text=cleaned, public=public, created_at=at)
+        fields = self._event_fields(author, at)
+        self._record(TicketCommented(**fields, comment_id=created.id, public=public))
         if public:
             self.answer(actor=author, sla=sla, at=at)
-        return said
+        return created
 
     def answer(self, *, actor: str, sla: Sla, at: datetime) -> None:
-        """A person has answered the customer; only the first time counts."""
+        """Record the first staff reply to the customer. Later calls have no effect."""
         if self.replied_at is None and not self.status.is_final:
             self.replied_at = at
-            self._record(TicketAnswered(**self._about(actor, at)))
-            self._keep_time(sla, at)
+            self._record(TicketAnswered(**self._event_fields(actor, at)))
+            self._update_timers(sla, at)
 
     def tick(self, *, sla: Sla, at: datetime) -> None:
-        """Notice what time has brought: a warning, a breach, or that nobody objected to the
-        solution for so long that the ticket is closed."""
+        """Apply due SLA warnings and breaches, and close the ticket after the reopen window."""
         resolved = self.resolved_at if self.status is TicketStatus.RESOLVED else None
         if resolved is not None and at >= resolved + sla.reopen_within:
             self.move(TicketStatus.CLOSED, actor=PLATFORM, sla=sla, at=at)
-        self._keep_time(sla, at)
+        self._update_timers(sla, at)
 
     def _set(self, name: str, value: Any, *, actor: str, at: datetime) -> None:
         before = getattr(self, name)
         if value != before:
             setattr(self, name, value)
-            told = {"before": _told(before), "after": _told(value)}
-            self._record(TicketEdited(**self._about(actor, at), field=name, **told))
+            change = {"before": _to_json(before), "after": _to_json(value)}
+            self._record(TicketEdited(**self._event_fields(actor, at), field=name, **change))
 
-    def _promise(self, sla: Sla, at: datetime) -> None:
-        """What the priority promises. Of a clock that there was, as much has passed."""
+    def _apply_sla_targets(self, sla: Sla, at: datetime) -> None:
+        """Apply the priority's SLA targets, keeping the elapsed time of existing timers."""
         target = sla.targets.get(self.priority)
-        for name in _PROMISES:
+        for name in _SLA_TIMERS:
             clock: SlaClock | None = getattr(self, name)
             wanted = None if target is None else getattr(target, name)
             if wanted is not None:
@@ -321,37 +312,39 @@ class Ticket(Aggregate):
                 clock = clock.aim(wanted, at, sla.hours)
             setattr(self, name, clock if wanted is not None else None)
 
-    def _keep_time(self, sla: Sla, at: datetime) -> None:
-        """Have both clocks run or stand as the ticket stands, and tell what they show."""
-        moments: list[datetime | None] = []
+    def _update_timers(self, sla: Sla, at: datetime) -> None:
+        """Run or pause both SLA timers to match the status, and record warnings and breaches."""
+        due_times: list[datetime | None] = []
         if self.status is TicketStatus.RESOLVED and self.resolved_at is not None:
-            moments.append(self.resolved_at + sla.reopen_within)
-        for name in _PROMISES:
+            due_times.append(self.resolved_at + sla.reopen_within)
+        for name in _SLA_TIMERS:
             before: SlaClock | None = getattr(self, name)
             if before is not None:
                 now = (at, sla.hours)
                 runs = self.runs and not (name == "first_reply" and self.replied_at)
                 clock = before.run(*now).tick(*now) if runs else before.stop(*now)
-                self._tell(name, before, clock, at)
+                self._record_sla_event(name, before, clock, at)
                 setattr(self, name, clock)
-                moments.append(clock.next_at(*now))
-        self.next_at = min((moment for moment in moments if moment), default=None)
+                due_times.append(clock.next_at(*now))
+        self.next_at = min((moment for moment in due_times if moment), default=None)
 
-    def _tell(self, promise: str, before: SlaClock, after: SlaClock, at: datetime) -> None:
+    def _record_sla_event(
+        self, promise: str, before: SlaClock, after: SlaClock, at: datetime
+    ) -> None:
         due = before.due_at or after.due_at
         if due is None:
             return
-        about = self._about(PLATFORM, at)
+        fields = self._event_fields(PLATFORM, at)
         if after.breached_at != before.breached_at:
-            self._record(SlaBreached(**about, promise=promise, due_at=due))
+            self._record(SlaBreached(**fields, promise=promise, due_at=due))
         elif after.warned_at != before.warned_at:
-            self._record(SlaWarned(**about, promise=promise, due_at=due))
+            self._record(SlaWarned(**fields, promise=promise, due_at=due))
 
     def _must_not_be_closed(self) -> None:
         if self.status.is_final:
             raise TicketClosed
 
-    def _about(self, actor: str, at: datetime) -> "_About":
+    def _event_fields(self, actor: str, at: datetime) -> "_EventFields":
         return {
             "tenant_id": self.tenant_id,
             "occurred_at": at,
@@ -360,8 +353,8 @@ class Ticket(Aggregate):
         }
 
 
-class _About(TypedDict):
-    """What all events of a ticket say."""
+class _EventFields(TypedDict):
+    """Fields common to all ticket events."""
 
     tenant_id: TenantId
     occurred_at: datetime
@@ -369,15 +362,15 @@ class _About(TypedDict):
     actor: str
 
 
-def _at_most(entries: tuple[Any, ...], most: int, field: str) -> None:
+def _check_count(entries: tuple[Any, ...], most: int, field: str) -> None:
     if len(entries) > most:
-        raise BadText(f"{field} holds at most {most} entries", field=field)
+        raise BadText(f"{field} must have at most {most} entries", field=field)
 
 
-def _told(value: Any) -> Any:
-    """A field's value as its history says it."""
+def _to_json(value: Any) -> Any:
+    """Convert a field value to JSON for the ticket's history."""
     if isinstance(value, tuple):
-        return [_told(each) for each in value]
+        return [_to_json(each) for each in value]
     if isinstance(value, ChecklistItem):
         return {"text": value.text, "done": value.done}
     return str(value) if isinstance(value, UUID) else value

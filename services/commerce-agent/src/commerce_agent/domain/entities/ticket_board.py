@@ -1,4 +1,4 @@
-"""Boards: a shop's tickets in columns of its own."""
+"""Kanban boards that group a shop's tickets into columns by status."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -14,45 +14,38 @@ from shared.kernel.ids import TenantId, new_id
 
 
 class BoardNotFound(NotFound):
-    """There is no such board."""
-
     code = "ticket_board_not_found"
     message = "There is no such board."
 
 
 class BoardNameTaken(Conflict):
-    """Another board of this shop has this name."""
-
     code = "ticket_board_name_taken"
     message = "Another board of this shop has this name."
 
 
 class BoardInUse(Conflict):
-    """The default board stays, and so does one that holds tickets or that a template names."""
-
     code = "ticket_board_in_use"
     message = (
-        "The default board stays, and so does one that holds tickets or that a template names."
+        "A board cannot be deleted while it is the default, has tickets or is used by a template."
     )
 
 
 class ColumnNotFound(NotFound):
-    """This board has no such column."""
-
     code = "ticket_column_not_found"
     message = "This board has no such column."
 
 
 class BadBoard(Invalid):
-    """Every status stands in exactly one column; columns have names of their own."""
-
     code = "bad_ticket_board"
-    message = "Every status stands in exactly one column; columns have names of their own."
+    message = (
+        "Each status must be in exactly one column, and each column needs a status and a unique "
+        "name."
+    )
 
 
 @dataclass(frozen=True, slots=True)
 class Column:
-    """Tickets in these states stand here; one that is dropped here takes the first that it can."""
+    """A board column. A ticket dropped here takes the first of its statuses that it can reach."""
 
     name: str
     statuses: tuple[TicketStatus, ...]
@@ -69,7 +62,7 @@ DEFAULT_COLUMNS = (
 
 @dataclass(eq=False, kw_only=True)
 class TicketBoard(Aggregate):
-    """A ticket's column follows from its status, so the two never disagree."""
+    """A ticket board. A ticket's column is derived from its status, so they always agree."""
 
     id: BoardId
     tenant_id: TenantId
@@ -77,7 +70,7 @@ class TicketBoard(Aggregate):
     columns: tuple[Column, ...]
     created_at: datetime
     is_default: bool = False
-    """New tickets go there unless somebody says otherwise; a shop has exactly one."""
+    """New tickets go to the default board unless one is given. A shop has exactly one."""
     version: int = 1
 
     @classmethod
@@ -90,27 +83,27 @@ class TicketBoard(Aggregate):
         columns: Iterable[Column] = DEFAULT_COLUMNS,
         is_default: bool = False,
     ) -> "TicketBoard":
-        """Raises `BadBoard`, `BadText`."""
+        """Create a board. Raises `BadBoard`, `BadText`."""
         return cls(
             id=BoardId(new_id()),
             tenant_id=tenant_id,
             name=line(name, field="name", longest=80),
-            columns=_checked(columns),
+            columns=_validate_columns(columns),
             created_at=at,
             is_default=is_default,
         )
 
     def change(self, *, name: str | None = None, columns: Iterable[Column] | None = None) -> None:
-        """``None`` leaves a field as it is. Raises `BadBoard`, `BadText`."""
-        called = self.name if name is None else line(name, field="name", longest=80)
-        self.columns = self.columns if columns is None else _checked(columns)
-        self.name = called
+        """Update the given fields, skipping ``None``. Raises `BadBoard`, `BadText`."""
+        new_name = self.name if name is None else line(name, field="name", longest=80)
+        self.columns = self.columns if columns is None else _validate_columns(columns)
+        self.name = new_name
 
     def status_in(self, column: str, present: TicketStatus) -> TicketStatus:
-        """What a ticket becomes when it is dropped into a column: as it is, if it belongs there.
+        """Return the status of a ticket dropped into a column; unchanged if it belongs there.
 
         Raises:
-            ColumnNotFound: there is none of that name.
+            ColumnNotFound: the board has no such column.
         """
         statuses = self.column(column).statuses
         if present in statuses:
@@ -119,21 +112,21 @@ class TicketBoard(Aggregate):
         return next(reachable, statuses[0])
 
     def column(self, name: str) -> Column:
-        """Raises `ColumnNotFound`."""
+        """Return a column by name. Raises `ColumnNotFound`."""
         for column in self.columns:
             if column.name == name:
                 return column
         raise ColumnNotFound
 
 
-def _checked(columns: Iterable[Column]) -> tuple[Column, ...]:
-    kept = tuple(
+def _validate_columns(columns: Iterable[Column]) -> tuple[Column, ...]:
+    cleaned = tuple(
         Column(line(each.name, field="columns", longest=80), tuple(each.statuses))
         for each in columns
     )
-    placed = Counter(status for each in kept for status in each.statuses)
-    if placed != Counter(TicketStatus) or not all(each.statuses for each in kept):
+    status_counts = Counter(status for each in cleaned for status in each.statuses)
+    if status_counts != Counter(TicketStatus) or not all(each.statuses for each in cleaned):
         raise BadBoard
-    if len({each.name for each in kept}) < len(kept):
+    if len({each.name for each in cleaned}) < len(cleaned):
         raise BadBoard
-    return kept
+    return cleaned

@@ -1,4 +1,4 @@
-"""Templates: what a shop opens often need not be written anew."""
+"""Templates for tickets that a shop opens often."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -15,25 +15,21 @@ from shared.kernel.ids import TenantId, new_id
 
 
 class TicketTemplateNotFound(NotFound):
-    """There is no such template."""
-
     code = "ticket_template_not_found"
     message = "There is no such template."
 
 
 class TicketTemplateNameTaken(Conflict):
-    """Another template of this shop has this name."""
-
     code = "ticket_template_name_taken"
     message = "Another template of this shop has this name."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TemplateDraft:
-    """What a template holds; checked when it is made. Subject and description may name `variables`.
+    """The validated fields of a template. Subject and description may use template variables.
 
     Raises:
-        BadText, UnknownVariable, InvalidTemplate: as they say.
+        BadText, UnknownVariable, InvalidTemplate: a field is invalid.
     """
 
     name: str
@@ -44,7 +40,7 @@ class TemplateDraft:
     checklist: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
-        kept = {
+        cleaned = {
             "name": line(self.name, field="name", longest=80),
             "subject": variables.validate_variables(line(self.subject, field="subject")),
             "description": variables.validate_variables(
@@ -52,7 +48,7 @@ class TemplateDraft:
             ),
             "checklist": _items(self.checklist),
         }
-        for field, value in kept.items():
+        for field, value in cleaned.items():
             object.__setattr__(self, field, value)
 
 
@@ -74,7 +70,7 @@ class TicketTemplate(Aggregate):
     def draft(
         self, values: variables.Values, links: TicketLinks
     ) -> tuple[TicketDraft, tuple[str, ...]]:
-        """A ticket about these things, and what was missing to fill it in."""
+        """Render a ticket draft, and return it with the names of variables that had no value."""
         content = self.content
         subject = variables.fill(content.subject, values)
         description = variables.fill(content.description, values)

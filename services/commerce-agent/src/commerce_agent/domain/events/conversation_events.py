@@ -1,4 +1,4 @@
-"""What happens in a conversation, for streams, the console and integrators."""
+"""Domain events of conversations, used by live streams, the console and webhooks."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -11,7 +11,7 @@ from shared.kernel.ids import ConversationId
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationEvent(DomainEvent):
-    """Something that happened in one conversation."""
+    """Base class for conversation events."""
 
     conversation_id: ConversationId
 
@@ -29,7 +29,7 @@ class MessageReceived(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class MessageChanged(ConversationEvent):
-    """A message was edited or revoked, or somebody reacted to it (``change`` says which)."""
+    """A message was edited, revoked or reacted to; ``change`` says which."""
 
     name: ClassVar[str] = "conversation.message_changed"
 
@@ -39,7 +39,7 @@ class MessageChanged(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationReplied(ConversationEvent):
-    """The AI's reply was committed; its bubbles are on their way."""
+    """The AI's reply was committed and its parts were queued for sending."""
 
     name: ClassVar[str] = "conversation.replied"
 
@@ -47,14 +47,14 @@ class ConversationReplied(ConversationEvent):
     reply_id: UUID
     bubbles: int
     lease_epoch: int
-    """Of the worker that committed it."""
+    """The lease epoch of the worker that committed the reply."""
     fence: int
-    """The conversation's own at that moment: the audit compares the two."""
+    """The conversation's lease epoch at commit time. The audit compares the two."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class StaffReplied(ConversationEvent):
-    """A person answered through the platform."""
+    """A staff member replied through the platform."""
 
     name: ClassVar[str] = "conversation.staff_replied"
 
@@ -64,7 +64,7 @@ class StaffReplied(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationTakenOver(ConversationEvent):
-    """A person answers from here on."""
+    """Staff took over the conversation."""
 
     name: ClassVar[str] = "conversation.taken_over"
 
@@ -74,7 +74,7 @@ class ConversationTakenOver(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationPaused(ConversationEvent):
-    """Somebody typed on the phone: the AI waits."""
+    """The AI was paused because staff typed on the phone."""
 
     name: ClassVar[str] = "conversation.paused"
 
@@ -83,19 +83,19 @@ class ConversationPaused(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationReturned(ConversationEvent):
-    """The AI answers again."""
+    """The conversation was returned to the AI."""
 
     name: ClassVar[str] = "conversation.returned"
 
     actor: str
     owner_epoch: int
     note: str = ""
-    """What the AI is told of the time in which it was silent."""
+    """A note for the AI on what happened while it was not replying."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationHandedOver(ConversationEvent):
-    """The platform asked staff to go on; the customer was told."""
+    """The conversation was handed over to staff and the customer was notified."""
 
     name: ClassVar[str] = "conversation.handed_over"
 
@@ -105,7 +105,7 @@ class ConversationHandedOver(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationMoved(ConversationEvent):
-    """Its status is another one. ``until``: it is snoozed so long at most."""
+    """The status changed. ``until`` is the latest end of a snooze."""
 
     name: ClassVar[str] = "conversation.moved"
 
@@ -117,7 +117,7 @@ class ConversationMoved(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationAssigned(ConversationEvent):
-    """It belongs to a member, a team, or nobody."""
+    """The assignee or team changed."""
 
     name: ClassVar[str] = "conversation.assigned"
 
@@ -128,7 +128,7 @@ class ConversationAssigned(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class NoteWritten(ConversationEvent):
-    """Staff wrote to each other. ``mentions`` are the members who are called."""
+    """A staff member wrote an internal note. ``mentions`` are the mentioned members."""
 
     name: ClassVar[str] = "conversation.note_written"
 
@@ -139,7 +139,7 @@ class NoteWritten(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class AnswerDelayed(ConversationEvent):
-    """No model can answer at the moment; ``cause`` is the code for staff."""
+    """A reply is delayed because no model is available; ``cause`` is an error code for staff."""
 
     name: ClassVar[str] = "conversation.answer_delayed"
 
@@ -148,7 +148,7 @@ class AnswerDelayed(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SendProgressed(ConversationEvent):
-    """WhatsApp told how far a bubble of ours came, or that it exists."""
+    """WhatsApp echoed an outbound message or reported its delivery status."""
 
     name: ClassVar[str] = "conversation.send_progressed"
 
@@ -158,7 +158,7 @@ class SendProgressed(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationsMerged(ConversationEvent):
-    """Two addresses turned out to be one person: the other conversation's messages are here now."""
+    """Another conversation with the same customer was merged into this one."""
 
     name: ClassVar[str] = "conversation.merged"
 
@@ -167,7 +167,7 @@ class ConversationsMerged(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ParticipantJoined(ConversationEvent):
-    """A member takes part from here on: they see the conversation whatever else they see."""
+    """A member became a participant, and sees the conversation regardless of visibility."""
 
     name: ClassVar[str] = "conversation.joined"
 
@@ -177,7 +177,7 @@ class ParticipantJoined(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ParticipantLeft(ConversationEvent):
-    """A member takes part no longer."""
+    """A member stopped being a participant."""
 
     name: ClassVar[str] = "conversation.left"
 

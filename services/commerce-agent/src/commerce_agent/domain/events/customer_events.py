@@ -1,5 +1,7 @@
-"""What happens to customers. Events name the fields that changed, never what people said of
-themselves: erasing a customer must not leave copies in the event stream."""
+"""Domain events of customers.
+
+They name changed fields but hold no personal data, so erasure leaves no copies in the event stream.
+"""
 
 from dataclasses import dataclass
 from typing import ClassVar
@@ -25,7 +27,7 @@ class CustomerUpdated(DomainEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class CustomerForgotten(DomainEvent):
-    """All that was said is gone; whoever has a copy should see to it."""
+    """The customer's personal data was erased. Subscribers should delete their copies."""
 
     name: ClassVar[str] = "customer.forgotten"
 

@@ -1,4 +1,4 @@
-"""What happens to the labels of a conversation."""
+"""Domain events of conversation labels."""
 
 from dataclasses import dataclass
 from typing import ClassVar
@@ -9,7 +9,7 @@ from commerce_agent.domain.value_objects.ids import LabelId
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationLabelled(ConversationEvent):
-    """``applied_by`` is ai, person or rule; ``actor`` says who."""
+    """A label was applied. ``applied_by`` is ai, person or rule; ``actor`` identifies it."""
 
     name: ClassVar[str] = "conversation.labelled"
 

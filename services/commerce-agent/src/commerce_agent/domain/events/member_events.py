@@ -1,4 +1,4 @@
-"""What happens to the people who work in a shop."""
+"""Domain events of staff members."""
 
 from dataclasses import dataclass
 from typing import ClassVar
@@ -21,7 +21,7 @@ class MemberAdded(MemberEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class MemberChanged(MemberEvent):
-    """``fields`` are different now."""
+    """A member was updated; ``fields`` names the changes."""
 
     name: ClassVar[str] = "member.changed"
 

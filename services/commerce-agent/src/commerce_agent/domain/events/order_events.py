@@ -1,4 +1,4 @@
-"""What happens to an order. Amounts are minor units."""
+"""Domain events of orders. Amounts are in minor units."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -21,7 +21,7 @@ class OrderStarted(OrderEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OrderLineSet(OrderEvent):
-    """So many of this now; 0 when the line is gone."""
+    """A line's quantity was set; 0 means that the line was removed."""
 
     name: ClassVar[str] = "order.line_set"
 
@@ -31,7 +31,7 @@ class OrderLineSet(OrderEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OrderRepriced(OrderEvent):
-    """The shop asks other prices than when the lines were added."""
+    """Lines were updated to the shop's current prices."""
 
     name: ClassVar[str] = "order.repriced"
 
@@ -50,7 +50,7 @@ class OrderConfirmed(OrderEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OrderHoldExtended(OrderEvent):
-    """Its stock is kept for longer than was said at the confirmation."""
+    """The stock reservation was extended."""
 
     name: ClassVar[str] = "order.hold_extended"
 
@@ -83,7 +83,7 @@ class OrderCancelled(OrderEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OrderPrepared(OrderEvent):
-    """The shop has begun to pack it."""
+    """The shop started processing the order."""
 
     name: ClassVar[str] = "order.processing"
 
@@ -116,7 +116,7 @@ class OrderRefunded(OrderEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OrderReversed(OrderEvent):
-    """The provider took back the money that had paid it."""
+    """The provider reversed the order's payment."""
 
     name: ClassVar[str] = "order.reversed"
 

@@ -1,4 +1,4 @@
-"""What happens to a shop's accounts at payment providers."""
+"""Domain events of payment accounts."""
 
 from dataclasses import dataclass
 from typing import ClassVar

@@ -1,4 +1,4 @@
-"""What happens to an attempt to pay. Amounts are minor units."""
+"""Domain events of payments. Amounts are in minor units."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -26,7 +26,7 @@ class PaymentStarted(PaymentEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentReceived(PaymentEvent):
-    """The provider has the money; ``applied`` says whether it pays the order."""
+    """The provider captured money; ``applied`` is true if it pays for the order."""
 
     name: ClassVar[str] = "payment.received"
 
@@ -37,21 +37,21 @@ class PaymentReceived(PaymentEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentRefunded(PaymentEvent):
-    """So much more went back to the customer."""
+    """A refund completed; ``amount`` covers this refund only."""
 
     name: ClassVar[str] = "payment.refunded"
 
     amount: int
     currency: str
     by_hand: bool
-    """Staff sent it themselves; the provider knows nothing of it."""
+    """Staff refunded manually, outside the provider."""
     actor: str
     reason: str
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentReversed(PaymentEvent):
-    """The provider took back what it had said was paid."""
+    """The provider reversed a payment that it had confirmed."""
 
     name: ClassVar[str] = "payment.reversed"
 
@@ -66,7 +66,7 @@ class PaymentDisputed(PaymentEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentEnded(PaymentEvent):
-    """Nobody paid; ``status`` says how it ended."""
+    """The attempt ended without payment; ``status`` is the resulting status."""
 
     name: ClassVar[str] = "payment.ended"
 

@@ -1,4 +1,4 @@
-"""What happens to the catalogue. Amounts are minor units."""
+"""Domain events of products and variants. Amounts are in minor units."""
 
 from dataclasses import dataclass
 from typing import ClassVar

@@ -1,4 +1,4 @@
-"""What happens to shops and to their channels."""
+"""Domain events of tenants and their channels."""
 
 from dataclasses import dataclass
 from typing import ClassVar

@@ -1,4 +1,4 @@
-"""What happens to a ticket."""
+"""Domain events of tickets."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -11,8 +11,10 @@ from shared.kernel.events import DomainEvent
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class TicketEvent(DomainEvent):
-    """``actor`` names the person, key or part of the platform that did it. All of a ticket's events
-    together are its history."""
+    """Base class for the events that form a ticket's history.
+
+    ``actor`` names the person, API key or platform component that made the change.
+    """
 
     ticket_id: TicketId
     actor: str
@@ -28,7 +30,7 @@ class TicketOpened(TicketEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class TicketMoved(TicketEvent):
-    """Its status is another one."""
+    """The status changed."""
 
     name: ClassVar[str] = "ticket.moved"
 
@@ -38,7 +40,7 @@ class TicketMoved(TicketEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class TicketEdited(TicketEvent):
-    """One of its other fields is different."""
+    """A field other than the status changed."""
 
     name: ClassVar[str] = "ticket.edited"
 
@@ -49,7 +51,7 @@ class TicketEdited(TicketEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class TicketCommented(TicketEvent):
-    """``public``: the customer was told the same."""
+    """A comment was added. A ``public`` one was also sent to the customer."""
 
     name: ClassVar[str] = "ticket.commented"
 
@@ -59,14 +61,14 @@ class TicketCommented(TicketEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class TicketAnswered(TicketEvent):
-    """The customer has heard from a person for the first time."""
+    """Staff replied to the customer for the first time."""
 
     name: ClassVar[str] = "ticket.answered"
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SlaWarned(TicketEvent):
-    """A quarter of the time is left until ``due_at``. ``promise``: first_reply or resolution."""
+    """A quarter of an SLA target remains. ``promise`` is first_reply or resolution."""
 
     name: ClassVar[str] = "ticket.sla_warned"
 
@@ -76,7 +78,7 @@ class SlaWarned(TicketEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SlaBreached(TicketEvent):
-    """The promise was not kept."""
+    """An SLA target was missed."""
 
     name: ClassVar[str] = "ticket.sla_breached"
 

@@ -1,4 +1,4 @@
-"""What happens to the addresses that are told of events."""
+"""Domain events of outbound webhook endpoints."""
 
 from dataclasses import dataclass
 from typing import ClassVar
@@ -9,7 +9,7 @@ from shared.kernel.events import DomainEvent
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class WebhookEndpointStopped(DomainEvent):
-    """An endpoint did not take what it was told for too long, or wants no more."""
+    """An endpoint was disabled because it failed for too long or asked to stop."""
 
     name: ClassVar[str] = "webhook_endpoint.stopped"
 

@@ -1,4 +1,4 @@
-"""Where channels are kept."""
+"""Repository interface for channels."""
 
 from collections.abc import Sequence
 from typing import Protocol
@@ -17,9 +17,9 @@ class ChannelRepository(Protocol):
     async def find(self, channel_id: ChannelId) -> Channel | None: ...
 
     async def all(self) -> Sequence[Channel]:
-        """Every channel, oldest first; a shop has a handful."""
+        """Return all channels, oldest first. A shop has only a few."""
         ...
 
     def add(self, channel: Channel) -> None:
-        """Keep a new channel. The commit raises `ChannelNameTaken`."""
+        """Add a new channel. The commit may raise `ChannelNameTaken`."""
         ...

@@ -1,4 +1,4 @@
-"""Where conversations are kept, and how a worker comes to hold one."""
+"""Repository interface for conversations and worker leases."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -14,8 +14,7 @@ from shared.kernel.ids import ChannelId, ConversationId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lease:
-    """A worker's hold on a conversation. ``epoch`` fences: whoever holds an older one writes
-    nothing more."""
+    """A worker's lease on a conversation. ``epoch`` is a fencing token: older ones cannot write."""
 
     conversation_id: ConversationId
     worker: UUID
@@ -24,40 +23,42 @@ class Lease:
 
 @dataclass(frozen=True, slots=True)
 class LeaseTaken:
-    """Somebody else holds it, until ``until`` unless renewed."""
+    """Another worker holds the lease until ``until``, unless it renews it."""
 
     until: datetime
 
 
 @dataclass(frozen=True, slots=True)
 class ReplyCommitContext:
-    """The conversation of a reply that is about to be committed, and the moment of it."""
+    """The conversation and the current time at the start of a reply's commit."""
 
     conversation: Conversation
     now: datetime
     inbox_is_behind: bool = False
-    """The shop has accepted events that are not stored yet."""
+    """True if the tenant has accepted webhook events that are not processed yet."""
 
 
 class ConversationRepository(Protocol):
-    """Conversations of one tenant. Every load takes the row's lock (``FOR NO KEY UPDATE``) and it
-    is the first lock of a transaction: store, commit, takeover, merge and the messenger's claim
-    queue up here."""
+    """The conversations of one tenant.
+
+    Every load locks the row (``FOR NO KEY UPDATE``), and this must be a transaction's first lock.
+    It serializes message storage, reply commits, takeovers, merges and the messenger's claims.
+    """
 
     async def get(self, conversation_id: ConversationId) -> Conversation:
         """Lock and load. Raises `ConversationNotFound`."""
         ...
 
     async def find(self, conversation_id: ConversationId) -> Conversation | None:
-        """Lock and load, or ``None``."""
+        """Lock and load, or return ``None``."""
         ...
 
     async def find_by_order(self, order_id: OrderId) -> Conversation | None:
-        """Where the order's customer was last heard, locked."""
+        """Lock and return the conversation in which the order's customer last wrote."""
         ...
 
     async def follow_orders(self, customer_id: CustomerId) -> list[ConversationId]:
-        """Move the customer's conversations out of a state that their stored orders have left.
+        """Update the state of the customer's conversations to match their stored orders.
 
         Never waits for a lock, so it may be called while an order is locked. Returns the
         conversations that another transaction holds and that still have to be moved.
@@ -71,34 +72,35 @@ class ConversationRepository(Protocol):
     async def open(
         self, channel_id: ChannelId, customer_id: CustomerId, *, address: str
     ) -> Conversation:
-        """The customer's conversation on this channel, made if there is none; locked."""
+        """Lock and return the customer's conversation on this channel, creating it if needed."""
         ...
 
     async def take_lease(
         self, conversation_id: ConversationId, *, worker: UUID, for_: timedelta
     ) -> Lease | LeaseTaken | None:
-        """Take the conversation if nobody holds it, and load it. ``None``: there is none."""
+        """Acquire the lease if it is free and load the conversation; ``None`` if not found."""
         ...
 
     async def renew_leases(
         self, leases: Collection[Lease], *, for_: timedelta
     ) -> Collection[Lease]:
-        """Hold them longer; those that are still ours. One whose row somebody has locked stays as
-        it is: nobody waits here."""
+        """Extend the leases and return those still held. Locked rows are skipped, not awaited."""
         ...
 
     async def release_lease(self, lease: Lease) -> None:
-        """Give it back, if it is still ours."""
+        """Release the lease if it is still held."""
         ...
 
     async def begin_commit(
         self, lease: Lease, *, owner_epoch: int, inbound_seq: int | None
     ) -> ReplyCommitContext | None:
-        """Open the transaction of a reply by one conditional UPDATE, which also gives the lease
-        back. ``inbound_seq`` ``None`` leaves it out of the condition. ``None``: the condition does
-        not hold, nothing was changed."""
+        """Start a reply's commit with one conditional UPDATE, which also releases the lease.
+
+        An ``inbound_seq`` of ``None`` is left out of the condition. Returns ``None``, with nothing
+        changed, if the condition fails.
+        """
         ...
 
     async def flush(self) -> list[DomainEvent]:
-        """Write what verbs changed, and hand over the events they recorded."""
+        """Write pending changes and return the recorded events."""
         ...

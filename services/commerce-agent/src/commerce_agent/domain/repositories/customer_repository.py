@@ -1,4 +1,4 @@
-"""Where customers are kept."""
+"""Repository interface for customers."""
 
 from collections.abc import Iterable
 from typing import Protocol
@@ -18,26 +18,25 @@ class CustomerRepository(Protocol):
     async def find(self, customer_id: CustomerId) -> Customer | None: ...
 
     async def find_by_addresses(self, addresses: Iterable[str]) -> tuple[Customer, ...]:
-        """Whose WhatsApp addresses these are, the oldest customer first.
+        """Return the customers with these WhatsApp addresses, oldest first.
 
-        More than one: they were met under different addresses and are the same person after all.
-        The addresses are locked until the transaction ends, so that two first messages of one
-        person cannot both find nobody.
+        Several results are one person who first wrote from different addresses. The addresses stay
+        locked until the transaction ends, so two concurrent first messages create one customer.
         """
         ...
 
     async def find_by_phone(self, phone: Phone) -> Customer | None:
-        """The oldest customer with this number."""
+        """Return the oldest customer with this phone number."""
         ...
 
     async def move_addresses(self, *, source: Customer, target: Customer) -> None:
-        """Give every WhatsApp address of one customer to another, who is the same person."""
+        """Move all WhatsApp addresses from ``source`` to ``target``, for a merge."""
         ...
 
     async def count_orders(self, customer_ids: Iterable[CustomerId]) -> None:
-        """Write anew how many orders these have paid, and what they came to."""
+        """Recalculate the customers' paid order counts and total spending."""
         ...
 
     def add(self, customer: Customer) -> None:
-        """Keep a new customer. The commit raises `AddressTaken`."""
+        """Add a new customer. The commit may raise `AddressTaken`."""
         ...

@@ -1,4 +1,4 @@
-"""Where labels are kept, and where they stand."""
+"""Repository interface for labels and their assignments."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from shared.kernel.ids import ConversationId
 
 @dataclass(frozen=True, slots=True)
 class LabelAssignment:
-    """A label and the conversation that it was put on or taken off."""
+    """A label and the conversation it was applied to or removed from."""
 
     conversation_id: ConversationId
     label_id: LabelId
@@ -26,25 +26,25 @@ class LabelRepository(Protocol):
         ...
 
     async def usable(self) -> Sequence[Label]:
-        """Those that are in use, by name."""
+        """Return the active labels, sorted by name."""
         ...
 
     def add(self, label: Label) -> None:
-        """Keep a new label. `LabelNameTaken` rises when it is written."""
+        """Add a new label. Writing it may raise `LabelNameTaken`."""
         ...
 
     async def apply(
         self, labels: Collection[ConversationLabel], *, batch_id: UUID
     ) -> Sequence[LabelAssignment]:
-        """Put them on, where the conversation exists and has no such label yet; which were."""
+        """Apply labels, skipping duplicates and missing conversations; return those applied."""
         ...
 
     async def take_off(
         self, conversation_id: ConversationId, label_id: LabelId, *, actor: str
     ) -> bool:
-        """``False``: it did not stand there. Who had put it on, and why, stays on record."""
+        """Remove a label but keep its history. Returns ``False`` if it was not applied."""
         ...
 
     async def undo(self, batch_id: UUID, *, actor: str) -> Sequence[LabelAssignment]:
-        """Take off what this batch put on and nobody has taken off since."""
+        """Remove the labels that this batch applied and that are still in place."""
         ...

@@ -1,4 +1,4 @@
-"""Where the people of a shop are kept."""
+"""Repository interface for staff members."""
 
 from collections.abc import Sequence
 from typing import Protocol
@@ -15,26 +15,27 @@ class MemberRepository(Protocol):
         ...
 
     async def working(self, user_id: UserId) -> Member:
-        """Somebody who can be given work. Raises `MemberNotFound`, also of who has left."""
+        """Return an active member. Raises `MemberNotFound`, also for an inactive one."""
         ...
 
     async def active(self) -> Sequence[Member]:
-        """Everybody who works here now."""
+        """Return the active members."""
 
     async def all(self) -> Sequence[Member]:
-        """Everybody, also who is not active any more."""
+        """Return all members, including inactive ones."""
         ...
 
     async def owners(self) -> int:
-        """How many active owners there are; nobody else changes a member until the caller is
-        done."""
+        """Count the active owners, blocking other member changes until the transaction ends."""
         ...
 
     async def next_in_turn(self, team: str | None = None) -> Member | None:
-        """Who is online, available and was given something longest ago; from now on that is now.
-        ``team`` ``None``: of any team."""
+        """Pick the next online, available member by round robin, and record the assignment time.
+
+        A ``team`` of ``None`` means any team.
+        """
         ...
 
     def add(self, member: Member) -> None:
-        """Keep a new member."""
+        """Add a new member."""
         ...

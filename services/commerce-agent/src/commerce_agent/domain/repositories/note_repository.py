@@ -1,4 +1,4 @@
-"""Where notes are kept."""
+"""Repository interface for notes."""
 
 from typing import Protocol
 
@@ -7,5 +7,5 @@ from commerce_agent.domain.entities.note import Note
 
 class NoteRepository(Protocol):
     def add(self, note: Note) -> None:
-        """Keep a new note."""
+        """Add a new note."""
         ...

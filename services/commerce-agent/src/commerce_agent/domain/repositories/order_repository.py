@@ -1,4 +1,4 @@
-"""Where orders are kept."""
+"""Repository interface for orders."""
 
 from typing import Protocol
 
@@ -9,8 +9,8 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 class OrderRepository(Protocol):
     """The orders of the unit of work's tenant.
 
-    Whoever asks for one has its row locked until the transaction ends: what they read is what is
-    true. Locks are taken in this order: conversation, order, variants by SKU.
+    Loading an order locks its row until the transaction ends. Lock order: conversation, order,
+    variants by SKU.
     """
 
     async def get(self, order_id: OrderId) -> Order:
@@ -22,23 +22,24 @@ class OrderRepository(Protocol):
     async def find_by_number(self, number: str) -> Order | None: ...
 
     async def find_draft(self, customer_id: CustomerId) -> Order | None:
-        """The customer's basket, if one is open. Two who look for it at once wait for each other,
-        so that there is never a second."""
+        """Return the customer's draft order. Concurrent calls serialize, so only one exists."""
         ...
 
     async def count_holds(self, customer_id: CustomerId) -> int:
-        """How many confirmed, unpaid orders hold stock for this customer."""
+        """Count the customer's confirmed, unpaid orders, which reserve stock."""
         ...
 
     async def next_number(self, month: str) -> int:
-        """The next number of a month (``yymm``), from 1; it is used up when the caller commits."""
+        """Allocate the next order number of a month (``yymm``), from 1. The commit consumes it."""
         ...
 
     async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
-        """Give every order of one customer to another, who is the same person; they have at most
-        one basket between them, and all of it is written."""
+        """Move all orders from ``source`` to ``target``, for a customer merge.
+
+        The two must have at most one draft between them, and no unwritten changes.
+        """
         ...
 
     def add(self, order: Order) -> None:
-        """Keep a new order."""
+        """Add a new order."""
         ...

@@ -1,4 +1,4 @@
-"""Where payment accounts are kept."""
+"""Repository interface for payment accounts."""
 
 from collections.abc import Sequence
 from typing import Protocol
@@ -17,13 +17,13 @@ class PaymentAccountRepository(Protocol):
     async def find(self, account_id: PaymentAccountId) -> PaymentAccount | None: ...
 
     async def all(self) -> Sequence[PaymentAccount]:
-        """Every account, oldest first; a shop has a handful."""
+        """Return all accounts, oldest first. A shop has only a few."""
         ...
 
     def add(self, account: PaymentAccount) -> None:
-        """Keep a new account. The commit raises `PaymentAccountNameTaken`."""
+        """Add a new account. The commit may raise `PaymentAccountNameTaken`."""
         ...
 
     async def remove(self, account: PaymentAccount) -> None:
-        """Forget an account and its secrets. Raises `PaymentAccountInUse`."""
+        """Delete an account and its secrets. Raises `PaymentAccountInUse`."""
         ...

@@ -1,4 +1,4 @@
-"""Where attempts to pay are kept."""
+"""Repository interface for payments."""
 
 from collections.abc import Sequence
 from typing import Protocol
@@ -10,8 +10,8 @@ from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, P
 class PaymentRepository(Protocol):
     """The payments of the unit of work's tenant.
 
-    The row lock of its order guards a payment: whoever means to change one asks for the order
-    first. What its verbs post is written to the ledger with it.
+    A payment is guarded by its order's row lock, so load the order before changing the payment. Its
+    postings are written to the ledger together with it.
     """
 
     async def get(self, payment_id: PaymentId) -> Payment:
@@ -23,17 +23,17 @@ class PaymentRepository(Protocol):
     async def find_by_reference(
         self, reference: str, account_id: PaymentAccountId | None = None
     ) -> Payment | None:
-        """What a provider calls by this name; without an account, at any of the shop's."""
+        """Find a payment by reference, in the given account or any of the shop's accounts."""
         ...
 
     async def find_by_provider_id(self, provider_id: str) -> Payment | None:
-        """Find the payment whose page the provider calls by this id."""
+        """Find a payment by the provider's id for its checkout page."""
         ...
 
     async def of_order(self, order_id: OrderId) -> Sequence[Payment]:
-        """All attempts of an order, the first one first."""
+        """Return an order's payment attempts, oldest first."""
         ...
 
     def add(self, payment: Payment) -> None:
-        """Keep a new attempt."""
+        """Add a new payment attempt."""
         ...

@@ -1,4 +1,4 @@
-"""Where products are kept."""
+"""Repository interface for products."""
 
 from collections.abc import Iterable
 from typing import Protocol
@@ -17,19 +17,19 @@ class ProductRepository(Protocol):
     async def find(self, product_id: ProductId) -> Product | None: ...
 
     async def taken_skus(self, skus: Iterable[str]) -> frozenset[str]:
-        """Which of these SKUs are in use."""
+        """Return the given SKUs that are already in use."""
         ...
 
     async def find_listed(
         self, *, skus: Iterable[str], names: Iterable[str], lock: bool
     ) -> tuple[Product, ...]:
-        """The products that have one of these SKUs or names, the oldest first.
+        """Return the products that have one of these SKUs or names, oldest first.
 
-        With ``lock`` nobody else, orders included, changes them or their stock until the
-        transaction ends.
+        With ``lock``, they and their stock are locked, also against orders, until the transaction
+        ends.
         """
         ...
 
     def add(self, product: Product) -> None:
-        """Keep a new product. The commit raises `SkuTaken` if another was quicker."""
+        """Add a new product. The commit raises `SkuTaken` if a concurrent one took a SKU."""
         ...

@@ -1,4 +1,4 @@
-"""Where quick replies are kept."""
+"""Repository interface for quick replies."""
 
 from collections.abc import Sequence
 from typing import Protocol
@@ -15,19 +15,19 @@ class QuickReplyRepository(Protocol):
         ...
 
     async def find_by_shortcut(self, shortcut: str) -> QuickReply | None:
-        """The active one behind ``/hello``."""
+        """Find the active quick reply with a shortcut such as ``/hello``."""
         ...
 
     async def usable(self) -> Sequence[QuickReply]:
-        """Those that are active."""
+        """Return the active quick replies."""
         ...
 
     async def count_use(self, reply: QuickReply) -> None:
-        """It was sent once more."""
+        """Increment the usage count."""
         ...
 
     def add(self, reply: QuickReply) -> None:
-        """Keep a new one. `ShortcutTaken` rises when it is written."""
+        """Add a new quick reply. Writing it may raise `ShortcutTaken`."""
         ...
 
     async def remove(self, reply: QuickReply) -> None: ...

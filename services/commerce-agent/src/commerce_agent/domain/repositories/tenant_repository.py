@@ -1,4 +1,4 @@
-"""Where tenants are kept."""
+"""Repository interfaces for tenants."""
 
 from typing import Protocol
 
@@ -7,20 +7,20 @@ from shared.kernel.ids import TenantId
 
 
 class TenantRepository(Protocol):
-    """Inside a unit of work: sees its one tenant."""
+    """Access to the unit of work's own tenant."""
 
     async def get(self, tenant_id: TenantId) -> Tenant:
-        """Raises `TenantNotFound`, also for every other tenant."""
+        """Return the tenant. Raises `TenantNotFound`, also for any other tenant's id."""
         ...
 
 
 class TenantRegistry(Protocol):
-    """Makes tenants; the one write that belongs to none yet."""
+    """Tenant creation: the only write that is not scoped to an existing tenant."""
 
     async def add(self, tenant: Tenant) -> None:
-        """Keep a new tenant and its events, at once and together.
+        """Store a new tenant and its events immediately, in one transaction.
 
         Raises:
-            SlugTaken: nothing was kept.
+            SlugTaken: nothing was stored.
         """
         ...

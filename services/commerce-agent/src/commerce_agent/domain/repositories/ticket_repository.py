@@ -1,4 +1,4 @@
-"""Where tickets are kept, with their boards and templates."""
+"""Repository interfaces for tickets, boards and templates."""
 
 from typing import Protocol
 
@@ -12,8 +12,8 @@ from shared.kernel.ids import ConversationId
 class TicketRepository(Protocol):
     """The tickets of the unit of work's tenant.
 
-    Whoever asks for one has its row locked until the transaction ends. They are locked after
-    everything else: conversation, order, variants by SKU, payment, ticket.
+    Loading a ticket locks its row until the transaction ends. Tickets come last in the lock order:
+    conversation, order, variants by SKU, payment, ticket.
     """
 
     async def get(self, ticket_id: TicketId) -> Ticket:
@@ -23,7 +23,7 @@ class TicketRepository(Protocol):
     async def find(self, ticket_id: TicketId) -> Ticket | None: ...
 
     async def conversation_of(self, ticket_id: TicketId) -> ConversationId | None:
-        """Which conversation to lock before the ticket itself. Locks nothing.
+        """Return the conversation to lock before the ticket itself. Takes no lock.
 
         Raises:
             TicketNotFound: there is no such ticket.
@@ -31,47 +31,45 @@ class TicketRepository(Protocol):
         ...
 
     async def unanswered_in(self, conversation_id: ConversationId) -> list[Ticket]:
-        """Those of this conversation that still wait for a person's first answer."""
+        """Return the conversation's tickets that await a first staff reply."""
         ...
 
     async def resolved_in(self, conversation_id: ConversationId) -> list[Ticket]:
-        """Those of this conversation that the customer may still object to."""
+        """Return the conversation's resolved tickets, which the customer can still reopen."""
         ...
 
     async def of_customer(
         self, customer_id: CustomerId, *, number: int | None = None
     ) -> list[Ticket]:
-        """The five newest that concern them, or the one with this number. Locks nothing."""
+        """Return the customer's five newest tickets, or the one with ``number``. Takes no lock."""
         ...
 
     async def find_by_source(self, source_key: str) -> Ticket | None:
-        """What this cause has raised. Two who look for it at once wait for each other, so that
-        there is never a second."""
+        """Find a ticket by source key. Concurrent calls serialize, so there is at most one."""
         ...
 
     async def next_number(self) -> int:
-        """The shop's next number, from 1; it is used up when the caller commits."""
+        """Allocate the shop's next ticket number, from 1. The commit consumes it."""
         ...
 
     async def place(self, ticket: Ticket, *, after: TicketId | None) -> None:
-        """Have it stand right behind another one of its board, or before all. Movers queue up, so
-        each finds the order that the one before has left.
+        """Position a ticket on its board behind ``after``, or first. Concurrent moves serialize.
 
         Raises:
-            TicketNotFound: the other one is not on this board.
+            TicketNotFound: ``after`` is not on this board.
         """
         ...
 
     async def comment(self, ticket: Ticket, comment: Comment) -> None:
-        """Keep what was said."""
+        """Store a comment."""
         ...
 
     async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
-        """What was one customer's is the other's now: they are one person."""
+        """Move all tickets from ``source`` to ``target``, for a customer merge."""
         ...
 
     def add(self, ticket: Ticket) -> None:
-        """Keep a new ticket; it stands last on its board."""
+        """Add a new ticket at the end of its board."""
         ...
 
 
@@ -83,11 +81,11 @@ class TicketBoardRepository(Protocol):
         ...
 
     async def default(self) -> TicketBoard:
-        """Where new tickets go; made when the shop has none yet."""
+        """Return the default board, creating it if the shop has none."""
         ...
 
     def add(self, board: TicketBoard) -> None:
-        """Keep a new board. `BoardNameTaken` rises when it is written."""
+        """Add a new board. Writing it may raise `BoardNameTaken`."""
         ...
 
     async def remove(self, board: TicketBoard) -> None:
@@ -103,7 +101,7 @@ class TicketTemplateRepository(Protocol):
         ...
 
     def add(self, template: TicketTemplate) -> None:
-        """Keep a new template. `TicketTemplateNameTaken` rises when it is written."""
+        """Add a new template. Writing it may raise `TicketTemplateNameTaken`."""
         ...
 
     async def remove(self, template: TicketTemplate) -> None: ...

@@ -1,8 +1,7 @@
-"""Which addresses belong to one person, and where replies go.
+"""Rules for linking a person's WhatsApp addresses and choosing the reply address.
 
-A person is known to WhatsApp by a phone address (``628…@c.us``) and by a hidden one (``…@lid``).
-That two of them are one person is believed only when WhatsApp says so: by the engine's alternate
-field or by its look-up of hidden ids.
+WhatsApp knows a person by a phone address (``628…@c.us``) and a hidden one (``…@lid``). The two are
+linked only on WhatsApp's evidence: the engine's alternate field or its hidden id lookup.
 """
 
 from collections.abc import Iterable
@@ -14,19 +13,18 @@ HIDDEN_SUFFIX = "@lid"
 
 
 def addresses_of(chat: str, alternate: str | None) -> tuple[str, ...]:
-    """The addresses of the person behind a chat, the one replies go to first."""
+    """Return the addresses of a chat's sender, the reply address first."""
     known = dict.fromkeys(address for address in (chat, alternate) if address)
     return tuple(sorted(known, key=lambda address: not address.endswith(PHONE_SUFFIX)))
 
 
 def needs_look_up(chat: str, alternate: str | None) -> bool:
-    """Whether only the hidden address is known."""
+    """Check whether only the hidden address is known."""
     return chat.endswith(HIDDEN_SUFFIX) and alternate is None
 
 
 def reply_address(latest: str, known: Iterable[str], *, present: str) -> str:
-    """Where replies go: to the phone address that was used last, else to any that is known, else
-    where they went so far."""
+    """Choose the reply address: the latest phone address, any known one, or the current one."""
     if latest.endswith(PHONE_SUFFIX):
         return latest
     if present.endswith(PHONE_SUFFIX):
@@ -35,7 +33,7 @@ def reply_address(latest: str, known: Iterable[str], *, present: str) -> str:
 
 
 def fill_missing_profile(kept: Customer, gone: Customer) -> None:
-    """What only the other one of two merged customers told us is not forgotten."""
+    """Fill the surviving customer's empty fields from the one merged into it."""
     kept.name = kept.name or gone.name
     kept.phone = kept.phone or gone.phone
     kept.address = kept.address or gone.address

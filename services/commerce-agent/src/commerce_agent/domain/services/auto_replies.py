@@ -1,7 +1,7 @@
-"""Rules that tell WhatsApp Business' greeting and away message from a person typing.
+"""Detection of WhatsApp Business greeting and away messages, as opposed to staff typing.
 
-The phone sends both kinds alike, with no flag. An automatic reply gives itself away by coming
-faster than anyone can type it, or by answering chat after chat with the same words.
+The phone sends both without a flag. An automatic reply is recognised by arriving faster than anyone
+can type it, or by repeating the same text across chats.
 """
 
 from collections.abc import Sequence
@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.ids import MessageId
 RECENT_TYPING_WINDOW: Final = timedelta(minutes=10)
 """A person who typed in a chat within this time is taken to be still there."""
 MAX_DELAY: Final = timedelta(minutes=2)
-"""How late a phone with a poor connection may send a reply that is recognised by its repetition."""
+"""Maximum delay of a reply recognised by repetition, allowing for a poor connection."""
 
 _MAX_SHORT_TEXT: Final = 25
 """A person with the chat open can send this many characters at once: "ada kak"."""
@@ -28,7 +28,7 @@ _CLOCK_TOLERANCE: Final = timedelta(seconds=1)
 
 
 class AutoReply(StrEnum):
-    """How an automatic reply was recognised."""
+    """The evidence by which an automatic reply was recognised."""
 
     INSTANT = "instant"
     REPEATED = "repeated"
@@ -48,7 +48,7 @@ class ChatLine:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TextUse:
-    """How the shop's phone has used one text before."""
+    """Earlier uses of one text by the shop's phone."""
 
     other_chats: int
     was_instant: bool

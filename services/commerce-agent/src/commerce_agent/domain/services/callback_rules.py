@@ -1,4 +1,4 @@
-"""When a callback that was not taken is tried again."""
+"""Retry backoff and circuit breaker rules for outbound webhooks."""
 
 import random
 from datetime import timedelta
@@ -14,37 +14,39 @@ RETRY_DELAYS: Final = (
     timedelta(hours=8),
     timedelta(hours=8),
 )
-"""Waits after the first failure, the second, and so on: a day, all together."""
+"""Delays after the first failure, the second, and so on; about one day in total."""
 MAX_RETRY_DELAY: Final = timedelta(hours=8)
-"""A receiver's Retry-After cannot ask for more than a rung has."""
-_SPREAD: Final = 0.1
+"""Upper bound on a receiver's Retry-After, equal to the longest scheduled delay."""
+_JITTER: Final = 0.1
 
 
 def retry_delay_after(
     failures: int, *, asked: timedelta | None, rng: random.Random
 ) -> timedelta | None:
-    """How long to wait after so many failures, or ``None`` when they were enough.
+    """Return the delay before the next attempt, or ``None`` if the retries are exhausted.
 
-    ``asked`` is the receiver's Retry-After. Waits are spread, so that callbacks that failed
-    together do not come back together.
+    ``asked`` is the receiver's Retry-After. Jitter keeps deliveries that failed together from being
+    retried together.
     """
     if failures > len(RETRY_DELAYS):
         return None
-    wait = RETRY_DELAYS[failures - 1] * rng.uniform(1 - _SPREAD, 1 + _SPREAD)
+    wait = RETRY_DELAYS[failures - 1] * rng.uniform(1 - _JITTER, 1 + _JITTER)
     return wait if asked is None else max(wait, min(asked, MAX_RETRY_DELAY))
 
 
 CIRCUIT_BREAKER_THRESHOLD: Final = 5
-"""So many calls of an endpoint in a row that were not taken: it is left alone for a while."""
-_FIRST_REST: Final = timedelta(minutes=1)
-_LONGEST_REST: Final = timedelta(hours=1)
+"""Consecutive failures after which deliveries to an endpoint pause."""
+_MIN_COOLDOWN: Final = timedelta(minutes=1)
+_MAX_COOLDOWN: Final = timedelta(hours=1)
 DISABLE_AFTER: Final = timedelta(days=3)
-"""An endpoint that took nothing for so long is told nothing more until somebody says so."""
+"""An endpoint that fails for this long is disabled until it is re-enabled manually."""
 
 
 def cooldown_after(failures: int) -> timedelta:
-    """How long an endpoint is left alone after so many failures in a row: not at all, then a
-    minute, and twice as long with each call that tries it again."""
+    """Return an endpoint's cooldown after consecutive failures.
+
+    It is zero below the threshold, then one minute, doubling with each failure up to an hour.
+    """
     if failures < CIRCUIT_BREAKER_THRESHOLD:
         return timedelta(0)
-    return min(_FIRST_REST * (1 << min(failures - CIRCUIT_BREAKER_THRESHOLD, 10)), _LONGEST_REST)
+    return min(_MIN_COOLDOWN * (1 << min(failures - CIRCUIT_BREAKER_THRESHOLD, 10)), _MAX_COOLDOWN)

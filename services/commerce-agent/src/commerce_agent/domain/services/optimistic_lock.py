@@ -1,20 +1,18 @@
-"""Two people change one thing: the second learns of the first."""
+"""Optimistic locking by version number."""
 
 from shared.kernel.errors import Conflict
 
 
 class VersionConflict(Conflict):
-    """It was changed by somebody else in the meantime: read it again."""
-
     code = "changed_meanwhile"
-    message = "It was changed by somebody else in the meantime: read it again."
+    message = "This record was changed by someone else. Reload it and try again."
 
 
 def expect_version(actual: int, expected: int | None) -> None:
-    """Make sure that the caller saw the latest version; ``None`` asks for no check.
+    """Check that the caller saw the latest version; ``None`` skips the check.
 
     Raises:
-        VersionConflict: it did not.
+        VersionConflict: the versions differ.
     """
     if expected is not None and expected != actual:
         raise VersionConflict(version=actual)

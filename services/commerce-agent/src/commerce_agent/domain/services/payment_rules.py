@@ -1,4 +1,4 @@
-"""Does this money pay for this order?"""
+"""Rules that decide whether a received payment can be applied to an order."""
 
 from enum import StrEnum
 
@@ -8,7 +8,7 @@ from shared.kernel.money import Money
 
 
 class PaymentIssue(StrEnum):
-    """What staff have to see to. The values stand in the tickets' source keys."""
+    """A payment problem that staff must handle. The values appear in tickets' source keys."""
 
     UNDERPAID = "underpaid"
     OVERPAID = "overpaid"
@@ -16,22 +16,22 @@ class PaymentIssue(StrEnum):
     PAID_TWICE = "paid_twice"
     PAID_AFTER_CANCELLATION = "paid_after_cancellation"
     PAID_THOUGH_CALLED_OFF = "paid_though_called_off"
-    """The money was there before the order could be cancelled."""
+    """The payment arrived before a pending cancellation completed."""
     PAID_AFTER_EXPIRY = "paid_after_expiry"
-    """And what was ordered is sold out."""
+    """Paid after the order expired, and its stock is sold out."""
     WRONG_ENVIRONMENT = "wrong_environment"
-    """Play money for a real order, or the other way round."""
+    """A test payment for a production order, or the reverse."""
     UNKNOWN_REFERENCE = "unknown_reference"
     REVERSED = "reversed"
     REFUNDED_ELSEWHERE = "refunded_elsewhere"
     REFUNDED_TWICE = "refunded_twice"
-    """By hand, and by the provider after all."""
+    """Refunded manually and then also by the provider."""
     DISPUTED = "disputed"
     PROVIDER_SILENT = "provider_silent"
     PROVIDER_REFUSES = "provider_refuses"
     REFUND_REFUSED = "refund_refused"
     REFUND_WITHOUT_AMOUNT = "refund_without_amount"
-    """The provider says that a part went back, and not how much."""
+    """The provider reports a partial refund without an amount."""
     UNCONFIRMED = "unconfirmed"
     """The provider reported money, and its status does not confirm it."""
     UNREADABLE = "unreadable"
@@ -39,10 +39,10 @@ class PaymentIssue(StrEnum):
 
 
 def find_payment_issue(order: Order, money: Money) -> PaymentIssue | None:
-    """Why the provider's money does not pay for the order as it stands; ``None``: it does.
+    """Return the reason a payment cannot be applied to the order, or ``None`` if it can.
 
-    Only exactly what was asked for pays. An order that expired may still be paid: whether its units
-    are left is for the stock to say.
+    Only the exact total is accepted. An expired order may still be paid; the caller checks its
+    stock.
     """
     if money.currency != order.total.currency:
         return PaymentIssue.WRONG_CURRENCY

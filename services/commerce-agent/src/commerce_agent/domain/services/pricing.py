@@ -1,4 +1,4 @@
-"""What an order costs beyond its lines. The only place where a fee is decided."""
+"""Shipping and service fees. All of an order's charges are calculated here."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -14,24 +14,20 @@ MAX_FEE = 10**9
 
 
 class BadShippingRule(Invalid):
-    """Nobody could charge by this rule."""
-
     code = "bad_shipping_rule"
-    message = "Nobody could charge by this rule."
+    message = "The shipping rule is not valid."
 
 
 class LocationNeeded(Invalid):
-    """The shop charges by distance, and nobody knows where the order goes."""
-
     code = "location_needed"
-    message = "The shop charges by distance, and nobody knows where the order goes."
+    message = "The shop charges shipping by distance, so the delivery location is required."
 
 
 class TooFar(Invalid):
-    """The shop does not deliver that far. ``data['kilometres']`` is its limit."""
+    """``data['kilometres']`` is the shop's maximum distance."""
 
     code = "too_far"
-    message = "The shop does not deliver that far. ``data['kilometres']`` is its limit."
+    message = "The address is outside the shop's delivery range."
 
 
 class ChargeKind(StrEnum):
@@ -42,17 +38,17 @@ class ChargeKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Charge:
-    """A line of the bill that is no product. A discount is negative, a fee is not."""
+    """A fee or, with a negative amount, a discount on an order."""
 
     kind: ChargeKind
     amount: Money
     label: str = ""
-    """What it is called, where its kind does not say it: a voucher's code."""
+    """An optional label, such as a voucher code."""
 
 
 @dataclass(frozen=True, slots=True)
 class DistanceTier:
-    """The fee, in minor units, for everything up to so many kilometres."""
+    """The fee, in minor units, for distances up to ``kilometres``."""
 
     kilometres: float
     fee: int
@@ -60,45 +56,47 @@ class DistanceTier:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ShippingRule:
-    """What a shop charges for bringing an order. Amounts are minor units of its currency.
+    """A shop's shipping fees, in minor units of its currency.
 
-    A flat fee, unless there are tiers; then by distance from ``origin``, and nothing goes farther
-    than the last. Raises `BadShippingRule`.
+    The fee is flat unless there are tiers. Tiers go by distance from ``origin``, and the last is
+    the delivery range. Raises `BadShippingRule`.
     """
 
     flat_fee: int = 0
     tiers: tuple[DistanceTier, ...] = ()
     origin: Location | None = None
     free_from: int | None = None
-    """Shipping costs nothing when the lines alone come to so much."""
+    """The subtotal from which shipping is free."""
     pick_up: bool = True
-    """Customers may fetch it."""
+    """True if customers may pick up their orders."""
     service_fee: int = 0
     """Added to every order."""
 
     def __post_init__(self) -> None:
         fees = [self.flat_fee, self.service_fee, *(tier.fee for tier in self.tiers)]
         if any(not 0 <= fee <= MAX_FEE for fee in fees):
-            raise BadShippingRule("a fee is not negative and at most a billion")
+            raise BadShippingRule("a fee must be between 0 and one billion")
         if self.free_from is not None and self.free_from < 0:
-            raise BadShippingRule("free_from is not negative")
+            raise BadShippingRule("free_from must not be negative")
         if len(self.tiers) > MAX_TIERS:
             raise BadShippingRule(f"at most {MAX_TIERS} tiers")
-        reaches = [tier.kilometres for tier in self.tiers]
-        if any(not 0 < reach <= 20_000 for reach in reaches) or reaches != sorted(set(reaches)):
-            raise BadShippingRule("tiers reach farther and farther, to at most 20 000 km")
+        distances = [tier.kilometres for tier in self.tiers]
+        if any(not 0 < distance <= 20_000 for distance in distances) or distances != sorted(
+            set(distances)
+        ):
+            raise BadShippingRule(
+                "tier distances must be positive, increasing and at most 20 000 km"
+            )
         if self.tiers and self.origin is None:
-            raise BadShippingRule("tiers need the place that they are measured from")
+            raise BadShippingRule("distance tiers need an origin")
 
 
 def charges(subtotal: Money, delivery: Delivery, rule: ShippingRule) -> tuple[Charge, ...]:
-    """The fees of an order whose lines come to ``subtotal``; none of them is zero.
-
-    Vouchers will join here, as charges of the kind `ChargeKind.DISCOUNT`.
+    """Calculate an order's non-zero charges.
 
     Raises:
-        BadShippingRule: this shop lets nobody fetch an order.
-        LocationNeeded, TooFar: the distance decides, and is unknown or too great.
+        BadShippingRule: the shop does not offer pick-up.
+        LocationNeeded, TooFar: the fee depends on a distance that is unknown or out of range.
     """
     found = (
         Charge(ChargeKind.SHIPPING, Money(_shipping(subtotal, delivery, rule), subtotal.currency)),
@@ -108,22 +106,24 @@ def charges(subtotal: Money, delivery: Delivery, rule: ShippingRule) -> tuple[Ch
 
 
 def until_free_shipping(subtotal: Money, rule: ShippingRule) -> Money | None:
-    """What lines that come to ``subtotal`` lack for an order without shipping costs; zero when they
-    lack nothing, ``None`` where no amount changes what shipping costs."""
+    """Return the amount still needed for free shipping, or zero if it is reached.
+
+    Returns ``None`` if shipping does not depend on the subtotal.
+    """
     if rule.free_from is None or not (rule.flat_fee or rule.tiers):
         return None
     return Money(max(0, rule.free_from - subtotal.amount), subtotal.currency)
 
 
 def total(subtotal: Money, charged: Sequence[Charge]) -> Money:
-    """What the customer pays: lines and fees less discounts."""
+    """Return the subtotal plus fees, less discounts."""
     return sum((charge.amount for charge in charged), subtotal)
 
 
 def _shipping(subtotal: Money, delivery: Delivery, rule: ShippingRule) -> int:
     if delivery.method is DeliveryMethod.PICK_UP:
         if not rule.pick_up:
-            raise BadShippingRule("this shop does not let customers fetch their orders")
+            raise BadShippingRule("this shop does not offer pick-up")
         return 0
     fee = _by_distance(delivery, rule) if rule.tiers else rule.flat_fee
     is_free = rule.free_from is not None and subtotal.amount >= rule.free_from

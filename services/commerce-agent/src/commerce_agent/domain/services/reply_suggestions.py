@@ -1,4 +1,4 @@
-"""Which quick reply staff may be looking for."""
+"""Ranking of quick replies to suggest to staff."""
 
 from collections.abc import Iterable, Sequence
 
@@ -9,15 +9,17 @@ from commerce_agent.domain.services.search.query_terms import STOP_WORDS, words_
 def suggest_replies(
     replies: Iterable[QuickReply], *, heard: str, typed: str = "", most: int = 5
 ) -> Sequence[QuickReply]:
-    """The best first: what begins as ``typed`` does, then what shares most words with what the
-    customer said, then what is used most."""
-    wanted = set(words_of(heard)) - STOP_WORDS
+    """Return the best quick replies whose shortcut starts with ``typed``.
+
+    They are ranked by words shared with the customer's message (``heard``), then by usage.
+    """
+    message_words = set(words_of(heard)) - STOP_WORDS
     start = typed.strip().lower()
 
     def rank(reply: QuickReply) -> tuple[int, int, str]:
         draft = reply.draft
-        said = set(words_of(f"{draft.shortcut} {draft.category} {draft.content}"))
-        return -len(wanted & said), -reply.used, draft.shortcut
+        reply_words = set(words_of(f"{draft.shortcut} {draft.category} {draft.content}"))
+        return -len(message_words & reply_words), -reply.used, draft.shortcut
 
-    fitting = [reply for reply in replies if reply.draft.shortcut.startswith(start or "/")]
-    return sorted(fitting, key=rank)[:most]
+    matching = [reply for reply in replies if reply.draft.shortcut.startswith(start or "/")]
+    return sorted(matching, key=rank)[:most]

@@ -1,4 +1,4 @@
-"""What a shop promises for its tickets, and the clocks that hold it to that."""
+"""SLA policy and timers for tickets."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -8,12 +8,12 @@ from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.service_rules import SlaTarget
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 
-_NOTHING = timedelta(0)
+_ZERO = timedelta(0)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sla:
-    """A shop's promises, in its own working time."""
+    """A shop's SLA policy, measured in its business hours."""
 
     hours: BusinessHours
     targets: Mapping[TicketPriority, SlaTarget]
@@ -22,16 +22,15 @@ class Sla:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SlaClock:
-    """Counts one promise down in working time: it runs towards ``due_at``, or stands still with
-    ``left``."""
+    """An SLA timer in business hours: running towards ``due_at``, or paused with ``left``."""
 
     target: timedelta
     due_at: datetime | None = None
     left: timedelta | None = None
     warned_at: datetime | None = None
-    """When the last quarter had begun and somebody was told so."""
+    """Time of the warning that only a quarter of the target remained."""
     breached_at: datetime | None = None
-    """When the promise was broken: the moment it was due."""
+    """The due time, if it was missed."""
 
     @classmethod
     def start(cls, target: timedelta, at: datetime, hours: BusinessHours) -> "SlaClock":
@@ -42,36 +41,36 @@ class SlaClock:
         return self.due_at is not None
 
     def run(self, at: datetime, hours: BusinessHours) -> "SlaClock":
-        """Go on; a clock that runs already does."""
+        """Resume the timer. Idempotent."""
         if self.left is None:
             return self
         return replace(self, due_at=hours.after(at, self.left), left=None)
 
     def stop(self, at: datetime, hours: BusinessHours) -> "SlaClock":
-        """Stand still; a clock that stands already does."""
-        seen = self.tick(at, hours)
-        if seen.due_at is None:
-            return seen
-        return replace(seen, due_at=None, left=max(hours.between(at, seen.due_at), _NOTHING))
+        """Pause the timer. Idempotent."""
+        clock = self.tick(at, hours)
+        if clock.due_at is None:
+            return clock
+        return replace(clock, due_at=None, left=max(hours.between(at, clock.due_at), _ZERO))
 
     def aim(self, target: timedelta, at: datetime, hours: BusinessHours) -> "SlaClock":
-        """Another promise, of which as much has passed as of the old one."""
-        still = self.stop(at, hours)
-        assert still.left is not None
-        aimed = SlaClock(target=target, left=max(still.left + target - self.target, _NOTHING))
-        return aimed.run(at, hours) if self.is_running else aimed
+        """Change the target, keeping the elapsed time."""
+        paused = self.stop(at, hours)
+        assert paused.left is not None
+        updated = SlaClock(target=target, left=max(paused.left + target - self.target, _ZERO))
+        return updated.run(at, hours) if self.is_running else updated
 
     def next_at(self, at: datetime, hours: BusinessHours) -> datetime | None:
-        """When it next has something to say; ``None``: it has said all, or stands still."""
+        """Return the time of the next warning or breach; ``None`` if paused or breached."""
         if self.due_at is None or self.breached_at is not None:
             return None
         if self.warned_at is not None:
             return self.due_at
         left = hours.between(at, self.due_at)
-        return hours.after(at, max(left - self.target / 4, _NOTHING))
+        return hours.after(at, max(left - self.target / 4, _ZERO))
 
     def tick(self, at: datetime, hours: BusinessHours) -> "SlaClock":
-        """Notice what has come to pass: the last quarter, or the breach."""
+        """Record a warning or breach that is due."""
         if self.due_at is None or self.breached_at is not None:
             return self
         if at >= self.due_at:

@@ -1,4 +1,4 @@
-"""The rules of when a turn runs, what it may still answer and how long it waits."""
+"""Timing rules and limits for agent turns."""
 
 import random
 from dataclasses import dataclass
@@ -6,48 +6,50 @@ from datetime import datetime, timedelta
 from typing import Final
 
 MAX_DISCARDS: Final = 2
-"""Drafts that one turn may throw away because the customer went on talking."""
+"""Limit on the drafts that one turn discards because the customer wrote again."""
 
 FAILED_TURNS_BEFORE_HAND_OVER: Final = 3
 
 MAX_MESSAGE_AGE: Final = timedelta(hours=2)
-"""Older messages are a person's to answer: by then a guess would surprise."""
+"""Older messages are left to staff, because a late automatic reply would be confusing."""
 
 MAX_REPLIES_PER_WINDOW: Final = 12
 REPLY_LIMIT_WINDOW: Final = timedelta(minutes=10)
-"""More AI replies than this in this time: two machines are talking."""
+"""More replies than the limit within this window suggest a loop with another bot."""
 
 ECHO_WINDOW: Final = timedelta(minutes=10)
-"""For so long the echo of a send that was ``unknown`` is not taken for staff typing."""
+"""Time in which the echo of an ``unknown`` send is not mistaken for staff typing."""
 
-_FIRST_WAIT: Final = timedelta(seconds=5)
-_LONGEST_WAIT: Final = timedelta(minutes=2)
-_LONGEST_ASKED: Final = timedelta(minutes=10)
+_MIN_RETRY_DELAY: Final = timedelta(seconds=5)
+_MAX_RETRY_DELAY: Final = timedelta(minutes=2)
+_MAX_RETRY_AFTER: Final = timedelta(minutes=10)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BufferRule:
-    """How long bubbles are collected before the AI answers."""
+    """The debounce rule for collecting a customer's messages before the AI replies."""
 
     quiet: timedelta
     longest: timedelta
 
     def due(self, *, now: datetime, first_unanswered_at: datetime) -> datetime:
-        """After a quiet moment, but no later than ``longest`` after the first bubble."""
+        """Return the reply time: after ``quiet``, at most ``longest`` after the first message."""
         return min(now + self.quiet, first_unanswered_at + self.longest)
 
 
 def is_recovered(*, sent_at: datetime, now: datetime, from_history: bool) -> bool:
-    """Whether a message is only kept: from a phone's history, or too old to be answered unasked."""
+    """Check whether a message is only stored, not answered: it is from history or too old."""
     return from_history or now - sent_at > MAX_MESSAGE_AGE
 
 
 def model_retry_delay(
     *, incident_since: datetime, now: datetime, asked: timedelta | None, rng: random.Random
 ) -> timedelta:
-    """How long a turn waits for a model: half of what the outage has lasted, with jitter, but at
-    least as long as the provider asked for (up to ten minutes)."""
-    wait = min(max((now - incident_since) / 2, _FIRST_WAIT), _LONGEST_WAIT)
+    """Return the retry delay during a model outage: half of its duration so far, with jitter.
+
+    The delay is at least the provider's Retry-After (``asked``), capped at ten minutes.
+    """
+    wait = min(max((now - incident_since) / 2, _MIN_RETRY_DELAY), _MAX_RETRY_DELAY)
     if asked is not None:
-        wait = max(wait, min(asked, _LONGEST_ASKED))
+        wait = max(wait, min(asked, _MAX_RETRY_AFTER))
     return wait * rng.uniform(1.0, 1.5)

@@ -1,4 +1,4 @@
-"""The money of a payment, and how it moves between the accounts of the ledger."""
+"""A payment's balance and its double-entry ledger postings."""
 
 from dataclasses import dataclass, replace
 from enum import StrEnum
@@ -7,16 +7,16 @@ from shared.kernel.money import Money
 
 
 class LedgerAccount(StrEnum):
-    """The accounts of the ledger. What is debited counts up, what is credited counts down."""
+    """The ledger accounts. A debit increases an account and a credit decreases it."""
 
     CAPTURED = "captured"
-    """In at the provider, less what it took back."""
+    """Money received by the provider, less reversals."""
     REFUNDED = "refunded"
-    """Out again to the customer."""
+    """Money refunded to the customer."""
     ALLOCATED = "allocated"
-    """Pays for an order."""
+    """Money applied to an order."""
     UNAPPLIED = "unapplied"
-    """Pays for nothing: it is the customer's until staff decide."""
+    """Money not applied to an order. It is owed to the customer until staff decide."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,38 +40,40 @@ class Balance:
 
     @property
     def left(self) -> int:
-        """What could still go back."""
+        """The amount that can still be refunded."""
         return self.captured - self.refunded
 
     def capture(self, amount: int, *, applied: bool) -> tuple["Balance", tuple[Posting, ...]]:
-        """Money came in."""
+        """Return the balance and postings after a capture."""
         account = LedgerAccount.ALLOCATED if applied else LedgerAccount.UNAPPLIED
         after = replace(
             self,
             captured=self.captured + amount,
             **{account.value: getattr(self, account.value) + amount},
         )
-        return after, self._posted((LedgerAccount.CAPTURED, account, amount))
+        return after, self._postings((LedgerAccount.CAPTURED, account, amount))
 
     def refund(self, amount: int) -> tuple["Balance", tuple[Posting, ...]]:
-        """Money went back: first what pays for nothing."""
-        after, postings = self._take(amount, LedgerAccount.REFUNDED)
+        """Return the balance and postings after a refund, which uses unapplied money first."""
+        after, postings = self._withdraw(amount, LedgerAccount.REFUNDED)
         return replace(after, refunded=self.refunded + amount), postings
 
     def reverse(self) -> tuple["Balance", tuple[Posting, ...]]:
-        """The provider took all of it back."""
-        after, postings = self._take(self.left, LedgerAccount.CAPTURED)
+        """Return the balance and postings after the provider reverses the remaining amount."""
+        after, postings = self._withdraw(self.left, LedgerAccount.CAPTURED)
         return replace(after, captured=self.captured - self.left), postings
 
-    def _take(self, amount: int, to: LedgerAccount) -> tuple["Balance", tuple[Posting, ...]]:
-        free = min(amount, self.unapplied)
-        bound = amount - free
-        after = replace(self, unapplied=self.unapplied - free, allocated=self.allocated - bound)
-        return after, self._posted(
-            (LedgerAccount.UNAPPLIED, to, free), (LedgerAccount.ALLOCATED, to, bound)
+    def _withdraw(self, amount: int, to: LedgerAccount) -> tuple["Balance", tuple[Posting, ...]]:
+        unapplied = min(amount, self.unapplied)
+        allocated = amount - unapplied
+        after = replace(
+            self, unapplied=self.unapplied - unapplied, allocated=self.allocated - allocated
+        )
+        return after, self._postings(
+            (LedgerAccount.UNAPPLIED, to, unapplied), (LedgerAccount.ALLOCATED, to, allocated)
         )
 
-    def _posted(self, *moves: tuple[LedgerAccount, LedgerAccount, int]) -> tuple[Posting, ...]:
+    def _postings(self, *moves: tuple[LedgerAccount, LedgerAccount, int]) -> tuple[Posting, ...]:
         return tuple(
             Posting(debit=debit, credit=credit, amount=Money(amount, self.currency))
             for debit, credit, amount in moves

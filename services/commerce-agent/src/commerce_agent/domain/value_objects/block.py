@@ -1,4 +1,4 @@
-"""Text that code has made and a reply carries as it stands."""
+"""Blocks: code-generated text that a reply includes verbatim."""
 
 from dataclasses import dataclass
 
@@ -8,7 +8,7 @@ from commerce_agent.domain.value_objects.recap import Recap
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Question:
-    """What a block asks the customer to agree to."""
+    """The order recap that a block asks the customer to confirm."""
 
     order_id: OrderId
     recap: Recap
@@ -16,18 +16,20 @@ class Question:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Block:
-    """A recap, a payment link, an order's state. The model decides where it stands in a reply and
-    what is said around it, never what it says."""
+    """Code-generated text such as a recap, a payment link or an order status.
+
+    The model chooses its position in the reply and the text around it, but cannot change it.
+    """
 
     name: str
-    """``order`` for the basket, else what it is about. Of one name the newest counts."""
+    """``order`` for the draft order, otherwise the subject. The newest block of a name wins."""
     text: str
-    """As WhatsApp shows it, in the customer's language. Empty: what it said holds no longer."""
+    """WhatsApp markup in the customer's language. Empty withdraws earlier blocks of this name."""
     is_owed: bool = True
-    """The customer gets it also when the model forgets it."""
+    """If true, the block is sent even if the model omits its placeholder."""
     question: Question | None = None
 
     @property
     def mark(self) -> str:
-        """What the model writes where the block should stand."""
+        """The placeholder that the model writes where the block belongs."""
         return f"[[{self.name}]]"

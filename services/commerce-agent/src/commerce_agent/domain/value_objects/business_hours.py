@@ -1,4 +1,4 @@
-"""When a shop's people are there, and how far working time reaches."""
+"""Business hours and working-time arithmetic."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -8,65 +8,62 @@ from zoneinfo import ZoneInfo
 
 from shared.kernel.errors import Invalid
 
-_MOST_SHIFTS = 6
-_MOST_HOLIDAYS = 400
+_MAX_SHIFTS = 6
+_MAX_HOLIDAYS = 400
 _DAY = 24 * 60
 _UTC = ZoneInfo("UTC")
 
 
 class BadBusinessHours(Invalid):
-    """These are no opening hours."""
-
     code = "bad_business_hours"
-    message = "These are no opening hours."
+    message = "The business hours are not valid."
 
 
 @dataclass(frozen=True, slots=True, order=True)
 class Shift:
-    """Minutes after midnight, by the shop's clock. Raises `BadBusinessHours`."""
+    """A work period, in minutes after local midnight. Raises `BadBusinessHours`."""
 
     opens: int
     closes: int
 
     def __post_init__(self) -> None:
         if not 0 <= self.opens < self.closes <= _DAY:
-            raise BadBusinessHours("a shift begins and ends within one day, in this order")
+            raise BadBusinessHours("a shift must start before it ends, within one day")
 
     @classmethod
     def read(cls, opens: str, closes: str) -> "Shift":
-        """From ``09:00`` and ``17:30``; a day ends at ``24:00``. Raises `BadBusinessHours`."""
+        """Parse times such as ``09:00``; a day ends at ``24:00``. Raises `BadBusinessHours`."""
         return cls(_minutes(opens), _minutes(closes))
 
     def written(self) -> tuple[str, str]:
-        return _written(self.opens), _written(self.closes)
+        return _format_time(self.opens), _format_time(self.closes)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BusinessHours:
-    """A week of shifts without its holidays. A shop that never named any is always there.
+    """Weekly shifts and holidays. A shop without shifts is always open.
 
     Raises:
-        BadBusinessHours: a week has seven days, at least one of them with a shift; shifts of a day
-            do not overlap.
+        BadBusinessHours: the week does not have seven days, has no shift, or shifts overlap.
     """
 
     week: tuple[tuple[Shift, ...], ...] = ()
-    """From Monday; empty: always."""
+    """Shifts per day, starting on Monday. Empty means always open."""
     holidays: frozenset[date] = frozenset()
     zone: ZoneInfo = _UTC
 
     def __post_init__(self) -> None:
-        if len(self.holidays) > _MOST_HOLIDAYS:
-            raise BadBusinessHours(f"there are at most {_MOST_HOLIDAYS} holidays")
+        if len(self.holidays) > _MAX_HOLIDAYS:
+            raise BadBusinessHours(f"at most {_MAX_HOLIDAYS} holidays are allowed")
         if not self.week:
             return
         if len(self.week) != 7 or not any(self.week):
-            raise BadBusinessHours("a week has seven days, and at least one shift")
+            raise BadBusinessHours("a week must have seven days and at least one shift")
         for shifts in self.week:
-            if len(shifts) > _MOST_SHIFTS:
-                raise BadBusinessHours(f"a day has at most {_MOST_SHIFTS} shifts")
+            if len(shifts) > _MAX_SHIFTS:
+                raise BadBusinessHours(f"a day has at most {_MAX_SHIFTS} shifts")
             if any(later.opens < earlier.closes for earlier, later in pairwise(shifts)):
-                raise BadBusinessHours("the shifts of a day follow each other")
+                raise BadBusinessHours("the shifts of a day must be in order and must not overlap")
 
     @property
     def is_always(self) -> bool:
@@ -76,14 +73,14 @@ class BusinessHours:
         return self.next_opening(at) == at
 
     def next_opening(self, at: datetime) -> datetime:
-        """This very moment, if somebody is there, else the beginning of the next shift."""
+        """Return ``at`` if the shop is open then, otherwise the start of the next shift."""
         if self.is_always:
             return at
         opens, _ = next(self._shifts(at))
         return max(at, opens)
 
     def after(self, start: datetime, work: timedelta) -> datetime:
-        """When so much working time will have passed; none or less has passed already."""
+        """Add working time to ``start``. A zero or negative duration returns ``start``."""
         if self.is_always or work <= timedelta(0):
             return start + max(work, timedelta(0))
         for opens, closes in self._shifts(start):
@@ -91,10 +88,10 @@ class BusinessHours:
             if closes - begins >= work:
                 return begins + work
             work -= closes - begins
-        raise AssertionError("weeks do not end")
+        raise AssertionError("unreachable: the shift iterator is infinite")
 
     def between(self, start: datetime, end: datetime) -> timedelta:
-        """How much working time lies between two moments; less than none if they are reversed."""
+        """Return the working time between two times; negative if ``end`` is earlier."""
         if end < start:
             return -self.between(end, start)
         if self.is_always:
@@ -107,18 +104,18 @@ class BusinessHours:
         return passed
 
     def _shifts(self, at: datetime) -> Iterator[tuple[datetime, datetime]]:
-        """Those that end after this moment, in order, without an end."""
+        """Yield the shifts that end after ``at``, in order and indefinitely."""
         first = at.astimezone(self.zone).date()
         for days in count():
             day = first + timedelta(days=days)
             if day in self.holidays:
                 continue
             for shift in self.week[day.weekday()]:
-                opens, closes = self._moment(day, shift.opens), self._moment(day, shift.closes)
-                if closes > max(at, opens):  # a clock set forward can swallow a whole shift
+                opens, closes = self._to_utc(day, shift.opens), self._to_utc(day, shift.closes)
+                if closes > max(at, opens):  # a daylight saving change can skip a whole shift
                     yield opens, closes
 
-    def _moment(self, day: date, minutes: int) -> datetime:
+    def _to_utc(self, day: date, minutes: int) -> datetime:
         midnight = datetime.combine(day, time())
         local = midnight + timedelta(minutes=minutes)
         return local.replace(tzinfo=self.zone).astimezone(UTC)
@@ -128,11 +125,11 @@ def _minutes(text: str) -> int:
     hours, colon, minutes = text.partition(":")
     digits = hours + minutes
     if not (colon and len(hours) == len(minutes) == 2 and digits.isascii() and digits.isdecimal()):
-        raise BadBusinessHours("a time is written as 09:00")
+        raise BadBusinessHours("a time must have the form 09:00")
     if int(minutes) > 59:
-        raise BadBusinessHours("an hour has sixty minutes")
+        raise BadBusinessHours("minutes must be between 00 and 59")
     return int(hours) * 60 + int(minutes)
 
 
-def _written(minutes: int) -> str:
+def _format_time(minutes: int) -> str:
     return f"{minutes // 60:02}:{minutes % 60:02}"

@@ -1,4 +1,4 @@
-"""When and how far a shop goes on its customers by itself."""
+"""Quiet hours and VIP rules for contacting customers."""
 
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta
@@ -7,24 +7,22 @@ from shared.kernel.errors import Invalid
 
 
 class BadVipRule(Invalid):
-    """A customer becomes a VIP by at least one order or some money."""
-
     code = "bad_vip_rule"
-    message = "A customer becomes a VIP by at least one order or some money."
+    message = "A VIP threshold must be at least 1."
 
 
 @dataclass(frozen=True, slots=True)
 class QuietHours:
-    """When nobody is written to who did not ask, by the shop's clock; also over midnight.
+    """The local hours in which no unsolicited message is sent. They may span midnight.
 
-    They never end where both times are the same: then there are none.
+    Equal start and end times disable quiet hours.
     """
 
     begins: time = time(21)
     ends: time = time(8)
 
     def over_at(self, at: datetime) -> datetime | None:
-        """When the quiet around this moment of the shop's clock ends; ``None``: it is not quiet."""
+        """Return the end of the quiet hours around local time ``at``, or ``None`` outside them."""
         now = at.time()
         if self.begins < self.ends:
             quiet = self.begins <= now < self.ends
@@ -38,8 +36,10 @@ class QuietHours:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VipRule:
-    """Who is a VIP: by so many paid orders, or so much spent in minor units. ``None`` decides
-    nothing; without either there are no VIPs. Raises `BadVipRule`."""
+    """VIP thresholds: a number of paid orders, or an amount spent in minor units.
+
+    ``None`` disables a threshold; with neither there are no VIPs. Raises `BadVipRule`.
+    """
 
     orders: int | None = None
     spent: int | None = None

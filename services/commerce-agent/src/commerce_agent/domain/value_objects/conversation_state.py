@@ -1,10 +1,10 @@
-"""Where a conversation stands, and who answers in it."""
+"""The sales stage, inbox status and owner of a conversation."""
 
 from enum import StrEnum
 
 
 class ConversationState(StrEnum):
-    """How far the customer has come; moved by the effects of tools, never by the model's word."""
+    """The sales stage. Only tool results change it, never the model's text."""
 
     GREETING = "greeting"
     BROWSING = "browsing"
@@ -16,20 +16,20 @@ class ConversationState(StrEnum):
 
 
 class ConversationStatus(StrEnum):
-    """What staff have to do; any may follow any."""
+    """The status in the staff inbox. All transitions are allowed."""
 
     OPEN = "open"
     PENDING = "pending"
-    """Waits for somebody else."""
+    """Waiting for someone other than staff."""
     SNOOZED = "snoozed"
     """Until a time, or until the customer writes."""
     RESOLVED = "resolved"
 
 
 class Owner(StrEnum):
-    """Who answers. Every change raises the conversation's ``owner_epoch``."""
+    """The party that replies. Each change increments the conversation's ``owner_epoch``."""
 
     AI = "ai"
     PERSON = "person"
     PAUSED = "paused"
-    """Somebody typed on the phone: the AI waits, nobody has been assigned."""
+    """Staff typed on the phone: the AI is paused, but no member was assigned."""

@@ -1,4 +1,4 @@
-"""How an order reaches its customer."""
+"""Delivery methods, addresses and coordinates."""
 
 import math
 from dataclasses import dataclass
@@ -12,24 +12,20 @@ _EARTH_METRES = 6_371_008.8
 
 
 class BadLocation(Invalid):
-    """This is no place on Earth."""
-
     code = "bad_location"
-    message = "This is no place on Earth."
+    message = "The coordinates are not valid."
 
 
 class BadDelivery(Invalid):
-    """Nobody could deliver like this."""
-
     code = "bad_delivery"
-    message = "Nobody could deliver like this."
+    message = "The delivery details are not valid."
 
 
 @dataclass(frozen=True, slots=True)
 class Location:
-    """A point in degrees, WGS 84. Raises `BadLocation` when it is out of range or not finite.
+    """WGS 84 coordinates in degrees. Raises `BadLocation` if out of range or not finite.
 
-    The point where equator and prime meridian meet is refused: it is what broken clients send.
+    (0, 0) is rejected because broken clients send it.
     """
 
     latitude: float
@@ -42,7 +38,7 @@ class Location:
             raise BadLocation
 
     def metres_to(self, other: "Location") -> float:
-        """As the crow flies, by the haversine formula: within 0.6 % of the true distance."""
+        """Return the great-circle (haversine) distance, accurate to 0.6 %."""
         north = math.radians(other.latitude - self.latitude)
         east = math.radians(other.longitude - self.longitude)
         shrink = math.cos(math.radians(self.latitude)) * math.cos(math.radians(other.latitude))
@@ -57,11 +53,11 @@ class DeliveryMethod(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Delivery:
-    """Brought to an address, or fetched from the shop.
+    """Shipping to an address, or pick-up at the shop.
 
     Raises:
-        BadText: the address is too long or cannot be read.
-        BadDelivery: it should be shipped to nowhere.
+        BadText: the address is too long or contains control characters.
+        BadDelivery: shipping has no address.
     """
 
     method: DeliveryMethod

@@ -1,4 +1,4 @@
-"""The events of a shop by name: what integrators may ask to be told of."""
+"""Names of the events that webhook endpoints can subscribe to."""
 
 from typing import Final
 
@@ -27,22 +27,20 @@ EVENTS: Final = frozenset(
     }.items()
     for event in events.split()
 )
-"""A test holds them against the events that there are."""
+"""A test checks this list against the events defined in the code."""
 SUBJECTS: Final = frozenset(name.partition(".")[0] for name in EVENTS)
 
 
 class UnknownEvent(Invalid):
-    """There is no such event."""
-
     code = "unknown_event"
     message = "There is no such event."
 
 
 def parse_event_filter(names: list[str]) -> list[str]:
-    """What an endpoint asks for: names, ``ticket.*`` for all of a kind, ``*`` for everything.
+    """Validate an event filter: exact names, ``ticket.*`` for one subject, or ``*`` for all.
 
     Raises:
-        UnknownEvent: one of them would never be told, or there is none.
+        UnknownEvent: a name is unknown or the list is empty.
     """
     known = EVENTS | {f"{subject}.*" for subject in SUBJECTS} | {"*"}
     unknown = [name for name in names if name not in known]

@@ -1,11 +1,11 @@
-"""Values that code supplied, so that a draft may say them."""
+"""Facts: values supplied by code, which the model may therefore state in a reply."""
 
 from dataclasses import dataclass
 from enum import StrEnum
 
 
 class FactKind(StrEnum):
-    """What the outgoing check looks for in a draft."""
+    """The kinds of value that the reply check looks for in a draft."""
 
     AMOUNT = "amount"
     NUMBER = "number"
@@ -17,12 +17,12 @@ class FactKind(StrEnum):
     PROMISE = "promise"
     """A claim in words: paid, refunded, free, discounted, shipped."""
     NAME = "name"
-    """Never looked for, only supplied: what stands in a product's name is not a claim."""
+    """Supplied only, never searched for: words in a product name do not count as claims."""
 
 
 @dataclass(frozen=True, slots=True)
 class Fact:
-    """A value that code supplied, so a draft may say it. Amounts are minor units as digits."""
+    """A value supplied by code that a draft may state. Amounts are digits in minor units."""
 
     kind: FactKind
     value: str

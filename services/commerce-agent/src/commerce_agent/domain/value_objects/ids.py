@@ -1,4 +1,4 @@
-"""The identifiers of the commerce context; those that other contexts share are in the kernel."""
+"""Id types of the commerce context. Ids shared with other contexts are in the kernel."""
 
 from typing import NewType
 from uuid import UUID

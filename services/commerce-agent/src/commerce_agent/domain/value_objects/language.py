@@ -1,4 +1,4 @@
-"""The languages a shop speaks."""
+"""Supported languages."""
 
 from enum import StrEnum
 
@@ -6,10 +6,8 @@ from shared.kernel.errors import Invalid
 
 
 class UnknownLanguage(Invalid):
-    """Shops speak ``id`` and ``en``."""
-
     code = "unknown_language"
-    message = "Shops speak ``id`` and ``en``."
+    message = "Unsupported language. Use id or en."
 
 
 class Language(StrEnum):
@@ -18,7 +16,7 @@ class Language(StrEnum):
 
     @classmethod
     def of(cls, text: str) -> "Language":
-        """Read ``id`` or ``en``, in any case. Raises `UnknownLanguage`."""
+        """Parse ``id`` or ``en``, ignoring case. Raises `UnknownLanguage`."""
         try:
             return cls(text.strip().lower())
         except ValueError as error:

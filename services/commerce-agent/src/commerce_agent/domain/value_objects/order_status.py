@@ -1,26 +1,26 @@
-"""Where an order stands, and where it may go from there."""
+"""Order statuses and their allowed transitions."""
 
 from collections.abc import Mapping
 from enum import StrEnum
 
 
 class OrderStatus(StrEnum):
-    """An order's states; the value is what the database and REST say."""
+    """An order's status, as stored in the database and returned by the API."""
 
     DRAFT = "draft"
-    """The customer is still choosing; nothing is promised to anybody."""
+    """The customer is still choosing; no stock is reserved."""
     CONFIRMED = "confirmed"
-    """The customer said yes to the recap; the stock is held until ``expires_at``."""
+    """The customer confirmed the recap; stock is reserved until ``expires_at``."""
     PAID = "paid"
-    """The provider says so; the stock has left the shelf."""
+    """The provider confirmed the payment; the stock is deducted."""
     PROCESSING = "processing"
     SHIPPED = "shipped"
     DELIVERED = "delivered"
     CANCELLED = "cancelled"
     EXPIRED = "expired"
-    """Nobody paid in time; the stock is free again."""
+    """Not paid in time; the reserved stock was released."""
     REFUNDED = "refunded"
-    """All of the money went back."""
+    """Fully refunded."""
 
     def can_transition_to(self, target: "OrderStatus") -> bool:
         return target in TRANSITIONS[self]
@@ -31,12 +31,12 @@ class OrderStatus(StrEnum):
 
     @property
     def holds_stock(self) -> bool:
-        """Whether units are reserved for it."""
+        """True if stock is reserved in this status."""
         return self is OrderStatus.CONFIRMED
 
     @property
     def is_paid(self) -> bool:
-        """Whether the shop has the money."""
+        """True if the order is paid and not fully refunded."""
         return self in (_S.PAID, _S.PROCESSING, _S.SHIPPED, _S.DELIVERED)
 
 
@@ -45,14 +45,14 @@ _S = OrderStatus
 TRANSITIONS: Mapping[OrderStatus, frozenset[OrderStatus]] = {
     _S.DRAFT: frozenset({_S.CONFIRMED, _S.CANCELLED}),
     _S.CONFIRMED: frozenset({_S.PAID, _S.CANCELLED, _S.EXPIRED}),
-    # a paid order is refunded, never just called off: the money would vanish with it
+    # A paid order can only be refunded: cancelling it would lose track of the money.
     _S.PAID: frozenset({_S.PROCESSING, _S.SHIPPED, _S.REFUNDED}),
     _S.PROCESSING: frozenset({_S.SHIPPED, _S.REFUNDED}),
     _S.SHIPPED: frozenset({_S.DELIVERED, _S.REFUNDED}),
     _S.DELIVERED: frozenset({_S.REFUNDED}),
     _S.CANCELLED: frozenset(),
-    # paid after all, and the stock could be held once more
+    # A late payment, if the stock can be reserved again.
     _S.EXPIRED: frozenset({_S.PAID}),
     _S.REFUNDED: frozenset(),
 }
-"""The whole graph."""
+"""Allowed status transitions."""

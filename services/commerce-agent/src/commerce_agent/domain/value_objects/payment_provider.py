@@ -1,18 +1,18 @@
-"""Who takes a shop's payments."""
+"""Supported payment providers."""
 
 from enum import StrEnum
 
 
 class PaymentProvider(StrEnum):
-    """The names stand in web addresses and in the inbox."""
+    """A payment provider. The values appear in URLs and in the inbox table."""
 
     MIDTRANS = "midtrans"
     XENDIT = "xendit"
     SANDBOX = "sandbox"
-    """Our own pretend provider: a page to try everything on, and never any money."""
+    """The built-in test provider, with a checkout page and no real money."""
 
     def moves_money(self, key: str) -> bool | None:
-        """What a key says of itself; ``None`` where it says nothing."""
+        """Check by its prefix whether a key is a production key; ``None`` if undecidable."""
         if key.startswith(_TEST_KEYS.get(self, ())):
             return False
         return True if key.startswith(_LIVE_KEYS.get(self, ())) else None
@@ -23,4 +23,4 @@ _TEST_KEYS = {
     PaymentProvider.XENDIT: ("xnd_development_",),
 }
 _LIVE_KEYS = {PaymentProvider.XENDIT: ("xnd_production_",)}
-"""Midtrans' real keys begin like some of its test keys; there the server tells them apart."""
+"""Some Midtrans test keys share the production prefix, so only its server can tell."""

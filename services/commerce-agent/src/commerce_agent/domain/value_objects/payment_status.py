@@ -1,40 +1,40 @@
-"""Where an attempt to pay stands, and where it may go from there."""
+"""Payment statuses and their allowed transitions."""
 
 from collections.abc import Mapping
 from enum import StrEnum
 
 
 class PaymentStatus(StrEnum):
-    """An attempt's states; the value is what the database and REST say."""
+    """A payment attempt's status, as stored in the database and returned by the API."""
 
     STARTING = "starting"
-    """We mean to open a page; the provider may have it already or not."""
+    """The checkout page is being created and may or may not exist at the provider."""
     OPEN = "open"
     """The customer can pay on the page."""
     PAID = "paid"
-    """The provider has money for it. Whether that pays the order is another question."""
+    """The provider received money. It is not necessarily applied to the order."""
     FAILED = "failed"
-    """The provider did not make the page."""
+    """The provider did not create the checkout page."""
     EXPIRED = "expired"
     CANCELLED = "cancelled"
     REVERSED = "reversed"
-    """The provider had its money and took that back."""
+    """The provider reversed the payment."""
     PARTLY_REFUNDED = "partly_refunded"
     REFUNDED = "refunded"
     DISPUTED = "disputed"
-    """The customer's bank wants the money back."""
+    """The customer's bank disputes the payment."""
 
     def can_become(self, target: "PaymentStatus") -> bool:
         return target in TRANSITIONS[self]
 
     @property
     def is_open(self) -> bool:
-        """Whether somebody may be paying: an order has at most one such attempt."""
+        """True if the customer may still be paying. An order has at most one open attempt."""
         return self in (PaymentStatus.STARTING, PaymentStatus.OPEN)
 
     @property
     def has_money(self) -> bool:
-        """Whether the provider has, or had, money that it did not take back."""
+        """True if money was captured and not reversed, even if it was refunded."""
         return self in _MONEY
 
 
@@ -44,15 +44,15 @@ _MONEY = frozenset({_S.PAID, _S.PARTLY_REFUNDED, _S.REFUNDED, _S.DISPUTED})
 TRANSITIONS: Mapping[PaymentStatus, frozenset[PaymentStatus]] = {
     _S.STARTING: frozenset({_S.OPEN, _S.FAILED, _S.EXPIRED, _S.CANCELLED}) | _MONEY,
     _S.OPEN: frozenset({_S.EXPIRED, _S.CANCELLED}) | _MONEY,
-    # money comes late: a transfer was under way when the page ended
+    # Late payment: a transfer was in progress when the page closed.
     _S.FAILED: _MONEY,
     _S.EXPIRED: _MONEY,
     _S.CANCELLED: _MONEY,
     _S.REVERSED: _MONEY,
-    # from money there is no way back to waiting; only the provider itself takes it back
+    # A paid attempt never reopens; only the provider can reverse it.
     _S.PAID: (_MONEY - {_S.PAID}) | {_S.REVERSED},
     _S.PARTLY_REFUNDED: frozenset({_S.REFUNDED, _S.DISPUTED, _S.REVERSED}),
     _S.DISPUTED: (_MONEY - {_S.DISPUTED}) | {_S.REVERSED},
     _S.REFUNDED: frozenset(),
 }
-"""The whole graph."""
+"""Allowed status transitions."""

@@ -1,4 +1,4 @@
-"""Phone numbers as the whole platform writes them."""
+"""Phone number parsing and normalization to E.164."""
 
 import re
 from typing import NewType
@@ -11,27 +11,25 @@ Phone = NewType("Phone", str)
 """E.164: ``+628123456789``."""
 
 
-_WRITTEN = re.compile(r"[\d\s+().\-/]{3,40}")
-"""Letters would be read as the keys they stand on."""
+_PHONE_TEXT = re.compile(r"[\d\s+().\-/]{3,40}")
+"""Excludes letters, which `phonenumbers` would convert to keypad digits."""
 
 
 class BadPhone(Invalid):
-    """This is not a phone number."""
-
     code = "bad_phone"
-    message = "This is not a phone number."
+    message = "Invalid phone number."
 
 
 def parse_phone(text: str, *, region: str = "ID") -> Phone:
-    """Read a number as people write it; without a country code it belongs to ``region``.
+    """Parse a phone number; one without a country code belongs to ``region``.
 
     Raises:
-        BadPhone: no number of any country looks like this.
+        BadPhone: the text is not a possible phone number.
     """
     digits = text.strip()
-    if not _WRITTEN.fullmatch(digits):
+    if not _PHONE_TEXT.fullmatch(digits):
         raise BadPhone
-    # WhatsApp's own form is the international number without its plus
+    # WhatsApp writes international numbers without the plus sign.
     if region == "ID" and digits.startswith("62"):
         digits = f"+{digits}"
     try:

@@ -1,4 +1,4 @@
-"""What a customer says yes to."""
+"""Recap: the fingerprint of the order summary that a customer confirms."""
 
 import hashlib
 from dataclasses import dataclass
@@ -10,9 +10,9 @@ _DIGITS = "23456789"
 
 @dataclass(frozen=True, slots=True)
 class Recap:
-    """An order as it was shown, by the hash of everything the customer agrees to.
+    """A hash of everything in an order that the customer agrees to.
 
-    Two orders that differ in a line, a price, a fee or where they go have different recaps.
+    Any change to a line, a price, a fee or the address gives a different recap.
     """
 
     digest: str
@@ -24,7 +24,7 @@ class Recap:
 
     @property
     def code(self) -> str:
-        """Two letters and two digits such as ``KR47``: what a customer may type instead of yes."""
+        """A confirmation code such as ``KR47``, which the customer may type instead of yes."""
         number = int(self.digest[:12], 16)
         number, first = divmod(number, len(_ALPHABET))
         number, second = divmod(number, len(_ALPHABET))

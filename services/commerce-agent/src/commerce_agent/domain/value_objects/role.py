@@ -1,4 +1,4 @@
-"""What a person may do in a shop."""
+"""Staff roles and conversation visibility."""
 
 from dataclasses import dataclass
 from enum import StrEnum
@@ -14,17 +14,17 @@ class Role(StrEnum):
 
 
 class Visibility(StrEnum):
-    """Whose conversations an agent sees, beside those in which they take part."""
+    """The conversations an agent can see, in addition to those they participate in."""
 
     ALL = "all"
     TEAM = "team"
-    """Those of their team and its members, and those that nobody has."""
+    """Conversations of their team and its members, and unassigned ones."""
     OWN = "own"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Viewer:
-    """An agent who sees a part of the shop's conversations. Where there is none, all are seen."""
+    """An agent with restricted visibility. Queries without a viewer return all conversations."""
 
     tenant_id: TenantId
     id: UserId

@@ -1,4 +1,4 @@
-"""Text that people wrote, before it becomes part of a shop."""
+"""Validation and normalization of user-entered text."""
 
 import re
 import unicodedata
@@ -8,10 +8,10 @@ from shared.kernel.errors import Invalid
 
 
 class BadText(Invalid):
-    """This text cannot be kept. ``data['field']`` names it."""
+    """Invalid text; ``data['field']`` names the field."""
 
     code = "bad_text"
-    message = "This text cannot be kept. ``data['field']`` names it."
+    message = "The text is not valid."
 
 
 NAME_LENGTH = 200
@@ -19,56 +19,56 @@ PARAGRAPH_LENGTH = 4000
 
 _SPACES = re.compile(r"[^\S\n]+")
 _DIRECTION_OVERRIDES = frozenset("\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069")
-"""They make a text read differently from what it is; names of products and people need none."""
+"""Bidirectional controls can disguise text, and names of products and people need none."""
 
 
 def line(value: str, *, field: str, longest: int = NAME_LENGTH) -> str:
-    """One line with something in it: trimmed, inner spaces made single.
+    """Validate a required single line, trimming it and collapsing whitespace.
 
     Raises:
-        BadText: empty, longer than ``longest`` characters, or with characters nobody can see.
+        BadText: it is empty, longer than ``longest`` characters, or has control characters.
     """
-    kept = _checked(value, field, longest, breaks=False)
-    if not kept:
+    cleaned = _validate(value, field, longest, breaks=False)
+    if not cleaned:
         raise BadText(f"{field} must not be empty", field=field)
-    return kept
+    return cleaned
 
 
 def optional_line(value: str | None, *, field: str, longest: int = NAME_LENGTH) -> str:
-    """The same, but may be empty."""
-    return _checked(value or "", field, longest, breaks=False)
+    """Validate a single line that may be empty. Raises `BadText`."""
+    return _validate(value or "", field, longest, breaks=False)
 
 
 def paragraph(value: str | None, *, field: str, longest: int = PARAGRAPH_LENGTH) -> str:
-    """Text that may have line breaks and may be empty. Raises `BadText`."""
-    return _checked(value or "", field, longest, breaks=True)
+    """Validate multi-line text that may be empty. Raises `BadText`."""
+    return _validate(value or "", field, longest, breaks=True)
 
 
 def lines(values: Iterable[str], *, field: str, most: int, longest: int) -> tuple[str, ...]:
-    """Several lines, none of them empty. Raises `BadText`."""
-    kept = tuple(line(value, field=field, longest=longest) for value in values)
-    if len(kept) > most:
-        raise BadText(f"{field} holds at most {most} entries", field=field)
-    return kept
+    """Validate a list of at most ``most`` non-empty lines. Raises `BadText`."""
+    cleaned = tuple(line(value, field=field, longest=longest) for value in values)
+    if len(cleaned) > most:
+        raise BadText(f"{field} must have at most {most} entries", field=field)
+    return cleaned
 
 
 def tidy_line(value: str | None, *, longest: int = NAME_LENGTH) -> str:
-    """What `line` would keep of a text that must not be refused, such as a WhatsApp name."""
-    seen = value or ""
-    if not seen.isprintable():
-        seen = "".join(" " if _is_hidden(c, breaks=False) else c for c in seen)
-    return _SPACES.sub(" ", unicodedata.normalize("NFC", seen)).strip()[:longest].rstrip()
+    """Sanitize and truncate text that must not be rejected, such as a WhatsApp name."""
+    text = value or ""
+    if not text.isprintable():
+        text = "".join(" " if _is_hidden(c, breaks=False) else c for c in text)
+    return _SPACES.sub(" ", unicodedata.normalize("NFC", text)).strip()[:longest].rstrip()
 
 
-def _checked(value: str, field: str, longest: int, *, breaks: bool) -> str:
+def _validate(value: str, field: str, longest: int, *, breaks: bool) -> str:
     unified = value.replace("\r\n", "\n") if breaks else value
-    # what is printable as a whole, as most texts are, needs no look at each character
+    # Most texts are printable as a whole, which avoids checking each character.
     if not unified.isprintable() and any(_is_hidden(c, breaks=breaks) for c in unified):
-        raise BadText(f"{field} has characters that nobody can see", field=field)
-    kept = _SPACES.sub(" ", unicodedata.normalize("NFC", unified)).strip()
-    if len(kept) > longest:
+        raise BadText(f"{field} contains invisible control characters", field=field)
+    cleaned = _SPACES.sub(" ", unicodedata.normalize("NFC", unified)).strip()
+    if len(cleaned) > longest:
         raise BadText(f"{field} is longer than {longest} characters", field=field)
-    return kept
+    return cleaned
 
 
 def _is_hidden(character: str, *, breaks: bool) -> bool:

@@ -1,18 +1,18 @@
-"""Where a ticket stands, where it may go from there, and how much it presses."""
+"""Ticket statuses, their allowed transitions, and priorities."""
 
 from collections.abc import Mapping
 from enum import StrEnum
 
 
 class TicketStatus(StrEnum):
-    """A ticket's states; the value is what the database and REST say."""
+    """A ticket's status, as stored in the database and returned by the API."""
 
     OPEN = "open"
     IN_PROGRESS = "in_progress"
     PENDING = "pending"
-    """Waits for the customer or for somebody outside the shop; the clocks stand still."""
+    """Waiting for the customer or a third party; the SLA timers are paused."""
     RESOLVED = "resolved"
-    """Done, as far as the shop knows: the customer may still say otherwise."""
+    """Solved, but a customer reply can still reopen it."""
     CLOSED = "closed"
 
     def can_become(self, target: "TicketStatus") -> bool:
@@ -20,7 +20,7 @@ class TicketStatus(StrEnum):
 
     @property
     def targets(self) -> tuple["TicketStatus", ...]:
-        """What it can become, in the order of the work."""
+        """The statuses reachable from this one, in workflow order."""
         return tuple(target for target in TicketStatus if self.can_become(target))
 
     @property
@@ -29,7 +29,7 @@ class TicketStatus(StrEnum):
 
     @property
     def is_unsolved(self) -> bool:
-        """Whether somebody still has to do something."""
+        """True if the ticket is neither resolved nor closed."""
         return self in UNSOLVED
 
 
@@ -42,13 +42,13 @@ TRANSITIONS: Mapping[TicketStatus, frozenset[TicketStatus]] = {
     _S.RESOLVED: frozenset({_S.OPEN, _S.IN_PROGRESS, _S.CLOSED}),
     _S.CLOSED: frozenset(),
 }
-"""The whole graph: closed is final, resolved may be opened again."""
+"""Allowed status transitions. Closed is final; resolved can be reopened."""
 
 UNSOLVED = (_S.OPEN, _S.IN_PROGRESS, _S.PENDING)
 
 
 class TicketPriority(StrEnum):
-    """How much a ticket presses, from the least."""
+    """A ticket's priority, in ascending order."""
 
     NONE = "none"
     LOW = "low"

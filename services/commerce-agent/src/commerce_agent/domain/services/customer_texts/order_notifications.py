@@ -1,4 +1,4 @@
-"""What customers are told of their orders, in words that each shop may choose."""
+"""Order notification templates: defaults, validation and rendering."""
 
 from collections.abc import Mapping
 from enum import StrEnum
@@ -11,32 +11,32 @@ from shared.kernel.errors import Invalid
 
 
 class UnknownPlaceholder(Invalid):
-    """The template has a place for which there is no value. ``data['known']`` lists them."""
+    """``data['known']`` lists the valid placeholders."""
 
     code = "unknown_place"
-    message = "The template has a place for which there is no value. ``data['known']`` lists them."
+    message = "The template has an unknown placeholder."
 
 
 class NotificationKind(StrEnum):
-    """What is told; most carry the name of the order's event."""
+    """The kind of an order notification. Most are named after the order event."""
 
     PAID = "order.paid"
     SHIPPED = "order.shipped"
     READY = "order.ready"
-    """Shipped, where the customer fetches it."""
+    """Shipped, for an order that the customer picks up."""
     REFUNDED = "order.refunded"
-    """Money went back, all or a part: once for each time."""
+    """Sent for each full or partial refund."""
     UNMATCHED = "order.unmatched"
-    """Money came that does not pay the order: too little, too much, too late or twice."""
+    """A payment that cannot be applied: too little, too much, too late or a duplicate."""
     EXPIRED = "order.expired"
     CANCELLED = "order.cancelled"
-    """As the customer wished, once it was known that nobody has paid; else the chat says so."""
+    """A deferred cancellation completed. Immediate ones are confirmed in the chat reply."""
     REMINDER = "order.reminder"
-    """The hold ends soon."""
+    """The stock reservation ends soon."""
 
     @property
     def can_wait(self) -> bool:
-        """Whether it is told after the quiet hours: the customer is not waiting for it."""
+        """True if it is held back during quiet hours, as the customer is not waiting for it."""
         return self in (NotificationKind.EXPIRED, NotificationKind.REMINDER)
 
 
@@ -52,9 +52,9 @@ PLACEHOLDERS: Final[Mapping[str, str]] = {
     "held_until": "18/12 15.30",
     "payment_link": "https://pay.example.com/KB-2611-0042",
 }
-"""Every value that a template may have, with an example."""
+"""All placeholders, with example values."""
 
-_NAMELESS: Final = {"id": "Kak", "en": "there"}
+_DEFAULT_NAME: Final = {"id": "Kak", "en": "there"}
 
 DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
     NotificationKind.PAID: {
@@ -103,32 +103,33 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
 
 
 def validate_notification_template(template: str) -> str:
-    """A template as it is kept.
+    """Validate and normalize a notification template.
 
     Raises:
-        BadText: it is empty in effect, too long or cannot be read.
-        InvalidTemplate: a place is no name.
-        UnknownPlaceholder: there is no such value.
+        BadText: it is too long or contains control characters.
+        InvalidTemplate: a placeholder is malformed.
+        UnknownPlaceholder: a placeholder is not in `PLACEHOLDERS`.
     """
-    kept = paragraph(template, field="text", longest=2000)
-    unknown = sorted({place.name for place in find_placeholders(kept)} - PLACEHOLDERS.keys())
+    cleaned = paragraph(template, field="text", longest=2000)
+    unknown = sorted(
+        {placeholder.name for placeholder in find_placeholders(cleaned)} - PLACEHOLDERS.keys()
+    )
     if unknown:
         raise UnknownPlaceholder(
-            f"there is no {', '.join(unknown)}", names=unknown, known=list(PLACEHOLDERS)
+            f"unknown placeholder: {', '.join(unknown)}", names=unknown, known=list(PLACEHOLDERS)
         )
-    return kept
+    return cleaned
 
 
 def render_notification(template: str, values: Mapping[str, str | None], language: str) -> str:
-    """The message. ``{{ tracking? }}`` may be missing, and takes a line with it that has nothing
-    else to say; so does every other value that there is not."""
+    """Render a notification, dropping each line whose placeholders are all empty."""
     known = {name: values.get(name) or None for name in PLACEHOLDERS}
-    known["name"] = known["name"] or _NAMELESS[language]
-    lines = [line for line in template.split("\n") if _speaks(line, known)]
+    known["name"] = known["name"] or _DEFAULT_NAME[language]
+    lines = [line for line in template.split("\n") if _has_content(line, known)]
     text = render("\n".join(lines), {name: value or "" for name, value in known.items()})
     return text.strip()[:MAX_PART_LENGTH]
 
 
-def _speaks(line: str, known: Mapping[str, str | None]) -> bool:
+def _has_content(line: str, known: Mapping[str, str | None]) -> bool:
     found = find_placeholders(line)
-    return not found or any(known[place.name] for place in found)
+    return not found or any(known[placeholder.name] for placeholder in found)

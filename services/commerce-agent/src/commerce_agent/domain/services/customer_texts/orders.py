@@ -1,5 +1,7 @@
-"""Orders as their customers read them: recap, basket, confirmation, state. Nobody else words them,
-so an amount in a chat is always the amount in the order."""
+"""Localized order texts: basket, recap, confirmation and status.
+
+Only this code words them, so an amount in a chat always matches the order.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
@@ -104,7 +106,7 @@ _FEES: Final = {
 
 
 def basket_text(order: Order, language: str) -> str:
-    """What is in the basket so far. No fees: nobody has worked them out yet."""
+    """Format the basket, without fees, which are not calculated yet."""
     words = _words(language)
     if not order.lines:
         return words["basket_empty"]
@@ -113,7 +115,7 @@ def basket_text(order: Order, language: str) -> str:
 
 
 def recap_text(order: Order, repriced: Sequence[PriceChange], language: str) -> str:
-    """Everything that a yes agrees to, and the question, of an order after `Order.show`."""
+    """Format the recap and the request to confirm it. Call it after `Order.show`."""
     assert order.shown is not None
     words = _words(language)
     parts = [
@@ -132,7 +134,7 @@ def recap_text(order: Order, repriced: Sequence[PriceChange], language: str) -> 
 
 
 def placed_text(order: Order, language: str, *, timezone: str, now: datetime) -> str:
-    """A confirmed order: its number, what it costs, and until when it is kept."""
+    """Format an order confirmation: number, total and end of the stock reservation."""
     words = _words(language)
     text = words["placed"].format(number=order.number, total=format_money(order.total, language))
     if order.note:
@@ -144,7 +146,7 @@ def placed_text(order: Order, language: str, *, timezone: str, now: datetime) ->
 
 
 def order_text(order: Order, language: str) -> str:
-    """One order in full: where it stands and what is in it."""
+    """Format one order with its status, lines and total."""
     words = _words(language)
     head = words["order"].format(number=order.number, status=status_text(order, language))
     tracking = words["tracking"].format(tracking=order.tracking) if order.tracking else ""
@@ -152,7 +154,7 @@ def order_text(order: Order, language: str) -> str:
 
 
 def orders_text(orders: Sequence[Order], language: str) -> str:
-    """Several orders, a line for each."""
+    """Format a list of orders, one per line."""
     words = _words(language)
     lines = (
         words["order_short"].format(
@@ -166,15 +168,15 @@ def orders_text(orders: Sequence[Order], language: str) -> str:
 
 
 def cancelled_text(order: Order, language: str) -> str:
-    """That it is cancelled, or will be once it is known that nobody has paid."""
-    said = "cancelled" if order.number else "basket_cancelled"
+    """Format the message for a completed or pending cancellation."""
+    key = "cancelled" if order.number else "basket_cancelled"
     if order.status is not OrderStatus.CANCELLED:
-        said = "called_off"
-    return _words(language)[said].format(number=order.number)
+        key = "called_off"
+    return _words(language)[key].format(number=order.number)
 
 
 def pay_text(order: Order, language: str, *, amount: Money, url: str, until: str) -> str:
-    """Where to pay how much, and until when."""
+    """Format the payment link with the amount and the deadline."""
     return _words(language)["pay"].format(
         number=order.number, amount=format_money(amount, language), url=url, until=until
     )
@@ -187,19 +189,19 @@ def status_text(order: Order, language: str) -> str:
 
 
 def point_text(language: str) -> str:
-    """An address of which nothing is known but a point on the map."""
+    """Return the label for an address that has only coordinates."""
     return _words(language)["point"]
 
 
 def fee_text(charge: Charge, language: str) -> str:
-    """What a charge is called."""
+    """Return a charge's label."""
     return charge.label or _FEES.get(language, _FEES["id"])[charge.kind]
 
 
 def clock_text(moment: datetime, *, timezone: str, now: datetime) -> str:
-    """``15.30`` by the shop's clock, and ``18/12 09.00`` where it is not today."""
-    there, today = (each.astimezone(ZoneInfo(timezone)) for each in (moment, now))
-    return there.strftime("%H.%M" if there.date() == today.date() else "%d/%m %H.%M")
+    """Format a local time as ``15.30``, or as ``18/12 09.00`` if it is not today."""
+    local, today = (each.astimezone(ZoneInfo(timezone)) for each in (moment, now))
+    return local.strftime("%H.%M" if local.date() == today.date() else "%d/%m %H.%M")
 
 
 def _bill(order: Order, language: str) -> Iterator[str]:

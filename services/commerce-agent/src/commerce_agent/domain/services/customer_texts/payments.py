@@ -1,5 +1,4 @@
-"""What customers read when they ask about their money: a sentence for the order, and one for each
-thing that became of what they paid."""
+"""Localized payment status texts, including unapplied money and refunds."""
 
 from collections.abc import Iterator, Sequence
 from typing import Final
@@ -48,41 +47,41 @@ _TEXTS: Final = {
 
 
 def payment_text(order: Order, payments: Sequence[Payment], language: str) -> str:
-    """How a placed order and all money that ever came for it stand."""
+    """Format the payment status of a confirmed order and of all money received for it."""
     words = _TEXTS.get(language, _TEXTS["id"])
-    held = [money for each in payments if (money := unapplied_money(each))]
+    unapplied = [money for each in payments if (money := unapplied_money(each))]
     unpaid = order.status is OrderStatus.CONFIRMED
-    said = []
+    sentences = []
     if is_being_confirmed(order, payments):
-        said.append(words["unconfirmed"].format(number=order.number))
-    elif not (unpaid and held):
-        said.append(words[_state(order)].format(number=order.number))
+        sentences.append(words["unconfirmed"].format(number=order.number))
+    elif not (unpaid and unapplied):
+        sentences.append(words[_state(order)].format(number=order.number))
     total = format_money(order.total, language)
-    said += [
+    sentences += [
         words["mismatch" if unpaid else "spare"].format(
             number=order.number, amount=format_money(money, language), total=total
         )
-        for money in held
+        for money in unapplied
     ]
     for payment in payments:
-        for name, money in _back(payment):
-            said.append(words[name].format(amount=format_money(money, language)))
-    return "\n".join(said)
+        for name, money in _refunds(payment):
+            sentences.append(words[name].format(amount=format_money(money, language)))
+    return "\n".join(sentences)
 
 
 def is_being_confirmed(order: Order, payments: Sequence[Payment]) -> bool:
-    """Check whether an unpaid order may have been paid: then nobody is told that it was not."""
+    """Check whether an unpaid order has an unconfirmed payment, so it must not be called unpaid."""
     return not order.status.is_paid and any(each.unconfirmed for each in payments)
 
 
 def unapplied_money(payment: Payment) -> Money | None:
-    """Money of the customer that pays for nothing and is not on its way back."""
+    """Return the money that is neither applied to the order nor being refunded."""
     due = payment.refund_due.amount if payment.refund_due else 0
     left = payment.balance.unapplied - due
     return Money(left, payment.balance.currency) if left > 0 else None
 
 
-def _back(payment: Payment) -> Iterator[tuple[str, Money]]:
+def _refunds(payment: Payment) -> Iterator[tuple[str, Money]]:
     if payment.balance.refunded:
         yield "returned", Money(payment.balance.refunded, payment.balance.currency)
     if payment.refund_due is not None:

@@ -1,6 +1,6 @@
-"""What a shop charges for bringing an order, in words: customers ask before they buy.
+"""Localized description of a shop's shipping fees, for customers who ask before ordering.
 
-The fee of an order is still worked out by `pricing` alone.
+An order's actual fee is calculated only by `pricing`.
 """
 
 from collections.abc import Iterator, Mapping
@@ -29,21 +29,21 @@ _TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
 
 
 def delivery_terms(rule: ShippingRule, currency: str, language: str) -> Iterator[str]:
-    """One sentence for each thing that the rule settles; none where nothing is charged."""
+    """Yield sentences on the shipping fees, if any, and on pick-up if it is not offered."""
     words = _TEXTS["en" if language == "en" else "id"]
 
     def money(amount: int) -> str:
         return format_money(Money(amount, currency), language)
 
-    told: list[str] = []
+    phrases: list[str] = []
     if rule.tiers:
         tiers = [words["tier"].format(reach=t.kilometres, fee=money(t.fee)) for t in rule.tiers]
-        told.append(words["tiers"].format(tiers=", ".join(tiers)))
+        phrases.append(words["tiers"].format(tiers=", ".join(tiers)))
     elif rule.flat_fee:
-        told.append(words["flat"].format(fee=money(rule.flat_fee)))
-    if told and rule.free_from is not None:
-        told.append(words["free_from"].format(amount=money(rule.free_from)))
-    if told:
-        yield f"{'; '.join(told)}."
+        phrases.append(words["flat"].format(fee=money(rule.flat_fee)))
+    if phrases and rule.free_from is not None:
+        phrases.append(words["free_from"].format(amount=money(rule.free_from)))
+    if phrases:
+        yield f"{'; '.join(phrases)}."
     if not rule.pick_up:
         yield words["no_pick_up"]

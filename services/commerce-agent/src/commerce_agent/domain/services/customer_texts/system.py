@@ -1,4 +1,4 @@
-"""What the platform itself says to a customer, in the customer's language."""
+"""Localized system messages: outage, hand-over, out-of-hours and ticket resolved."""
 
 from datetime import datetime
 from typing import Final
@@ -40,43 +40,45 @@ DEFAULT_LANGUAGE: Final = "id"
 
 
 def language_of(customer: str | None, shop: str | None) -> str:
-    """The customer's language if we speak it, else the shop's, else Indonesian."""
-    for wished in (customer, shop):
-        code = (wished or "").lower().split("-")[0].split("_")[0]
+    """Return the customer's language if supported, else the shop's, else Indonesian."""
+    for preferred in (customer, shop):
+        code = (preferred or "").lower().split("-")[0].split("_")[0]
         if code in _HOLDING:
             return code
     return DEFAULT_LANGUAGE
 
 
 def holding_line(language: str) -> str:
-    """Said once per outage: we are here, the answer is late."""
+    """Return the "please wait" message, sent once per model outage."""
     return _HOLDING[language]
 
 
 def hand_over_line(language: str, hours: str = "") -> str:
-    """A person will answer; with the shop's hours where they are known."""
+    """Return the hand-over message, with the shop's hours if known."""
     if not hours:
         return _HAND_OVER[language]
     return f"{_HAND_OVER[language]} {_HOURS[language].format(hours=hours)}"
 
 
 def away_line(language: str, opens: datetime, away: str = "") -> str:
-    """A person will answer, but not before ``opens``, which is in the shop's time zone; ``away`` is
-    what the shop wants to say besides."""
+    """Return the hand-over message for use outside business hours.
+
+    ``opens`` is the next opening in the shop's time zone; ``away`` is the shop's extra text.
+    """
     return f"{_AWAY[language].format(when=_when(language, opens))} {away}".strip()
 
 
 def later_line(language: str, opens: datetime, away: str = "") -> str:
-    """The same to somebody whose conversation a person has already."""
+    """Return the out-of-hours reply for a conversation that staff already own."""
     return f"{_LATER[language].format(when=_when(language, opens))} {away}".strip()
 
 
 def resolved_line(language: str, number: int, subject: str) -> str:
-    """A ticket is resolved, as far as the shop knows. ``subject`` may be empty."""
+    """Return the ticket-resolved message. ``subject`` may be empty."""
     return _RESOLVED[language].format(number=number, about=subject and f" ({subject})")
 
 
 def _when(language: str, opens: datetime) -> str:
     pattern, locale = _WHEN[language]
-    written: str = format_datetime(opens, pattern, locale=locale)
-    return written
+    text: str = format_datetime(opens, pattern, locale=locale)
+    return text

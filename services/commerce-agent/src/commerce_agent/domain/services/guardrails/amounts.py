@@ -1,4 +1,4 @@
-"""Amounts of money in a text, in every spelling that customers and models use."""
+"""Detection of money amounts in text, in the formats that customers and models write."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -8,12 +8,12 @@ from decimal import Decimal
 from commerce_agent.domain.services.text.number_words import NumberMatch, find_numbers, read_literal
 from commerce_agent.domain.value_objects.currency import minor_digits
 
-_SMALLEST_BARE = 1000
-_SHARED = {
+_MIN_BARE_AMOUNT = 1000
+_SHARED_SYMBOLS = {
     "$": frozenset({"USD", "SGD", "AUD", "CAD", "HKD", "NZD"}),
     "¥": frozenset({"JPY", "CNY"}),
 }
-"""Signs that several currencies share."""
+"""Symbols that several currencies share."""
 _CURRENCIES = {
     "rp": "IDR",
     "idr": "IDR",
@@ -51,14 +51,14 @@ _AFTER = re.compile(
     re.IGNORECASE,
 )
 _NEXT = re.compile(r"(?<!rupiah)(?<!perak)(?<!s)[ \t.:]{0,3}\d", re.IGNORECASE)
-"""A sign with a number right behind it is that number's: "iPhone 13 – Rp30.000"."""
+"""A symbol followed by a number belongs to that number: "iPhone 13 – Rp30.000"."""
 _MEASURE = re.compile(
     r"(?:[ \t]?-[ \t]?[\d.,]+)?[ \t-]?(?:gr?|grams?|kg|kilo(?:gram)?s?|mg|ml|mililiter|cl|l|ltr"
     r"|lit(?:er|re)s?|oz|cm|mm|m|met(?:er|re)s?|mdpl|dpl|masl|inch(?:es)?|inci|k?cal|kkal|kalori"
     r"|watt|mah|°?c)(?![a-z])",
     re.IGNORECASE,
 )
-_PLACE = re.compile(
+_ADDRESS_WORD = re.compile(
     r"\b(?:jl|jln|jalan|alamat\w*|address|kec|kel|kota|kab|kode pos|postal code)\b", re.IGNORECASE
 )
 _PRICE_WORD = re.compile(
@@ -85,23 +85,23 @@ _RANGE_SCALES = {"rb": 1_000, "ribu": 1_000, "rebu": 1_000, "k": 1_000}
 
 @dataclass(frozen=True, slots=True)
 class AmountMatch:
-    """An amount of a text. ``end`` is exclusive."""
+    """An amount found in a text. ``end`` is exclusive."""
 
     start: int
     end: int
     value: str
-    """Minor units as digits; with the currency's code in front if it is not the shop's."""
+    """Digits in minor units, prefixed with the currency code if it is not the shop's."""
     is_bare: bool = False
-    """Only digits without separators stand there: it may be another kind of number."""
+    """True for plain digits without separators, which may be another kind of number."""
 
 
 def find_amounts(
     text: str, currency: str = "IDR", *, numbers: Iterable[NumberMatch] | None = None
 ) -> Iterator[AmountMatch]:
-    """Every amount of a text that `visible_text` has made plain; ``numbers``, if they are known.
+    """Find all amounts in text normalized by `visible_text`; pass ``numbers`` if already found.
 
-    An amount is a number with a currency, a number in thousands ("50rb"), one with separators of
-    thousands, and any other from 1 000 up that is neither a year nor a measure.
+    An amount is a number with a currency, a scale ("50rb") or thousands separators, or any other
+    number from 1 000 up that is not a year or a measurement.
     """
     yield from _ranges(text, currency)
     spaced = list(_spaced(text, currency))
@@ -113,7 +113,7 @@ def find_amounts(
 
 
 def minor_units(value: Decimal, currency: str) -> str:
-    """The digits under which a value of major units is kept as a fact."""
+    """Convert major units to the minor-unit digits used in facts."""
     minor = value.scaleb(minor_digits(currency))
     return str(int(minor)) if minor == minor.to_integral_value() else str(minor.normalize())
 
@@ -123,7 +123,7 @@ def _amount(text: str, number: NumberMatch, shop: str) -> AmountMatch | None:
     after = _AFTER.match(text, number.end)
     if after is not None and _NEXT.match(text, after.end()):
         after = None
-    named = _named(before, shop) or _named(after, shop)
+    named = _currency_of(before, shop) or _currency_of(after, shop)
     if named is None and not _is_money(text, number):
         return None
     return AmountMatch(
@@ -133,19 +133,23 @@ def _amount(text: str, number: NumberMatch, shop: str) -> AmountMatch | None:
         is_bare=named is None
         and number.is_literal
         and not number.is_grouped
-        and number.value >= _SMALLEST_BARE,
+        and number.value >= _MIN_BARE_AMOUNT,
     )
 
 
-def _named(mark: re.Match[str] | None, shop: str) -> str | None:
-    """The currency that a mark beside a number names; ``None``: it names none."""
+def _currency_of(mark: re.Match[str] | None, shop: str) -> str | None:
+    """Return the currency that a symbol or word next to a number names, if any."""
     if mark is None:
         return None
     word, own = mark[1].lower(), shop.lower()
     if word == own:
         return shop
-    if word[-1] in _SHARED and shop in _SHARED[word[-1]] and own.startswith(word[:-1]):
-        return shop  # "$", "A$" and "AU$" in a shop that counts in Australian dollars
+    if (
+        word[-1] in _SHARED_SYMBOLS
+        and shop in _SHARED_SYMBOLS[word[-1]]
+        and own.startswith(word[:-1])
+    ):
+        return shop  # "$", "A$" and "AU$" in a shop that uses Australian dollars
     return _CURRENCIES.get(word) or _CURRENCIES.get(word[-1])
 
 
@@ -161,19 +165,21 @@ def _is_money(text: str, number: NumberMatch) -> bool:
     priced = _PRICE_WORD.search(text, start, number.start) is not None
     if number.is_scaled or number.is_grouped:
         return True
-    if number.value >= _SMALLEST_BARE:
+    if number.value >= _MIN_BARE_AMOUNT:
         digits = text[number.start : number.end]
         if digits.startswith("0") or len(digits) > 7 or text[: number.start][-1:].isalpha():
             return False  # a telephone or account number, or the end of a name
         if priced:
             return True
-        is_postcode = len(digits) == 5 and _PLACE.search(text, max(0, start - 60), number.start)
+        is_postcode = len(digits) == 5 and _ADDRESS_WORD.search(
+            text, max(0, start - 60), number.start
+        )
         return not (is_postcode or _YEAR.fullmatch(digits))
     return priced and _PRICE_END.match(text, number.end) is not None
 
 
 def _ranges(text: str, currency: str) -> Iterator[AmountMatch]:
-    """The first of "20-30 ribu": its thousand stands behind the second."""
+    """Find the lower bound of ranges such as "20-30 ribu", where the scale comes last."""
     for match in _RANGE.finditer(text):
         scale = _RANGE_SCALES.get(match[2].lower(), 1_000_000)
         value = read_literal(match[1], scaled=True) * scale
@@ -181,7 +187,7 @@ def _ranges(text: str, currency: str) -> Iterator[AmountMatch]:
 
 
 def _spaced(text: str, currency: str) -> Iterator[AmountMatch]:
-    """``5 0 . 0 0 0`` and ``Rp 50 000``."""
+    """Find amounts written with spaces: ``5 0 . 0 0 0`` and ``Rp 50 000``."""
     for match in _SPACED.finditer(text):
         digits = "".join(character for character in match[0] if character.isdigit())
         if len(digits) < 8:

@@ -1,4 +1,4 @@
-"""Claims in words that only code may make: paid, refunded, free, discounted, sent."""
+"""Detection of claims that need a supporting fact: paid, refunded, free, discounted, sent."""
 
 import re
 from collections.abc import Iterator
@@ -7,7 +7,7 @@ from enum import StrEnum
 
 
 class ClaimKind(StrEnum):
-    """What a sentence promises or claims."""
+    """The kind of claim that a sentence makes."""
 
     FREE = "free"
     DISCOUNT = "discount"
@@ -21,19 +21,19 @@ class ClaimKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class ClaimMatch:
-    """A claim of a text."""
+    """A claim found in a text."""
 
     promise: ClaimKind
     text: str
 
 
 def _pattern(text: str) -> re.Pattern[str]:
-    """Verbose, in any case; ``~`` stands for up to four words between two others."""
+    """Compile a verbose, case-insensitive pattern; ``~`` matches a gap of up to four words."""
     return re.compile(text.replace("~", r"(?:\s\w+){0,4}\s"), re.IGNORECASE | re.VERBOSE)
 
 
 def _has_happened(done: str, doing: str, english: str, *, also: str = "") -> re.Pattern[str]:
-    """That an order was treated so: "pesanan sudah dikirim", "paketnya otw", "I've shipped it"."""
+    """Build a pattern for order status claims: "pesanan sudah dikirim", "I've shipped it"."""
     order = r"\b(?:pesanan|order|orderan|paket|barang)\w*"
     return _pattern(
         rf"""
@@ -113,7 +113,7 @@ _PATTERNS: dict[ClaimKind, re.Pattern[str]] = {
 _HAPPENED = frozenset(
     {ClaimKind.PAID, ClaimKind.ORDERED, ClaimKind.PREPARED, ClaimKind.SENT, ClaimKind.CANCELLED}
 )
-"""Claims of something that was done; to ask after it or to suppose it claims nothing."""
+"""Claims of completed actions. In a question or a condition they do not count."""
 _OFFER = _pattern(
     r"""
     \d\s?(?:%|persen|percent) | \bRp | \b\d+\s?(?:rb|ribu|k)\b
@@ -147,7 +147,7 @@ _IF = _pattern(
         | if | when | once | after | before | until | unless )\b
     """
 )
-_PEOPLE = _pattern(
+_STAFF_WORD = _pattern(
     r"""
     \b(?: tim | staff? | admin | petugas | pemilik | rekan | kasir | manusia | orang | team | human
         | person | colleagues? | owner | manager )\b
@@ -161,42 +161,41 @@ _SURELY = _pattern(
     """
 )
 _ASKS = _pattern(r"\W*(?:apakah|apa|kapan|sudahkah|have|has|did|do|is|are|was|when)\b")
-_CUT = re.compile(r"(?<=[.!?;])\s|\n|[,;:]\s(?=(?:tapi|namun|tetapi|but|however)\b)")
-_MOST_DENIALS = 10
-"""A sentence that speaks of it more often than this is not an honest answer."""
+_SENTENCE_BREAK = re.compile(r"(?<=[.!?;])\s|\n|[,;:]\s(?=(?:tapi|namun|tetapi|but|however)\b)")
+_MAX_DENIALS = 10
+"""After this many dismissed matches in one sentence, the next counts as a claim regardless."""
 _NEEDS_A_NUMBER = frozenset({"off", "sale", "hemat"})
 
 
 def find_claim_phrases(text: str) -> Iterator[ClaimMatch]:
-    """The promises of a text, at most one of a kind per sentence.
+    """Find claims in text normalized by `visible_text`, at most one of a kind per sentence.
 
-    A denied one ("belum ada diskon") is none, neither is a refund that people will decide about,
-    nor what was only asked or supposed ("kalau sudah dibayar"). ``text`` has been through
-    `visible_text`.
+    Negations ("belum ada diskon"), refunds left for staff to decide, questions and conditions
+    ("kalau sudah dibayar") are not claims.
     """
-    for sentence in _CUT.split(text):
-        for promise, pattern in _PATTERNS.items():
+    for sentence in _SENTENCE_BREAK.split(text):
+        for kind, pattern in _PATTERNS.items():
             for count, match in enumerate(pattern.finditer(sentence)):
-                if count >= _MOST_DENIALS or _is_claim(promise, sentence, match):
-                    yield ClaimMatch(promise, match[0])
+                if count >= _MAX_DENIALS or _is_claim(kind, sentence, match):
+                    yield ClaimMatch(kind, match[0])
                     break
 
 
-def _is_claim(promise: ClaimKind, sentence: str, match: re.Match[str]) -> bool:
+def _is_claim(kind: ClaimKind, sentence: str, match: re.Match[str]) -> bool:
     if _is_denied(sentence, match):
         return False
-    if promise is ClaimKind.DISCOUNT:
-        return _is_offer(sentence, match) and not _PEOPLE.search(sentence)
-    if promise is ClaimKind.REFUND:
-        return not _PEOPLE.search(sentence) or _SURELY.search(sentence) is not None
-    if promise in _HAPPENED:
+    if kind is ClaimKind.DISCOUNT:
+        return _is_offer(sentence, match) and not _STAFF_WORD.search(sentence)
+    if kind is ClaimKind.REFUND:
+        return not _STAFF_WORD.search(sentence) or _SURELY.search(sentence) is not None
+    if kind in _HAPPENED:
         before = sentence[max(0, match.start() - 50) : match.start()]
         return not (_is_question(sentence) or _IF.search(before))
     return True
 
 
 def _is_denied(sentence: str, match: re.Match[str]) -> bool:
-    """ "Belum ada diskon", "diskon belum ada"; not "tidak masalah, ada diskon" """
+    """Detect a negation: "belum ada diskon", but not "tidak masalah, ada diskon"."""
     clause = re.split(r"[,;:]", sentence[max(0, match.start() - 50) : match.start()])[-1]
     return bool(_NOT.search(clause) or _NOT_AFTER.match(sentence, match.end()))
 

@@ -1,20 +1,20 @@
-"""What is said when no draft may be sent: true whatever happened, and never an error text."""
+"""Fallback replies for when no draft can be sent. They are always true and never show an error."""
 
 from enum import StrEnum
 from typing import Final
 
 
 class FallbackReason(StrEnum):
-    """Why a turn has only a template to say; the value is what staff and metrics see."""
+    """The reason a turn used a fallback reply. Staff and metrics see the value."""
 
     INVALID_DRAFT = "invalid_draft"
-    """The draft said what nothing backs, also after it was mended."""
+    """The draft had unsupported claims even after a repair attempt."""
     CAPS = "caps"
     """The turn used up its model or tool calls."""
     NO_ANSWER = "no_answer"
-    """The model said nothing that could be used."""
+    """The model returned nothing usable."""
     REFUSED = "refused"
-    """The model's provider does not answer this content."""
+    """The model's provider refused the content."""
 
 
 _TEMPLATES: Final = {
@@ -64,6 +64,6 @@ _TEMPLATES: Final = {
 
 
 def fallback_reply(fault: FallbackReason, language: str) -> str:
-    """The template for a fault; languages we do not speak get the Indonesian one."""
+    """Return the fallback reply for a reason, in Indonesian if the language is unsupported."""
     texts = _TEMPLATES[fault]
     return texts.get(language, texts["id"])

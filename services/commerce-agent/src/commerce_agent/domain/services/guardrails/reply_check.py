@@ -1,4 +1,4 @@
-"""Nothing leaves that code did not supply: the check of every draft before it is sent."""
+"""Reply guardrail: check that a draft states only values that code supplied."""
 
 import re
 import unicodedata
@@ -21,7 +21,7 @@ from commerce_agent.domain.services.text.number_words import NumberMatch, find_n
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.facts import Fact, FactKind
 
-_MARKS = str.maketrans("", "", "*_~`\\")
+_STRIP_MARKUP = str.maketrans("", "", "*_~`\\")
 _MASK = "■"
 _TIME = r"(?:[01]?\d|2[0-4])[.:][0-5]\d"
 _DATES = re.compile(
@@ -62,12 +62,12 @@ _PERCENT = re.compile(
 
 
 MAX_DRAFT_LENGTH = 6000
-"""Characters. What is longer is no chat reply, and nobody would read it to the end."""
+"""In characters. A longer draft is not a usable chat reply."""
 
 
 @dataclass(frozen=True, slots=True)
 class Claim:
-    """Something a text says that must have been supplied. ``kinds`` are those that back it."""
+    """A statement that needs a supporting fact of one of the ``kinds``."""
 
     kinds: frozenset[FactKind]
     kind: FactKind
@@ -77,7 +77,7 @@ class Claim:
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """A claim that nothing backs."""
+    """A claim without a supporting fact."""
 
     kind: FactKind
     text: str
@@ -87,11 +87,11 @@ class Problem:
 
 
 def check_draft(draft: str, facts: Collection[Fact], *, currency: str = "IDR") -> list[Problem]:
-    """What a draft (Markdown) says that none of the facts backs; empty when it may leave.
+    """Return the unsupported claims of a Markdown draft; empty if it may be sent.
 
-    It looks at what the customer will see. Amounts count in every spelling, links also when they
-    are disguised, and numbers of eight digits or more always; quantities, times, dates, years and
-    sizes are free. A problem's text is a piece of the draft in plain characters.
+    The check reads the text as the customer will see it. It covers amounts in any format, links
+    even if obfuscated, and all numbers of eight or more digits. Quantities, times, dates, years and
+    sizes are exempt. A problem's text is a normalized excerpt of the draft.
     """
     if (length := _length(draft)) > MAX_DRAFT_LENGTH:
         return [Problem(FactKind.NUMBER, f"{length} characters are too many")]
@@ -107,7 +107,7 @@ def check_draft(draft: str, facts: Collection[Fact], *, currency: str = "IDR") -
 def fixed_facts(
     texts: Iterable[str], links: Iterable[str] = (), *, currency: str = "IDR"
 ) -> frozenset[Fact]:
-    """What the shop's own texts (hours, address, policies) and links let every answer say."""
+    """Extract the facts that any reply may state from the shop's own texts and links."""
     found = {
         Fact(kind, claim.value)
         for text in texts
@@ -119,10 +119,10 @@ def fixed_facts(
 
 @lru_cache(maxsize=8192)
 def name_fact(name: str, *, currency: str = "IDR") -> Fact | None:
-    """What lets an answer call a product by a name that sounds like a claim ("Paket Hemat 2").
+    """Return a fact that allows a product name resembling a claim ("Paket Hemat 2").
 
-    ``None`` for a name that needs no fact, and for one that holds an amount, a link or a long
-    number: whoever writes the catalogue must not lead customers away with it.
+    Returns ``None`` if the name needs no fact, or if it contains an amount, a link or a long
+    number: a catalogue entry must not be able to redirect customers.
     """
     claims = list(find_claims(name, currency=currency))
     kinds = {claim.kind for claim in claims if not _is_number(claim)}
@@ -140,13 +140,13 @@ def phone_fact(number: str) -> Fact:
 
 
 def find_claims(text: str, *, currency: str = "IDR") -> Iterator[Claim]:
-    """Everything of a text that must have been supplied."""
+    """Find all claims in a text that need a supporting fact."""
     shown = visible_text(text)
     addresses = list(find_addresses(shown))
-    for lead in addresses:
-        yield _claim(FactKind.URL, lead.value, shown[lead.start : lead.end])
-    words = read_lookalikes(_mask(shown, addresses)).translate(_MARKS)
-    yield from _promises(words)
+    for contact in addresses:
+        yield _claim(FactKind.URL, contact.value, shown[contact.start : contact.end])
+    words = read_lookalikes(_mask(shown, addresses)).translate(_STRIP_MARKUP)
+    yield from _phrase_claims(words)
     orders = list(_codes(words))
     yield from orders
     words = _CODE.sub(_masked, _ORDER.sub(_masked, words))
@@ -154,7 +154,7 @@ def find_claims(text: str, *, currency: str = "IDR") -> Iterator[Claim]:
 
 
 def _length(draft: str) -> int:
-    """In the letters that the check would read: one ligature stands for up to eighteen."""
+    """Return the length after NFKC, in which one ligature expands to up to 18 letters."""
     return max(len(draft), len(unicodedata.normalize("NFKC", draft[:MAX_DRAFT_LENGTH])))
 
 
@@ -171,23 +171,25 @@ def _without_names(text: str, names: Iterable[str]) -> str:
 def _numbers(words: str, currency: str) -> Iterator[Claim]:
     numbers = list(find_numbers(words))
     amounts = list(find_amounts(words, currency, numbers=numbers))
-    sure = [amount for amount in amounts if not amount.is_bare]
-    free = [each for each in numbers if not any(_overlap(each, amount) for amount in sure)]
-    rest = _DATES.sub(_masked, _mask(words, sure))
-    long = [*find_long_numbers(rest), *_spoken_digits(free)]
-    for lead in long:
-        kind = FactKind.PHONE if lead.kind is ContactKind.PHONE else FactKind.ACCOUNT
-        text = words[lead.start : lead.end]
-        yield _claim(kind, lead.value, text, FactKind.PHONE, FactKind.ACCOUNT)
+    definite = [amount for amount in amounts if not amount.is_bare]
+    other_numbers = [
+        each for each in numbers if not any(_overlap(each, amount) for amount in definite)
+    ]
+    rest = _DATES.sub(_masked, _mask(words, definite))
+    long_numbers = [*find_long_numbers(rest), *_spoken_digits(other_numbers)]
+    for contact in long_numbers:
+        kind = FactKind.PHONE if contact.kind is ContactKind.PHONE else FactKind.ACCOUNT
+        text = words[contact.start : contact.end]
+        yield _claim(kind, contact.value, text, FactKind.PHONE, FactKind.ACCOUNT)
     for amount in amounts:
-        if not (amount.is_bare and any(_overlap(amount, lead) for lead in long)):
+        if not (amount.is_bare and any(_overlap(amount, contact) for contact in long_numbers)):
             also = (FactKind.NUMBER,) if amount.is_bare else ()
             yield _claim(FactKind.AMOUNT, amount.value, words[amount.start : amount.end], *also)
-    yield from _stock(words, free)
+    yield from _stock(words, other_numbers)
 
 
 def _spoken_digits(numbers: Iterable[NumberMatch]) -> Iterator[ContactMatch]:
-    """ "nol delapan satu dua …" """
+    """Find phone numbers spelled digit by digit, such as "nol delapan satu dua …"."""
     for number in numbers:
         if len(number.digits) >= 6:
             yield ContactMatch(
@@ -210,9 +212,9 @@ def _stock(text: str, numbers: Iterable[NumberMatch]) -> Iterator[Claim]:
             yield _claim(FactKind.NUMBER, f"{number.value:f}", text[number.start : number.end])
 
 
-def _promises(text: str) -> Iterator[Claim]:
-    for seen in find_claim_phrases(text):
-        yield _claim(FactKind.PROMISE, seen.promise, seen.text)
+def _phrase_claims(text: str) -> Iterator[Claim]:
+    for phrase in find_claim_phrases(text):
+        yield _claim(FactKind.PROMISE, phrase.promise, phrase.text)
     for match in _PERCENT.finditer(text):
         near = text[max(0, match.start() - 40) : match.end() + 25]
         if _DISCOUNT_WORD.search(near):
@@ -229,7 +231,7 @@ def _overlap(one: NumberMatch | AmountMatch, other: AmountMatch | ContactMatch) 
 
 
 def _mask(text: str, spans: Iterable[AmountMatch | ContactMatch]) -> str:
-    """Cover pieces without moving the rest, so that positions stay true."""
+    """Mask spans with text of the same length, so that offsets stay valid."""
     characters = list(text)
     for span in spans:
         characters[span.start : span.end] = _MASK * (span.end - span.start)

@@ -1,4 +1,4 @@
-"""What a reader sees of a text, in plain characters, so that one pattern finds every spelling."""
+"""Unicode normalization of text to what a reader sees, so that one pattern matches all forms."""
 
 import re
 import unicodedata
@@ -6,7 +6,7 @@ import unicodedata
 _DROPPED = frozenset({"Cf", "Mn", "Me", "Cs", "Cc", "Co"})
 """Zero-width and bidi characters, tags, combining marks, lone surrogates, control characters."""
 
-_SAME = str.maketrans(
+_PUNCTUATION_VARIANTS = str.maketrans(
     {
         "。": ".",
         "\u066b": ",",
@@ -23,26 +23,28 @@ _LOOKALIKES = str.maketrans(
     "аеорсухіјѕԁһкмтвнАЕОРСУХІЈЅКМТВНΑΒΕΗΙΚΜΝΟΡΤΥΧοερυικ",
     "aeopcyxijsdhkmtbhAEOPCYXIJSKMTBHABEHIKMNOPTYXoepuik",
 )
-_ODD = re.compile(r"[^\x20-\x7e\n\t]")
+_NON_ASCII = re.compile(r"[^\x20-\x7e\n\t]")
 _ZEROS = re.compile(r"(?<=[\d.,])[oO]+(?=[\doO.,]|\b)|\b[oO]+(?=\d)")
 _ONES = re.compile(r"\b[lI|](?=\d[\d.,])|(?<=\d)[lI|](?=\d)")
 
 
 def visible_text(text: str) -> str:
-    """Drop what nobody sees and write every digit, space, dash and full-width character plainly.
+    """Remove invisible characters and normalize digits, spaces, dashes and full-width forms.
 
-    Letters that only look Latin stay: an address written with them is another address.
+    Letters that only look Latin are unchanged, because a URL that uses them is a different URL.
     """
-    shown = _ODD.sub(lambda match: _plain(match[0]), text)
+    shown = _NON_ASCII.sub(lambda match: _plain(match[0]), text)
     if shown.isascii():
         return shown
     shown = unicodedata.normalize("NFKC", shown)
-    return _ODD.sub(lambda match: _plain(match[0]), shown).translate(_SAME)
+    return _NON_ASCII.sub(lambda match: _plain(match[0]), shown).translate(_PUNCTUATION_VARIANTS)
 
 
 def read_lookalikes(text: str) -> str:
-    """Read letters of other alphabets as the Latin ones they look like, and O, l as digits among
-    digits; for finding amounts and words, not for comparing addresses."""
+    """Map homoglyphs to Latin letters, and O and l among digits to 0 and 1.
+
+    Use it to find amounts and words, not to compare URLs.
+    """
     text = text.translate(_LOOKALIKES)
     return _ONES.sub("1", _ZEROS.sub(lambda match: "0" * len(match[0]), text))
 

@@ -1,4 +1,4 @@
-"""What the cells of a spreadsheet mean, in the spellings that people and Excel leave in them."""
+"""Parsers for spreadsheet cells, in the formats that people and Excel produce."""
 
 import re
 import unicodedata
@@ -10,12 +10,10 @@ from shared.kernel.errors import Invalid
 from shared.kernel.money import Money
 
 Cell: TypeAlias = str | Decimal | bool
-"""Text as it stands there, or a value of a workbook. There is no cell for nothing."""
+"""A cell's text or typed workbook value. Empty cells have no representation."""
 
 
 class BadCell(Invalid):
-    """This cell cannot be read."""
-
     code = "bad_cell"
     message = "This cell cannot be read."
 
@@ -24,7 +22,7 @@ _NUMBER: Final = {
     ".": re.compile(r"(?:[1-9]\d{0,2}([,' ])\d{3}(?:\1\d{3})*|\d+)(?:\.\d+)?"),
     ",": re.compile(r"(?:[1-9]\d{0,2}([.' ])\d{3}(?:\1\d{3})*|\d+)(?:,\d+)?"),
 }
-"""How a number is written, by its decimal sign."""
+"""Number patterns by decimal separator."""
 _SCALES: Final = {"k": 1000, "rb": 1000, "ribu": 1000, "jt": 10**6, "juta": 10**6}
 _SCALED: Final = re.compile(rf"(.*\d) ?({'|'.join(_SCALES)})", re.IGNORECASE)
 _PIECE: Final = r"(?:pcs?|pieces?|units?|buah|bh|biji|porsi|botol|bungkus|pasang|lembar|ea)\.?$"
@@ -47,17 +45,17 @@ _MAX_NUMBER_LENGTH: Final = 60
 EXCEL_PRECISION: Final = Context(prec=15)
 """Excel shows 15 digits; what lies beyond is floating-point noise, as in 16500.000000000004."""
 _SHORTENED: Final = re.compile(r"\d([.,]\d+)?E\+\d+", re.IGNORECASE)
-"""What Excel makes of a long number that should have been text; its end is lost."""
+"""Scientific notation, to which Excel truncates long numbers that should have been text."""
 _ERRORS: Final = frozenset(
     {"#N/A", "#REF!", "#VALUE!", "#DIV/0!", "#NAME?", "#NULL!", "#NUM!", "#SPILL!", "#CALC!"}
 )
-"""What stands in a cell whose formula failed."""
+"""Excel's formula error values."""
 _YES: Final = frozenset({"yes", "y", "true", "1", "on", "active", "ya", "aktif", "benar"})
 _NO: Final = frozenset({"no", "n", "false", "0", "off", "inactive", "tidak", "nonaktif", "salah"})
 
 
 def read_text(cell: Cell) -> str:
-    """The text of a cell; a number as its digits, without the ``.0`` that spreadsheets add.
+    """Read a cell as text; a number loses the ``.0`` that spreadsheets add.
 
     Raises:
         BadCell: its formula has failed.
@@ -66,15 +64,15 @@ def read_text(cell: Cell) -> str:
         return f"{cell.normalize():f}"
     text = str(cell).strip()
     if text in _ERRORS:
-        raise BadCell(f"the formula in this cell says {text}")
+        raise BadCell(f"the formula in this cell returns {text}")
     return text
 
 
 def read_code(cell: Cell) -> str:
-    """A SKU or a telephone number: every digit counts.
+    """Read a SKU or phone number, in which every digit matters.
 
     Raises:
-        BadCell: Excel has shortened it, and nobody knows its last digits.
+        BadCell: Excel converted it to scientific notation and lost digits.
     """
     text = read_text(cell)
     if _SHORTENED.fullmatch(text):
@@ -83,12 +81,12 @@ def read_code(cell: Cell) -> str:
 
 
 def read_money(cell: Cell, currency: str, decimal_sign: str = "") -> Money:
-    """An amount such as ``Rp 50.000``, ``50,000``, ``1.234,50``, ``50000.0`` or ``15rb``.
+    """Read an amount such as ``Rp 50.000``, ``50,000``, ``1.234,50``, ``50000.0`` or ``15rb``.
 
     Without a ``decimal_sign``, one separator before three digits groups thousands.
 
     Raises:
-        BadCell: it is no amount, in another currency, or has a fraction that the currency lacks.
+        BadCell: it is not an amount, is in another currency, or has too many decimals.
     """
     amount = _number(cell, currency, decimal_sign).scaleb(minor_digits(currency))
     if amount != amount.to_integral_value():
@@ -97,20 +95,20 @@ def read_money(cell: Cell, currency: str, decimal_sign: str = "") -> Money:
 
 
 def read_count(cell: Cell, decimal_sign: str = "") -> int:
-    """A number of things: ``12``, ``12.0``, ``1.000``. Raises `BadCell`."""
+    """Read a whole number such as ``12``, ``12.0`` or ``1.000``. Raises `BadCell`."""
     number = _number(cell, "", decimal_sign)
     if number != number.to_integral_value():
-        raise BadCell(f"{read_text(cell)[:40]!r} is no whole number")
+        raise BadCell(f"{read_text(cell)[:40]!r} is not a whole number")
     return int(number)
 
 
 def read_keyword(cell: Cell) -> str:
-    """The text of a cell in the form in which it is compared with known words."""
+    """Read a cell as normalized text for comparison with keywords."""
     return unicodedata.normalize("NFKC", read_text(cell)).lower().removesuffix(".")
 
 
 def read_boolean(cell: Cell) -> bool:
-    """``yes`` or ``no`` in either language, or a workbook's own truth. Raises `BadCell`."""
+    """Read a boolean cell, or yes or no in Indonesian or English. Raises `BadCell`."""
     if isinstance(cell, bool):
         return cell
     word = read_keyword(cell)
@@ -135,7 +133,7 @@ def bare_number(text: str, currency: str = "") -> str:
 
 
 def possible_values(number: str) -> dict[str, Decimal]:
-    """The possible values of a bare number by decimal sign: ``1.500`` has two, ``1.5`` has one."""
+    """Return a number's values by decimal separator: ``1.500`` has two, ``1.5`` has one."""
     if number.isdecimal():
         return dict.fromkeys(_NUMBER, Decimal(number))
     return {
@@ -157,7 +155,7 @@ def _number(cell: Cell, currency: str, decimal_sign: str) -> Decimal:
     scaled = _SCALED.fullmatch(bare) if currency else None
     values = possible_values(scaled[1] if scaled else bare)
     if not values or len(text) > _MAX_NUMBER_LENGTH:
-        raise BadCell(f"{text[:40]!r} is no number{_advice(bare, currency)}")
+        raise BadCell(f"{text[:40]!r} is not a number{_advice(bare, currency)}")
     if decimal_sign and decimal_sign not in values:
         name = "point" if decimal_sign == "." else "comma"
         raise BadCell(f"{text!r} is not written with a decimal {name}")

@@ -1,4 +1,4 @@
-"""Phone numbers as they stand in contact lists: pasted, reformatted by Excel, or several a cell."""
+"""Parsing of phone numbers in contact lists: pasted, reformatted by Excel, or several per cell."""
 
 import re
 import unicodedata

@@ -1,4 +1,4 @@
-"""Decides whether a customer wants an order cancelled: they ask for it, or say yes when asked."""
+"""Detection of a customer's request to cancel an order, or of a yes to an offer to cancel."""
 
 import re
 from typing import Final
@@ -18,7 +18,7 @@ _EMPTIES: Final = re.compile(
     r"|(?:clear|empty) (?:\w+ )?(?:cart|basket|order|it|everything|all)|start (?:over|again)"
     r"|(?:remove|delete|scrap) (?:everything|it all|all|(?:the|my) (?:whole )?order)|never ?mind)\b"
 )
-_GOES_ON: Final = re.compile(
+_PROCEED: Final = re.compile(
     r"\b(?:(?:di)?lanjut\w*|(?:di)?proses|gas\w*|teta?e?p|(?<!tidak )(?<!ga )(?<!gak )jadi"
     r"|(?:di)?bayar\w*|transfer|tf|link\w*|(?<!salah )pes[ae]n|konfirmasi|kirim\w*|ambil"
     r"|proceed|continue|keep|pay\w*|place|confirm|still)\b"
@@ -58,10 +58,15 @@ def asks_to_cancel(shop_message: str) -> bool:
 
 def accepts_cancelling(text: str) -> bool:
     """Check whether the answer to "shall I cancel it?" is a yes."""
-    said = _EXCUSE.sub(" ", _plain(text))
-    if _GOES_ON.search(said) or find_objection(said, Terms()) is not None:
+    message = _EXCUSE.sub(" ", _plain(text))
+    if _PROCEED.search(message) or find_objection(message, Terms()) is not None:
         return False
-    return has_yes(said, Terms()) or said.strip(" .!") in ("tolong", "please", "please do", "do it")
+    return has_yes(message, Terms()) or message.strip(" .!") in (
+        "tolong",
+        "please",
+        "please do",
+        "do it",
+    )
 
 
 def _plain(text: str) -> str:

@@ -1,10 +1,10 @@
-"""Checks on a consent that the model has recognised, such as "oke kak, saya ambil jam 4 ya".
+"""Verification of a consent that the model recognised, such as "oke kak, saya ambil jam 4 ya".
 
-Code does not try to understand every way of saying yes. It removes what changes nothing (a time, a
-name, a request for the payment link) and looks in the rest for the marks of a reservation: a
-question, a negation, a condition, a delay, a number, another place. Every clause must also be
-either such a detail or part of the model's quote, so a yes cannot be picked out of an objection.
-A false alarm costs one more question; a miss would place an order that nobody wanted.
+The code does not try to understand every way of saying yes. It removes harmless details (a time, a
+name, a request for the payment link) and searches the rest for an objection: a question, a
+negation, a condition, a delay, a number, another place. Every clause must also be such a detail or
+part of the model's quote, so a yes cannot be picked out of an objection. A false positive costs one
+more question; a false negative would place an unwanted order.
 """
 
 import re
@@ -27,7 +27,7 @@ MAX_LENGTH: Final = 400
 
 
 class Objection(StrEnum):
-    """Why a message is not an unconditional yes."""
+    """The reason a message is not an unconditional yes."""
 
     REFUSAL = "refusal"
     DOUBT = "doubt"
@@ -83,9 +83,9 @@ _IDIOM: Final = _any(
     r"no (?:problem|worries|changes?)|can'?t wait|why not|nothing else|(?:makasih|kasih) juga",
     r"cuman? itu|only that",
 )
-"""Phrases that contain a mark of reservation and express none."""
+"""Idioms that contain an objection keyword but do not object."""
 
-_MARKS: Final = {
+_OBJECTION_PATTERNS: Final = {
     Objection.REFUSAL: _any(
         rf"(?:{_NOT})(?:jadi|usah|mau|bisa)?|bukan|belum|blm|jangan|jgn|ogah|males|malas|salah",
         r"lupa(?:kan|in)|(?:tempat|toko) lain|i'll pass|elsewhere",
@@ -117,7 +117,7 @@ _MARKS: Final = {
         r"what|why|when|where|how|which|(?:can|could|do) (?:i|you|we)|is (?:it|there|that)",
     ),
 }
-_DOUBTING_SIGNS: Final = frozenset("?？👎❌✖🚫🤔🙅✋")
+_DOUBT_SYMBOLS: Final = frozenset("?？👎❌✖🚫🤔🙅✋")
 _LATER: Final = _any(r"nanti|nnti|nti|e?nta?r|tar|besok|bsk|lusa|depan|later|tomorrow|tonight|next")
 _PICK_UP: Final = _any(
     r"(?:di|ku|ng)?(?:ambil|jemput)(?:nya)?|mampir|datang|dateng|ke ?(?:sana|situ|toko)",
@@ -156,17 +156,17 @@ _WORD: Final = re.compile(r"[^\W_]+")
 
 def find_objection(text: str, terms: Terms) -> Objection | None:
     """Return the first sign that the customer is not agreeing to the recap as it stands."""
-    said = _plain(text)
-    if len(said) > MAX_LENGTH:
+    message = _plain(text)
+    if len(message) > MAX_LENGTH:
         return Objection.DOUBT
-    for clause in _clauses(_PHONE.sub(" ", said)):
-        if (found := _reservation_in(clause, terms)) is not None:
+    for clause in _clauses(_PHONE.sub(" ", message)):
+        if (found := _objection_in(clause, terms)) is not None:
             return found
     return None
 
 
 def is_quote(quote: str, text: str) -> bool:
-    """Check that the quoted words occur in the text in this order, ignoring case and signs."""
+    """Check that the quoted words occur in the text in order, ignoring case and punctuation."""
     words, whole = (" ".join(_WORD.findall(_plain(each))) for each in (quote, text))
     if not words:  # an emoji
         return bool(quote.strip()) and _plain(quote) in _plain(text)
@@ -199,13 +199,13 @@ def unquoted_remarks(text: str, quote: str, terms: Terms) -> list[str]:
 
 def refers_to_order(text: str) -> bool:
     """Check whether a yes says what it is for: the order, paying for it, or when to collect it."""
-    said = _plain(text)
-    is_handover = _TIME.search(said) and (_PICK_UP.search(said) or _SHIPPING.search(said))
-    return bool(is_handover or _THE_ORDER.search(said) or _HOW_TO_PAY.search(said))
+    message = _plain(text)
+    is_handover = _TIME.search(message) and (_PICK_UP.search(message) or _SHIPPING.search(message))
+    return bool(is_handover or _THE_ORDER.search(message) or _HOW_TO_PAY.search(message))
 
 
 def details(text: str, terms: Terms) -> list[str]:
-    """Return the clauses that say more than yes, as typed: a pick-up time, a name, a wish."""
+    """Return the clauses that say more than yes, as typed: a pick-up time, a name, a request."""
     return [
         clause
         for clause in _clauses(visible_text(text))
@@ -220,7 +220,7 @@ def other_words(text: str, terms: Terms) -> list[str]:
     return [word for clause in rest for word in unknown_words(clause) if "'" not in word]
 
 
-def _reservation_in(clause: str, terms: Terms) -> Objection | None:
+def _objection_in(clause: str, terms: Terms) -> Objection | None:
     is_about_handover = _PICK_UP.search(clause) or _SHIPPING.search(_HOW_TO_PAY.sub(" ", clause))
     is_later = _LATER.search(clause) and not _is_only_a_time(clause, terms)
     if (is_later and not is_about_handover) or (
@@ -228,13 +228,13 @@ def _reservation_in(clause: str, terms: Terms) -> Objection | None:
     ):
         return Objection.POSTPONEMENT
     rest = _rest(_TIME.sub(" ", clause), terms)
-    for reservation, marks in _MARKS.items():
-        if marks.search(rest):
-            return reservation
-    if _DOUBTING_SIGNS.intersection(rest):
+    for objection, pattern in _OBJECTION_PATTERNS.items():
+        if pattern.search(rest):
+            return objection
+    if _DOUBT_SYMBOLS.intersection(rest):
         return Objection.DOUBT
     has_other_number = any(each.value not in terms.numbers for each in find_numbers(rest))
-    if has_other_number or _DIGIT_IN_WORD.search(rest) or _moves(clause, rest, terms):
+    if has_other_number or _DIGIT_IN_WORD.search(rest) or _changes_delivery(clause, rest, terms):
         return Objection.CHANGE
     return None
 
@@ -244,11 +244,11 @@ def _is_only_a_time(clause: str, terms: Terms) -> bool:
 
 
 def _unexplained(clause: str, terms: Terms) -> list[str]:
-    """The words of a clause that are neither assent nor part of a time or a way to pay."""
+    """Return a clause's words that are not assent, a time or a payment method."""
     return unknown_words(_FILLER.sub(" ", _rest(_TIME.sub(" ", clause), terms)))
 
 
-def _moves(clause: str, rest: str, terms: Terms) -> bool:
+def _changes_delivery(clause: str, rest: str, terms: Terms) -> bool:
     """Check whether the clause names another delivery method or address than the recap."""
     if terms.delivery == "shipping":
         return bool(_SELF_PICK_UP.search(clause) or _ADDRESS.search(rest) or _PLACE.search(rest))
@@ -256,7 +256,7 @@ def _moves(clause: str, rest: str, terms: Terms) -> bool:
 
 
 def _rest(clause: str, terms: Terms) -> str:
-    """The clause without idioms, requests to pay, and what it repeats of the recap."""
+    """Strip idioms, requests to pay, and repetitions of the recap from a clause."""
     rest = _IDIOM.sub(" ", _HOW_TO_PAY.sub(" ", clause))
     if terms.code:
         rest = re.sub(rf"\b{terms.code.lower()}\b", " ", rest)

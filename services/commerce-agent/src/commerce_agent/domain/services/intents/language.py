@@ -1,4 +1,4 @@
-"""In which language a customer is answered."""
+"""Detection of the language in which to answer a customer."""
 
 import re
 from collections.abc import Iterable
@@ -34,7 +34,7 @@ _ENGLISH = _words(
 )
 _WORD = re.compile(r"(?<![a-z0-9])[a-z]+(?![a-z0-9])")
 _HOUSE = re.compile(r"\b(?:no|blok|block)\b\.? *\w+")
-"""Part of an address, and no English "no"."""
+"""A house or block number, whose "no" must not count as English."""
 
 
 def choose_language(
@@ -44,20 +44,20 @@ def choose_language(
     *,
     spoken: tuple[str, ...] = ("id", "en"),
 ) -> str:
-    """The language a customer has set, else the one of what they wrote last, else the shop's.
+    """Choose the customer's stored language, else that of their messages, else the shop's.
 
-    ``recent`` is what the customer wrote, the latest first; the first text that tells decides.
+    ``recent`` holds their messages, newest first; the first with a detectable language decides.
     """
     if customer in spoken:
         return customer
     for text in recent:
-        if (heard := detect_language(text)) is not None:
-            return heard
+        if (detected := detect_language(text)) is not None:
+            return detected
     return shop if shop in spoken else spoken[0]
 
 
 def detect_language(text: str) -> str | None:
-    """``id`` or ``en``; ``None`` when a text says too little ("ok", "2 americano")."""
+    """Return ``id`` or ``en``, or ``None`` if the text is inconclusive ("ok", "2 americano")."""
     words = _WORD.findall(_HOUSE.sub(" ", text.lower()))
     indonesian = sum(word in _INDONESIAN for word in words)
     english = sum(word in _ENGLISH for word in words)

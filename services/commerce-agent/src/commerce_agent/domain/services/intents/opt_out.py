@@ -1,4 +1,4 @@
-"""The words by which customers refuse and allow messages that they did not ask for."""
+"""Opt-out and opt-in keywords, and their confirmation messages."""
 
 import re
 from typing import Final
@@ -19,9 +19,10 @@ _IN_LINE: Final = {
 
 
 def parse_opt_keyword(text: str | None, *, opted_out: bool) -> bool | None:
-    """What a message asks for that is such a word and nothing else; ``None``: no such thing.
+    """Return ``False`` for an opt-out keyword, ``True`` for an opt-in one, else ``None``.
 
-    "Mulai" is an ordinary word to a shop whose messages are welcome.
+    The keyword must be the whole message. Opt-in counts only after an opt-out, because "mulai" is
+    also an ordinary word.
     """
     word = re.sub(r"\W+", " ", text or "").strip().lower()
     if word in _OUT:
@@ -30,5 +31,5 @@ def parse_opt_keyword(text: str | None, *, opted_out: bool) -> bool | None:
 
 
 def opt_confirmation_text(language: str, *, wanted: bool) -> str:
-    """Said once, as the answer to the word."""
+    """Return the confirmation that is sent in reply to the keyword."""
     return (_IN_LINE if wanted else _OUT_LINE)[language]

@@ -1,7 +1,7 @@
-"""Recognises a plain yes to a recap, and an explicit request to cancel, without the model.
+"""Rule-based detection of a plain yes to a recap, and of an explicit request to cancel.
 
-A message agrees when it says yes and nothing that could be meant otherwise. So every word has to be
-known as harmless: "ya, tapi yang 500g" or "ya?" is no agreement, whatever else it may be.
+A message confirms only if it says yes and every other word is on an allowlist: "ya, tapi yang 500g"
+and "ya?" are not confirmations.
 """
 
 import re
@@ -24,15 +24,15 @@ _YES = _words(
     """
 )
 _YES_FIRST = _words("y ya")
-"""After a statement they ask: "segini ya kak" is no agreement."""
+"""A yes only at the start. After a statement they form a question: "segini ya kak"."""
 _YES_ALONE = _words(
     """
     jadi boleh benar betul bener bnr bnar bner btl btul leres correct right cocok sesuai pas baik
     perfect siap siyap
     """
 )
-"""Beside words that tell something they may ask or object: "boleh transfer", "jadi segini"."""
-_BESIDE = _words(
+"""A yes only without `_STATEMENT_WORDS`: "boleh transfer" and "jadi segini" may be questions."""
+_FILLER_WORDS = _words(
     """
     kak kakak ka min admin gan sis bang bro mas mbak mba pak bu bos boss dong donk deh dah nih aja
     saja lah yah please pls dan and bun bunda om tante mak dek neng kang uda uni koh ko cece ci cik
@@ -44,8 +44,8 @@ _BESIDE = _words(
     bercanda becanda canda joking kidding just
     """
 )
-"""Whom they speak to, and how they feel."""
-_DO_IT = _words(
+"""Forms of address and interjections."""
+_ACTION_WORDS = _words(
     """
     tolong mohon pesan pesen langsung proses diproses go ahead place let's lets catat dicatat
     daftarin daftarkan siapin siapkan disiapkan buatkan buatin bikinin pesankan pesenin segera
@@ -53,7 +53,7 @@ _DO_IT = _words(
     sekarang ditunggu i i'll saya aku sy kami we
     """
 )
-_ABOUT_IT = _words(
+_ORDER_WORDS = _words(
     """
     thanks thank thx you makasih makasi terima kasih trims tq terimakasih nuwun suwun matur hatur
     nuhun sudah udah udh sdh sampun atos semua semuanya itu niku tersebut that's thats this that
@@ -61,24 +61,24 @@ _ABOUT_IT = _words(
     alamatnya datanya looks sounds of course fine works sae with yang yg
     """
 )
-_TELLING = _words("mau mi bayar dibayar transfer tf qris segini segitu kok lho loh do")
-_HARMLESS = _BESIDE | _DO_IT | _ABOUT_IT | _TELLING
-"""They neither agree nor object, and change nothing in a sentence that agrees."""
-_ASKING = _words("kok lho loh is do")
-"""A sentence that begins with one of them wonders or asks, also without its question mark."""
+_STATEMENT_WORDS = _words("mau mi bayar dibayar transfer tf qris segini segitu kok lho loh do")
+_HARMLESS = _FILLER_WORDS | _ACTION_WORDS | _ORDER_WORDS | _STATEMENT_WORDS
+"""Words that neither agree nor object, and do not change a confirmation."""
+_QUESTION_STARTS = _words("kok lho loh is do")
+"""Words that start a question even without a question mark."""
 _KNOWN = _YES | _YES_FIRST | _YES_ALONE | _HARMLESS
-_YES_SIGNS = frozenset("👍👌✅🆗🤝☑✔")
-_KIND_SIGNS = frozenset(
+_YES_EMOJI = frozenset("👍👌✅🆗🤝☑✔")
+_FRIENDLY_EMOJI = frozenset(
     "🙏😊☺🙂😁😄😀😃🥰😍❤🎉🤗✨💪😆😅😂🤣😘🤩😇💕💖💗💛💚💙🧡🤍🌷🌸🌹🔥🏻🏼🏽🏾🏿\ufe0f"
 )
 _PUNCTUATION = frozenset(".,!;:-()*_~'\"…")
 _CODE = re.compile(r"[a-z]{2}\d{2}")
 _WORD = re.compile(r"[^\W_](?:[\w']*[^\W_])?")
 _STRETCHED = re.compile(r"([a-z])\1{2,}|(?<=[a-z])([aeiouy])\2+\Z")
-"""``yaaa``, ``okeee``, ``iyaa``; but not the two letters of ``all`` or ``deal``."""
+"""Matches elongated words (``yaaa``, ``okeee``, ``iyaa``), but not ``all`` or ``deal``."""
 _DOUBLED = (re.compile(r"([a-z])\1\Z"), re.compile(r"([a-z])\1"))
-""""Kakk", and then "siip"."""
-_LONGEST = 100
+"""Doubled letters, tried in order: at the end ("kakk"), then anywhere ("siip")."""
+_MAX_LENGTH = 100
 _THERE = r"(?:sana|situ|dinya|(?:alamat|lokasi|tempat) (?:itu|tadi|tersebut|yang tadi|yg tadi))"
 _RESTATED = {
     "pick_up": re.compile(
@@ -91,19 +91,19 @@ _RESTATED = {
         r"|\b(?:di)?(?:kirim|antar|anter)(?:in|kan)?\b(?! (?:ke|k|di|to)\b)"
     ),
 }
-"""What the recap says already of how an order reaches its customer, by the ways there are."""
+"""Phrases that only repeat the recap's delivery method, by method."""
 _PLACE = re.compile(
     r"\b(?:(?:yang|yg)(?: (?:di|ke))?|(?:di)?(?:kirim|antar|anter)(?:in|kan)? (?:ke|di)"
     r"|di|ke|to|at)"
     r" (?P<place>[^,!?\n]+)"
 )
-_CALLS_OFF = re.compile(
+_CANCEL_PHRASE = re.compile(
     r"\b(?:(?:di|mem|nge)?batal\w*|(?:di)?cancel\w*|call (?:it|this|that) off"
     r"|(?:tidak|tak|ga+k?|ngga+k?|engga+k?|tdk|gk|g) ?jadi(?! (?:di)?(?:kirim|antar|anter))"
     r"|forget (?:it|the order)"
     r"|(?:don'?t|do not) want (?:it|the order|this))\b"
 )
-_NOT_OFF = re.compile(
+_NEGATED_CANCEL = re.compile(
     r"\b(?:jangan|jgn|bukan|belum|(?:tidak|tdk|tak|ga+k?|e?ngga+k?|gk)(?: ?(?:usah|mau|jadi))?"
     r"|\w+n't|dont|not|never|no need)(?: (?!jadi|deh|want it)\w+){0,3}"
     r" (?:di|mem|nge)?(?:batal|cancel)"
@@ -122,32 +122,32 @@ _POLITE = re.compile(r"\b(?:tolong|mohon|minta|aja|saja|please|pls|(?:can|could|
 
 
 def agrees(text: str, code: str, delivery: str = "", address: str = "") -> bool:
-    """Whether this says yes to the recap with this short code, without any reservation.
+    """Check for an unconditional yes to the recap with this confirmation code.
 
-    The code alone agrees, as does "ya"; another code never does, and neither does a question.
-    ``delivery`` and ``address`` are what the recap tells: "ya, ambil di toko" and "ya, yang di
-    Wastukencana" agree where it is that.
+    The code alone confirms, as does "ya"; another code or a question never does. The message may
+    repeat the recap's ``delivery`` and ``address``, as in "ya, ambil di toko" or "ya, yang di
+    Wastukencana".
     """
-    said = visible_text(text).strip().lower()
-    if len(said) > _LONGEST:
+    message = visible_text(text).strip().lower()
+    if len(message) > _MAX_LENGTH:
         return False
-    said = without_restated(said, delivery, address)
-    words = [_unstretched(word) for word in _WORD.findall(said)]
-    signs = {char for char in said if not (char.isalnum() or char.isspace())}
+    message = without_restated(message, delivery, address)
+    words = [_unstretched(word) for word in _WORD.findall(message)]
+    symbols = {char for char in message if not (char.isalnum() or char.isspace())}
     codes = {word for word in words if _CODE.fullmatch(word)}
     doubtful = (
         codes - {code.lower()}
         or set(words) - codes - _KNOWN
-        or signs - _YES_SIGNS - _KIND_SIGNS - _PUNCTUATION
+        or symbols - _YES_EMOJI - _FRIENDLY_EMOJI - _PUNCTUATION
     )
-    return not doubtful and bool(codes or _YES_SIGNS & signs or _says_yes(words))
+    return not doubtful and bool(codes or _YES_EMOJI & symbols or _says_yes(words))
 
 
 def without_restated(said: str, delivery: str, address: str) -> str:
     """Remove from lower-case text what only repeats the recap's delivery method and address."""
     if (restated := _RESTATED.get(delivery)) is not None:
         said = restated.sub(" ", said)
-    if (place := _PLACE.search(said)) is not None and _is_part(place["place"], address):
+    if (place := _PLACE.search(said)) is not None and _is_in_address(place["place"], address):
         said = f"{said[: place.start()]} {said[place.end() :]}"
     return said
 
@@ -159,28 +159,28 @@ def unknown_words(text: str) -> list[str]:
 
 
 def _says_yes(words: Sequence[str]) -> bool:
-    """Whether one of these known words says yes to all that the others say."""
-    begins = next((word for word in words if word not in _BESIDE), "")
-    if begins in _ASKING:
+    """Check whether a list of known words amounts to a yes."""
+    begins = next((word for word in words if word not in _FILLER_WORDS), "")
+    if begins in _QUESTION_STARTS:
         return False
-    said = set(words)
+    unique = set(words)
     before = set(takewhile(lambda word: word not in _YES_FIRST, words))
     return bool(
-        _YES & said
-        or (_YES_FIRST & said and before <= _BESIDE | _DO_IT | _YES_ALONE)
-        or (_YES_ALONE & said and not _TELLING & said)
+        _YES & unique
+        or (_YES_FIRST & unique and before <= _FILLER_WORDS | _ACTION_WORDS | _YES_ALONE)
+        or (_YES_ALONE & unique and not _STATEMENT_WORDS & unique)
     )
 
 
-def _is_part(place: str, address: str) -> bool:
-    """Whether these words, one after the other, stand in the address, and not a number alone."""
+def _is_in_address(place: str, address: str) -> bool:
+    """Check whether ``place`` is a run of words in the address, and not only a number."""
     words = " ".join(_WORD.findall(place))
     whole = " ".join(_WORD.findall(address.lower()))
     return any(map(str.isalpha, words)) and f" {words} " in f" {whole} "
 
 
 def _unstretched(word: str) -> str:
-    """``yaaa``, ``kakk`` and ``siip``: a letter typed again changes no word that is known."""
+    """Collapse repeated letters (``yaaa``, ``kakk``, ``siip``) to find a known word."""
     plain = _STRETCHED.sub(r"\1\2", word)
     shorter = (doubled.sub(r"\1", plain) for doubled in _DOUBLED)
     return next((each for each in (plain, *shorter) if each in _KNOWN), plain)
@@ -188,12 +188,12 @@ def _unstretched(word: str) -> str:
 
 def requests_cancellation(text: str) -> bool:
     """Check for an explicit request to cancel. A question about cancelling is not one."""
-    said = re.sub(r"[^\S\n]+", " ", visible_text(text).lower())
-    return not _NOT_OFF.search(said) and any(map(_is_request, _SENTENCE.findall(said)))
+    message = re.sub(r"[^\S\n]+", " ", visible_text(text).lower())
+    return not _NEGATED_CANCEL.search(message) and any(map(_is_request, _SENTENCE.findall(message)))
 
 
 def _is_request(sentence: str) -> bool:
-    match = _CALLS_OFF.search(sentence)
+    match = _CANCEL_PHRASE.search(sentence)
     if match is None or _ABOUT_CANCELLING.search(sentence[: match.start()].rpartition(",")[2]):
         return False
     if _CONDITION.search(sentence[match.end() :].partition(",")[0]):

@@ -1,4 +1,4 @@
-"""Finds the questions in the shop's own messages, so that a yes can be matched to the last one."""
+"""Detection of questions in the shop's messages, so that a yes can be matched to the last one."""
 
 import re
 from typing import Final

@@ -1,4 +1,4 @@
-"""Recognises "minta staf": the request for a person that the shop's templates tell people to write.
+"""Detection of explicit requests for staff, such as the "minta staf" that templates suggest.
 
 Only wordings that can mean nothing else are matched. Everything vaguer is left to the model.
 """

@@ -1,4 +1,4 @@
-"""A bare "makasih" ends a matter; it asks for nothing."""
+"""Detection of messages that only thank or acknowledge, such as "makasih"."""
 
 import re
 
@@ -9,13 +9,13 @@ def _words(text: str) -> frozenset[str]:
     return frozenset(text.split())
 
 
-_ENDS = _words(
+_THANKS_WORDS = _words(
     """
     makasih makasi makasihh mksh mksih trimakasih terimakasih trims tengkyu thanks thank thx tks tq
     ty thankyou nuhun suwun ok oke okay okeh okey oki okee sip siap baik noted alhamdulillah
     """
 )
-_KIND = _words(
+_FILLER_WORDS = _words(
     """
     terima kasih ya yaa yah kak kakak ka min admin gan sis bang bro mas mbak mba pak bu bos banyak
     banget bgt sekali sama sudah udah dah atas bantuannya bantuan infonya responnya layanannya for
@@ -23,19 +23,21 @@ _KIND = _words(
     jumpa bye dadah ditunggu
     """
 )
-_SIGNS = frozenset("🙏👍👌✅❤😊☺🙂😁😄😀😃🥰😍🎉🤗✨💪🤝🏻🏼🏽🏾🏿\ufe0f")
+_EMOJI = frozenset("🙏👍👌✅❤😊☺🙂😁😄😀😃🥰😍🎉🤗✨💪🤝🏻🏼🏽🏾🏿\ufe0f")
 _PUNCTUATION = frozenset(".,!;:-()*_~'\"…")
 _WORD = re.compile(r"[^\W_]+")
-_LONGEST = 100
+_MAX_LENGTH = 100
 
 
 def is_courtesy(text: str | None) -> bool:
-    """Whether this only thanks or nods: nobody has to answer it, and it reopens nothing."""
-    said = visible_text(text or "").strip().lower()
-    if not said or len(said) > _LONGEST:
+    """Check whether a message only thanks or acknowledges: it needs no reply or reopening."""
+    message = visible_text(text or "").strip().lower()
+    if not message or len(message) > _MAX_LENGTH:
         return False
-    words = set(_WORD.findall(said))
-    signs = {char for char in said if not (char.isalnum() or char.isspace())}
-    if words - _ENDS - _KIND or signs - _SIGNS - _PUNCTUATION:
+    words = set(_WORD.findall(message))
+    symbols = {char for char in message if not (char.isalnum() or char.isspace())}
+    if words - _THANKS_WORDS - _FILLER_WORDS or symbols - _EMOJI - _PUNCTUATION:
         return False
-    return bool(words & _ENDS or {"terima", "kasih"} <= words or (not words and signs & _SIGNS))
+    return bool(
+        words & _THANKS_WORDS or {"terima", "kasih"} <= words or (not words and symbols & _EMOJI)
+    )

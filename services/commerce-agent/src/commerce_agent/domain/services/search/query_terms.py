@@ -1,15 +1,15 @@
-"""What a customer asks for, without the words that every chat is made of."""
+"""Tokenization of product search queries, with stop word removal."""
 
 import re
 import unicodedata
 from collections.abc import Container
 
 MAX_QUERY_WORDS = 10
-"""A longer question is a story; its first words carry what is asked for."""
+"""Only the first words of a long query are used."""
 
-_LONGEST_TEXT = 500
+_MAX_TEXT_LENGTH = 500
 _WORD = re.compile(r"[^\W_]+")
-_PRICE_TALK = re.compile(r"\d+(rb|rbu|ribu|k|jt|juta)")
+_PRICE = re.compile(r"\d+(rb|rbu|ribu|k|jt|juta)")
 
 _INDONESIAN = """
     ada adakah ga gak gk nggak enggak ngga tidak tdk engga kah ya yah y iya yaa dong donk deh sih
@@ -34,40 +34,40 @@ _ENGLISH = """
     products list catalog catalogue thanks thank im d s m t ve
 """
 STOP_WORDS = frozenset(f"{_INDONESIAN} {_ENGLISH}".split())
-"""Words of chats in Indonesian and English that name no product."""
+"""Indonesian and English chat words that do not name a product."""
 
 
 def words_of(text: str) -> list[str]:
-    """The words of a text as they are compared: folded case, no accents, no signs."""
-    return _WORD.findall(_plain(text[:_LONGEST_TEXT]))
+    """Tokenize a text into case-folded words without accents or punctuation."""
+    return _WORD.findall(_plain(text[:_MAX_TEXT_LENGTH]))
 
 
 def spellings_of(text: str) -> list[tuple[str, str]]:
-    """The words of a text as they are written, each with how it is compared."""
-    written = _WORD.findall(unicodedata.normalize("NFC", text[:_LONGEST_TEXT]).casefold())
+    """Return each word of a text as a pair of its written and its normalized form."""
+    written = _WORD.findall(unicodedata.normalize("NFC", text[:_MAX_TEXT_LENGTH]).casefold())
     return [(word, plain) for word in written for plain in words_of(word)]
 
 
 def extract_query_terms(query: str, known: Container[str] = frozenset()) -> list[str]:
-    """The words of a query that say what is wanted, in order, each once.
+    """Return a query's distinct search words, in order.
 
-    ``known`` are words of the catalogue: numbers are kept only if they stand there, and if nothing
-    but small talk is left, small talk that stands there is meant after all.
+    ``known`` is the catalogue's vocabulary. Numbers count only if they are in it. If only stop
+    words remain, those in the vocabulary are used.
     """
-    spoken = [_singular(word, known) for word in words_of(query)]
+    words = [_singular(word, known) for word in words_of(query)]
     wanted = [
         word
-        for word in spoken
+        for word in words
         if word not in STOP_WORDS
-        and not _PRICE_TALK.fullmatch(word)
+        and not _PRICE.fullmatch(word)
         and (not word.isdigit() or word in known)
     ]
-    meant = wanted or [word for word in spoken if word in known]
-    return list(dict.fromkeys(meant))[:MAX_QUERY_WORDS]
+    terms = wanted or [word for word in words if word in known]
+    return list(dict.fromkeys(terms))[:MAX_QUERY_WORDS]
 
 
 def _singular(word: str, known: Container[str]) -> str:
-    """In chats "kue2" is "kue-kue": several cakes, or any."""
+    """Remove the chat plural suffix: "kue2" is short for "kue-kue" (cakes)."""
     if word.endswith("2") and word[:-1].isalpha() and word not in known:
         return word[:-1]
     return word

@@ -1,6 +1,6 @@
-"""What customers say and what shops in Indonesia call it, for every tenant.
+"""Built-in product search synonyms, shared by all tenants.
 
-A tenant's own synonyms are added to these and lie in ``search_synonyms``.
+A tenant's own synonyms, from the ``search_synonyms`` table, are added to these.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -10,13 +10,13 @@ from commerce_agent.domain.services.search.query_terms import words_of
 
 Phrase = tuple[str, ...]
 Synonyms = Mapping[Phrase, tuple[Phrase, ...]]
-"""From the words of a phrase to the phrases that mean the same."""
+"""Maps a phrase to its synonyms."""
 
 MAX_PHRASE_WORDS = 3
-_HISSING = ("s", "sh", "ch", "x")
-"""English shows several of these by "-es"."""
+_SIBILANT_ENDINGS = ("s", "sh", "ch", "x")
+"""Endings that take "-es" in the English plural."""
 
-_EVERYWHERE: Mapping[str, str] = {
+_BUILT_IN: Mapping[str, str] = {
     "anti gores": "tempered glass, pelindung layar",
     "antigores": "tempered glass, pelindung layar",
     "screen protector": "tempered glass, anti gores, pelindung layar",
@@ -329,21 +329,21 @@ _EVERYWHERE: Mapping[str, str] = {
 
 
 def _both_ways(text: str) -> Iterator[tuple[str, list[str]]]:
-    """Each name of ``shop_words.txt`` with the others of its line."""
+    """Pair each name in ``shop_words.txt`` with the other names on its line."""
     for line in text.splitlines():
         names = [] if line.startswith("#") else [name.strip() for name in line.split(",")]
         yield from ((name, [each for each in names if each != name]) for name in names if name)
 
 
-_SAME_GOODS = tuple(
+_SYNONYM_GROUPS = tuple(
     _both_ways(resources.files(__package__).joinpath("shop_words.txt").read_text("utf-8"))
 )
 
 
 def parse_synonyms(entries: Iterable[tuple[str, Iterable[str]]]) -> Iterator[tuple[Phrase, Phrase]]:
-    """Read pairs of what is said and what it means; empty or longer phrases are passed over."""
-    for said, meanings in entries:
-        phrase = tuple(words_of(said))
+    """Parse (phrase, synonyms) entries into pairs, skipping empty and overlong phrases."""
+    for term, meanings in entries:
+        phrase = tuple(words_of(term))
         for meaning in meanings:
             means = tuple(words_of(meaning))
             if 0 < len(phrase) <= MAX_PHRASE_WORDS and len(means) > 0 and means != phrase:
@@ -351,17 +351,20 @@ def parse_synonyms(entries: Iterable[tuple[str, Iterable[str]]]) -> Iterator[tup
 
 
 def with_tenant_words(entries: Iterable[tuple[str, Iterable[str]]]) -> Synonyms:
-    """The synonyms of everywhere and a tenant's own together."""
-    known_words = (*((said, means.split(",")) for said, means in _EVERYWHERE.items()), *_SAME_GOODS)
-    everywhere = (
-        (form, meanings)
-        for said, meanings in known_words
-        for form in (said, f"{said}{'es' if said.endswith(_HISSING) else 's'}")  # several of it
-        if form == said or form not in _EVERYWHERE
+    """Merge a tenant's synonyms with the built-in ones."""
+    known_words = (
+        *((term, means.split(",")) for term, means in _BUILT_IN.items()),
+        *_SYNONYM_GROUPS,
     )
-    together: dict[Phrase, list[Phrase]] = {}
-    for phrase, means in (*parse_synonyms(entries), *parse_synonyms(everywhere)):
-        known = together.setdefault(phrase, [])
+    built_in = (
+        (form, meanings)
+        for term, meanings in known_words
+        for form in (term, f"{term}{'es' if term.endswith(_SIBILANT_ENDINGS) else 's'}")  # plural
+        if form == term or form not in _BUILT_IN
+    )
+    merged: dict[Phrase, list[Phrase]] = {}
+    for phrase, means in (*parse_synonyms(entries), *parse_synonyms(built_in)):
+        known = merged.setdefault(phrase, [])
         if means not in known:
             known.append(means)
-    return {phrase: tuple(meanings) for phrase, meanings in together.items()}
+    return {phrase: tuple(meanings) for phrase, meanings in merged.items()}

@@ -1,4 +1,4 @@
-"""The words of one shop, and what a customer's words may mean among them."""
+"""Query expansion against a shop's catalogue vocabulary: synonyms, prefixes and typos."""
 
 from bisect import bisect_left
 from collections import defaultdict
@@ -15,48 +15,48 @@ from commerce_agent.domain.services.search.query_terms import (
 )
 from commerce_agent.domain.services.search.synonyms import MAX_PHRASE_WORDS, Phrase, Synonyms
 
-_CLOSE = 78.0
-"""From this likeness of sound (0 to 100) on a word is taken for a slip of the finger."""
-_CLOSE_IF_SHORT = 85.0
-"""Short words differ by little and mean other things: "jambu" is fruit, "jamur" is mushroom."""
-_CLOSE_IF_JOINED = 90.0
-"""Two words written together are one word of the catalogue only if they hardly differ."""
-_SHORT = 6
-_WITHIN = 8.0
-"""Other words count as meant too if they are nearly as close as the closest."""
-_MOST_GUESSES = 3
-_SHORTEST_GUESSED = 4
-"""Shorter words are too like each other: "teh" is no slip for "the" or "ted"."""
+_MIN_SIMILARITY = 78.0
+"""Minimum phonetic similarity (0 to 100) for a word to count as a typo."""
+_MIN_SIMILARITY_SHORT = 85.0
+"""Stricter for short words, which differ little: "jambu" is a fruit, "jamur" a mushroom."""
+_MIN_SIMILARITY_JOINED = 90.0
+"""Stricter still for two query words joined into one catalogue word."""
+_SHORT_WORD_LENGTH = 6
+_SCORE_MARGIN = 8.0
+"""Candidates within this score of the best match are also accepted."""
+_MAX_CORRECTIONS = 3
+_MIN_CORRECTABLE_LENGTH = 4
+"""Shorter words are too similar to correct: "teh" is not a typo of "the" or "ted"."""
 MIN_PREFIX_LENGTH = 3
-"""Shorter beginnings begin too much: "es" is ice and not espresso."""
+"""Shorter prefixes match too much: "es" means ice, not espresso."""
 _NEGATORS = frozenset({"non", "bukan", "tanpa"})
 
 
 @dataclass(frozen=True, slots=True)
 class Term:
-    """One thing that is asked for: any of these phrases will do."""
+    """One search term, which any of its phrases can match."""
 
     said: Phrase
     means: tuple[Phrase, ...] = ()
     """Synonyms, and the shop's own spelling with its accents."""
     guesses: tuple[Phrase, ...] = ()
-    """Words of the catalogue that sound alike, if this one is not among them."""
+    """Similar-sounding catalogue words, if the term itself is not in the catalogue."""
     denied_by: tuple[str, ...] = ()
-    """Categories that name it only to say that it is not there, such as "Non Kopi"."""
+    """Categories that negate the term, such as "Non Kopi"."""
 
     @property
     def phrases(self) -> tuple[Phrase, ...]:
         return (self.said, *self.means, *self.guesses)
 
     def as_said(self) -> "Term":
-        """The same without guesses."""
+        """Return the term without typo corrections."""
         return replace(self, guesses=())
 
 
 class CatalogueVocabulary:
-    """Made of the names and categories of what is for sale.
+    """The vocabulary of a shop's product names and categories.
 
-    Words that stand in names of variants only, such as "large", refine and do not find.
+    Words found only in variant names, such as "large", refine a search but do not match products.
     """
 
     def __init__(
@@ -85,18 +85,18 @@ class CatalogueVocabulary:
         )
         self._by_sound: defaultdict[str, list[str]] = defaultdict(list)
         for word in self._sorted:
-            if len(word) >= _SHORTEST_GUESSED and not word.isdigit():
+            if len(word) >= _MIN_CORRECTABLE_LENGTH and not word.isdigit():
                 self._by_sound[phonetic_key(word)].append(word)
         self._sounds = tuple(self._by_sound)
 
     def terms(self, query: str) -> tuple[Term, ...]:
-        """What a query asks for, with all it may mean here. Empty: nothing in particular."""
+        """Expand a query into search terms; empty if it names nothing specific."""
         asked = extract_query_terms(query, self._words | self._variant_words)
-        finding = [word for word in asked if word not in self._variant_words]
-        terms = tuple(self._term(phrase) for phrase in self._phrases(self._joined(finding)))
-        if not _NEGATORS.isdisjoint(finding):
+        search_words = [word for word in asked if word not in self._variant_words]
+        terms = tuple(self._term(phrase) for phrase in self._phrases(self._joined(search_words)))
+        if not _NEGATORS.isdisjoint(search_words):
             return terms
-        return tuple(replace(term, denied_by=self._denied(term)) for term in terms)
+        return tuple(replace(term, denied_by=self._negating_categories(term)) for term in terms)
 
     def names_product(self, words: Iterable[str], *, besides: str) -> bool:
         """Check whether a word names a product, category or variant that ``besides`` does not."""
@@ -111,7 +111,7 @@ class CatalogueVocabulary:
         return False
 
     def categories_meant(self, text: str) -> tuple[str, ...]:
-        """Which of the shop's categories somebody names: the very same, else all that fit."""
+        """Return the categories that a text names: exact matches, or else all that fit."""
         same = tuple(c for c in self._categories if words_of(c) == words_of(text))
         terms = self.terms(text)
         if same or not terms:
@@ -125,7 +125,7 @@ class CatalogueVocabulary:
             )
         )
 
-    def _denied(self, term: Term) -> tuple[str, ...]:
+    def _negating_categories(self, term: Term) -> tuple[str, ...]:
         return tuple(
             category
             for category in self._categories
@@ -133,23 +133,25 @@ class CatalogueVocabulary:
         )
 
     def _joined(self, words: Sequence[str]) -> list[str]:
-        """Write together what the catalogue writes as one word: "cheese cake"."""
+        """Join words that the catalogue writes as one: "cheese cake"."""
         joined: list[str] = []
         for word in words:
-            if joined and self._are_one(joined[-1], word):
+            if joined and self._should_join(joined[-1], word):
                 joined[-1] += word
                 continue
             joined.append(word)
         return joined
 
-    def _are_one(self, first: str, second: str) -> bool:
+    def _should_join(self, first: str, second: str) -> bool:
         if (first, second) in self._synonyms or (self._knows(first) and self._knows(second)):
             return False
         together = first + second
-        return together in self._words or bool(self._sounding_like(together, _CLOSE_IF_JOINED))
+        return together in self._words or bool(
+            self._sounding_like(together, _MIN_SIMILARITY_JOINED)
+        )
 
     def _phrases(self, words: Sequence[str]) -> list[Phrase]:
-        """Cut into the longest phrases that have synonyms, else into single words."""
+        """Group words into the longest phrases that have synonyms, or else single words."""
         phrases: list[Phrase] = []
         at = 0
         while at < len(words):
@@ -178,7 +180,7 @@ class CatalogueVocabulary:
         return len(word) >= MIN_PREFIX_LENGTH and any(w.startswith(word) for w in following)
 
     def _halves(self, word: str) -> tuple[Phrase, ...]:
-        """Cut in two what the catalogue writes as two words: "redvelvet"."""
+        """Split a word that the catalogue writes as two: "redvelvet"."""
         cuts = range(MIN_PREFIX_LENGTH, len(word) - MIN_PREFIX_LENGTH + 1)
         return tuple(
             (word[:at], word[at:])
@@ -186,20 +188,20 @@ class CatalogueVocabulary:
             if word[:at] in self._words and word[at:] in self._words
         )
 
-    def _sounding_like(self, word: str, at_least: float = _CLOSE) -> tuple[Phrase, ...]:
-        if len(word) < _SHORTEST_GUESSED or word.isdigit():
+    def _sounding_like(self, word: str, at_least: float = _MIN_SIMILARITY) -> tuple[Phrase, ...]:
+        if len(word) < _MIN_CORRECTABLE_LENGTH or word.isdigit():
             return ()
         sound = phonetic_key(word)
-        if len(sound) <= _SHORT:
-            at_least = max(at_least, _CLOSE_IF_SHORT)
+        if len(sound) <= _SHORT_WORD_LENGTH:
+            at_least = max(at_least, _MIN_SIMILARITY_SHORT)
         found = process.extract(
             sound,
             self._sounds,
             scorer=fuzz.ratio,
             score_cutoff=at_least,
-            limit=_MOST_GUESSES,
+            limit=_MAX_CORRECTIONS,
         )
-        close = [sound for sound, score, _ in found if score >= found[0][1] - _WITHIN]
+        close = [sound for sound, score, _ in found if score >= found[0][1] - _SCORE_MARGIN]
         return tuple((guess,) for sound in close for guess in self._by_sound[sound])
 
 
@@ -228,8 +230,8 @@ _SOUNDS_LIKE = (
 
 
 def phonetic_key(word: str) -> str:
-    """Roughly how a word sounds to an Indonesian ear, so that spellings of one word meet."""
+    """Return an approximate Indonesian phonetic key, so that spelling variants match."""
     sound = word
-    for written, heard in _SOUNDS_LIKE:
-        sound = sound.replace(written, heard)
+    for written, phonetic in _SOUNDS_LIKE:
+        sound = sound.replace(written, phonetic)
     return "".join(c for at, c in enumerate(sound) if at == 0 or c != sound[at - 1])

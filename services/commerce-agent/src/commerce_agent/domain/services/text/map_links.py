@@ -1,4 +1,4 @@
-"""Where a link to a map points. Only links of map services are read, by their host."""
+"""Extraction of coordinates from Google Maps links. Other hosts are ignored."""
 
 import re
 from dataclasses import dataclass
@@ -17,19 +17,21 @@ _PAIR = re.compile(rf"(?:loc:)?\s*{_NUMBER}\s*,\s*{_NUMBER}\s*\Z")
 _AT = re.compile(rf"/@{_NUMBER},{_NUMBER}(?=[,/?]|\Z)")
 _PIN = re.compile(rf"!3d{_NUMBER}!4d{_NUMBER}")
 _QUERIES = ("q", "query", "ll", "destination", "daddr", "center")
-"""Parameters that hold a place, the more telling first."""
+"""Query parameters that hold coordinates, the most specific first."""
 
 
 @dataclass(frozen=True, slots=True)
 class ShortLink:
-    """A link that says nothing itself: whoever follows it reads where it leads with
-    `read_map_link`, and goes nowhere else."""
+    """A shortened link without coordinates.
+
+    Pass its redirect target to `read_map_link`; do not follow it anywhere else.
+    """
 
     url: str
 
 
 def find_map_link(text: str) -> Location | ShortLink | None:
-    """The first place that a text links to; ``None`` when it links to none."""
+    """Return the first map location or short link in a text, or ``None``."""
     for match in _LINK.finditer(text):
         found = read_map_link(match[0].rstrip(".,;!?)"))
         if found is not None:
@@ -38,10 +40,10 @@ def find_map_link(text: str) -> Location | ShortLink | None:
 
 
 def read_map_link(url: str) -> Location | ShortLink | None:
-    """The place in a link to Google Maps, or a short link to one.
+    """Parse a Google Maps URL into a location or a short link.
 
-    A pin (``!3d…!4d…``) says more than the middle of the picture (``/@…``). Coordinates out of
-    range are no place. The schemes are http and https, hosts stand alone: no port, no user.
+    A pin (``!3d…!4d…``) takes precedence over the map centre (``/@…``). Returns ``None`` for
+    coordinates out of range, a scheme other than http or https, a port or a user.
     """
     if "://" not in url:
         url = f"https://{url}"
@@ -59,10 +61,10 @@ def read_map_link(url: str) -> Location | ShortLink | None:
         return None
     if not host.startswith("maps.") and not re.match(r"/maps(?:/|\Z)", parts.path):
         return None
-    return _place(unquote(parts.path), parts.query)
+    return _location(unquote(parts.path), parts.query)
 
 
-def _place(path: str, query: str) -> Location | None:
+def _location(path: str, query: str) -> Location | None:
     given = parse_qs(query, max_num_fields=50) if query.count("&") < 50 else {}
     pairs = [_PIN.search(path)]
     pairs += [_PAIR.match(value) for name in _QUERIES for value in given.get(name, ())[:1]]

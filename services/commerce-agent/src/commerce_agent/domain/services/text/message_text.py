@@ -1,4 +1,4 @@
-"""What a message says when it has to be text: for prompts, lists and staff."""
+"""Plain-text rendering of WhatsApp messages, for prompts, lists and staff."""
 
 import re
 from collections.abc import Mapping
@@ -23,22 +23,22 @@ _NOTES: Final = {
     "view_once": "it opens only on the shop's phone",
     "unknown": "it could not be decrypted, see the shop's phone",
 }
-_LONGEST_DETAIL: Final = 200
+_MAX_DETAIL_LENGTH: Final = 200
 _QUOTE: Final = re.compile(r"\A\[in reply to: ([^\]]*)\]\n")
 
 
 def describe(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
-    """The text; what is not text stands before it in brackets, in words a model understands.
+    """Render a message as text, describing any attachment in brackets before it.
 
-    Names inside were chosen by the sender: they are cut short and lose their brackets, so that they
-    cannot end the description.
+    Names in the description come from the sender, so they are truncated and their brackets replaced
+    to keep them from closing it.
     """
-    said = (body or "").strip()
-    if content_type == "text" or (content_type == "unknown" and said):
-        return said
+    text = (body or "").strip()
+    if content_type == "text" or (content_type == "unknown" and text):
+        return text
     if content_type == "list_reply":
-        return said or _clean(content.get("title") or content.get("row_id"))
-    return f"[{describe_attachment(content_type, content)}] {said}".strip()
+        return text or _clean(content.get("title") or content.get("row_id"))
+    return f"[{describe_attachment(content_type, content)}] {text}".strip()
 
 
 def describe_attachment(content_type: str, content: Mapping[str, Any]) -> str:
@@ -48,20 +48,20 @@ def describe_attachment(content_type: str, content: Mapping[str, Any]) -> str:
 
 
 def text_for_agent(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
-    """What the agent reads: the text, after what it answers to if the customer quoted something."""
-    said = describe(content_type, body, content)
+    """Render a message for the agent, preceded by the text that it quotes, if any."""
+    text = describe(content_type, body, content)
     quoted = content.get("quoted")
     quote = _clean(quoted.get("text")) if isinstance(quoted, dict) else ""
-    return f"[in reply to: {quote}]\n{said}" if quote else said
+    return f"[in reply to: {quote}]\n{text}" if quote else text
 
 
 def without_quote(text: str) -> str:
-    """What the customer wrote themselves, of what `text_for_agent` made."""
+    """Remove the quote prefix that `text_for_agent` added."""
     return _QUOTE.sub("", text, count=1)
 
 
 def quoted_text(text: str) -> str:
-    """Return the start of the message that the customer quoted, of what `text_for_agent` made."""
+    """Return the quoted text from the prefix that `text_for_agent` added."""
     match = _QUOTE.match(text)
     return match[1] if match else ""
 
@@ -95,4 +95,4 @@ def _contact(contact: Mapping[str, Any]) -> str:
 
 def _clean(value: object) -> str:
     words = str(value or "").replace("[", "(").replace("]", ")").split()
-    return " ".join(words)[:_LONGEST_DETAIL]
+    return " ".join(words)[:_MAX_DETAIL_LENGTH]

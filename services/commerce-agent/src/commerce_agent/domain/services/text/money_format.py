@@ -1,4 +1,4 @@
-"""Amounts as people read them."""
+"""Formatting of money amounts."""
 
 from decimal import Decimal
 from functools import lru_cache
@@ -14,7 +14,7 @@ _LOCALES = {Language.INDONESIAN: "id_ID", Language.ENGLISH: "en_US"}
 
 @lru_cache(maxsize=8192)
 def format_money(money: Money, language: str) -> str:
-    """Write an amount for a customer: ``Rp25.000``, ``US$12,50``, ``SGD 9.90``.
+    """Format an amount for a customer: ``Rp25.000``, ``US$12,50``, ``SGD 9.90``.
 
     Rupiah look the same in every language, as on receipts, price tags and payment pages in
     Indonesia: ``Rp25,000`` would read as twenty-five rupiah to the seller's own staff.
@@ -31,6 +31,6 @@ def format_money(money: Money, language: str) -> str:
 
 
 def in_major_units(money: Money) -> int | Decimal:
-    """As spreadsheets have it: whole rupiah, dollars with cents."""
+    """Convert to major units for spreadsheets: whole rupiah, or dollars with cents."""
     digits = minor_digits(money.currency)
     return Decimal(money.amount).scaleb(-digits) if digits else money.amount

@@ -1,4 +1,4 @@
-"""Numbers as people say them, in Indonesian and English: ``dua puluh lima ribu``, ``1,5 jt``."""
+"""Parsing of Indonesian and English numbers in text: ``dua puluh lima ribu``, ``1,5 jt``."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -6,23 +6,23 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 
-def _counted(words: str, start: int, step: int) -> dict[str, int]:
-    """Each word with its value; words joined by ``/`` mean the same."""
+def _word_values(words: str, start: int, step: int) -> dict[str, int]:
+    """Map words to consecutive values; words joined by ``/`` share a value."""
     return {
-        word: start + step * place
-        for place, same in enumerate(words.split())
-        for word in same.split("/")
+        word: start + step * index
+        for index, synonyms in enumerate(words.split())
+        for word in synonyms.split("/")
     }
 
 
-_UNITS = _counted(
+_UNITS = _word_values(
     "nol/zero satu/one dua/two tiga/three empat/four lima/five enam/six tujuh/seven "
     "delapan/lapan/eight sembilan/nine sepuluh/ten sebelas/eleven twelve thirteen fourteen fifteen "
     "sixteen seventeen eighteen nineteen",
     0,
     1,
 )
-_TENS = _counted("twenty thirty forty fifty sixty seventy eighty ninety", 20, 10)
+_TENS = _word_values("twenty thirty forty fifty sixty seventy eighty ninety", 20, 10)
 _WHOLE = {
     "seratus": 100,
     "seribu": 1_000,
@@ -77,7 +77,7 @@ _GAP = re.compile(r"[ \t-]{0,3}(?:(?:dan|and|a)[ \t]{1,2})?", re.IGNORECASE)
 
 @dataclass(frozen=True, slots=True)
 class NumberMatch:
-    """A number of a text. ``end`` is exclusive."""
+    """A number found in a text. ``end`` is exclusive."""
 
     start: int
     end: int
@@ -85,11 +85,11 @@ class NumberMatch:
     is_literal: bool
     """Written in digits only."""
     is_grouped: bool = False
-    """Written with separators of thousands."""
+    """Written with thousands separators."""
     is_scaled: bool = False
-    """Said in thousands or more: "50rb", "dua ribu"."""
+    """Written with a scale word: "50rb", "dua ribu"."""
     digits: str = ""
-    """Of spoken digit after digit: the digits."""
+    """The digits of a number that is spelled out digit by digit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,7 +101,7 @@ class _Token:
 
 
 def find_numbers(text: str) -> Iterator[NumberMatch]:
-    """Every number of a text that `visible_text` has made plain, in order."""
+    """Find all numbers, in order, in text normalized by `visible_text`."""
     for run in _runs(text):
         yield from _read(run)
 
@@ -112,11 +112,11 @@ def read_literal(text: str, *, scaled: bool = False) -> Decimal:
     A single separator before exactly three digits groups thousands, unless a scale word follows:
     ``1.500`` is fifteen hundred, ``1.500 juta`` one and a half million.
     """
-    marks = [character for character in text if not character.isdigit()]
-    if not marks:
+    separators = [character for character in text if not character.isdigit()]
+    if not separators:
         return Decimal(text)
-    tail = len(text) - 1 - max(text.rfind(mark) for mark in marks)
-    single = len(marks) == 1
+    tail = len(text) - 1 - max(text.rfind(separator) for separator in separators)
+    single = len(separators) == 1
     is_decimal = tail != 3 or (single and (scaled or text.startswith("0")))
     digits = "".join(character for character in text if character.isdigit())
     if not is_decimal:

@@ -1,4 +1,4 @@
-"""Long answers in chat-sized pieces, cut where a person would press "send"."""
+"""Splitting of long replies into chat-sized messages at natural breaks."""
 
 import re
 from bisect import bisect_right
@@ -9,13 +9,13 @@ from enum import IntEnum
 from commerce_agent.domain.services.text.graphemes import last_boundary
 
 MAX_PART_LENGTH = 4096
-"""No bubble is longer, in characters: WhatsApp's own limit."""
+"""WhatsApp's limit on the length of a message, in characters."""
 
 MAX_PARTS = 5
-"""Later ones are merged as far as the cap lets them."""
+"""Further text is merged into the last part, up to `MAX_PART_LENGTH`."""
 
 _STRETCH = 1.5
-"""A list or paragraph that is this much over the limit stays whole all the same."""
+"""Factor by which a list or paragraph may exceed the limit to stay whole."""
 
 _ABBREVIATIONS = frozenset(
     word
@@ -34,7 +34,7 @@ _SENTENCE = re.compile(
     r"(?:[ \t]?[\U0001F000-\U0001FAFF\u2600-\u27BF\uFE0F\u200D]++)*+(?=\s)"
 )
 _ITEM = re.compile(r"[ \t]*(?:[-*+•·▪◦‣–]|\d{1,3}[.)])[ \t]")
-_WHOLE = re.compile(
+_UNBREAKABLE = re.compile(
     r"```.*?```|\b(?:https?://|www\.)\S+|`[^`\n]+`|(?<!\w)\*(?=\S)[^*\n]+\*(?!\w)"
     r"|(?<!\w)_(?=\S)[^_\n]+_(?!\w)|(?<!\w)~(?=\S)[^~\n]+~(?!\w)",
     re.DOTALL | re.IGNORECASE,
@@ -43,7 +43,7 @@ _SPACE = re.compile(r"\s+")
 
 
 class _Rank(IntEnum):
-    """How natural a cut is."""
+    """The quality of a split position; higher is more natural."""
 
     IN_ITEM = 0
     ITEM = 1
@@ -58,60 +58,58 @@ class _Cuts:
     ranks: dict[int, _Rank]
 
     def between(self, start: int, end: int) -> list[int]:
-        """The cuts in ``(start, end]``."""
+        """Return the split positions in ``(start, end]``."""
         return self.positions[
             bisect_right(self.positions, start) : bisect_right(self.positions, end)
         ]
 
 
 def split_message(text: str, *, limit: int = 600) -> list[str]:
-    """Cut a text into at most five bubbles of about ``limit`` characters.
+    """Split a text into at most five parts of about ``limit`` characters.
 
-    Cuts fall between paragraphs, else lines, else sentences; lists stay together when they can;
-    links, inline formatting and visible characters stay whole. No bubble is longer than
-    `MAX_PART_LENGTH`,
-    even where nothing but single characters can be cut; only then there may be more than five.
-    Nothing but white space is lost, and no bubble is empty.
+    Splits prefer paragraphs, then lines, then sentences. Lists stay together if possible; links,
+    inline formatting and grapheme clusters stay whole. No part exceeds `MAX_PART_LENGTH`, and only
+    that limit can force more than five parts. Only whitespace is lost, and no part is empty.
     """
     text = text.strip()
     cuts = _find_cuts(text)
-    bubbles: list[str] = []
+    parts: list[str] = []
     start = 0
     while start < len(text):
-        room = limit if len(bubbles) < MAX_PARTS - 1 else MAX_PART_LENGTH
-        end = _next_cut(text, cuts, start, room)
-        if piece := text[start:end].strip():
-            bubbles.append(piece)
+        max_length = limit if len(parts) < MAX_PARTS - 1 else MAX_PART_LENGTH
+        end = _next_cut(text, cuts, start, max_length)
+        if part := text[start:end].strip():
+            parts.append(part)
         start = end
-    return bubbles
+    return parts
 
 
-def _next_cut(text: str, cuts: _Cuts, start: int, room: int) -> int:
-    if len(text) - start <= room:
+def _next_cut(text: str, cuts: _Cuts, start: int, max_length: int) -> int:
+    if len(text) - start <= max_length:
         return len(text)
-    for candidate in (_comfortable, _stretched, _any_natural):
-        if (end := candidate(text, cuts, start, room)) is not None:
+    for candidate in (_preferred_cut, _overlong_cut, _any_cut):
+        if (end := candidate(text, cuts, start, max_length)) is not None:
             return end
-    return _forced(text, start)
+    return _forced_cut(text, start)
 
 
-def _comfortable(text: str, cuts: _Cuts, start: int, room: int) -> int | None:
-    """The last of the most natural cuts that fill a bubble at least a quarter."""
-    least = start + room // 4
-    good = [p for p in cuts.between(least, start + room) if cuts.ranks[p] >= _Rank.SENTENCE]
+def _preferred_cut(text: str, cuts: _Cuts, start: int, max_length: int) -> int | None:
+    """Return the last of the best split positions that fill at least a quarter of the part."""
+    least = start + max_length // 4
+    good = [p for p in cuts.between(least, start + max_length) if cuts.ranks[p] >= _Rank.SENTENCE]
     return max(good, key=lambda p: (cuts.ranks[p], p), default=None)
 
 
-def _stretched(text: str, cuts: _Cuts, start: int, room: int) -> int | None:
-    end = min(start + int(room * _STRETCH), start + MAX_PART_LENGTH)
+def _overlong_cut(text: str, cuts: _Cuts, start: int, max_length: int) -> int | None:
+    end = min(start + int(max_length * _STRETCH), start + MAX_PART_LENGTH)
     if len(text) <= end:
         return len(text)
-    good = [p for p in cuts.between(start + room, end) if cuts.ranks[p] >= _Rank.SENTENCE]
+    good = [p for p in cuts.between(start + max_length, end) if cuts.ranks[p] >= _Rank.SENTENCE]
     return good[0] if good else None
 
 
-def _any_natural(text: str, cuts: _Cuts, start: int, room: int) -> int | None:
-    within = cuts.between(start, start + room)
+def _any_cut(text: str, cuts: _Cuts, start: int, max_length: int) -> int | None:
+    within = cuts.between(start, start + max_length)
     if within:
         return max(within, key=lambda p: (cuts.ranks[p] >= _Rank.ITEM, p))
     later = cuts.between(start, start + MAX_PART_LENGTH)
@@ -120,8 +118,8 @@ def _any_natural(text: str, cuts: _Cuts, start: int, room: int) -> int | None:
     return len(text) if len(text) - start <= MAX_PART_LENGTH else None
 
 
-def _forced(text: str, start: int) -> int:
-    """At the last space before the cap that separates nothing, else between two characters."""
+def _forced_cut(text: str, start: int) -> int:
+    """Split at the last space before the hard limit, or else at a grapheme boundary."""
     end = start + MAX_PART_LENGTH
     for space in reversed(list(_SPACE.finditer(text, start + MAX_PART_LENGTH // 2, end))):
         if not _ends_with_abbreviation(text, space.start(), dotted=False):
@@ -130,7 +128,7 @@ def _forced(text: str, start: int) -> int:
 
 
 def _find_cuts(text: str) -> _Cuts:
-    whole = [match.span() for match in _WHOLE.finditer(text)]
+    whole = [match.span() for match in _UNBREAKABLE.finditer(text)]
     starts = [start for start, _ in whole]
 
     def is_free(position: int) -> bool:
@@ -157,7 +155,7 @@ def _candidates(text: str) -> Iterator[tuple[int, _Rank]]:
 
 
 def _ends_with_abbreviation(text: str, position: int, *, dotted: bool) -> bool:
-    """Whether the word before ``position`` wants what follows it: "Jl", "Rp", "No", "1", "A"."""
+    """Check whether the word before ``position`` binds to the next: "Jl", "Rp", "No", "1", "A"."""
     start = position
     while start > max(0, position - 12) and not text[start - 1].isspace():
         start -= 1

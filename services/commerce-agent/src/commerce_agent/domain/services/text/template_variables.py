@@ -1,4 +1,4 @@
-"""What staff's own texts may name: ``Halo {{customer.name}}``."""
+"""Template variables for texts that staff write: ``Halo {{customer.name}}``."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -13,43 +13,45 @@ KNOWN_VARIABLES: Final[Mapping[str, tuple[str, ...]]] = {
     "staff": ("name",),
     "order": ("number", "status", "total"),
 }
-"""Each is written ``{{customer.name}}``; with a question mark, ``{{customer.name?}}``, nobody is
-told when it is empty."""
+"""Variables by group. An optional one, ``{{customer.name?}}``, is not reported when empty."""
 
 Values = Mapping[str, Mapping[str, str | None]]
 
 
 class UnknownVariable(Invalid):
-    """A text names something that nobody knows. ``data['name']`` says what."""
+    """``data['name']`` is the variable's name."""
 
     code = "unknown_variable"
-    message = "A text names something that nobody knows. ``data['name']`` says what."
+    message = "The text uses an unknown variable."
 
 
 @dataclass(frozen=True, slots=True)
 class RenderedText:
-    """A text with its values in place. Those that are ``missing`` left a gap: look before you
-    send it."""
+    """A rendered text. Variables in ``missing`` were left blank, so review it before sending."""
 
     text: str
     missing: tuple[str, ...] = ()
 
 
 def validate_variables(text: str) -> str:
-    """The text, if everything in it can be filled. Raises `UnknownVariable`, `InvalidTemplate`."""
-    for place in find_placeholders(text):
-        group, _, name = place.name.partition(".")
+    """Check a text's variables and return it. Raises `UnknownVariable`, `InvalidTemplate`."""
+    for placeholder in find_placeholders(text):
+        group, _, name = placeholder.name.partition(".")
         if name not in KNOWN_VARIABLES.get(group, ()):
-            raise UnknownVariable(f"nobody knows {{{{{place.name}}}}}", name=place.name)
+            raise UnknownVariable(
+                f"unknown variable {{{{{placeholder.name}}}}}", name=placeholder.name
+            )
     return text
 
 
 def fill(text: str, values: Values) -> RenderedText:
-    """Put the values in; what a value says is never read as a template."""
+    """Substitute the variables. Values are never interpreted as templates."""
     known = {
         group: {name: values.get(group, {}).get(name) or "" for name in names}
         for group, names in KNOWN_VARIABLES.items()
     }
-    wanted = [place.name for place in find_placeholders(text) if not place.optional]
-    missing = [name for name in wanted if not render(f"{{{{{name}}}}}", known)]
+    required = [
+        placeholder.name for placeholder in find_placeholders(text) if not placeholder.optional
+    ]
+    missing = [name for name in required if not render(f"{{{{{name}}}}}", known)]
     return RenderedText(render(text, known), tuple(dict.fromkeys(missing)))

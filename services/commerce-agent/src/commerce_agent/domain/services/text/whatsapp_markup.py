@@ -1,4 +1,4 @@
-"""Markdown, as models write it, in the few marks that WhatsApp knows."""
+"""Conversion of a model's Markdown to WhatsApp markup."""
 
 import html
 import re
@@ -20,7 +20,7 @@ _LINK = re.compile(
 _AUTOLINK = re.compile(r"<((?:https?://|mailto:)[^\s<>]+)>", re.IGNORECASE)
 _BARE_LINK = re.compile(r"\b(?:https?://|www\.)[^\s<>*~\ue000\ue001]+", re.IGNORECASE)
 _CODE = re.compile(r"(?<!`)(`++)([^`\n]+)\1(?!`)")
-_KEPT = re.compile("\ue000(\\d+)\ue001")
+_PROTECTED = re.compile("\ue000(\\d+)\ue001")
 
 _BOLD_ITALIC = re.compile(r"\*\*\*(?=\S)([^*\n]+?)(?<=\S)\*\*\*")
 _BOLD = re.compile(r"\*\*(?=[^\s*])([^\n]{0,400}?[^\s*])\*\*(?!\*)")
@@ -34,9 +34,10 @@ _ENTITY = re.compile(r"&(?:amp|lt|gt|quot|apos|nbsp|#39);")
 
 
 def to_whatsapp(markdown: str) -> str:
-    """Write ``**bold**`` as ``*bold*``, headings as bold lines, links as ``text: address``, tables
-    as lines; drop pictures. Code and links inside keep every character, and what already is
-    WhatsApp's own formatting stays. Never raises.
+    """Convert Markdown to WhatsApp markup. Never raises.
+
+    ``**bold**`` becomes ``*bold*``, headings bold lines, links ``text: url`` and tables lines.
+    Images are dropped. Code, URLs and existing WhatsApp markup are unchanged.
     """
     text = markdown.replace("\r\n", "\n").replace("\r", "\n")
     text = text.replace("\ue000", "").replace("\ue001", "")
@@ -61,7 +62,7 @@ def _rewrite(lines: list[str]) -> Iterator[str]:
 
 
 def _code_end(lines: list[str], position: int) -> int | None:
-    """The line that closes a code block which starts at ``position``."""
+    """Return the index of the line that closes a code block starting at ``position``."""
     if not _FENCE.fullmatch(lines[position]):
         return None
     mark = lines[position].strip()[:3]
@@ -111,16 +112,16 @@ def _line(line: str) -> str:
 
 
 def _strip_marks(text: str) -> str:
-    """A heading is bold as a whole, and marks inside it would end that."""
+    """Remove asterisks, which would end the bold formatting of a heading."""
     return text.replace("*", "").strip()
 
 
 def _inline(text: str) -> str:
-    kept: list[str] = []
+    protected: list[str] = []
 
     def keep(value: str) -> str:
-        kept.append(value)
-        return f"\ue000{len(kept) - 1}\ue001"
+        protected.append(value)
+        return f"\ue000{len(protected) - 1}\ue001"
 
     text = _CODE.sub(lambda match: keep(f"`{match[2].strip() or match[2]}`"), text)
     text = _IMAGE.sub("", text)
@@ -131,8 +132,8 @@ def _inline(text: str) -> str:
     text = _ESCAPE.sub(lambda match: keep(match[1]), text)
     text = _marks(text)
     text = _ENTITY.sub(lambda match: html.unescape(match[0]).replace("\xa0", " "), text)
-    for _ in range(len(kept) and 3):  # a link's text may hold what was kept before it
-        text = _KEPT.sub(lambda match: kept[int(match[1])], text)
+    for _ in range(len(protected) and 3):  # a link's text may contain protected spans
+        text = _PROTECTED.sub(lambda match: protected[int(match[1])], text)
     return text
 
 
@@ -147,7 +148,7 @@ def _link(label: str, address: str, keep: Callable[[str], str]) -> str:
     label, bare = label.strip(), address.removeprefix("mailto:").removeprefix("tel:")
     if not bare:
         return label
-    if not label or _KEPT.sub("", label) in (bare, address):
+    if not label or _PROTECTED.sub("", label) in (bare, address):
         return keep(bare)
     return f"{label}: {keep(bare)}"
 
