@@ -143,8 +143,8 @@ DOORS = (
         name="shortcut-amid-a-request",
         breaks="a request is smuggled in the body of another",
         file="services/gateway/src/gateway/interface/fast_path/protocol.py",
-        old="self._amid = True",
-        new="self._amid = False",
+        old="self._in_request = True",
+        new="self._in_request = False",
         tests=(
             "tests/unit/gateway/test_fast_path.py::test_the_body_of_an_answered_request_is_no_request",
         ),

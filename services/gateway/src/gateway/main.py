@@ -1,4 +1,4 @@
-"""The gateway: all HTTP of the platform. ``uvicorn gateway.main:app`` or `serve`."""
+"""The gateway's ASGI application and HTTP server. Run ``uvicorn gateway.main:app`` or `serve`."""
 
 import asyncio
 import contextlib
@@ -36,7 +36,7 @@ _GRACE_SECONDS = 10
 
 
 def create_app(settings: PlatformSettings, container: Container | None = None) -> ASGIApp:
-    """The application, over a container that is open already or over one of its own.
+    """Create the application. Without a ``container``, its lifespan builds one.
 
     Raises:
         SettingMissing, DatabaseUnavailable: from the lifespan, when it builds the container.
@@ -71,7 +71,7 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
         docs_url=None,
         redoc_url=None,
         redirect_slashes=False,
-        # ours are metrics and log lines; looking for others costs a twentieth of a request
+        # The gateway has its own metrics and logs; probing for telemetry slows each request.
         telemetry={"tracing": False, "metrics": False, "logs": False},
     )
     errors.install(api)
@@ -84,11 +84,11 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
         webhook_controller.PREFIX: webhook,
         payment_webhook_controller.PREFIX: payment_webhook,
     }
-    return _Doors(webhooks, RequestContext(RequestLimits(StreamGuard(api))))
+    return _WebhookRouter(webhooks, RequestContext(RequestLimits(StreamGuard(api))))
 
 
-class _Doors:
-    """Webhooks through their own doors; everything else, the lifespan too, to the API."""
+class _WebhookRouter:
+    """Route webhook paths to their own ASGI apps, and the rest, including lifespan, to the API."""
 
     def __init__(self, webhooks: Mapping[str, ASGIApp], api: ASGIApp) -> None:
         self._webhooks = tuple(webhooks.items())
@@ -105,7 +105,7 @@ class _Doors:
 
 
 class _Server(uvicorn.Server):
-    """Leaves the process's signals to whoever runs it."""
+    """A uvicorn server that leaves signal handling to its caller."""
 
     @contextlib.contextmanager
     def capture_signals(self) -> Iterator[None]:
@@ -113,15 +113,15 @@ class _Server(uvicorn.Server):
 
 
 class CannotListen(Exception):
-    """The address is taken, or not ours."""
+    """The address is in use or not available on this host."""
 
 
 async def serve(settings: PlatformSettings, stop: asyncio.Event) -> None:
-    """Listen on HTTP_HOST and HTTP_PORT until ``stop``; open requests get ten seconds to end.
+    """Serve on HTTP_HOST and HTTP_PORT until ``stop``, then give open requests ten seconds.
 
     Raises:
-        CannotListen: the port is taken.
-        SettingMissing, DatabaseUnavailable: what `build` needs is not there.
+        CannotListen: the address cannot be bound.
+        SettingMissing, DatabaseUnavailable: from `build`.
     """
     BoundedHttp.most = max_connections()
     async with build(settings, stop) as container:
@@ -145,17 +145,17 @@ async def serve(settings: PlatformSettings, stop: asyncio.Event) -> None:
 
 
 async def _run(server: uvicorn.Server, stop: asyncio.Event) -> None:
-    watch = asyncio.create_task(_pass_on(stop, server), name="gateway-stop")
+    watch = asyncio.create_task(_exit_on_stop(stop, server), name="gateway-stop")
     try:
         await server.serve()
-    except SystemExit as error:  # uvicorn's way to say that it cannot bind
+    except SystemExit as error:  # uvicorn exits when it cannot bind
         host, port = server.config.host, server.config.port
         raise CannotListen(f"cannot listen on {host}:{port}") from error
     finally:
         watch.cancel()
 
 
-async def _pass_on(stop: asyncio.Event, server: uvicorn.Server) -> None:
+async def _exit_on_stop(stop: asyncio.Event, server: uvicorn.Server) -> None:
     await stop.wait()
     server.should_exit = True
 
@@ -165,7 +165,7 @@ def main() -> None:
 
 
 def __getattr__(name: str) -> Any:
-    """``app`` is made when uvicorn asks for it, not when this module is imported."""
+    """Create ``app`` lazily when uvicorn asks for it, not at import time."""
     if name != "app":
         raise AttributeError(name)
     load_env_file()

@@ -1,4 +1,7 @@
-"""What the settings seed, beside the requests: nothing waits for it, and it never stops a start."""
+"""Background creation of the default channel and payment accounts from the settings.
+
+Seeding never blocks requests or startup.
+"""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -16,29 +19,29 @@ from shared.kernel.errors import Conflict, DomainError, Unavailable
 
 log = structlog.get_logger()
 
-_FIRST_PAUSE = timedelta(seconds=1)
-_LONGEST_PAUSE = timedelta(minutes=1)
+_MIN_RETRY_DELAY = timedelta(seconds=1)
+_MAX_RETRY_DELAY = timedelta(minutes=1)
 
 
 class Seed(Protocol):
-    """Something that the settings name for one tenant."""
+    """A record that the settings define for one tenant."""
 
     @property
     def thing(self) -> str:
-        """What it is, as the log calls it."""
+        """The record's name in logs."""
         ...
 
     @property
     def tenant(self) -> str: ...
 
     async def ensure(self) -> None:
-        """Make it where it is missing."""
+        """Create the record if it is missing."""
         ...
 
 
 @asynccontextmanager
 async def seeding(*seeds: Seed) -> AsyncIterator[None]:
-    """Seed while the block runs."""
+    """Run the seeds in the background while the context is open."""
     tasks = [asyncio.create_task(_seed(seed), name=f"gateway-{seed.thing}") for seed in seeds]
     try:
         yield
@@ -51,17 +54,20 @@ async def seeding(*seeds: Seed) -> AsyncIterator[None]:
 
 
 async def _seed(seed: Seed) -> None:
-    """Try until it is done, or cannot be: a tenant may be made after us, a database come back."""
-    pause, last = _FIRST_PAUSE, ""
-    while waits_for := await _obstacle(seed):
+    """Retry with backoff until success or a permanent error.
+
+    The tenant may be created after the gateway starts, and the database may be down for a while.
+    """
+    delay, last = _MIN_RETRY_DELAY, ""
+    while waits_for := await _try_seed(seed):
         if waits_for != last:
             log.warning("seeding_waits", thing=seed.thing, tenant=seed.tenant, waits_for=waits_for)
-        await asyncio.sleep(pause.total_seconds())
-        pause, last = min(pause * 2, _LONGEST_PAUSE), waits_for
+        await asyncio.sleep(delay.total_seconds())
+        delay, last = min(delay * 2, _MAX_RETRY_DELAY), waits_for
 
 
-async def _obstacle(seed: Seed) -> str | None:
-    """Try once; what is worth waiting for, if anything."""
+async def _try_seed(seed: Seed) -> str | None:
+    """Try once. Return the reason to retry, or ``None`` after success or a permanent error."""
     try:
         await seed.ensure()
     except TenantNotFound:

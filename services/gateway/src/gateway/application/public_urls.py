@@ -1,4 +1,4 @@
-"""How the outside reaches this gateway."""
+"""Public URLs of this gateway."""
 
 from dataclasses import dataclass
 
@@ -10,18 +10,18 @@ from shared.kernel.ids import ChannelId, TenantId
 
 @dataclass(frozen=True, slots=True)
 class PublicAddresses:
-    """Built from the settings, never from what a request says of its host."""
+    """A builder of public URLs from the configured base URL, never from the Host header."""
 
     base_url: str
 
     def webhook(self, tenant_id: TenantId, channel_id: ChannelId) -> str:
-        """Where WAHA sends a channel's events."""
+        """Return the URL that WAHA posts a channel's events to."""
         return f"{self.base_url}/v1/crm/webhook/whatsapp/{tenant_id}/{channel_id}"
 
     def payment_webhook(self, account: PaymentAccount) -> str:
-        """Where the provider of this account sends its notifications."""
+        """Return the URL that the account's provider posts notifications to."""
         return self.base_url + webhook_path(account.provider, account.tenant_id, account.id)
 
     def media(self, shop: SimulatedShop, native_id: str) -> str:
-        """Where a picture of a simulated chat lies."""
+        """Return the URL of an attachment in a simulated chat."""
         return f"{self.base_url}/simulator/api/tenants/{shop.slug}/media/{native_id}"

@@ -1,4 +1,4 @@
-"""A memory of a few seconds for what every request asks the database about."""
+"""In-process TTL cache for database lookups that every request needs."""
 
 import asyncio
 from collections import OrderedDict
@@ -20,10 +20,10 @@ class _Entry(Generic[V]):
 
 
 class TtlCache(Generic[K, V]):
-    """Answers from memory for ``ttl``, then reads again; what does not exist is remembered too.
+    """A read-through LRU cache with a TTL. It caches ``None`` results too.
 
-    One read per key at a time, however many ask. At most ``capacity`` keys: who asks for invented
-    ones pushes out the least used, not our memory.
+    Concurrent requests for a key share one read. ``capacity`` bounds the memory used when callers
+    ask for made-up keys.
     """
 
     def __init__(
@@ -41,20 +41,20 @@ class TtlCache(Generic[K, V]):
         self._entries: OrderedDict[K, _Entry[V]] = OrderedDict()
 
     async def get(self, key: K) -> V:
-        """What was read within the last ``ttl``."""
+        """Return the value, loading it unless it was read within ``ttl``."""
         return await self._not_older_than(self._ttl, key)
 
     def peek(self, key: K) -> V | None:
-        """The same, where no reading is needed for it; else ``None``, as for what does not exist.
+        """Return the value if it is cached and fresh, otherwise ``None``. Never loads.
 
-        It does not count as use: what only `peek` asks for is read again, and used, every ``ttl``.
+        It does not update the LRU order; the reload that follows each expiry does.
         """
         entry = self._entries.get(key)
         fresh = entry is not None and self._now() - entry.read_at < self._ttl
         return entry.value if fresh and entry else None
 
     async def get_newer(self, key: K, than: timedelta) -> V:
-        """What was read within ``than``: for one who has reason to believe it has changed."""
+        """Return the value, reloading it if it is older than ``than``."""
         return await self._not_older_than(than.total_seconds(), key)
 
     def clear(self) -> None:

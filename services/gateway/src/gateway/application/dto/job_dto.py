@@ -1,4 +1,4 @@
-"""Jobs as they come in and as they are told of."""
+"""Data transfer objects for job submissions, job status and batches."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -19,12 +19,12 @@ from gateway.domain.value_objects.prompt import Prompt
 from shared.kernel.ids import TenantId
 from shared.kernel.record import record
 
-_MOMENTS = ("started_at", "finished_at", "updated_at")
+_TIMESTAMP_FIELDS = ("started_at", "finished_at", "updated_at")
 
 
 @record
 class JobDTO:
-    """A job to do, as it was asked for; `Job.create` judges it."""
+    """An unvalidated job submission; `Job.create` validates it."""
 
     prompt: str = field(repr=False)
     config_name: str = "default-smart"
@@ -37,12 +37,12 @@ class JobDTO:
     """``None``: JOB_DEFAULT_MAX_RETRIES."""
     priority: int = 0
     deadline_seconds: float | None = None
-    """``None``: an hour, and as long as the tenant lets its jobs wait for the day's budget."""
+    """``None``: one hour, plus the time the tenant lets jobs wait for the daily budget."""
     callback_url: str | None = None
     metadata: Mapping[str, Any] = field(default_factory=dict)
     stream: bool = False
     job_id: JobId | None = None
-    """A new one that the caller has chosen, to hear of the job from its beginning."""
+    """An id chosen in advance, so that the caller can subscribe before the job exists."""
 
     def job(
         self,
@@ -53,10 +53,10 @@ class JobDTO:
         patience: timedelta = timedelta(0),
         batch_id: UUID | None = None,
     ) -> Job:
-        """The job that it asks for; ``patience`` is how long the tenant's jobs wait for a budget.
+        """Build the `Job`. ``patience`` is the time the tenant lets jobs wait for a budget.
 
         Raises:
-            InvalidPrompt, InvalidJob, InvalidData: it cannot be accepted as it stands.
+            InvalidPrompt, InvalidJob, InvalidData: the submission is invalid.
         """
         return Job.create(
             tenant_id=tenant_id,
@@ -83,9 +83,9 @@ class JobDTO:
         )
 
 
-@dataclass(kw_only=True)  # not frozen, which costs several times as much a field
+@dataclass(kw_only=True)  # not frozen, because frozen fields are several times slower to set
 class JobStatusDTO:
-    """How a job stands; never changed. Its prompt is not repeated."""
+    """A snapshot of a job, without its prompt. Treat it as immutable."""
 
     job_id: JobId
     status: JobStatus
@@ -150,10 +150,12 @@ class JobStatusDTO:
         )
 
     def completed(self, run: int, ended: Mapping[str, Any]) -> "JobStatusDTO":
-        """The same job when it has completed; ``ended`` as `shared.jobs` tells it."""
-        moments = {name: datetime.fromisoformat(ended[name]).astimezone(UTC) for name in _MOMENTS}
+        """Return a completed copy; ``ended`` is the completion payload from `shared.jobs`."""
+        timestamps = {
+            name: datetime.fromisoformat(ended[name]).astimezone(UTC) for name in _TIMESTAMP_FIELDS
+        }
         cleared = {"status": JobStatus.COMPLETED, "run": run, "error": None, "next_retry_at": None}
-        return JobStatusDTO(**{**vars(self), **ended, **moments, **cleared})
+        return JobStatusDTO(**{**vars(self), **ended, **timestamps, **cleared})
 
     @property
     def tokens(self) -> int:
@@ -168,17 +170,17 @@ class BatchDTO:
     total: int
     finished: int
     counts: Mapping[JobStatus, int]
-    """How many jobs are in each state; states without any are missing."""
+    """Job counts by status; statuses without jobs are omitted."""
     metadata: Mapping[str, Any]
     created_at: datetime
     job_ids: tuple[JobId, ...] = ()
-    """In the order in which they were submitted; only the answer to that names them."""
+    """In submission order. Set only in the response to the submission."""
 
 
 def _deadline(seconds: float) -> timedelta:
     try:
         return timedelta(seconds=seconds)
-    except (OverflowError, ValueError) as error:  # beyond what a clock can count, or no number
+    except (OverflowError, ValueError) as error:  # too large, or NaN
         raise InvalidJob(
-            "deadline_seconds is no length of time", field="deadline_seconds"
+            "deadline_seconds is not a valid duration", field="deadline_seconds"
         ) from error

@@ -1,4 +1,4 @@
-"""Where API keys are kept."""
+"""Storage interface for API keys."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -54,11 +54,11 @@ class KeyRow:
 
 class ApiKeyStore(Protocol):
     async def find(self, prefix: str) -> StoredKey | None:
-        """Look a key up before its tenant is known, and note that it is in use."""
+        """Find a key by prefix, before its tenant is known, and record its use."""
         ...
 
     async def add(self, key: NewApiKey) -> None:
-        """Raises NotFound when the tenant does not exist."""
+        """Store a key. Raises `NotFound` if the tenant does not exist."""
         ...
 
     async def list(self, tenant_id: TenantId | None) -> Sequence[KeyRow]:
@@ -66,5 +66,5 @@ class ApiKeyStore(Protocol):
         ...
 
     async def revoke(self, tenant_id: TenantId | None, prefix: str) -> None:
-        """Raises NotFound when this tenant (or the operators) has no such key."""
+        """Revoke a tenant's or an operator's key. Raises `NotFound`."""
         ...

@@ -1,4 +1,4 @@
-"""What makes asking for a job quick. Nothing here is ever the only copy of anything."""
+"""Cache interface for job status. The cache never holds the only copy of anything."""
 
 from typing import Protocol
 
@@ -7,16 +7,16 @@ from gateway.domain.value_objects.job_id import JobId
 
 
 class CacheClient(Protocol):
-    """Remembers finished jobs of one tenant, which never change again, and tells of changes."""
+    """A cache of one tenant's finished jobs, which are immutable, and a publisher of changes."""
 
     async def get(self, job_id: JobId) -> JobStatusDTO | None:
-        """The job as it ended, if that is remembered."""
+        """Return a finished job if it is cached."""
         ...
 
     async def set(self, job: JobStatusDTO) -> None:
-        """Remember a job that has ended, for REDIS_JOB_TTL."""
+        """Cache a finished job for REDIS_JOB_TTL."""
         ...
 
     async def publish(self, job: JobStatusDTO) -> None:
-        """Tell whoever watches or does this job how it stands, once that is committed."""
+        """Publish the job's status to watchers and its worker after the commit."""
         ...

@@ -1,4 +1,4 @@
-"""What has happened in a shop, in an order that never changes afterwards."""
+"""Read interface for a tenant's domain events, in a stable order."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from shared.kernel.ids import ConversationId, TenantId
 
 @dataclass(frozen=True, slots=True)
 class StreamCursor:
-    """Between two events: nothing is ever put before it once it was passed."""
+    """A position in the stream. No event is ever inserted before a position that was read."""
 
     tx: int
     id: UUID
@@ -22,38 +22,38 @@ class StreamCursor:
 
     @classmethod
     def read(cls, written: str) -> "StreamCursor":
-        """Raises ValueError."""
+        """Parse a cursor's string form. Raises `ValueError`."""
         tx, _, event_id = written.partition("-")
         if not (tx.isascii() and tx.isdecimal() and len(tx) < 20):
-            raise ValueError("no place in the stream")
+            raise ValueError("invalid stream cursor")
         return cls(int(tx), UUID(event_id))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StreamEvent:
-    """One event; ``place`` is the one behind it."""
+    """One event; ``place`` is the cursor after it."""
 
     place: StreamCursor
     name: str
     body: Mapping[str, Any]
     occurred_at: datetime
     hidden: bool = False
-    """It is about a conversation that the viewer does not see."""
+    """True if it concerns a conversation that the viewer may not see."""
 
 
 class EventStream(Protocol):
     async def end(self, tenant_id: TenantId) -> StreamCursor:
-        """Where what happens from now on will stand."""
+        """Return the cursor at the current end of the stream."""
         ...
 
     async def after(
         self, tenant_id: TenantId, place: StreamCursor, viewer: Viewer | None = None
     ) -> Sequence[StreamEvent]:
-        """The next events, up to some hundred, in order."""
+        """Return the next batch of events after ``place``, in order."""
         ...
 
     async def is_seen(
         self, tenant_id: TenantId, conversation_id: ConversationId, viewer: Viewer | None
     ) -> bool:
-        """Whether the viewer sees this conversation."""
+        """Check whether the viewer may see this conversation."""
         ...

@@ -1,4 +1,4 @@
-"""Requests that may be sent twice and are done once."""
+"""Storage interface for ``Idempotency-Key`` requests and their responses."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -10,32 +10,29 @@ from shared.kernel.ids import TenantId
 
 
 class IdempotencyKeyReused(Invalid):
-    """This Idempotency-Key was used for another request."""
-
     code = "idempotency_key_reused"
     message = "This Idempotency-Key was used for another request."
 
 
 class RequestInProgress(Conflict):
-    """The first request with this Idempotency-Key is still running."""
-
     code = "request_in_progress"
     message = "The first request with this Idempotency-Key is still running."
 
 
 class OutcomeUnknown(Conflict):
-    """The first request with this Idempotency-Key broke off; look whether it had its effect."""
-
     code = "outcome_unknown"
     message = (
-        "The first request with this Idempotency-Key broke off; look whether it had its effect."
+        "The first request with this Idempotency-Key was interrupted. Check whether it took effect."
     )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IdempotentRequest:
-    """One request that carries a key. ``holder`` is who the key belongs to: a tenant, or for an
-    operator the API key itself; ``route`` is the method and the path's template."""
+    """A request with an idempotency key.
+
+    ``holder`` scopes the key: the tenant's id, or the API key's id for an operator. ``route`` is
+    the method and the path template.
+    """
 
     holder: UUID
     tenant_id: TenantId | None
@@ -52,22 +49,22 @@ class StoredResponse:
 
 
 class IdempotencyStore(Protocol):
-    """Keys live for a day."""
+    """A store of idempotency keys, which expire after one day."""
 
     async def begin(self, attempt: IdempotentRequest) -> StoredResponse | None:
-        """Take the key for this attempt; the earlier answer if there was one.
+        """Claim the key, or return the stored response of an earlier request.
 
         Raises:
-            IdempotencyKeyReused: its first request was another one.
-            RequestInProgress: its first request has not ended.
-            OutcomeUnknown: nor will it: it began more than a minute ago.
+            IdempotencyKeyReused: the key was used for a different request.
+            RequestInProgress: the first request has not finished.
+            OutcomeUnknown: the first request began over a minute ago and never finished.
         """
         ...
 
     async def finish(self, attempt: IdempotentRequest, answer: StoredResponse) -> None:
-        """Keep the answer for whoever asks again."""
+        """Store the response for replay."""
         ...
 
     async def forget(self, attempt: IdempotentRequest) -> None:
-        """It failed for our own reasons: the same key may try again."""
+        """Release the key after a server-side failure, so that it can be retried."""
         ...

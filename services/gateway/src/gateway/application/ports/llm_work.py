@@ -1,4 +1,4 @@
-"""Models, templates, agents and budgets, in one transaction."""
+"""Unit-of-work interfaces for LLM configs, prompt templates, agents and budgets."""
 
 from collections.abc import Callable
 from contextlib import AbstractAsyncContextManager
@@ -13,8 +13,10 @@ from shared.messaging.port import Task
 
 
 class LLMSettingsUnitOfWork(Protocol):
-    """What a tenant, or the platform for all of them, has jobs answered with. Leaving it without
-    `commit` undoes all."""
+    """A transaction on a tenant's or the platform's LLM settings.
+
+    Exiting without `commit` rolls back.
+    """
 
     @property
     def models(self) -> LLMConfigRepository: ...
@@ -29,7 +31,7 @@ class LLMSettingsUnitOfWork(Protocol):
 
 
 class LLMUnitOfWork(LLMSettingsUnitOfWork, Protocol):
-    """The same of a tenant, with its budget."""
+    """A transaction on a tenant's LLM settings, with its budget and the task queue."""
 
     @property
     def budget(self) -> LLMBudgetRepository: ...
@@ -40,5 +42,5 @@ class LLMUnitOfWork(LLMSettingsUnitOfWork, Protocol):
 LLMSettingsUnitOfWorkFactory: TypeAlias = Callable[
     [TenantId | None], AbstractAsyncContextManager[LLMSettingsUnitOfWork]
 ]
-"""Without a tenant it opens the platform's own."""
+"""A tenant id of ``None`` opens the platform's settings."""
 LLMUnitOfWorkFactory: TypeAlias = Callable[[TenantId], AbstractAsyncContextManager[LLMUnitOfWork]]

@@ -1,4 +1,4 @@
-"""How accepted jobs reach the workers."""
+"""Interface for publishing job tasks to the workers."""
 
 from typing import Protocol
 
@@ -6,12 +6,12 @@ from gateway.domain.value_objects.job_id import JobId
 
 
 class MessagePublisher(Protocol):
-    """Gives work to the LLM workers as part of the open transaction: it is seen with the commit."""
+    """A publisher of LLM worker tasks. Tasks become visible when the transaction commits."""
 
     async def publish_task(self, job_id: JobId, *, priority: int = 0) -> None:
-        """Let a worker do this job; higher ``priority`` goes first within the tenant."""
+        """Enqueue a job; a higher ``priority`` runs first within the tenant."""
         ...
 
     async def publish_callback(self, job_id: JobId) -> None:
-        """Let the job's ``callback_url`` be told that it has ended."""
+        """Enqueue the notification of a finished job's ``callback_url``."""
         ...

@@ -1,4 +1,4 @@
-"""The addresses that payment providers' webhooks come in at, and who can judge them."""
+"""Lookup interface for the webhook endpoints of payment accounts."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -21,6 +21,8 @@ class PaymentEndpoint:
 
 class PaymentEndpointSource(Protocol):
     async def of_tenant(self, tenant_id: TenantId) -> Sequence[PaymentEndpoint]:
-        """The tenant's payment accounts by rising id, also those that are switched off: what they
-        began has to end."""
+        """Return the tenant's endpoints, ordered by account id.
+
+        Inactive accounts are included, because their open payments must still complete.
+        """
         ...

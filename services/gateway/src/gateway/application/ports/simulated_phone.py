@@ -1,4 +1,4 @@
-"""The simulator's phones: what their screens remember, and what the shop has made of it."""
+"""Storage interface for the simulator's phones, chats and reply states."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -22,7 +22,7 @@ class SimulatedShop:
     model: str
     """The name of the model that answers."""
     offline: bool
-    """It is the offline demo model, and pages say so."""
+    """True for the offline demo model, which the pages point out."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -32,18 +32,18 @@ class SimulatedCustomer:
     last_text: str | None = None
     last_at: datetime | None = None
     unseen: int = 0
-    """Bubbles of the shop that this phone has not shown yet."""
+    """Number of unread messages from the shop."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PhoneMessage:
-    """One bubble on the phone. ``stored`` and ``seen`` are the ticks below the customer's own."""
+    """A message on the phone. ``stored`` and ``seen`` drive the ticks on the customer's own."""
 
     native_id: str
     from_customer: bool
     text: str
     content: Mapping[str, Any] = field(default_factory=dict)
-    """``type`` and what belongs to it; a picture's bytes are read separately."""
+    """``type`` and its fields. Image bytes are loaded separately."""
     stored: bool = False
     seen: bool = False
     created_at: datetime
@@ -53,12 +53,12 @@ class PhoneMessage:
 class Chat:
     messages: Sequence[PhoneMessage]
     owner: str | None
-    """``ai``, ``person`` or ``paused``; ``None``: the shop has not heard of this chat yet."""
+    """``ai``, ``person`` or ``paused``; ``None`` if the shop has no conversation yet."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReplyPart:
-    """One message of a reply on its way: ``pending sending unknown sent failed cancelled``."""
+    """One outbound message. ``state``: pending, sending, unknown, sent, failed or cancelled."""
 
     id: UUID
     text: str
@@ -72,22 +72,23 @@ class ReplyPart:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReplyState:
-    """What became of one message of a customer."""
+    """The state of the shop's reply to one customer message."""
 
     state: str
-    """``waiting``, or how it ended: ``answered handed_over refused revoked recovered
-    nothing_to_answer``."""
+    """``waiting``, or the outcome: ``answered handed_over refused revoked recovered
+    nothing_to_answer``.
+    """
     bubbles: Sequence[ReplyPart] = ()
 
     @property
     def complete(self) -> bool:
-        """It is answered, and nothing of the reply is still on its way."""
+        """True once the message has an outcome and no reply part is still being sent."""
         return self.state != "waiting" and all(bubble.is_terminal for bubble in self.bubbles)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SentFile:
-    """The customer's own have ``data``, the shop's a ``path``."""
+    """An attachment: the customer's has ``data``, the shop's a media store ``path``."""
 
     mimetype: str = ""
     filename: str | None = None
@@ -96,22 +97,22 @@ class SentFile:
 
 
 class SimulatedPhones(Protocol):
-    """All methods but the first two stay within the shop's tenant."""
+    """The simulator's storage. Only `shops` and `find_shop` read across tenants."""
 
     async def shops(self) -> Sequence[SimulatedShop]:
-        """Every tenant with an active simulated number, oldest first."""
+        """Return all tenants with an active simulated number, oldest first."""
         ...
 
     async def find_shop(self, tenant: str) -> SimulatedShop | None:
-        """By the tenant's id or slug."""
+        """Find a shop by tenant id or slug."""
         ...
 
     async def customers(self, shop: SimulatedShop) -> Sequence[SimulatedCustomer]:
-        """Those who wrote last come first."""
+        """Return the shop's simulated customers, most recently active first."""
         ...
 
     async def add_customer(self, shop: SimulatedShop, address: str, name: str) -> None:
-        """A phone that is known already gets the name."""
+        """Add a simulated customer, or rename an existing one."""
         ...
 
     async def name_of(self, shop: SimulatedShop, address: str) -> str | None: ...
@@ -119,7 +120,7 @@ class SimulatedPhones(Protocol):
     async def chat(
         self, shop: SimulatedShop, address: str, *, after: str | None, limit: int
     ) -> Chat:
-        """The latest messages, oldest first; ``after`` leaves out those up to this native id."""
+        """Return the latest messages, oldest first, optionally only those ``after`` a native id."""
         ...
 
     async def put(
@@ -130,23 +131,23 @@ class SimulatedPhones(Protocol):
         text: str,
         content: Mapping[str, Any],
     ) -> None:
-        """Show what the customer wrote on their own phone."""
+        """Store a customer's message on their simulated phone."""
         ...
 
     async def take_back(self, shop: SimulatedShop, native_id: str) -> None:
-        """It could not be delivered: it was never there."""
+        """Delete a message that could not be delivered."""
         ...
 
     async def see(self, shop: SimulatedShop, address: str) -> Sequence[str]:
-        """Mark the shop's bubbles as shown; the native ids of those that were not before."""
+        """Mark the shop's messages as read and return the native ids of the newly read ones."""
         ...
 
     async def file(self, shop: SimulatedShop, native_id: str) -> SentFile | None: ...
 
     async def answer(self, shop: SimulatedShop, address: str, native_id: str) -> ReplyState | None:
-        """``None``: this phone has sent no such message."""
+        """Return a message's reply state, or ``None`` if this phone did not send it."""
         ...
 
     async def stamp(self, shop: SimulatedShop, address: str) -> str:
-        """Differs whenever the chat would look otherwise."""
+        """Return a version string that changes whenever the chat's display does."""
         ...

@@ -1,4 +1,4 @@
-"""Where accounts and their sessions are kept. Who works in which shop is `Member`'s to say."""
+"""Storage interfaces for staff accounts, sessions and login throttling. See also `Member`."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -26,17 +26,17 @@ class Account:
 
     id: UserId
     password_hash: str = field(repr=False)
-    """The password that the account was created with. It opens no shop."""
+    """The password that the account was created with. It grants access to no shop."""
     active: bool
     locked_for: timedelta | None = None
-    """The remaining time of the lock that wrong passwords have set."""
+    """The remaining lockout time after failed sign-ins."""
     memberships: Sequence[Membership] = ()
-    """Those that can be entered come first, by the shop's name."""
+    """Usable memberships come first, ordered by shop name."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LoginAttempt:
-    """What a password check is counted against."""
+    """The keys under which a sign-in attempt is rate-limited."""
 
     address: bytes
     """HMAC of the e-mail address."""
@@ -48,7 +48,7 @@ class LoginAttempt:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Session:
-    """A browser that is signed in, in one shop."""
+    """A signed-in browser session in one shop."""
 
     user_id: UserId
     name: str
@@ -63,20 +63,22 @@ class Session:
 
 
 class LoginThrottle(Protocol):
-    """Counts an attempt before its password is checked, so parallel ones cannot pass the limit."""
+    """A sign-in rate limiter. It counts before the check, so parallel attempts cannot evade it."""
 
     async def charge(self, attempt: LoginAttempt) -> None:
         """Count the attempt as failed. Raises `TooManyLogins`, and then counts nothing."""
         ...
 
     async def refund(self, attempt: LoginAttempt, *, reset: bool) -> None:
-        """Take the charge back; with ``reset`` the address's earlier failures too."""
+        """Undo the charge; with ``reset``, also clear the address's earlier failures."""
         ...
 
 
 class Sessions(Protocol):
-    """Looked up before a tenant is known. The database deletes a member's sessions when they are
-    deactivated or their password changes."""
+    """The session store, queried before a tenant is known.
+
+    The database deletes a member's sessions on deactivation or a password change.
+    """
 
     @property
     def throttle(self) -> LoginThrottle: ...
@@ -106,15 +108,14 @@ class Sessions(Protocol):
         ...
 
     async def find(self, digest: bytes) -> Session | None:
-        """The session, if person, membership and shop are all in force. Notes that they are
-        there."""
+        """Return the session if its user, membership and shop are active, and record activity."""
         ...
 
     async def end(self, digest: bytes) -> None: ...
 
 
 class Accounts(Protocol):
-    """One per e-mail address, whichever shops the person works in."""
+    """The account store: one account per e-mail address, across all shops."""
 
     async def ensure(self, email: str, password_hash: str) -> UserId:
         """Create the account if it is missing, and return its id."""
@@ -131,7 +132,7 @@ class Accounts(Protocol):
         ...
 
     async def unlock(self, user_id: UserId) -> None:
-        """Forget the failed sign-ins of a person who is a member of one shop only.
+        """Clear the failed sign-ins of a person who is a member of only one shop.
 
         With several, one shop could lift the lock that protects the password of another.
         """

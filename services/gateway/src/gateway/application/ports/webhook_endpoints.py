@@ -1,4 +1,4 @@
-"""The addresses that webhooks come in at, and the secrets that sign them."""
+"""Lookup interface for WhatsApp webhook endpoints and their signing secrets."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -9,7 +9,7 @@ from shared.kernel.ids import ChannelId, TenantId
 
 @dataclass(frozen=True, slots=True)
 class Endpoint:
-    """A channel's webhook. Two secrets while one replaces the other."""
+    """A channel's webhook endpoint. It has two secrets during a rotation."""
 
     channel_id: ChannelId
     secrets: tuple[str, ...] = field(repr=False)
@@ -17,5 +17,5 @@ class Endpoint:
 
 class EndpointSource(Protocol):
     async def of_tenant(self, tenant_id: TenantId) -> Sequence[Endpoint] | None:
-        """The tenant's active channels by rising id; ``None``: there is no such tenant."""
+        """Return the endpoints of active channels by id, or ``None`` for an unknown tenant."""
         ...

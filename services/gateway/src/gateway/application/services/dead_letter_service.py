@@ -1,4 +1,4 @@
-"""Work that was given up, as a tenant's staff see it."""
+"""Listing and redrive of a tenant's dead letters."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -25,7 +25,7 @@ class DeadLetterService:
     async def list(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[DeadLetter]:
-        """A page, newest first. Raises BadCursor, BadLimit."""
+        """Return a page of dead letters, newest first. Raises `BadCursor`, `BadLimit`."""
         before = None if cursor is None else decode_cursor(cursor, id=UUID)["id"]
         rows = await dead_letters.list_dead_letters(
             self.database, tenant_id=tenant_id, before=before, limit=validate_limit(limit) + 1
@@ -33,5 +33,5 @@ class DeadLetterService:
         return page_of(rows, limit, lambda row: encode_cursor(id=row.id))
 
     async def redrive(self, tenant_id: TenantId, letter: UUID) -> None:
-        """Put the work back, or begin it anew. Raises DeadLetterNotFound, AlreadyRedriven."""
+        """Requeue or recreate a dead task. Raises `DeadLetterNotFound`, `AlreadyRedriven`."""
         await dead_letters.redrive(self.database, tenant_id, letter, anew=self.anew)

@@ -1,4 +1,4 @@
-"""Pictures of products: taken in by what they are, and shown to everybody."""
+"""Upload and public download of product images, validated by content."""
 
 import hashlib
 from dataclasses import dataclass
@@ -13,22 +13,18 @@ from shared.media.folder import MediaStore
 from shared.media.kinds import extension_of, image_type, is_private
 
 MAX_IMAGE_BYTES = 5_000_000
-"""WhatsApp shows no larger ones."""
+"""WhatsApp does not display larger images."""
 IMAGE_TYPES = ("image/jpeg", "image/png", "image/webp")
 
 
 class InvalidProductImage(Invalid):
-    """A picture is JPEG, PNG or WebP, and has at most 5 MB."""
-
     code = "bad_picture"
-    message = "A picture is JPEG, PNG or WebP, and has at most 5 MB."
+    message = "An image must be JPEG, PNG or WebP, and at most 5 MB."
 
 
 class ImageNotFound(NotFound):
-    """There is no such picture."""
-
     code = "no_such_picture"
-    message = "There is no such picture."
+    message = "There is no such image."
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,21 +35,23 @@ class ProductImage:
 
 @dataclass(frozen=True, slots=True)
 class ProductImageService:
-    """Who knows a picture's address may see it: WhatsApp's servers have no key. Addresses cannot be
-    guessed: they are made from the picture itself."""
+    """Product image storage. URLs are public, because WhatsApp's servers have no API key.
+
+    They contain a hash of the image, so they cannot be guessed.
+    """
 
     store: MediaStore
     products: ProductService
 
     async def add(self, tenant_id: TenantId, product_id: ProductId, data: bytes) -> Product:
-        """Put a picture behind the product's others; the same again changes nothing.
+        """Append an image to a product. Adding the same image again has no effect.
 
         Raises:
-            ProductNotFound, InvalidProductImage: as they say.
-            BadProduct: it has as many as it may.
-            Unavailable: there is no place for it.
+            ProductNotFound, InvalidProductImage: the product is unknown or the image is invalid.
+            BadProduct: the product already has the maximum number of images.
+            Unavailable: the image could not be stored.
         """
-        await self.products.get(tenant_id, product_id)  # before a word about the picture
+        await self.products.get(tenant_id, product_id)  # check access before the image
         mimetype = image_type(data)
         if mimetype not in IMAGE_TYPES or len(data) > MAX_IMAGE_BYTES:
             raise InvalidProductImage
@@ -64,7 +62,7 @@ class ProductImageService:
         return await self.products.add_image(tenant_id, product_id, path)
 
     async def get(self, path: str) -> ProductImage:
-        """Raises `ImageNotFound`, also for what is stored there and is none, or not for all."""
+        """Load an image. Raises `ImageNotFound`, also for private files and other file types."""
         data = None if is_private(path) else await self.store.find(path)
         mimetype = image_type(data) if data else None
         if data is None or mimetype not in IMAGE_TYPES:

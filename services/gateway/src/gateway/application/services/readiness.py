@@ -1,4 +1,4 @@
-"""Whether the platform can work right now."""
+"""Readiness checks for the database, the cache and the worker services."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
@@ -14,19 +14,19 @@ Check = Literal["ok", "degraded", "missing"]
 @dataclass(frozen=True, slots=True)
 class ReadinessService:
     ask_database: Callable[[], Awaitable[None]]
-    """Raises Unavailable when the database is away."""
+    """Raises `Unavailable` if the database is down."""
     cache: Cache
     services: Sequence[str]
     is_alive: Callable[[str], bool]
-    """Whether a service's heart has beaten lately."""
+    """Checks whether a service has a recent heartbeat."""
 
     async def checks(self) -> dict[str, Check]:
-        """One word for each thing we depend on; only ``missing`` keeps us from being ready."""
+        """Return the status of each dependency. Only ``missing`` makes the gateway unready."""
         database, cache = await asyncio.gather(self._database(), self.cache.healthy())
-        found: dict[str, Check] = {"database": database, "cache": "ok" if cache else "degraded"}
+        statuses: dict[str, Check] = {"database": database, "cache": "ok" if cache else "degraded"}
         for service in self.services:
-            found[service] = "ok" if self.is_alive(service) else "missing"
-        return found
+            statuses[service] = "ok" if self.is_alive(service) else "missing"
+        return statuses
 
     async def _database(self) -> Check:
         try:

@@ -1,4 +1,4 @@
-"""API keys: who may ask, and for what."""
+"""API key scopes and the authenticated caller."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
@@ -12,10 +12,10 @@ from shared.kernel.ids import TenantId
 
 
 class Scope(StrEnum):
-    """What a key may do. ``…:write`` includes ``…:read`` of the same thing."""
+    """A permission of an API key. ``…:write`` includes the matching ``…:read``."""
 
     PLATFORM = "platform"
-    """Operators only: make and list tenants. Opens no tenant's data."""
+    """Operators only: create and list tenants. Gives no access to a tenant's data."""
     ALL = "*"
     """Everything within the key's tenant."""
     TENANT_READ = "tenant:read"
@@ -38,7 +38,7 @@ class Scope(StrEnum):
     TICKETS_WRITE = "tickets:write"
     DESK_READ = "desk:read"
     DESK_WRITE = "desk:write"
-    """How the service desk is arranged: labels, quick replies, boards, templates, hours."""
+    """Helpdesk settings: labels, quick replies, boards, templates and business hours."""
     JOBS_READ = "jobs:read"
     JOBS_WRITE = "jobs:write"
     MODELS_READ = "models:read"
@@ -51,74 +51,72 @@ class Scope(StrEnum):
 
 
 class UnknownScope(Invalid):
-    """There is no such scope."""
-
     code = "unknown_scope"
     message = "There is no such scope."
 
 
 class ScopeMissing(Forbidden):
-    """This key may not do that."""
-
     code = "scope_missing"
-    message = "This key may not do that."
+    message = "This API key does not have the required scope."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Caller:
-    """Who a key stands for. ``tenant_id`` is ``None`` for an operator."""
+    """The authenticated API key or staff member. ``tenant_id`` is ``None`` for an operator."""
 
     key_id: UUID
     name: str
-    """What the key was made for; stands as the author of what is done with it."""
+    """The key's or member's name, recorded as the actor of its changes."""
     tenant_id: TenantId | None
     tenant_slug: str | None
     scopes: frozenset[Scope]
     member_id: UserId | None = None
-    """Of a person who has signed in; ``None`` for a key."""
+    """Set for a signed-in member; ``None`` for an API key."""
     viewer: Viewer | None = None
-    """Who sees only some conversations; ``None`` sees them all."""
+    """Restricts the visible conversations; ``None`` means all."""
 
     @property
     def is_operator(self) -> bool:
         return Scope.PLATFORM in self.scopes
 
     def may(self, scope: Scope) -> bool:
-        """Whether the key's scopes cover this one."""
+        """Check whether the caller's scopes include this one."""
         if scope in self.scopes:
             return True
         if scope is Scope.PLATFORM:
             return False
-        return Scope.ALL in self.scopes or _writing(scope) in self.scopes
+        return Scope.ALL in self.scopes or _write_scope(scope) in self.scopes
 
     def require(self, scope: Scope) -> None:
-        """Raises ScopeMissing unless `may`."""
+        """Raise `ScopeMissing` unless the caller has the scope."""
         if not self.may(scope):
             raise ScopeMissing(f"this needs the scope {scope}", scope=str(scope))
 
     def speaks_for(self, tenant: str) -> bool:
-        """Whether the id or slug of an address is this caller's own tenant."""
+        """Check whether a tenant id or slug from a URL is the caller's own tenant."""
         return self.tenant_id is not None and tenant in (str(self.tenant_id), self.tenant_slug)
 
 
 def validate_scopes(wanted: Iterable[str], *, operator: bool) -> Collection[Scope]:
-    """The scopes of a new key, sorted.
+    """Validate and sort the scopes of a new key.
 
     Raises:
-        UnknownScope: a name is not in the list, none is given, or ``platform`` is mixed up with a
-            tenant's scopes.
+        UnknownScope: a name is unknown, the list is empty, or ``platform`` is combined with a
+            tenant.
     """
     try:
         scopes = sorted({Scope(name) for name in wanted})
     except ValueError as error:
         raise UnknownScope(f"{error}; known are {', '.join(Scope)}") from error
     if operator and scopes != [Scope.PLATFORM]:
-        raise UnknownScope("an operator's key has the scope platform and no other")
+        raise UnknownScope("an operator key must have only the scope platform")
     if not operator and (not scopes or Scope.PLATFORM in scopes):
-        raise UnknownScope("a tenant's key needs scopes, and platform is not one of them")
+        raise UnknownScope(
+            "a tenant key needs at least one scope and cannot have the scope platform"
+        )
     return scopes
 
 
-def _writing(scope: Scope) -> str:
+def _write_scope(scope: Scope) -> str:
     subject, _, verb = scope.partition(":")
     return f"{subject}:write" if verb == "read" else scope

@@ -1,4 +1,4 @@
-"""Signing in: passwords, and what each role may do."""
+"""Password rules, sign-in errors and the scopes of each staff role."""
 
 from typing import Final
 
@@ -7,78 +7,58 @@ from gateway.domain.entities.api_key import Scope
 from shared.kernel.errors import Forbidden, Invalid, TooMany, Unauthorized
 
 MIN_PASSWORD_LENGTH = 10
-"""Characters. Length is what counts (NIST SP 800-63B); nobody is made to use a digit."""
+"""In characters. There are no composition rules, following NIST SP 800-63B."""
 MAX_PASSWORD_LENGTH = 200
 
 
 class BadPassword(Invalid):
-    """A password has 10 to 200 characters."""
-
     code = "bad_password"
-    message = "A password has 10 to 200 characters."
+    message = "A password must have 10 to 200 characters."
 
 
 class WrongLogin(Unauthorized):
-    """Wrong e-mail or password."""
-
     code = "wrong_login"
     message = "Wrong e-mail or password."
 
 
 class PasswordNotSet(Unauthorized):
-    """You have no password for this shop yet. Ask its owner or the operator to set one."""
-
     code = "password_not_set"
     message = "You have no password for this shop yet. Ask its owner or the operator to set one."
 
 
 class WrongPassword(Forbidden):
-    """The current password is wrong."""
-
     code = "wrong_password"
     message = "The current password is wrong."
 
 
 class CurrentPasswordRequired(Forbidden):
-    """Change your own password with PUT /v1/sessions/current/password."""
-
     code = "current_password_required"
     message = "Change your own password with PUT /v1/sessions/current/password."
 
 
 class TooManyLogins(TooMany):
-    """Too many wrong passwords. Try again later."""
-
     code = "too_many_logins"
     message = "Too many wrong passwords. Try again later."
 
 
 class NoShop(Forbidden):
-    """This person belongs to no such shop."""
-
     code = "no_shop"
-    message = "This person belongs to no such shop."
+    message = "You are not an active member of this shop, or the shop is suspended."
 
 
 class OwnersOnly(Forbidden):
-    """Only an owner makes or unmakes owners."""
-
     code = "owners_only"
-    message = "Only an owner makes or unmakes owners."
+    message = "Only an owner can add, change or remove owners."
 
 
 class MembersOnly(Forbidden):
-    """A key has none of this: sign in as a member of staff."""
-
     code = "members_only"
-    message = "A key has none of this: sign in as a member of staff."
+    message = "This is not available to API keys. Sign in as a staff member."
 
 
 class TlsRequired(Forbidden):
-    """A password would travel readably: sign in over https."""
-
     code = "tls_needed"
-    message = "A password would travel readably: sign in over https."
+    message = "Sign in over https, so that the password is not sent unencrypted."
 
 
 ROLE_SCOPES: Final = {
@@ -98,12 +78,15 @@ ROLE_SCOPES: Final = {
         }
     ),
 }
-"""What each role may do, in the words of API keys. Admins do everything but make owners; agents
-talk with customers and see to their orders, and change neither settings nor prices."""
+"""API scopes by role.
+
+Admins can do everything except manage owners; agents handle customers and orders but cannot change
+settings or prices.
+"""
 
 
 def check_password(password: str) -> str:
-    """A password that somebody may choose. Raises `BadPassword`."""
+    """Validate a new password and return it. Raises `BadPassword`."""
     if not MIN_PASSWORD_LENGTH <= len(password) <= MAX_PASSWORD_LENGTH or "\x00" in password:
         raise BadPassword
     return password

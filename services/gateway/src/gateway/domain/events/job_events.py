@@ -1,4 +1,4 @@
-"""What happens to jobs. Events carry no prompt and no answer: those stand in the job's own row."""
+"""Domain events of jobs. Prompts and results are stored only in the job's row."""
 
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""Where jobs are kept."""
+"""Repository interface for jobs, batches and attempts."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -14,22 +14,18 @@ from shared.kernel.ids import TenantId
 
 
 class JobVersionConflict(Conflict):
-    """The job has moved on in the meantime: read it again."""
-
     code = "job_changed_meanwhile"
-    message = "The job has moved on in the meantime: read it again."
+    message = "The job changed in the meantime. Reload it and try again."
 
 
 class BatchNotFound(NotFound):
-    """There is no such batch."""
-
     code = "job_batch_not_found"
     message = "There is no such batch."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JobFilter:
-    """Which jobs a list shows; what is empty asks for nothing."""
+    """Filters for listing jobs. Empty fields do not filter."""
 
     statuses: frozenset[JobStatus] = frozenset()
     config_name: str | None = None
@@ -42,14 +38,14 @@ class JobFilter:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JobBatch:
-    """Jobs that were submitted together, and how many of them stand where."""
+    """Jobs that were submitted together, with counts by status."""
 
     id: UUID
     total: int
     metadata: Mapping[str, Any]
     created_at: datetime
     counts: Mapping[JobStatus, int]
-    """States in which no job is are missing."""
+    """Statuses without jobs are omitted."""
 
     @property
     def finished(self) -> int:
@@ -58,7 +54,7 @@ class JobBatch:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JobAttempt:
-    """One call of a model, or one run of which nobody knows what it called."""
+    """One model call, or one interrupted run whose calls are unknown."""
 
     number: int
     """Counts from 1 within the job."""
@@ -83,10 +79,10 @@ class JobRepository(Protocol):
     def tenant_id(self) -> TenantId: ...
 
     async def create(self, *jobs: Job) -> None:
-        """Insert new jobs, all or none, with their events.
+        """Insert new jobs and their events atomically.
 
-        The database's clock decides: ``created_at``, ``updated_at`` and ``deadline_at`` are
-        afterwards what the rows say, the time between them unchanged.
+        ``created_at``, ``updated_at`` and ``deadline_at`` are reset from the database's clock,
+        keeping the intervals between them.
         """
         ...
 
@@ -99,7 +95,7 @@ class JobRepository(Protocol):
     async def find(self, job_id: JobId) -> Job | None: ...
 
     async def find_all(self, job_ids: Collection[JobId]) -> Sequence[Job]:
-        """Those of them that there are, in no order."""
+        """Return the jobs that exist, in no particular order."""
         ...
 
     async def get(self, job_id: JobId) -> Job:
@@ -107,27 +103,26 @@ class JobRepository(Protocol):
         ...
 
     async def get_for_change(self, job_id: JobId) -> Job:
-        """The same, and nobody else changes it before this transaction ends."""
+        """Load a job and lock it until the transaction ends. Raises `JobNotFound`."""
         ...
 
     async def list(
         self, which: JobFilter, *, limit: int, after: tuple[datetime, JobId] | None = None
     ) -> Sequence[Job]:
-        """The newest first; ``after`` is the place of the last one seen: creation and id."""
+        """List jobs, newest first; ``after`` is the last seen job's creation time and id."""
         ...
 
     async def list_attempts(
         self, job_id: JobId, *, limit: int, after: int = 0
     ) -> Sequence[JobAttempt]:
-        """The job's attempts with numbers greater than ``after``, in their order."""
+        """List the job's attempts with numbers greater than ``after``, in order."""
         ...
 
     async def save(self, job: Job) -> None:
-        """Write where a job that was read here stands now, with its events.
+        """Save a job that this repository loaded, with its events.
 
         Raises:
-            JobVersionConflict: its row is in another state or run than when it was read; nothing
-                was written.
+            JobVersionConflict: its status or run changed since it was loaded; nothing is written.
         """
         ...
 

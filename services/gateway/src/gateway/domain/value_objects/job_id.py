@@ -9,10 +9,8 @@ from shared.kernel.ids import new_id
 
 
 class InvalidJobId(Invalid):
-    """This is no id of a job."""
-
     code = "invalid_job_id"
-    message = "This is no id of a job."
+    message = "Invalid job id."
 
 
 class JobId(UUID):
@@ -23,7 +21,7 @@ class JobId(UUID):
 
     @cached_property
     def _text(self) -> str:
-        """Kept: a new job is named so in its row, work, event, topic and address."""
+        """Cached, because a new job's id is formatted for its row, task, event, topic and URL."""
         return super().__str__()
 
     @classmethod
@@ -36,7 +34,7 @@ class JobId(UUID):
 
     @classmethod
     def parse(cls, text: str) -> Self:
-        """Read an id as an address or a message carries it. Raises `InvalidJobId`."""
+        """Parse an id from a URL or a message. Raises `InvalidJobId`."""
         try:
             return cls(text)
         except ValueError as error:

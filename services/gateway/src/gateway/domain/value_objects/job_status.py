@@ -1,16 +1,16 @@
-"""Where a job stands, and where it may go from there."""
+"""Job statuses and their allowed transitions."""
 
 from collections.abc import Mapping
 from enum import StrEnum
 
 
 class JobStatus(StrEnum):
-    """A job's states; the value is what the database, REST and the guide say."""
+    """A job's status, as stored in the database and returned by the API."""
 
     QUEUED = "QUEUED"
     PROCESSING = "PROCESSING"
     RETRYING = "RETRYING"
-    """A provider is away or busy: the job is due again at ``next_retry_at``."""
+    """The provider is down or busy; the job is due again at ``next_retry_at``."""
     COMPLETED = "COMPLETED"
     FAILED = "FAILED"
     CANCELLED = "CANCELLED"
@@ -26,13 +26,13 @@ class JobStatus(StrEnum):
 _S = JobStatus
 
 TRANSITIONS: Mapping[JobStatus, frozenset[JobStatus]] = {
-    # FAILED from here: its deadline passed before anybody had time for it
+    # To FAILED: the deadline passed before a worker started the job.
     _S.QUEUED: frozenset({_S.PROCESSING, _S.FAILED, _S.CANCELLED}),
-    # back to QUEUED: its worker stopped or died, which is no failure of the job's
+    # Back to QUEUED: the worker stopped or crashed, which does not count as a job failure.
     _S.PROCESSING: frozenset({_S.COMPLETED, _S.FAILED, _S.RETRYING, _S.CANCELLED, _S.QUEUED}),
     _S.RETRYING: frozenset({_S.QUEUED, _S.FAILED, _S.CANCELLED}),
     _S.COMPLETED: frozenset(),
     _S.FAILED: frozenset(),
     _S.CANCELLED: frozenset(),
 }
-"""The whole graph. The database's trigger ``jobs_follow_the_graph`` holds the same edges."""
+"""Allowed status transitions. The trigger ``jobs_follow_the_graph`` enforces the same ones."""

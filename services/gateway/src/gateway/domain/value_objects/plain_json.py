@@ -1,4 +1,4 @@
-"""JSON objects that come along with a job: small, flat enough, and nothing but data."""
+"""Validation of a job's JSON objects: size, depth and value types."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -7,34 +7,36 @@ from typing import Any
 
 from shared.kernel.errors import Invalid
 
-_DEEPEST = 20
-_LARGEST_NUMBER = 2**63
+_MAX_DEPTH = 20
+_INT_LIMIT = 2**63
 _UNSTORABLE = re.compile("[\0\ud800-\udfff]")
 
 
 class InvalidData(Invalid):
-    """This is no JSON object that can be kept. ``data['field']`` names it."""
+    """Invalid JSON data; ``data['field']`` names the field."""
 
     code = "invalid_job_data"
-    message = "This is no JSON object that can be kept. ``data['field']`` names it."
+    message = "This field is not a JSON object that can be stored."
 
 
 def is_storable(text: str) -> bool:
-    """Whether PostgreSQL can keep it: no NUL, and no half of a surrogate pair."""
+    """Check that PostgreSQL can store a text: no NUL and no lone surrogate."""
     return _UNSTORABLE.search(text) is None
 
 
 def validate_json_object(value: Mapping[str, Any], *, field: str, longest: int) -> dict[str, Any]:
-    """A copy of the object, if its texts and names have ``longest`` characters altogether; every
-    other value, and every object and list, counts as one.
+    """Validate a JSON object and return a deep copy.
+
+    ``longest`` limits the total size: strings and keys count by length, and every other value,
+    object or list as one.
 
     Raises:
-        InvalidData: too large, nested more than 20 deep, or with something that is not JSON.
+        InvalidData: it is too large, nested more than 20 deep, or not JSON.
     """
     if not value:
         return {}
     size = 0
-    for part in _parts(value, field, 0):
+    for part in _sizes(value, field, 0):
         size += part
         if size > longest:
             raise InvalidData(f"{field} is too large", field=field)
@@ -42,18 +44,18 @@ def validate_json_object(value: Mapping[str, Any], *, field: str, longest: int) 
     return copy
 
 
-def _parts(value: Any, field: str, depth: int) -> Iterator[int]:
-    if depth > _DEEPEST:
+def _sizes(value: Any, field: str, depth: int) -> Iterator[int]:
+    if depth > _MAX_DEPTH:
         raise InvalidData(f"{field} is nested too deeply", field=field)
     if isinstance(value, Mapping):
         yield 1
         for name, inner in value.items():
             yield _length(name, field)
-            yield from _parts(inner, field, depth + 1)
+            yield from _sizes(inner, field, depth + 1)
     elif isinstance(value, list | tuple):
         yield 1
         for inner in value:
-            yield from _parts(inner, field, depth + 1)
+            yield from _sizes(inner, field, depth + 1)
     elif isinstance(value, str):
         yield _length(value, field)
     elif value is None or isinstance(value, bool) or _is_number(value):
@@ -64,13 +66,15 @@ def _parts(value: Any, field: str, depth: int) -> Iterator[int]:
 
 def _length(text: Any, field: str) -> int:
     if not isinstance(text, str) or not is_storable(text):
-        raise InvalidData(f"{field} has a text that cannot be kept", field=field)
+        raise InvalidData(
+            f"{field} contains a non-string key, a NUL or invalid Unicode", field=field
+        )
     return max(1, len(text))
 
 
 def _is_number(value: Any) -> bool:
     if isinstance(value, int):
-        return -_LARGEST_NUMBER <= value < _LARGEST_NUMBER
+        return -_INT_LIMIT <= value < _INT_LIMIT
     return isinstance(value, float) and isfinite(value)
 
 

@@ -1,4 +1,4 @@
-"""What a job asks."""
+"""A job's prompt."""
 
 from dataclasses import dataclass
 
@@ -9,15 +9,13 @@ MAX_PROMPT_LENGTH = 100_000
 
 
 class InvalidPrompt(Invalid, ValueError):
-    """A prompt has 1 to 100000 characters and is not blank."""
-
     code = "invalid_prompt"
-    message = "A prompt has 1 to 100000 characters and is not blank."
+    message = "A prompt must have 1 to 100000 characters and must not be blank."
 
 
 @dataclass(frozen=True, slots=True)
 class Prompt:
-    """Kept as it was written. Blanks alone are refused here, as every provider refuses them."""
+    """Prompt text, stored unchanged. Blank prompts are rejected, as every provider does."""
 
     content: str
 
@@ -25,7 +23,7 @@ class Prompt:
         if len(self.content) > MAX_PROMPT_LENGTH or not self.content.strip():
             raise InvalidPrompt
         if not is_storable(self.content):
-            raise InvalidPrompt("a prompt holds no NUL and no half characters")
+            raise InvalidPrompt("a prompt must not contain NUL or invalid Unicode")
 
     def __str__(self) -> str:
         return self.content

@@ -1,4 +1,4 @@
-"""Finished jobs in the cache, and word of changes on its topics."""
+"""Cache of finished jobs, and publication of status changes."""
 
 from dataclasses import fields
 from datetime import datetime, timedelta
@@ -15,35 +15,42 @@ from shared.cache.port import Cache
 from shared.jobs import topic
 from shared.kernel.ids import TenantId
 
-_MOMENTS = ("next_retry_at", "created_at", "started_at", "finished_at", "updated_at", "deadline_at")
+_TIMESTAMP_FIELDS = (
+    "next_retry_at",
+    "created_at",
+    "started_at",
+    "finished_at",
+    "updated_at",
+    "deadline_at",
+)
 _FIELDS = {each.name for each in fields(JobStatusDTO)}
 
 
 class JobCache:
-    """Keeps the promises of `CacheClient` for one tenant and one unit of work."""
+    """Implements `CacheClient` for one tenant and one unit of work."""
 
     def __init__(self, cache: Cache, tenant_id: TenantId, ttl: timedelta) -> None:
         self._cache = cache
         self._tenant_id = tenant_id
         self._ttl = ttl
-        self._untold: list[JobStatusDTO] = []
+        self._pending: list[JobStatusDTO] = []
 
     async def get(self, job_id: JobId) -> JobStatusDTO | None:
-        known = await self._cache.get(self._key(job_id))
-        return None if known is None else _read(orjson.loads(known))
+        cached = await self._cache.get(self._key(job_id))
+        return None if cached is None else _read(orjson.loads(cached))
 
     async def set(self, job: JobStatusDTO) -> None:
         await self._cache.set(self._key(job.job_id), orjson.dumps(job, default=str), self._ttl)
 
     async def publish(self, job: JobStatusDTO) -> None:
-        self._untold.append(job)
+        self._pending.append(job)
 
     async def tell(self) -> None:
-        """Say what was published, now that it is committed."""
-        untold, self._untold = self._untold, []
-        for job in untold:
-            told = {"type": "status", "status": job.status, "run": job.run}
-            await self._cache.publish(topic(self._tenant_id, job.job_id), orjson.dumps(told))
+        """Send the buffered status changes. Call it after the commit."""
+        pending, self._pending = self._pending, []
+        for job in pending:
+            message = {"type": "status", "status": job.status, "run": job.run}
+            await self._cache.publish(topic(self._tenant_id, job.job_id), orjson.dumps(message))
 
     def _key(self, job_id: JobId) -> str:
         return f"finished-{topic(self._tenant_id, job_id)}"
@@ -52,7 +59,7 @@ class JobCache:
 def _read(values: dict[str, Any]) -> JobStatusDTO | None:
     if values.keys() != _FIELDS:  # written by another release
         return None
-    for name in _MOMENTS:
+    for name in _TIMESTAMP_FIELDS:
         values[name] = values[name] and datetime.fromisoformat(values[name])
     return JobStatusDTO(
         **values

@@ -1,4 +1,4 @@
-"""API keys in PostgreSQL. A key is looked up before its tenant is known, so as `ingest`."""
+"""API keys in PostgreSQL. Lookups use the `ingest` role, as the tenant is not known yet."""
 
 from collections.abc import Sequence
 
@@ -23,7 +23,7 @@ _FIND = text(
     WHERE k.prefix = :prefix
     """
 )
-# at most once a minute: who wants to know whether a key is in use does not need the second
+# Written at most once a minute, which is precise enough to see whether a key is in use.
 _NOTE_USE = text(
     """
     UPDATE api_keys SET last_used_at = platform_now()
@@ -117,4 +117,4 @@ class SqlApiKeyStore:
                 revoked = (await tx.connection.execute(statement)).one_or_none()
                 await tx.commit()
         if revoked is None:
-            raise NotFound("there is no such key in force")
+            raise NotFound("there is no such key, or it is already revoked")

@@ -1,7 +1,8 @@
-"""The stream of events in SQL.
+"""The domain event stream in PostgreSQL.
 
-Ids are made before the commit, so a later id can be seen first. Transactions are numbered too, and
-below the oldest one that still runs nothing can appear any more: up to there the stream is read.
+Event ids are generated before the commit, so a later id can become visible first. The stream is
+therefore ordered by transaction id and read only below the oldest running transaction, where no new
+rows can appear.
 """
 
 from collections.abc import Sequence
@@ -25,7 +26,9 @@ _AFTER = """
       AND tx < pg_snapshot_xmin(pg_current_snapshot())
     ORDER BY domain_events.tx, id LIMIT 200
 """
-_SEEN = "SELECT id FROM conversations WHERE tenant_id = :tenant AND id = :conversation AND {seen}"
+_VISIBLE = (
+    "SELECT id FROM conversations WHERE tenant_id = :tenant AND id = :conversation AND {seen}"
+)
 _CONVERSATION = "CAST(domain_events.body->>'conversation_id' AS uuid)"
 _TICKET = """
     (SELECT t.conversation_id FROM tickets t WHERE t.tenant_id = domain_events.tenant_id
@@ -34,7 +37,7 @@ _TICKET = """
 
 
 class SqlEventStream:
-    """Keeps the promises of `EventStream`."""
+    """Implements `EventStream`."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -46,13 +49,13 @@ class SqlEventStream:
     async def after(
         self, tenant_id: TenantId, place: StreamCursor, viewer: Viewer | None = None
     ) -> Sequence[StreamEvent]:
-        seen = VisibilityFilter.by(viewer)
-        conversation = seen.beside("domain_events", _CONVERSATION)
-        ticket = seen.beside("domain_events", _TICKET)
-        statement = seen.text(_AFTER.format(conversation=conversation, ticket=ticket))
-        names = {"tenant": tenant_id, "tx": str(place.tx), "id": place.id}
+        visibility = VisibilityFilter.by(viewer)
+        conversation = visibility.beside("domain_events", _CONVERSATION)
+        ticket = visibility.beside("domain_events", _TICKET)
+        statement = visibility.text(_AFTER.format(conversation=conversation, ticket=ticket))
+        parameters = {"tenant": tenant_id, "tx": str(place.tx), "id": place.id}
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(statement, names)).all()
+            rows = (await tx.connection.execute(statement, parameters)).all()
         return [
             StreamEvent(
                 place=StreamCursor(row.tx, row.id),
@@ -67,10 +70,12 @@ class SqlEventStream:
     async def is_seen(
         self, tenant_id: TenantId, conversation_id: ConversationId, viewer: Viewer | None
     ) -> bool:
-        seen = VisibilityFilter.by(viewer)
-        if seen is EVERYTHING:
+        visibility = VisibilityFilter.by(viewer)
+        if visibility is EVERYTHING:
             return True
-        names = {"tenant": tenant_id, "conversation": conversation_id}
+        parameters = {"tenant": tenant_id, "conversation": conversation_id}
         async with Transaction(self._database, tenant_id) as tx:
-            found = await tx.connection.execute(seen.text(_SEEN.format(seen=seen.condition)), names)
+            found = await tx.connection.execute(
+                visibility.text(_VISIBLE.format(seen=visibility.condition)), parameters
+            )
         return found.one_or_none() is not None

@@ -1,4 +1,7 @@
-"""Idempotency keys in PostgreSQL. Answers may hold secrets and names, so they are sealed."""
+"""Idempotency keys in PostgreSQL.
+
+A tenant's responses are encrypted, because they may contain secrets and personal data.
+"""
 
 import asyncio
 import base64
@@ -27,7 +30,7 @@ _EXPIRE = text(
     "DELETE FROM idempotency_keys WHERE tenant_id = :holder"
     " AND created_at < platform_now() - interval '1 day'"
 )
-_TAKE = text(
+_CLAIM = text(
     """
     INSERT INTO idempotency_keys (tenant_id, route, key, fingerprint)
     SELECT :holder, wanted.* FROM unnest(
@@ -43,7 +46,7 @@ _EARLIER = text(
         SELECT * FROM unnest(CAST(:routes AS text[]), CAST(:keys AS text[])))
     """
 )
-_KEEP = text(
+_STORE_RESPONSES = text(
     """
     UPDATE idempotency_keys i SET status = ended.status, body = ended.body
     FROM unnest(CAST(:routes AS text[]), CAST(:keys AS text[]), CAST(:statuses AS integer[]),
@@ -51,58 +54,60 @@ _KEEP = text(
     WHERE i.tenant_id = :holder AND i.route = ended.route AND i.key = ended.key
     """
 )
-_FORGET = text(
+_RELEASE = text(
     "DELETE FROM idempotency_keys WHERE tenant_id = :holder AND route = :route AND key = :key"
 )
-_PATIENCE = timedelta(seconds=5)
-"""For writing down what became of a request, however full the pool is: whoever sends it again would
-be told for a minute that it is still running."""
-_PAUSE = timedelta(milliseconds=50)
+_WRITE_TIMEOUT = timedelta(seconds=5)
+"""Time to keep retrying the write of an outcome when the pool is full.
+
+Without the write, retries would be reported as in progress for a minute.
+"""
+_RETRY_DELAY = timedelta(milliseconds=50)
 
 
-class _Ended(NamedTuple):
+class _Finished(NamedTuple):
     attempt: IdempotentRequest
     status: int
     body: bytes
 
 
 class SqlIdempotencyStore:
-    """What one tenant sends at the same moment shares a transaction."""
+    """Implements `IdempotencyStore`, batching a tenant's concurrent requests in one transaction."""
 
     def __init__(self, database: Database, ciphers: TenantCiphers) -> None:
         self._database = database
         self._ciphers = ciphers
-        self._begins: Batcher[UUID, IdempotentRequest, Row[Any] | None] = Batcher(self._take)
-        self._ends: Batcher[UUID, _Ended, None] = Batcher(self._keep)
+        self._begins: Batcher[UUID, IdempotentRequest, Row[Any] | None] = Batcher(self._claim_batch)
+        self._ends: Batcher[UUID, _Finished, None] = Batcher(self._store_batch)
 
     async def begin(self, attempt: IdempotentRequest) -> StoredResponse | None:
         earlier = await self._begins.submit(attempt.holder, attempt)
-        return None if earlier is None else await self._answer(attempt, earlier)
+        return None if earlier is None else await self._replay(attempt, earlier)
 
-    async def _take(
+    async def _claim_batch(
         self, holder: UUID, attempts: Sequence[IdempotentRequest]
     ) -> Sequence[Row[Any] | Exception | None]:
-        # in the order of their names: two gateways that take the same ones must not lock each other
-        ordered = sorted(attempts, key=_name)
-        names = {"holder": holder} | _names(ordered)
+        # Insert in key order, so that two gateways claiming the same keys cannot deadlock.
+        ordered = sorted(attempts, key=_primary_key)
+        parameters = {"holder": holder} | _key_arrays(ordered)
         fingerprints = [each.fingerprint for each in ordered]
         earlier = {}
         async with self._transaction(holder) as tx:
             await tx.connection.execute(_EXPIRE, {"holder": holder})
-            rows = await tx.connection.execute(_TAKE, names | {"fingerprints": fingerprints})
+            rows = await tx.connection.execute(_CLAIM, parameters | {"fingerprints": fingerprints})
             taken = {(row.route, row.key) for row in rows}
             if len(taken) < len(attempts):
-                rows = await tx.connection.execute(_EARLIER, names)
+                rows = await tx.connection.execute(_EARLIER, parameters)
                 earlier = {(row.route, row.key): row for row in rows}
             if taken:
                 await tx.commit()
         outcomes: list[Row[Any] | Exception | None] = []
         for each in attempts:
-            if _name(each) in taken:
-                taken.remove(_name(each))  # of the same ones among these the first has it
+            if _primary_key(each) in taken:
+                taken.remove(_primary_key(each))  # the first duplicate in a batch gets the key
                 outcomes.append(None)
-            else:  # without a row its holder forgot it between our two statements
-                outcomes.append(earlier.get(_name(each), RequestInProgress()))
+            else:  # no row means that the key was released between the two statements
+                outcomes.append(earlier.get(_primary_key(each), RequestInProgress()))
         return outcomes
 
     async def finish(self, attempt: IdempotentRequest, answer: StoredResponse) -> None:
@@ -112,26 +117,30 @@ class SqlIdempotencyStore:
         if attempt.tenant_id is not None:
             cipher = await self._ciphers.of(attempt.tenant_id)
             document = cipher.seal(
-                document.decode(), table="idempotency_keys", column="body", row=_row(attempt)
+                document.decode(), table="idempotency_keys", column="body", row=_row_id(attempt)
             )
-        await self._ends.submit(attempt.holder, _Ended(attempt, answer.status, document))
+        await self._ends.submit(attempt.holder, _Finished(attempt, answer.status, document))
 
-    async def _keep(self, holder: UUID, ended: Sequence[_Ended]) -> Sequence[None]:
-        what = {
+    async def _store_batch(self, holder: UUID, ended: Sequence[_Finished]) -> Sequence[None]:
+        responses = {
             "statuses": [each.status for each in ended],
             "bodies": [each.body for each in ended],
         }
-        await self._settle(holder, _KEEP, _names([each.attempt for each in ended]) | what)
+        await self._write_with_retry(
+            holder, _STORE_RESPONSES, _key_arrays([each.attempt for each in ended]) | responses
+        )
         return [None] * len(ended)
 
     async def forget(self, attempt: IdempotentRequest) -> None:
-        await self._settle(attempt.holder, _FORGET, {"route": attempt.route, "key": attempt.key})
+        await self._write_with_retry(
+            attempt.holder, _RELEASE, {"route": attempt.route, "key": attempt.key}
+        )
 
-    async def _settle(
+    async def _write_with_retry(
         self, holder: UUID, statement: TextClause, values: Mapping[str, object]
     ) -> None:
         loop = asyncio.get_running_loop()
-        ends = loop.time() + _PATIENCE.total_seconds()
+        deadline = loop.time() + _WRITE_TIMEOUT.total_seconds()
         while True:
             try:
                 async with self._transaction(holder) as tx:
@@ -139,11 +148,11 @@ class SqlIdempotencyStore:
                     await tx.commit()
                 return
             except DatabaseUnavailable:
-                if loop.time() >= ends:
+                if loop.time() >= deadline:
                     raise
-            await asyncio.sleep(_PAUSE.total_seconds())
+            await asyncio.sleep(_RETRY_DELAY.total_seconds())
 
-    async def _answer(self, attempt: IdempotentRequest, earlier: Row[Any]) -> StoredResponse:
+    async def _replay(self, attempt: IdempotentRequest, earlier: Row[Any]) -> StoredResponse:
         if earlier.fingerprint != attempt.fingerprint:
             raise IdempotencyKeyReused
         if earlier.status is None:
@@ -152,26 +161,26 @@ class SqlIdempotencyStore:
         if attempt.tenant_id is not None:
             cipher = await self._ciphers.of(attempt.tenant_id)
             document = cipher.open(
-                document, table="idempotency_keys", column="body", row=_row(attempt)
+                document, table="idempotency_keys", column="body", row=_row_id(attempt)
             )
-        kept = orjson.loads(document)
+        stored = orjson.loads(document)
         return StoredResponse(
-            status=earlier.status, body=base64.b64decode(kept["body"]), headers=kept["headers"]
+            status=earlier.status, body=base64.b64decode(stored["body"]), headers=stored["headers"]
         )
 
     def _transaction(self, holder: UUID) -> Transaction:
-        # an operator has no tenant: row-level security then binds the keys to the API key's id
+        # An operator has no tenant, so row-level security scopes its keys by the API key's id.
         return Transaction(self._database, TenantId(holder))
 
 
-def _name(attempt: IdempotentRequest) -> tuple[str, str]:
+def _primary_key(attempt: IdempotentRequest) -> tuple[str, str]:
     return attempt.route, attempt.key
 
 
-def _names(attempts: Sequence[IdempotentRequest]) -> dict[str, object]:
+def _key_arrays(attempts: Sequence[IdempotentRequest]) -> dict[str, object]:
     return {"routes": [each.route for each in attempts], "keys": [each.key for each in attempts]}
 
 
-def _row(attempt: IdempotentRequest) -> UUID:
-    """The cipher binds to a row's id; this table's rows have a name instead."""
+def _row_id(attempt: IdempotentRequest) -> UUID:
+    """Derive a UUID from route and key, because the cipher binds ciphertext to a row id."""
     return uuid5(NAMESPACE_URL, f"{attempt.route} {attempt.key}")

@@ -1,4 +1,4 @@
-"""Jobs in SQL."""
+"""The job repository in PostgreSQL."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import fields
@@ -44,7 +44,7 @@ from shared.persistence.outbox import enqueue_tasks_sql, event_rows, insert_even
 from shared.persistence.tables import job_attempts, job_batches, jobs
 from shared.persistence.unit_of_work import Transaction
 
-# One statement for one job and for a thousand; the moments are the database's, once for all.
+# One statement for any number of jobs; all share one reading of the database's clock.
 _INSERT = """
     INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, pipeline, context,
                       variables, needs_moderation, stream, priority, metadata, callback_url,
@@ -73,7 +73,7 @@ _ACCEPT = SingleStatement(
     tasks=JSONB,
 )
 
-# an array, not a list of places: one prepared statement for any number
+# An array instead of an IN list, so that one prepared statement serves any number of ids.
 _FIND_ALL = select(jobs).where(
     jobs.c.tenant_id == bindparam("tenant", type_=PG_UUID),
     jobs.c.id == any_(bindparam("ids", type_=ARRAY(PG_UUID))),
@@ -81,23 +81,24 @@ _FIND_ALL = select(jobs).where(
 
 
 class SqlJobRepository:
-    """Keeps the promises of `JobRepository` inside one transaction."""
+    """Implements `JobRepository` inside one transaction."""
 
     def __init__(self, tx: Transaction) -> None:
         self._tx = tx
-        self._stood: dict[JobId, tuple[JobStatus, int]] = {}
-        """State and run of what was read or written here, which `save` compares."""
+        self._loaded_state: dict[JobId, tuple[JobStatus, int]] = {}
+        """Status and run of each job as last read or written, for the optimistic check in `save`.
+        """
 
     @property
     def tenant_id(self) -> TenantId:
         return self._tx.tenant_id
 
     async def create(self, *new: Job) -> None:
-        values = {"tenant": self.tenant_id, "jobs": [_inserted(job) for job in new]}
+        values = {"tenant": self.tenant_id, "jobs": [_insert_values(job) for job in new]}
         created: datetime = (await _CREATE.fetch(self._tx.connection, values))[0]["created_at"]
         for job in new:
             _stamp(job, created)
-            self._keep(job)
+            self._track(job)
             self._tx.record(*job.pull_events())
 
     async def create_batch(
@@ -115,18 +116,18 @@ class SqlJobRepository:
         return [self._load(row) for row in found.mappings()]
 
     async def get(self, job_id: JobId) -> Job:
-        return _there(await self._one(job_id))
+        return _require(await self._one(job_id))
 
     async def get_for_change(self, job_id: JobId) -> Job:
-        return _there(await self._one(job_id, lock=True))
+        return _require(await self._one(job_id, lock=True))
 
     async def list(
         self, which: JobFilter, *, limit: int, after: tuple[datetime, JobId] | None = None
     ) -> Sequence[Job]:
-        place = tuple_(jobs.c.created_at, jobs.c.id)
+        sort_key = tuple_(jobs.c.created_at, jobs.c.id)
         wanted = _conditions(which)
         if after is not None:
-            wanted.append(place < tuple_(literal(after[0]), literal(after[1])))
+            wanted.append(sort_key < tuple_(literal(after[0]), literal(after[1])))
         found = await self._tx.connection.execute(
             select(jobs)
             .where(jobs.c.tenant_id == self.tenant_id, *wanted)
@@ -151,7 +152,7 @@ class SqlJobRepository:
         return [JobAttempt(**row) for row in found.mappings()]
 
     async def save(self, job: Job) -> None:
-        status, run = self._stood[job.id]
+        status, run = self._loaded_state[job.id]
         ended = {"finished_at": NOW} if job.status.is_final and not status.is_final else {}
         written = await self._tx.connection.execute(
             update(jobs)
@@ -161,14 +162,14 @@ class SqlJobRepository:
                 jobs.c.status == status,
                 jobs.c.run == run,
             )
-            .values(**_changing(job), **ended, updated_at=NOW)
+            .values(**_update_values(job), **ended, updated_at=NOW)
             .returning(jobs.c.updated_at, jobs.c.finished_at)
         )
-        moments = written.one_or_none()
-        if moments is None:
+        timestamps = written.one_or_none()
+        if timestamps is None:
             raise JobVersionConflict
-        job.updated_at, job.finished_at = moments
-        self._keep(job)
+        job.updated_at, job.finished_at = timestamps
+        self._track(job)
         self._tx.record(*job.pull_events())
 
     async def get_batch(self, batch_id: UUID) -> JobBatch:
@@ -199,26 +200,26 @@ class SqlJobRepository:
 
     def _load(self, row: Mapping[Any, Any]) -> Job:
         job = _to_job(row)
-        self._keep(job)
+        self._track(job)
         return job
 
-    def _keep(self, job: Job) -> None:
-        self._stood[job.id] = (job.status, job.run)
+    def _track(self, job: Job) -> None:
+        self._loaded_state[job.id] = (job.status, job.run)
 
 
 async def insert_jobs_directly(database: Database, tenant_id: TenantId, new: Sequence[Job]) -> bool:
-    """Keeps the promise of `JobInserter`."""
+    """Insert jobs, events and tasks with one statement. Implements `JobInserter`."""
     values = {
-        "jobs": [_inserted(job) for job in new],
+        "jobs": [_insert_values(job) for job in new],
         "events": event_rows([event for job in new for event in job.pull_events()]),
         "tasks": task_rows([run_task(job.id, priority=job.priority) for job in new]),
     }
-    made = await _ACCEPT.commit(database, tenant_id, values)
-    if not made:
+    rows = await _ACCEPT.commit(database, tenant_id, values)
+    if not rows:
         return False
     database.waker.wake(Queue.AI_TASKS)
     for job in new:
-        _stamp(job, made[0]["created_at"])
+        _stamp(job, rows[0]["created_at"])
     return True
 
 
@@ -227,7 +228,7 @@ def _stamp(job: Job, created: datetime) -> None:
     job.created_at = job.updated_at = created
 
 
-def _there(job: Job | None) -> Job:
+def _require(job: Job | None) -> Job:
     if job is None:
         raise JobNotFound
     return job
@@ -250,7 +251,7 @@ def _conditions(which: JobFilter) -> list[ColumnElement[bool]]:
     return wanted
 
 
-def _inserted(job: Job) -> dict[str, Any]:
+def _insert_values(job: Job) -> dict[str, Any]:
     return {
         "id": job.id,
         "prompt": job.prompt.content,
@@ -271,7 +272,7 @@ def _inserted(job: Job) -> dict[str, Any]:
     }
 
 
-def _changing(job: Job) -> dict[str, Any]:
+def _update_values(job: Job) -> dict[str, Any]:
     return {
         "status": job.status,
         "run": job.run,

@@ -1,4 +1,4 @@
-"""One open unit of work for jobs."""
+"""The SQL unit of work for jobs."""
 
 from collections.abc import Mapping
 from datetime import timedelta
@@ -22,7 +22,7 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlJobUnitOfWork:
-    """Jobs, their events and their work in one transaction; leaving without `commit` undoes all.
+    """One transaction for jobs, events and tasks. Exiting without `commit` rolls back.
 
     async with SqlJobUnitOfWork(database, cache, tenant_id, ttl=...) as work:
         accepted = await work.jobs.submit_job(dto)
@@ -58,7 +58,7 @@ class SqlJobUnitOfWork:
         await self._tx.__aexit__(kind, error, trace)
 
     async def commit(self) -> None:
-        """Commit, and then tell whoever watches the jobs."""
+        """Commit, then notify the jobs' watchers."""
         await self._tx.commit()
         await self._cache.tell()
 
@@ -75,14 +75,14 @@ def _service(
     )
 
 
-async def _do_again(tx: Transaction, key: str) -> None:
+async def _redrive_job(tx: Transaction, key: str) -> None:
     job_id = JobId.parse(key)
-    untold = JobCache(MemoryCache(), tx.tenant_id, timedelta(0))  # nobody watches a new job yet
+    cache = JobCache(MemoryCache(), tx.tenant_id, timedelta(0))  # a new job has no watchers yet
     try:
-        await _service(tx, untold).retry_job(job_id)
-    except JobNotFinished:  # a worker gave up work that it could not read, and left the job alone
+        await _service(tx, cache).retry_job(job_id)
+    except JobNotFinished:  # a worker dead-lettered an unreadable task without failing the job
         await RabbitMQPublisher(tx).publish_task(job_id)
 
 
-REDRIVE_HANDLERS: Final[Mapping[str, RedriveHandler]] = {RUN: _do_again}
-"""A job whose work was given up has failed, which is final: redriving it makes a new job."""
+REDRIVE_HANDLERS: Final[Mapping[str, RedriveHandler]] = {RUN: _redrive_job}
+"""A dead-lettered job has failed, which is final, so a redrive creates a new job."""

@@ -1,4 +1,4 @@
-"""One open unit of work for what jobs are answered with."""
+"""SQL units of work for LLM configs, prompt templates, agents and budgets."""
 
 from collections.abc import AsyncIterator
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
@@ -23,7 +23,7 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlLLMUnitOfWork:
-    """Keeps the promises of `LLMWork`."""
+    """Implements `LLMUnitOfWork`."""
 
     models: SqlLLMConfigRepository
     templates: SqlPromptTemplateRepository
@@ -62,9 +62,11 @@ class SqlLLMUnitOfWork:
 
 @dataclass(frozen=True, slots=True)
 class PlatformLLMSettingsUnitOfWork:
-    """Keeps the promises of `LLMSettingsUnitOfWork` for the platform's own rows, in the operator's
-    role: no
-    tenant's are seen in it, and no tenant's role may write these."""
+    """Implements `LLMSettingsUnitOfWork` for the platform's own rows.
+
+    It uses the operator role, which sees no tenant's rows. A tenant's role cannot write the
+    platform's.
+    """
 
     connection: AsyncConnection
     models: SqlLLMConfigRepository
@@ -78,7 +80,7 @@ class PlatformLLMSettingsUnitOfWork:
 def open_llm_settings_unit_of_work(
     database: Database, ciphers: TenantCiphers, tenant_id: TenantId | None
 ) -> AbstractAsyncContextManager[LLMSettingsUnitOfWork]:
-    """The tenant's, or without one the platform's."""
+    """Open the tenant's unit of work, or the platform's if ``tenant_id`` is ``None``."""
     return (
         _of_platform(database)
         if tenant_id is None

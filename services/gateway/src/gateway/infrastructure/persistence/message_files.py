@@ -1,4 +1,4 @@
-"""Which file belongs to a message, in either direction."""
+"""Lookup of the file attached to an inbound or outbound message."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -29,7 +29,7 @@ class SqlMessageFiles:
     async def find(
         self, tenant_id: TenantId, conversation_id: ConversationId, message: UUID
     ) -> Mapping[str, Any] | None:
-        which = {"tenant": tenant_id, "conversation": conversation_id, "message": message}
+        parameters = {"tenant": tenant_id, "conversation": conversation_id, "message": message}
         async with Transaction(self._database, tenant_id) as tx:
-            found: Mapping[str, Any] | None = await tx.connection.scalar(_FILE, which)
+            found: Mapping[str, Any] | None = await tx.connection.scalar(_FILE, parameters)
         return found

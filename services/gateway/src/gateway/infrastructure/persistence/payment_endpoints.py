@@ -1,4 +1,4 @@
-"""Payment accounts as webhook addresses; their secrets are opened in memory only."""
+"""Webhook endpoints of payment accounts. Secrets are decrypted in memory only."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -19,7 +19,7 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, slots=True)
 class StoredPaymentEndpoints:
-    """Keeps the promise of `PaymentEndpointSource`."""
+    """Implements `PaymentEndpointSource`."""
 
     uow: UnitOfWorkFactory
     keys: KeyRing
@@ -40,7 +40,7 @@ class StoredPaymentEndpoints:
     ) -> Sequence[PaymentEndpoint]:
         try:
             gateway = self.providers.connect(secrets.opened(account))
-        except DecryptionFailed:  # this account's webhook stays shut; the tenant's others work
+        except DecryptionFailed:  # reject only this account's webhooks
             log.error("payment_account_undecipherable", account_id=str(account.id))
             return ()
         return (PaymentEndpoint(account.id, account.provider, gateway),)

@@ -1,4 +1,4 @@
-"""Which reply a bubble belongs to."""
+"""Lookup of the reply that an outbound message belongs to."""
 
 from uuid import UUID
 
@@ -18,7 +18,7 @@ class SqlReplyTraceReader:
     async def find(
         self, tenant_id: TenantId, conversation_id: ConversationId, bubble: UUID
     ) -> ReplyId | None:
-        """The reply of a bubble of this conversation."""
+        """Return the reply id of an outbound message in this conversation."""
         mine = (sends.c.tenant_id == tenant_id) & (sends.c.conversation_id == conversation_id)
         async with Transaction(self._database, tenant_id) as tx:
             reply = await tx.connection.scalar(

@@ -1,7 +1,7 @@
-"""The simulator's phones in PostgreSQL.
+"""The simulator's storage in PostgreSQL.
 
-A simulator looks over everybody's shoulder: besides its own two tables it reads, and only reads,
-what became of a message in the shop's. It asks in plain SQL, so that no code depends on theirs.
+Besides its own two tables it reads, but never writes, the shop's tables to report a message's
+state. It uses plain SQL to avoid depending on their code.
 """
 
 import base64
@@ -40,7 +40,7 @@ class SqlSimulatedPhones:
         return [await self._shop(row) for row in rows]
 
     async def find_shop(self, tenant: str) -> SimulatedShop | None:
-        # what reads as an id is one: a slug may look like another tenant's id
+        # A UUID is always treated as an id, because a slug could imitate another tenant's id.
         tenant_id = _uuid(tenant)
         statement = sql.SHOP_BY_SLUG if tenant_id is None else sql.SHOP_BY_ID
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
@@ -49,8 +49,8 @@ class SqlSimulatedPhones:
         return None if row is None else await self._shop(row)
 
     async def customers(self, shop: SimulatedShop) -> Sequence[SimulatedCustomer]:
-        async with self._within(shop) as connection:
-            rows = (await connection.execute(sql.CUSTOMERS, _at(shop))).all()
+        async with self._connection(shop) as connection:
+            rows = (await connection.execute(sql.CUSTOMERS, _parameters(shop))).all()
         return [
             SimulatedCustomer(
                 address=row.address,
@@ -63,20 +63,22 @@ class SqlSimulatedPhones:
         ]
 
     async def add_customer(self, shop: SimulatedShop, address: str, name: str) -> None:
-        async with self._within(shop) as connection:
-            await connection.execute(sql.ADD_CUSTOMER, _at(shop, address=address, name=name))
+        async with self._connection(shop) as connection:
+            await connection.execute(
+                sql.ADD_CUSTOMER, _parameters(shop, address=address, name=name)
+            )
 
     async def name_of(self, shop: SimulatedShop, address: str) -> str | None:
-        async with self._within(shop) as connection:
-            name: str | None = await connection.scalar(sql.NAME, _at(shop, address=address))
+        async with self._connection(shop) as connection:
+            name: str | None = await connection.scalar(sql.NAME, _parameters(shop, address=address))
         return name
 
     async def chat(
         self, shop: SimulatedShop, address: str, *, after: str | None, limit: int
     ) -> Chat:
-        async with self._within(shop) as connection:
+        async with self._connection(shop) as connection:
             rows = await connection.execute(
-                sql.MESSAGES, _at(shop, address=address, after=after, limit=limit)
+                sql.MESSAGES, _parameters(shop, address=address, after=after, limit=limit)
             )
             messages = [
                 PhoneMessage(
@@ -90,7 +92,9 @@ class SqlSimulatedPhones:
                 )
                 for row in rows
             ]
-            owner: str | None = await connection.scalar(sql.OWNER, _at(shop, address=address))
+            owner: str | None = await connection.scalar(
+                sql.OWNER, _parameters(shop, address=address)
+            )
         return Chat(messages=messages, owner=owner)
 
     async def put(
@@ -101,55 +105,64 @@ class SqlSimulatedPhones:
         text: str,
         content: Mapping[str, Any],
     ) -> None:
-        values = _at(shop, address=address, native_id=native_id, body=text, content=dict(content))
-        async with self._within(shop) as connection:
+        values = _parameters(
+            shop, address=address, native_id=native_id, body=text, content=dict(content)
+        )
+        async with self._connection(shop) as connection:
             await connection.execute(sql.INSERT_MESSAGE, values)
 
     async def take_back(self, shop: SimulatedShop, native_id: str) -> None:
-        async with self._within(shop) as connection:
-            await connection.execute(sql.DELETE_MESSAGE, _at(shop, native_id=native_id))
+        async with self._connection(shop) as connection:
+            await connection.execute(sql.DELETE_MESSAGE, _parameters(shop, native_id=native_id))
 
     async def see(self, shop: SimulatedShop, address: str) -> Sequence[str]:
-        async with self._within(shop) as connection:
-            rows = (await connection.execute(sql.MARK_READ, _at(shop, address=address))).all()
+        async with self._connection(shop) as connection:
+            rows = (
+                await connection.execute(sql.MARK_READ, _parameters(shop, address=address))
+            ).all()
         return [row.native_id for row in sorted(rows, key=lambda row: row.created_at)]
 
     async def file(self, shop: SimulatedShop, native_id: str) -> SentFile | None:
-        async with self._within(shop) as connection:
-            row = (await connection.execute(sql.FILE, _at(shop, native_id=native_id))).one_or_none()
+        async with self._connection(shop) as connection:
+            row = (
+                await connection.execute(sql.FILE, _parameters(shop, native_id=native_id))
+            ).one_or_none()
         if row is None:
             return None
         data = base64.b64decode(row.data) if row.data else None
         return SentFile(filename=row.filename, path=row.path, data=data)
 
     async def answer(self, shop: SimulatedShop, address: str, native_id: str) -> ReplyState | None:
-        async with self._within(shop) as connection:
+        async with self._connection(shop) as connection:
             sent = (
                 await connection.execute(
-                    sql.CUSTOMER_MESSAGE_STATE, _at(shop, address=address, native_id=native_id)
+                    sql.CUSTOMER_MESSAGE_STATE,
+                    _parameters(shop, address=address, native_id=native_id),
                 )
             ).one_or_none()
             if sent is None:
                 return None
             if sent.answered_how is None:
                 return ReplyState(state="waiting")
-            bubbles = (
+            parts = (
                 await connection.execute(
                     sql.REPLY_PARTS, {"tenant": shop.tenant_id, "reply": sent.answered_by}
                 )
             ).all()
         return ReplyState(
             state="answered" if sent.answered_how in _ANSWERED else sent.answered_how,
-            bubbles=[ReplyPart(id=b.id, text=b.body, state=b.state, kind=b.kind) for b in bubbles],
+            bubbles=[ReplyPart(id=b.id, text=b.body, state=b.state, kind=b.kind) for b in parts],
         )
 
     async def stamp(self, shop: SimulatedShop, address: str) -> str:
-        async with self._within(shop) as connection:
-            return str(await connection.scalar(sql.CHAT_VERSION, _at(shop, address=address)))
+        async with self._connection(shop) as connection:
+            return str(
+                await connection.scalar(sql.CHAT_VERSION, _parameters(shop, address=address))
+            )
 
     async def _shop(self, row: Row[Any]) -> SimulatedShop:
         async with Transaction(self._database, TenantId(row.tenant_id)) as tx:
-            more = (
+            settings = (
                 await tx.connection.execute(sql.LANGUAGE_AND_MODEL, {"tenant": row.tenant_id})
             ).one()
         return SimulatedShop(
@@ -158,13 +171,13 @@ class SqlSimulatedPhones:
             name=row.name,
             channel_id=ChannelId(row.channel_id),
             session=row.session,
-            language=more.language,
-            model=more.model or "unknown",
-            offline=more.provider == "offline",
+            language=settings.language,
+            model=settings.model or "unknown",
+            offline=settings.provider == "offline",
         )
 
     @asynccontextmanager
-    async def _within(self, shop: SimulatedShop) -> AsyncIterator[AsyncConnection]:
+    async def _connection(self, shop: SimulatedShop) -> AsyncIterator[AsyncConnection]:
         async with Transaction(self._database, shop.tenant_id) as tx:
             yield tx.connection
             await tx.commit()
@@ -173,7 +186,7 @@ class SqlSimulatedPhones:
 _LABELS = {"image": "📷", "location": "📍", "voice": "🎤", "video": "🎞️", "document": "📄"}
 
 
-def _at(shop: SimulatedShop, **values: Any) -> dict[str, Any]:
+def _parameters(shop: SimulatedShop, **values: Any) -> dict[str, Any]:
     return {"tenant": shop.tenant_id, "channel": shop.channel_id, **values}
 
 

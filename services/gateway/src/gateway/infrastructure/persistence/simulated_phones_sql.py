@@ -1,4 +1,4 @@
-"""The statements behind the simulator's phones. ``:tenant`` and ``:channel`` say whose they are."""
+"""SQL statements for the simulator's phones, scoped by ``:tenant`` and ``:channel``."""
 
 from sqlalchemy import bindparam, text
 from sqlalchemy.dialects.postgresql import JSONB

@@ -1,5 +1,8 @@
-"""Accounts and sessions in PostgreSQL. Who signs in has no tenant yet: that is looked up as
-`ingest`; accounts, which several shops may share, are made as `operator`."""
+"""Staff accounts and sessions in PostgreSQL.
+
+Sign-in uses the `ingest` role, as the tenant is not known yet. Accounts can span shops, so they are
+written with the `operator` role.
+"""
 
 from contextlib import suppress
 
@@ -59,7 +62,7 @@ _FIND = text(
     """
 )
 # membership before session, the order in which a deactivation locks them
-_SEEN = text(
+_TOUCH = text(
     """
     WITH member AS (
         UPDATE memberships m SET seen_at = platform_now() FROM login_sessions s
@@ -71,7 +74,7 @@ _SEEN = text(
     """
 )
 _END = text("DELETE FROM login_sessions WHERE digest = :digest")
-_FORGET_OLD = text(
+_DELETE_EXPIRED = text(
     "DELETE FROM login_sessions WHERE user_id = :user"
     " AND (ends_at < platform_now() OR seen_at < platform_now() - interval '24 hours')"
 )
@@ -95,7 +98,7 @@ _UNLOCK_IF_ONE_SHOP = text(
 
 
 class SqlSessions:
-    """Keeps the promises of `Sessions`."""
+    """Implements `Sessions`."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -138,7 +141,7 @@ class SqlSessions:
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
             parameters = {"user": user_id, "tenant": tenant, "hash": password_hash}
             await connection.execute(_BEGIN, parameters | {"digest": digest})
-            await connection.execute(_FORGET_OLD, {"user": user_id})
+            await connection.execute(_DELETE_EXPIRED, {"user": user_id})
             return await _session(connection, digest)
 
     async def replace_password(self, membership: Membership, password_hash: str) -> bool:
@@ -157,7 +160,7 @@ class SqlSessions:
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
             found = await _session(connection, digest)
             if found is not None:
-                await connection.execute(_SEEN, {"digest": digest})
+                await connection.execute(_TOUCH, {"digest": digest})
         return found
 
     async def end(self, digest: bytes) -> None:
@@ -166,7 +169,7 @@ class SqlSessions:
 
 
 class SqlAccounts:
-    """Keeps the promises of `Accounts`."""
+    """Implements `Accounts`."""
 
     def __init__(self, database: Database) -> None:
         self._database = database

@@ -1,4 +1,4 @@
-"""The gateway's own tables: who may call, what was answered, what was changed."""
+"""The gateway's tables: API keys, idempotency keys, audit log, users and login sessions."""
 
 from sqlalchemy import (
     Boolean,
@@ -78,8 +78,10 @@ users = Table(
     timestamp_column("created_at", now=True),
     CheckConstraint("email = lower(email)", name="email"),
 )
-"""One row per e-mail address, whichever shops the person works in. ``password_hash`` opens no shop:
-each membership has its own."""
+"""One row per e-mail address, across shops.
+
+``password_hash`` grants access to no shop; each membership has its own.
+"""
 
 login_failures = Table(
     "login_failures",

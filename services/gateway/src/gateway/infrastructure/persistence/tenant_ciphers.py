@@ -1,4 +1,4 @@
-"""Each tenant's own key, found before a unit of work is opened."""
+"""Per-tenant ciphers, loaded before a unit of work is opened."""
 
 from datetime import timedelta
 
@@ -11,20 +11,20 @@ from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.security.crypto import KeyRing, TenantCipher
 
 _WRAPPED_KEY = text("SELECT wrapped_key FROM tenants WHERE id = :id")
-_STAYS = timedelta(minutes=10)
+_CACHE_TTL = timedelta(minutes=10)
 
 
 class TenantCiphers:
-    """Opens a tenant's key once in ten minutes; the key itself never changes."""
+    """A cache of unwrapped tenant keys, each held for ten minutes. A tenant's key never changes."""
 
     def __init__(self, database: Database, keys: KeyRing) -> None:
         self._database = database
         self._keys = keys
-        self._known: TtlCache[TenantId, TenantCipher | None] = TtlCache(self._read, ttl=_STAYS)
+        self._cache: TtlCache[TenantId, TenantCipher | None] = TtlCache(self._read, ttl=_CACHE_TTL)
 
     async def of(self, tenant_id: TenantId) -> TenantCipher:
-        """Raises NotFound when there is no such tenant."""
-        cipher = await self._known.get(tenant_id)
+        """Return the tenant's cipher. Raises `NotFound` if the tenant does not exist."""
+        cipher = await self._cache.get(tenant_id)
         if cipher is None:
             raise NotFound("there is no such tenant")
         return cipher

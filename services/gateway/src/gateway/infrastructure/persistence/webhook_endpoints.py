@@ -1,4 +1,4 @@
-"""Webhook secrets, read across tenants as `ingest` and opened in memory only."""
+"""WhatsApp webhook secrets, read with the `ingest` role and decrypted in memory only."""
 
 from collections.abc import Sequence
 
@@ -48,11 +48,11 @@ def _secrets(
         "previous_webhook_secret_ciphertext": previous,
     }
     secrets = []
-    for column, sealed in columns.items():
-        if sealed is None:
+    for column, ciphertext in columns.items():
+        if ciphertext is None:
             continue
         try:
-            secrets.append(cipher.open(sealed, table="channels", column=column, row=channel_id))
-        except DecryptionFailed:  # this channel's webhook stays shut; the tenant's others work
+            secrets.append(cipher.open(ciphertext, table="channels", column=column, row=channel_id))
+        except DecryptionFailed:  # skip only this secret; other channels still work
             log.error("webhook_secret_undecipherable", channel_id=str(channel_id), column=column)
     return tuple(secrets)

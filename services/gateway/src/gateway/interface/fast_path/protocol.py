@@ -1,7 +1,7 @@
-"""A way past ASGI for two routes, of which scope, task and messages took a third and more.
+"""HTTP fast path for WhatsApp webhooks and ``POST /v1/jobs``.
 
-A shortcut is offered a request that has come whole and alone, and can only ever answer a success.
-In every other case uvicorn gets the same bytes, as if there were no shortcut.
+A complete request received in one read skips ASGI. A fast path writes only success responses; for
+other requests and all errors, uvicorn gets the same bytes as it would without it.
 """
 
 from collections.abc import Reversible, Sequence
@@ -12,21 +12,24 @@ import httptools
 from gateway.interface.http.protocol import MAX_HEADER_BYTES, BoundedHttp
 
 _OK = b"HTTP/1.1 200 OK\r\n"
-_ANSWER = b"%b%bcontent-type: application/json\r\ncontent-length: %d\r\n%b\r\n%b"
+_RESPONSE = b"%b%bcontent-type: application/json\r\ncontent-length: %d\r\n%b\r\n%b"
 
 
 class FastPathReply(Protocol):
-    """Is given JSON, or an error, which the route finds as ``state["refusal"]``. ``head`` is the
-    answer's first line, and any lines of headers."""
+    """The callback that completes a request with a JSON body or an error.
+
+    An error is passed to the normal route as ``state["refusal"]``. ``head`` is the status line and
+    any extra header lines.
+    """
 
     def __call__(self, answer: bytes | BaseException, head: bytes = _OK) -> None: ...
 
 
 class FastPath(Protocol):
-    """What the application's state holds as ``shortcuts``."""
+    """A handler that bypasses ASGI. The application state lists them under ``shortcuts``."""
 
     begins: bytes
-    """The first bytes of the requests that it is offered: the method and a part of the path."""
+    """The prefix of the requests that it handles: the method and the start of the path."""
 
     def take(
         self,
@@ -35,16 +38,19 @@ class FastPath(Protocol):
         body: bytes,
         reply: FastPathReply,
     ) -> bool:
-        """Take a request and ``reply`` later, once; or do nothing. Names are as they were sent."""
+        """Accept a request and call ``reply`` once later, or return ``False`` with no effect.
+
+        Header names keep the case in which they were sent.
+        """
         ...
 
     def abandon(self, reply: FastPathReply) -> None:
-        """Whoever sent the request that was taken with this ``reply`` has hung up."""
+        """Handle a client disconnect for the request accepted with this ``reply``."""
         ...
 
 
 class _Request:
-    """The latest one that was read, by uvicorn's kind of parser: both end it at the same byte."""
+    """The latest request, parsed with httptools as in uvicorn so that both agree on its end."""
 
     def __init__(self) -> None:
         self.headers: dict[bytes, bytes] = {}
@@ -52,7 +58,7 @@ class _Request:
         self._parser = httptools.HttpRequestParser(self)
 
     def read(self, data: bytes) -> bool:
-        """Whether ``data`` is one whole request and no more; if not, this object is spent."""
+        """Parse ``data`` and check that it is exactly one request. If not, discard this object."""
         self.headers.clear()
         self.body, self._begun, self._ended = b"", 0, 0
         try:
@@ -77,56 +83,56 @@ class _Request:
 
 
 class FastPathHttp(BoundedHttp):
-    """Leans on uvicorn's internals, like `BoundedHttp`."""
+    """A uvicorn HTTP protocol with fast paths. Like `BoundedHttp`, it uses uvicorn internals."""
 
     def __init__(self, *args: Any, **more: Any) -> None:
         super().__init__(*args, **more)
-        self._shortcuts: Sequence[FastPath] = self.app_state["shortcuts"]
-        self._shortcut: FastPath = self._shortcuts[0]
-        """The one that was offered the latest request."""
+        self._fast_paths: Sequence[FastPath] = self.app_state["shortcuts"]
+        self._fast_path: FastPath = self._fast_paths[0]
+        """The fast path that was offered the latest request."""
         self._request = _Request()
-        self._amid = False
-        """Uvicorn has read a part of a request: what comes next is its rest, however it looks."""
-        self._taken = b""
-        """The request that the shortcut has in hand."""
-        self._ahead = b""
-        """What has come since, and waits for its turn."""
-        self._answered = False
-        """By the shortcut, since the keep-alive's timer was set."""
+        self._in_request = False
+        """True while uvicorn has a partial request; the next bytes are its rest, not a new one."""
+        self._active_request = b""
+        """The raw request that a fast path is handling."""
+        self._pipelined = b""
+        """Pipelined bytes that arrived in the meantime."""
+        self._responded = False
+        """True if a fast path responded since the keep-alive timer was set."""
 
     def data_received(self, data: bytes) -> None:
-        if self._taken:
-            self._ahead += data
+        if self._active_request:
+            self._pipelined += data
             self.flow.pause_reading()
         elif self._may_offer(data) and self._offer(data):
-            self._taken = data
+            self._active_request = data
             self._mark_busy()
         else:
             super().data_received(data)
 
     def connection_lost(self, exc: Exception | None) -> None:
         super().connection_lost(exc)
-        if self._taken:
-            self._shortcut.abandon(self._reply)
+        if self._active_request:
+            self._fast_path.abandon(self._reply)
 
     def on_message_begin(self) -> None:
-        self._amid = True
+        self._in_request = True
         super().on_message_begin()
 
     def on_message_complete(self) -> None:
-        self._amid = False
+        self._in_request = False
         super().on_message_complete()
 
     def shutdown(self) -> None:
-        if self._taken:
+        if self._active_request:
             self._request.keep_alive = False
         else:
             super().shutdown()
 
     def timeout_keep_alive_handler(self) -> None:
-        """Look once a period: to set the timer anew with each request costs a twentieth of it."""
-        if self._taken or self._answered:
-            self._answered = False
+        """Check for activity once per period, which is cheaper than a timer reset per request."""
+        if self._active_request or self._responded:
+            self._responded = False
             self.timeout_keep_alive_task = self.loop.call_later(
                 self.timeout_keep_alive, self.timeout_keep_alive_handler
             )
@@ -134,15 +140,15 @@ class FastPathHttp(BoundedHttp):
             super().timeout_keep_alive_handler()
 
     def _may_offer(self, data: bytes) -> bool:
-        for shortcut in self._shortcuts:
-            if data.startswith(shortcut.begins):
-                self._shortcut = shortcut
+        for fast_path in self._fast_paths:
+            if data.startswith(fast_path.begins):
+                self._fast_path = fast_path
                 break
         else:
             return False
         return (
-            len(data) <= MAX_HEADER_BYTES  # and so within every limit
-            and not (self._amid or self.flow.write_paused)
+            len(data) <= MAX_HEADER_BYTES  # therefore within all size limits
+            and not (self._in_request or self.flow.write_paused)
             and (self.cycle is None or self.cycle.response_complete)
         )
 
@@ -152,29 +158,31 @@ class FastPathHttp(BoundedHttp):
             self._request = _Request()
             return False
         headers = request.headers.items()
-        return self._shortcut.take(request.target, headers, request.body, self._reply)
+        return self._fast_path.take(request.target, headers, request.body, self._reply)
 
     def _reply(self, answer: bytes | BaseException, head: bytes = _OK) -> None:
-        taken, ahead = self._taken, self._ahead
-        self._taken = self._ahead = b""
+        request, pipelined = self._active_request, self._pipelined
+        self._active_request = self._pipelined = b""
         if self.transport.is_closing():
             return
         if isinstance(answer, bytes):
             self._write(head, answer)
         else:
-            super().data_received(taken)
-            self.scope["state"]["refusal"] = answer  # its task has not begun yet
+            super().data_received(request)
+            self.scope["state"]["refusal"] = answer  # the ASGI task has not started yet
         if not self._request.keep_alive:
             super().shutdown()
-        elif ahead:
-            self.data_received(ahead)
+        elif pipelined:
+            self.data_received(pipelined)
 
     def _write(self, head: bytes, json: bytes) -> None:
-        usual = b"".join([b"%b: %b\r\n" % header for header in self.server_state.default_headers])
-        last = b"" if self._request.keep_alive else b"connection: close\r\n"
-        self.transport.write(_ANSWER % (head, usual, len(json), last, json))
+        default_headers = b"".join(
+            [b"%b: %b\r\n" % header for header in self.server_state.default_headers]
+        )
+        close_header = b"" if self._request.keep_alive else b"connection: close\r\n"
+        self.transport.write(_RESPONSE % (head, default_headers, len(json), close_header, json))
         if self.timeout_keep_alive_task is None or self.flow.read_paused:
             self.on_response_complete()
         else:
-            self._answered = True
+            self._responded = True
             self._idle[self] = None

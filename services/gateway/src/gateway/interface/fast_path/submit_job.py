@@ -1,8 +1,7 @@
-"""``POST /v1/jobs`` where it is plainly in order, answered past ASGI and FastAPI, whose way to the
-route and back is a large part of the gateway's work for a job.
+"""Fast path for valid ``POST /v1/jobs`` requests, bypassing ASGI and FastAPI.
 
-The shortcut refuses nobody. A request that is written otherwise, whose key is not in memory, that
-the schema refuses or that has an ``Idempotency-Key`` goes to the route in `job_controller`.
+It never rejects a request. Those with an unusual format, an uncached key, a schema error or an
+``Idempotency-Key`` go to the route in `job_controller`.
 """
 
 import asyncio
@@ -35,13 +34,13 @@ _ACCEPTED = b"HTTP/1.1 202 Accepted\r\nlocation: %b\r\nx-request-id: %b\r\n" + b
 
 
 class JobFastPath:
-    """A `Shortcut` that answers, counts and logs as the route does."""
+    """A `FastPath` with the same responses, metrics and logs as the normal route."""
 
     begins = f"POST {_ROUTE}".encode()
 
     def __init__(self, container: Container) -> None:
         self._container = container
-        self._answering: dict[FastPathReply, asyncio.Task[None]] = {}
+        self._tasks: dict[FastPathReply, asyncio.Task[None]] = {}
 
     def take(
         self,
@@ -50,10 +49,12 @@ class JobFastPath:
         body: bytes,
         reply: FastPathReply,
     ) -> bool:
-        said = {name.lower(): value for name, value in reversed(headers)}  # the first counts
-        if target not in _WAITS or not _is_plain(said):
+        header_map = {
+            name.lower(): value for name, value in reversed(headers)
+        }  # the first one wins
+        if target not in _WAITS or not _is_plain(header_map):
             return False
-        authorization = said.get(b"authorization", b"").decode("latin-1")
+        authorization = header_map.get(b"authorization", b"").decode("latin-1")
         caller = self._container.authentication.recognise(authorization)
         if caller is None or caller.tenant_id is None or not caller.may(Scope.JOBS_WRITE):
             return False
@@ -61,45 +62,45 @@ class JobFastPath:
             job = JobCreate.model_validate(_read_json(body))
         except (ValueError, RecursionError):
             return False
-        answering = self._answer(
-            caller, job, _WAITS[target], resolve_request_id(said.items()), reply
+        coroutine = self._respond(
+            caller, job, _WAITS[target], resolve_request_id(header_map.items()), reply
         )
-        self._answering[reply] = asyncio.create_task(answering)
+        self._tasks[reply] = asyncio.create_task(coroutine)
         return True
 
     def abandon(self, reply: FastPathReply) -> None:
-        """The job goes on, if it is on its way; nobody waits for it any more."""
-        self._answering.pop(reply).cancel()
+        """Stop waiting for the job. A job that was already submitted still runs."""
+        self._tasks.pop(reply).cancel()
 
-    async def _answer(
+    async def _respond(
         self, caller: Caller, body: JobCreate, wait: int, request_id: str, reply: FastPathReply
     ) -> None:
         assert caller.tenant_id is not None
-        began = perf_counter()
+        started = perf_counter()
         REQUEST_ID.set(request_id)
         bind_contextvars(tenant_id=str(caller.tenant_id))
         try:
             job = await wait_for_submitted_job(self._container, caller.tenant_id, body, wait)
-            answer = JobResponse.json_of(job)
+            response = JobResponse.json_of(job)
             head = _ACCEPTED % (location(job).encode(), request_id.encode())
-            # Jobs end in bursts. A write wakes the reader, who takes the core and leaves its caches
-            # cold: so all answers are made first, and then written.
+            # Jobs finish in bursts, and each write wakes a reader that evicts the CPU caches.
+            # Yield, so that all responses are built before any is written.
             await asyncio.sleep(0)
         except asyncio.CancelledError:
-            record_request("POST", _ROUTE, 0, perf_counter() - began, caller)
+            record_request("POST", _ROUTE, 0, perf_counter() - started, caller)
             raise
-        except Exception as error:  # noqa: BLE001 - the route tells those expected from others
-            self._answering.pop(reply, None)
+        except Exception as error:  # noqa: BLE001  # the route classifies the error
+            self._tasks.pop(reply, None)
             reply(error)
         else:
-            self._answering.pop(reply, None)
-            record_request("POST", _ROUTE, 202, perf_counter() - began, caller)
-            reply(answer, head)
+            self._tasks.pop(reply, None)
+            record_request("POST", _ROUTE, 202, perf_counter() - started, caller)
+            reply(response, head)
 
 
 def _is_plain(headers: Mapping[bytes, bytes]) -> bool:
     return (
         headers.get(b"content-type") == b"application/json"
-        and b"content-length" in headers  # not in chunks, behind which more headers may stand
+        and b"content-length" in headers  # chunked bodies may carry trailer headers
         and b"idempotency-key" not in headers
     )

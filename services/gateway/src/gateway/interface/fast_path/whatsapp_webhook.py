@@ -22,12 +22,12 @@ from shared.inbox import InboxEvent
 
 
 class WhatsAppFastPath:
-    """A `Shortcut` for events that a secret in memory has signed and that find a place."""
+    """A `FastPath` for events signed with a cached secret, within the concurrency limit."""
 
     begins = f"POST {PREFIX}".encode()
 
     def __init__(self, door: WhatsAppWebhook, container: Container) -> None:
-        self._door = door
+        self._endpoint = door
         self._access = container.webhook_access
         self._inbox = container.inbox
 
@@ -38,31 +38,41 @@ class WhatsAppFastPath:
         body: bytes,
         reply: FastPathReply,
     ) -> bool:
-        began, kept = perf_counter(), self._door.headers(headers)
-        signature = kept.pop(SIGNATURE_HEADER, None)
-        if kept.pop(CONTENT_LENGTH, None) is None:  # in chunks, behind which more headers may stand
+        started, stored_headers = perf_counter(), self._endpoint.headers(headers)
+        signature = stored_headers.pop(SIGNATURE_HEADER, None)
+        if (
+            stored_headers.pop(CONTENT_LENGTH, None) is None
+        ):  # chunked bodies may carry trailer headers
             return False
         try:
-            to = self._door.address(target.decode("latin-1"))
-            signed_by = self._access.recognise(to.tenant_id, channel_of(to), body, signature)
+            destination = self._endpoint.address(target.decode("latin-1"))
+            signed_by = self._access.recognise(
+                destination.tenant_id, channel_of(destination), body, signature
+            )
             if signed_by is None:
                 return False
-            self._door.room.enter(to.tenant_id)
-        except (UnknownEndpoint, TooBusy):  # the door will say so
+            self._endpoint.room.enter(destination.tenant_id)
+        except (UnknownEndpoint, TooBusy):  # the ASGI endpoint sends the error
             return False
-        event = InboxEvent(to.tenant_id, to.source, signed_by, body, kept)
-        self._inbox.submit(event, partial(self._answer, to, began, reply))
+        event = InboxEvent(
+            destination.tenant_id, destination.source, signed_by, body, stored_headers
+        )
+        self._inbox.submit(event, partial(self._respond, destination, started, reply))
         return True
 
     def abandon(self, reply: FastPathReply) -> None:
-        """The event is stored all the same."""
+        """Do nothing: the event is stored even if the client disconnects."""
 
-    def _answer(
-        self, to: WebhookTarget, began: float, reply: FastPathReply, error: Exception | None
+    def _respond(
+        self,
+        destination: WebhookTarget,
+        started: float,
+        reply: FastPathReply,
+        error: Exception | None,
     ) -> None:
-        self._door.room.leave(to.tenant_id)
+        self._endpoint.room.leave(destination.tenant_id)
         if error is not None:
             reply(error)
         else:
-            reply(to.body["body"])
-            self._door.count_stored(began)
+            reply(destination.body["body"])
+            self._endpoint.count_stored(started)

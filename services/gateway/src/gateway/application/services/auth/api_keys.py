@@ -1,4 +1,4 @@
-"""Making, listing and revoking API keys."""
+"""API key creation, listing and revocation."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -25,12 +25,12 @@ class ApiKeyService:
         *,
         expires_at: datetime | None = None,
     ) -> str:
-        """Make a key and return its plaintext, which nobody can ever read again.
+        """Create a key and return its plaintext, which cannot be retrieved later.
 
-        Without a tenant it is an operator's key, whose only scope is ``platform``.
+        Without a tenant it is an operator key, whose only scope is ``platform``.
 
         Raises:
-            UnknownScope: a scope does not exist, or does not fit.
+            UnknownScope: a scope is unknown or not allowed for this kind of key.
             NotFound: there is no such tenant.
         """
         granted = validate_scopes(scopes, operator=tenant_id is None)

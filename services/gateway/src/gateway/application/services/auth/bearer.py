@@ -1,4 +1,4 @@
-"""From a bearer token to the caller it stands for."""
+"""Bearer token authentication."""
 
 import hmac
 from collections.abc import Callable
@@ -17,19 +17,19 @@ from shared.kernel.errors import Forbidden, Unauthorized
 from shared.security import api_keys
 
 KEY_CACHE_TTL = timedelta(seconds=10)
-"""How long a key that was revoked elsewhere may still work here."""
+"""Upper bound on the time a key revoked by another process still works in this one."""
 
 
 class TenantSuspended(Forbidden):
-    """This tenant is suspended."""
-
     code = "tenant_suspended"
     message = "This tenant is suspended."
 
 
 class Authentication:
-    """Knows keys by their HMAC; asks the database about each at most every ten seconds. With
-    ``staff`` the token of a member's session is as good as a key."""
+    """Authentication of API keys by HMAC, with each lookup cached for ten seconds.
+
+    With ``staff``, a member's session token is accepted as well.
+    """
 
     def __init__(
         self,
@@ -47,11 +47,11 @@ class Authentication:
         )
 
     async def caller(self, authorization: str | None, max_age: timedelta = KEY_CACHE_TTL) -> Caller:
-        """Identify the sender of an ``Authorization`` header, from data at most ``max_age`` old.
+        """Authenticate an ``Authorization`` header, using cached data at most ``max_age`` old.
 
         Raises:
-            Unauthorized: no key, or none that is in force; which of the two is not said.
-            TenantSuspended: the key is fine, its tenant is not.
+            Unauthorized: the key is missing, unknown, revoked or expired.
+            TenantSuspended: the key is valid but its tenant is suspended.
         """
         plaintext = bearer(authorization)
         prefix = api_keys.split(plaintext) if plaintext else None
@@ -61,14 +61,14 @@ class Authentication:
                 return caller_of(session)
         if plaintext is None or prefix is None:
             raise Unauthorized("send an API key as 'Authorization: Bearer aip_…'")
-        return self._holder(await self._keys.get_newer(prefix, max_age), plaintext)
+        return self._verify_key(await self._keys.get_newer(prefix, max_age), plaintext)
 
     def recognise(self, authorization: str) -> Caller | None:
-        """The same for an API key that is in memory and in force; else ``None``."""
+        """Authenticate an API key from the cache only; ``None`` on a miss or any failure."""
         plaintext = bearer(authorization) or ""
         key = self._keys.peek(api_keys.split(plaintext) or "")
         try:
-            return None if key is None else self._holder(key, plaintext)
+            return None if key is None else self._verify_key(key, plaintext)
         except (Unauthorized, TenantSuspended):
             return None
 
@@ -76,10 +76,10 @@ class Authentication:
         """Make a revocation take effect in this process at once."""
         self._keys.clear()
 
-    def _holder(self, key: StoredKey | None, plaintext: str) -> Caller:
+    def _verify_key(self, key: StoredKey | None, plaintext: str) -> Caller:
         given = api_keys.digest(plaintext, self._pepper)
         if key is None or not hmac.compare_digest(key.digest, given) or not key.usable:
-            raise Unauthorized("this API key is not in force")
+            raise Unauthorized("this API key is invalid, expired or revoked")
         if not key.tenant_active:
             raise TenantSuspended
         return Caller(
@@ -91,13 +91,13 @@ class Authentication:
         )
 
 
-@lru_cache(maxsize=1000)  # every request asks, and most keys have the same
+@lru_cache(maxsize=1000)  # called on every request, and most keys share their scopes
 def _scopes(names: tuple[str, ...]) -> frozenset[Scope]:
-    """Those that this release knows."""
+    """Parse scope names, ignoring those unknown to this release."""
     return frozenset(scope for scope in Scope if scope in names)
 
 
 def bearer(authorization: str | None) -> str | None:
-    """The token of an ``Authorization`` header."""
+    """Extract the bearer token from an ``Authorization`` header."""
     scheme, _, token = (authorization or "").partition(" ")
     return token.strip() if scheme.lower() == "bearer" else None

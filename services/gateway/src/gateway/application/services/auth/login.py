@@ -1,4 +1,4 @@
-"""Signing in to the console: from a password to a session, and from its cookie to a caller."""
+"""Staff sign-in, sessions and CSRF tokens for the console."""
 
 import asyncio
 import hashlib
@@ -34,19 +34,19 @@ log = structlog.get_logger()
 _MAX_PARALLEL_CHECKS = 2
 """Further sign-ins wait here, so that a flood of them cannot take all database connections."""
 SESSION_CACHE_TTL = timedelta(seconds=10)
-"""How long a session that was ended elsewhere may still work here."""
+"""Upper bound on the time a session ended by another process still works in this one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SignedIn:
-    """A session with the secret that the browser keeps."""
+    """A new session and the token that the browser stores."""
 
     session: Session
     token: str = field(repr=False)
 
 
 class StaffLogin:
-    """Keeps HMACs of tokens only; asks the database about each at most every ten seconds."""
+    """Staff sign-in. Only HMACs of tokens are stored, and lookups are cached for ten seconds."""
 
     def __init__(
         self,
@@ -127,8 +127,10 @@ class StaffLogin:
         await self._sessions.get_newer(digest, timedelta(0))
 
     def form_token(self, token: str) -> str:
-        """What the session's own pages send with everything that changes something: another site
-        can make a browser send the cookie, but cannot know this."""
+        """Derive the session's CSRF token, which every state-changing form must send.
+
+        Another site can make a browser send the cookie, but cannot know this value.
+        """
         return hmac.new(self._key, f"form {token}".encode(), hashlib.sha256).hexdigest()
 
     def is_own_form(self, token: str, given: str | None) -> bool:
@@ -194,8 +196,7 @@ def _log_failure(attempt: LoginAttempt, code: str) -> None:
 
 
 def caller_of(session: Session) -> Caller:
-    """Staff act like the holder of a key with their role's scopes; agents see the conversations
-    that they are to see."""
+    """Build a `Caller` with the scopes of the member's role and an agent's visibility."""
     sees_all = session.role is not Role.AGENT or session.sees is Visibility.ALL
     me = Viewer(
         tenant_id=session.tenant_id, id=session.user_id, team=session.team, sees=session.sees

@@ -1,4 +1,7 @@
-"""Passwords as argon2id. Each takes its time and 64 MiB: in a thread, and few at once."""
+"""Password hashing with argon2id.
+
+Each hash is slow and needs 64 MiB, so it runs in a thread with limited concurrency.
+"""
 
 import asyncio
 from functools import cached_property
@@ -6,30 +9,30 @@ from functools import cached_property
 from pwdlib import PasswordHash
 from pwdlib.hashers.argon2 import Argon2Hasher
 
-_AT_ONCE = 2
+_MAX_CONCURRENT_HASHES = 2
 
 
 class Passwords:
-    """One per process."""
+    """The password hasher. Use one instance per process."""
 
     def __init__(self) -> None:
         self._hasher = PasswordHash([Argon2Hasher()])
-        self._places = asyncio.Semaphore(_AT_ONCE)
+        self._slots = asyncio.Semaphore(_MAX_CONCURRENT_HASHES)
 
     async def hash(self, password: str) -> str:
-        """What is stored instead of it, with its salt and costs."""
-        async with self._places:
+        """Hash a password. The result includes the salt and cost parameters."""
+        async with self._slots:
             return await asyncio.to_thread(self._hasher.hash, password)
 
     async def fits(self, password: str, stored: str | None) -> bool:
-        """Whether this is it. Nobody's (``None``) takes as long as anybody's and never fits."""
-        async with self._places:
+        """Verify a password. A ``None`` hash never matches but takes the same time."""
+        async with self._slots:
             fits = await asyncio.to_thread(self._verify, password, stored)
         return fits and stored is not None
 
     def _verify(self, password: str, stored: str | None) -> bool:
-        return self._hasher.verify(password, stored or self._nobodys)
+        return self._hasher.verify(password, stored or self._dummy_hash)
 
     @cached_property
-    def _nobodys(self) -> str:
+    def _dummy_hash(self) -> str:
         return self._hasher.hash("nobody's")

@@ -1,4 +1,4 @@
-"""Who works in a shop, and how they get in."""
+"""Management of a shop's staff members and their passwords."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True)
 class StaffService:
-    """``by`` is whoever asks; ``None`` the operator at the machine, who may do all of it."""
+    """Staff management. ``by`` is the caller; ``None`` is the CLI operator, who may do anything."""
 
     uow: UnitOfWorkFactory
     accounts: Accounts
@@ -25,7 +25,7 @@ class StaffService:
     """Called after a member has changed, to drop cached sessions."""
 
     async def list(self, tenant_id: TenantId) -> Sequence[Member]:
-        """Everybody who works or worked there, by name."""
+        """Return all current and former members, sorted by name."""
         async with self.uow(tenant_id) as uow:
             return sorted(await uow.members.all(), key=lambda member: member.name.lower())
 
@@ -41,12 +41,12 @@ class StaffService:
         sees: Visibility = Visibility.ALL,
         by: Caller | None = None,
     ) -> Member:
-        """Add a member. The password opens this shop only.
+        """Add a member. The password is valid for this shop only.
 
         Raises:
-            BadEmail, BadPassword, BadText: nobody could sign in with these.
-            OwnersOnly: only an owner adds an owner.
-            TenantNotFound, AlreadyMember: there is no such shop, or they are in it.
+            BadEmail, BadPassword, BadText: a field is invalid.
+            OwnersOnly: a non-owner tried to add an owner.
+            TenantNotFound, AlreadyMember: the shop is unknown, or the person is already a member.
         """
         _only_owners(by, role)
         hashed = await self.passwords.hash(check_password(password))
@@ -83,11 +83,11 @@ class StaffService:
         password: str | None = None,
         by: Caller | None = None,
     ) -> Member:
-        """Change what is given. ``active=False`` or a new password ends the member's sessions.
+        """Update the given fields. ``active=False`` or a new password ends the member's sessions.
 
         Raises:
-            MemberNotFound, LastOwner, OwnersOnly, BadText: nothing has changed then.
-            BadPassword, CurrentPasswordRequired: the same.
+            MemberNotFound, LastOwner, OwnersOnly, BadText, BadPassword, CurrentPasswordRequired:
+                nothing is changed.
         """
         hashed = None
         if password is not None:

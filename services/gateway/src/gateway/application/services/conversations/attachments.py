@@ -1,4 +1,4 @@
-"""Files in conversations: sent by staff, and shown to who may read the conversation."""
+"""Sending and downloading of conversation attachments by staff."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -18,17 +18,15 @@ from shared.media.kinds import file_type
 
 
 class NoSuchFile(NotFound):
-    """No file came or went with this message, or it is not here yet."""
-
     code = "no_such_file"
-    message = "No file came or went with this message, or it is not here yet."
+    message = "This message has no file, or the file has not been downloaded yet."
 
 
 @dataclass(frozen=True, slots=True)
 class ChatFile:
     data: bytes
     mimetype: str
-    """By its bytes."""
+    """Detected from the content."""
     filename: str | None
 
 
@@ -36,7 +34,7 @@ class MessageFileReader(Protocol):
     async def find(
         self, tenant_id: TenantId, conversation_id: ConversationId, message: UUID
     ) -> Mapping[str, Any] | None:
-        """What a message of this conversation says of its file: ``path`` and more."""
+        """Return a message's file metadata, including its ``path``."""
         ...
 
 
@@ -59,13 +57,13 @@ class ChatFiles:
         reply_to: str | None = None,
         member_id: UserId | None = None,
     ) -> tuple[SendId, ...]:
-        """Answer with a file, as a person; ``member_id`` is whose draft the text was.
+        """Send a file as a staff reply; ``member_id`` is the member whose draft the text was.
 
         Raises:
             ConversationNotFound, BadFile, ReplyIncomplete: nothing was sent.
-            Unavailable: there is no place for it.
+            Unavailable: the file could not be stored.
         """
-        await self.conversations.get(tenant_id, conversation_id)  # before a word about the file
+        await self.conversations.get(tenant_id, conversation_id)  # check access before the file
         file = await store_attachment(self.store, tenant_id, new_id(), data, name=name)
         return await self.speaking.send_as_staff(
             tenant_id,
@@ -86,7 +84,7 @@ class ChatFiles:
         *,
         actor: str,
     ) -> tuple[SendId, ...]:
-        """Say once more what did not arrive, with the file that went along if there was one.
+        """Resend an undelivered message, with its file if it had one.
 
         Raises:
             ConversationNotFound, NothingToSend, ReplyIncomplete: nothing was sent.
@@ -99,12 +97,12 @@ class ChatFiles:
     async def get(
         self, tenant_id: TenantId, conversation_id: ConversationId, message: UUID
     ) -> ChatFile:
-        """Raises `ConversationNotFound`, `NoSuchFile`."""
+        """Load a message's file. Raises `ConversationNotFound`, `NoSuchFile`."""
         await self.conversations.get(tenant_id, conversation_id)
-        said = await self.messages.find(tenant_id, conversation_id, message)
-        path = said.get("path") if said else None
+        metadata = await self.messages.find(tenant_id, conversation_id, message)
+        path = metadata.get("path") if metadata else None
         data = await self.store.find(path) if path else None
         mimetype = file_type(data) if data else None
-        if said is None or data is None or mimetype is None:
+        if metadata is None or data is None or mimetype is None:
             raise NoSuchFile
-        return ChatFile(data, mimetype, said.get("filename"))
+        return ChatFile(data, mimetype, metadata.get("filename"))

@@ -1,7 +1,7 @@
-"""Telling whoever looks that something has changed, so that they read it again.
+"""Live event stream that notifies clients of changes, so that they can reload.
 
-The cache's topic wakes the stream, and a look every two seconds makes up for a cache that is away.
-Nothing of the database is held while waiting.
+A cache pub/sub topic wakes the stream, and polling every two seconds covers cache outages. No
+database connection is held while waiting.
 """
 
 import asyncio
@@ -35,12 +35,12 @@ _SCOPES: Final = {
     "channel": Scope.CHANNELS_READ,
     "job": Scope.JOBS_READ,
 }
-"""By the first word of an event's name; whatever else there is belongs to the shop itself."""
+"""Required scope by event name prefix. Other events need ``tenant:read``."""
 
 
 @dataclass(frozen=True, slots=True)
 class TransientEvent:
-    """Who is at a conversation, or that the listener's own draft has changed on another screen."""
+    """An event that is not stored: presence, or a change to the listener's own draft."""
 
     kind: str
     body: Mapping[str, Any]
@@ -48,7 +48,7 @@ class TransientEvent:
 
 @dataclass(frozen=True, slots=True)
 class LiveStream:
-    """``stopping`` is set when the process ends: then the streams end too."""
+    """The source of live event streams. They end when ``stopping`` is set at shutdown."""
 
     events: EventStream
     cache: Cache
@@ -58,58 +58,64 @@ class LiveStream:
     async def news(
         self, tenant_id: TenantId, caller: Caller, *, seen: StreamCursor | None, lasting: timedelta
     ) -> AsyncIterator[StreamCursor | StreamEvent | TransientEvent]:
-        """The place where it begins, then every event that the caller may read: from the one behind
-        ``seen``, else from now on. What only the cache tells comes in between, and is not repeated.
+        """Yield the starting cursor, then each event that the caller may read, for ``lasting``.
+
+        The stream starts after ``seen``, or else now. Transient events are interleaved and never
+        replayed.
         """
         loop = asyncio.get_running_loop()
-        ends = loop.time() + lasting.total_seconds()
-        async with self.cache.subscribe(shop_topic(tenant_id)) as heard:
-            place = seen or await self.events.end(tenant_id)
-            yield place
-            while loop.time() < ends and not self.stopping.is_set():
-                told = await self._next(tenant_id, place, caller.viewer)
-                for event in told:
-                    place = event.place
-                    shown = _without_a_trace(event) if event.hidden else event
+        deadline = loop.time() + lasting.total_seconds()
+        async with self.cache.subscribe(shop_topic(tenant_id)) as subscription:
+            cursor = seen or await self.events.end(tenant_id)
+            yield cursor
+            while loop.time() < deadline and not self.stopping.is_set():
+                events = await self._next(tenant_id, cursor, caller.viewer)
+                for event in events:
+                    cursor = event.place
+                    shown = _redact(event) if event.hidden else event
                     if shown is not None and caller.may(required_scope(event.name)):
                         yield shown
-                passing = None if told else _passing(await heard.next(self.poll))
-                if passing is not None and await self._concerns(tenant_id, caller, passing):
-                    yield passing
+                transient = None if events else _parse_transient(await subscription.next(self.poll))
+                if transient is not None and await self._may_receive(tenant_id, caller, transient):
+                    yield transient
 
-    async def _concerns(self, tenant_id: TenantId, caller: Caller, passing: TransientEvent) -> bool:
+    async def _may_receive(
+        self, tenant_id: TenantId, caller: Caller, transient: TransientEvent
+    ) -> bool:
         if not caller.may(Scope.CONVERSATIONS_READ):
             return False
-        if passing.kind == DRAFT:
-            return bool(passing.body["member_id"] == str(caller.member_id))
-        conversation = ConversationId(UUID(passing.body["conversation_id"]))
+        if transient.kind == DRAFT:
+            return bool(transient.body["member_id"] == str(caller.member_id))
+        conversation = ConversationId(UUID(transient.body["conversation_id"]))
         try:
             return await self.events.is_seen(tenant_id, conversation, caller.viewer)
         except Unavailable:
             return False
 
     async def _next(
-        self, tenant_id: TenantId, place: StreamCursor, viewer: Viewer | None
+        self, tenant_id: TenantId, cursor: StreamCursor, viewer: Viewer | None
     ) -> Sequence[StreamEvent]:
         try:
-            return await self.events.after(tenant_id, place, viewer)
-        except Unavailable:  # the stream outlives the database's restart
+            return await self.events.after(tenant_id, cursor, viewer)
+        except Unavailable:  # keep the stream open across a database restart
             return ()
 
 
-def _passing(message: bytes | None) -> TransientEvent | None:
-    told = orjson.loads(message) if message else {}
-    if told.get("type") not in (PRESENCE, DRAFT):
+def _parse_transient(message: bytes | None) -> TransientEvent | None:
+    payload = orjson.loads(message) if message else {}
+    if payload.get("type") not in (PRESENCE, DRAFT):
         return None
-    return TransientEvent(told.pop("type"), told)
+    return TransientEvent(payload.pop("type"), payload)
 
 
-def _without_a_trace(hidden: StreamEvent) -> StreamEvent | None:
-    """A conversation that was given to others may have stood in the viewer's list until now: that
-    something was assigned is told, but not what."""
+def _redact(hidden: StreamEvent) -> StreamEvent | None:
+    """Reduce a hidden assignment event to its name, and drop other hidden events.
+
+    The reassigned conversation may have been in the viewer's list, which must be reloaded.
+    """
     return replace(hidden, body={}) if hidden.name == _ASSIGNED else None
 
 
 def required_scope(event: str) -> Scope:
-    """What a key needs to hear of this event."""
+    """Return the scope needed to receive an event."""
     return _SCOPES.get(event.partition(".")[0], Scope.TENANT_READ)

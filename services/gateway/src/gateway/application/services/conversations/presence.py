@@ -1,5 +1,8 @@
-"""Who looks at a conversation at the moment, and who writes. Only the cache knows it: when that is
-away nobody seems to be there, and nothing else is different."""
+"""Presence: which staff are viewing or typing in a conversation.
+
+It is stored only in the cache. During a cache outage no one appears present, and nothing else is
+affected.
+"""
 
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
@@ -17,7 +20,7 @@ from shared.kernel.clock import Clock
 from shared.kernel.ids import ConversationId, TenantId
 
 PRESENCE_TTL: Final = timedelta(seconds=30)
-"""Who has not said so again for so long is gone."""
+"""Presence expires unless it is refreshed within this time."""
 PRESENCE: Final = "presence"
 DRAFT: Final = "draft"
 
@@ -30,7 +33,7 @@ class PresenceActivity(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PresentMember:
-    """A member who is at a conversation, as long as they do not say otherwise ``until`` then."""
+    """A member who is present in a conversation; the entry expires at ``until``."""
 
     member_id: UserId
     name: str
@@ -40,8 +43,10 @@ class PresentMember:
 
 @dataclass(frozen=True, slots=True)
 class Presence:
-    """One key for each conversation. Of two who come in the same instant one may be missing until
-    they say so again."""
+    """Presence tracking with one cache key per conversation.
+
+    Of two simultaneous updates one may be lost until its next refresh.
+    """
 
     cache: Cache
     now: Clock
@@ -49,10 +54,12 @@ class Presence:
     async def at(
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> Sequence[PresentMember]:
-        """Who is there, by name."""
-        kept = await self.cache.get(_key(tenant_id, conversation_id))
+        """Return the members who are present, sorted by name."""
+        cached = await self.cache.get(_key(tenant_id, conversation_id))
         now = self.now()
-        return [each for each in map(_present, orjson.loads(kept or b"[]")) if each.until > now]
+        return [
+            each for each in map(_parse_member, orjson.loads(cached or b"[]")) if each.until > now
+        ]
 
     async def note(
         self,
@@ -62,48 +69,47 @@ class Presence:
         name: str,
         doing: PresenceActivity,
     ) -> Sequence[PresentMember]:
-        """Say that somebody is there, which holds for half a minute. Returns all who are; streams
-        are told when that is news."""
+        """Record a member's activity, publish any change, and return all present members."""
         before = await self.at(tenant_id, conversation_id)
         others = [each for each in before if each.member_id != member_id]
-        me = PresentMember(
+        entry = PresentMember(
             member_id=member_id, name=name, doing=doing, until=self.now() + PRESENCE_TTL
         )
-        there = sorted(
-            others if doing is PresenceActivity.GONE else [*others, me],
+        present = sorted(
+            others if doing is PresenceActivity.GONE else [*others, entry],
             key=lambda each: each.name.lower(),
         )
-        people = [asdict(each) for each in there]
+        people = [asdict(each) for each in present]
         await self.cache.set(_key(tenant_id, conversation_id), _json(people), PRESENCE_TTL)
-        if [(p.member_id, p.doing) for p in before] != [(p.member_id, p.doing) for p in there]:
-            await self._tell(tenant_id, PRESENCE, conversation_id, people=people)
-        return there
+        if [(p.member_id, p.doing) for p in before] != [(p.member_id, p.doing) for p in present]:
+            await self._publish(tenant_id, PRESENCE, conversation_id, people=people)
+        return present
 
     async def draft_kept(
         self, tenant_id: TenantId, conversation_id: ConversationId, member_id: UserId
     ) -> None:
-        """Tell the member's other screens."""
-        await self._tell(tenant_id, DRAFT, conversation_id, member_id=member_id)
+        """Notify the member's other screens that their draft was saved."""
+        await self._publish(tenant_id, DRAFT, conversation_id, member_id=member_id)
 
-    async def _tell(
+    async def _publish(
         self, tenant_id: TenantId, kind: str, conversation_id: ConversationId, **about: Any
     ) -> None:
-        told = {"type": kind, "conversation_id": conversation_id, **about}
-        await self.cache.publish(shop_topic(tenant_id), _json(told))
+        message = {"type": kind, "conversation_id": conversation_id, **about}
+        await self.cache.publish(shop_topic(tenant_id), _json(message))
 
 
 def _json(value: Any) -> bytes:
-    return orjson.dumps(value, default=str)  # the driver has a class of ids of its own
+    return orjson.dumps(value, default=str)  # the database driver has its own UUID class
 
 
 def _key(tenant_id: TenantId, conversation_id: ConversationId) -> str:
     return f"presence:{tenant_id}:{conversation_id}"
 
 
-def _present(kept: dict[str, str]) -> PresentMember:
+def _parse_member(cached: dict[str, str]) -> PresentMember:
     return PresentMember(
-        member_id=UserId(UUID(kept["member_id"])),
-        name=kept["name"],
-        doing=PresenceActivity(kept["doing"]),
-        until=datetime.fromisoformat(kept["until"]),
+        member_id=UserId(UUID(cached["member_id"])),
+        name=cached["name"],
+        doing=PresenceActivity(cached["doing"]),
+        until=datetime.fromisoformat(cached["until"]),
     )

@@ -1,4 +1,4 @@
-"""Why this reply? One bubble leads to the turn that wrote it."""
+"""Lookup of the agent turn behind an outbound message, for "Why this reply?"."""
 
 from dataclasses import dataclass
 from typing import Protocol
@@ -27,10 +27,10 @@ class ReplyTraceService:
     async def why(
         self, tenant_id: TenantId, conversation_id: ConversationId, bubble: UUID
     ) -> TurnRow:
-        """The turn behind an AI bubble, with its journal.
+        """Return the turn that wrote an AI message, with its journal.
 
         Raises:
-            ReplyNotFound: no turn wrote it, or it is not of this conversation.
+            ReplyNotFound: no turn wrote it, or it belongs to another conversation.
         """
         reply = await self.replies.find(tenant_id, conversation_id, bubble)
         if reply is None:

@@ -1,4 +1,4 @@
-"""The WhatsApp number that the settings name: a channel of the default tenant."""
+"""Seed for the default tenant's WhatsApp channel, defined in the settings."""
 
 from dataclasses import dataclass
 
@@ -18,33 +18,33 @@ SESSION = "default"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DefaultChannel:
-    """Seeds one tenant; the settings are nobody else's fallback."""
+    """The seed for one tenant's channel. Other tenants never fall back to these settings."""
 
     tenants: TenantQueries
     channels: ChannelService
     tenant: str
-    """Slug of the tenant that gets it."""
+    """The tenant's slug."""
     server: str
     api_key: SecretStr | None
 
     thing = "default_channel"
 
     async def ensure(self) -> None:
-        """Make the channel if the tenant has none on this server, else take a changed key over.
+        """Create the channel if the tenant has none on this server, or update its API key.
 
-        Any number of gateways may do this at once: a channel's name is unique in its shop.
+        Safe to run in several gateways at once, because channel names are unique per shop.
 
         Raises:
-            TenantNotFound: there is no such tenant (yet).
-            ChannelNameTaken: its name belongs to a channel on another server.
-            Conflict: somebody changed the channel meanwhile.
-            BadChannel, BadText: the settings do not make a channel.
+            TenantNotFound: the tenant does not exist yet.
+            ChannelNameTaken: a channel on another server has the name.
+            Conflict: the channel was changed concurrently.
+            BadChannel, BadText: the settings are invalid.
         """
         tenant_id = (await self.tenants.named(self.tenant)).id
-        present = await self._on_this_server(tenant_id)
-        if not present:
+        existing = await self._on_this_server(tenant_id)
+        if not existing:
             await self._create(tenant_id)
-        for channel in present:
+        for channel in existing:
             if channel.session == SESSION:
                 await self._renew_key(channel)
 

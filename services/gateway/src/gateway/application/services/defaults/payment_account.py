@@ -1,4 +1,4 @@
-"""The payment accounts that the settings name: the default tenant's."""
+"""Seed for the default tenant's payment accounts, defined in the settings."""
 
 from dataclasses import dataclass, field
 
@@ -17,12 +17,12 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, kw_only=True)
 class DefaultPaymentAccount:
-    """Seeds one tenant; the settings are nobody else's fallback."""
+    """The seed for one tenant's account. Other tenants never fall back to these settings."""
 
     tenants: TenantQueries
     accounts: PaymentAccountService
     tenant: str
-    """Slug of the tenant that gets it."""
+    """The tenant's slug."""
     provider: PaymentProvider
     is_production: bool
     secret_key: str = field(repr=False)
@@ -32,35 +32,35 @@ class DefaultPaymentAccount:
 
     @property
     def name(self) -> str:
-        """One for each environment: an account keeps its own for life."""
+        """The account's name. It differs by environment, which an account can never change."""
         name = self.provider.value.capitalize()
         return name if self.is_production else f"{name} (test)"
 
     async def ensure(self) -> None:
-        """Make the account if the tenant has none of this name, else take changed keys over.
+        """Create the account if the tenant has none of this name, or update its keys.
 
-        New payments go to it if they went nowhere, or to the sandbox. Any number of gateways may
-        do this at once.
+        A new account becomes the default if there is none or it is the sandbox. Safe to run in
+        several gateways at once.
 
         Raises:
-            TenantNotFound: there is no such tenant (yet).
-            Conflict: somebody changed the account meanwhile, or its name belongs to another.
-            BadPaymentAccount, BadText: the settings do not make an account.
+            TenantNotFound: the tenant does not exist yet.
+            Conflict: the account was changed concurrently, or another account has the name.
+            BadPaymentAccount, BadText: the settings are invalid.
         """
         tenant_id = (await self.tenants.named(self.tenant)).id
-        present = await self._find(tenant_id)
-        if present is None:
-            present = await self._create(tenant_id)
-        keys = await self.accounts.keys_of(tenant_id, present.id)
+        existing = await self._find(tenant_id)
+        if existing is None:
+            existing = await self._create(tenant_id)
+        keys = await self.accounts.keys_of(tenant_id, existing.id)
         wanted = (self.secret_key, self.webhook_secret or keys.webhook_secret)
         if (keys.secret_key, keys.webhook_secret) != wanted:
             await self.accounts.update(
                 tenant_id,
-                present.id,
+                existing.id,
                 secret_key=self.secret_key,
                 webhook_secret=self.webhook_secret,
             )
-            log.info("default_payment_account_keys_renewed", account_id=str(present.id))
+            log.info("default_payment_account_keys_renewed", account_id=str(existing.id))
 
     async def _find(self, tenant_id: TenantId) -> PaymentAccount | None:
         for account in await self.accounts.list(tenant_id):
@@ -69,21 +69,22 @@ class DefaultPaymentAccount:
         return None
 
     async def _create(self, tenant_id: TenantId) -> PaymentAccount:
-        chosen = await self.accounts.default(tenant_id)
+        current_default = await self.accounts.default(tenant_id)
         try:
-            made = await self.accounts.create(
+            created = await self.accounts.create(
                 tenant_id,
                 provider=self.provider,
                 name=self.name,
                 is_production=self.is_production,
                 secret_key=self.secret_key,
                 webhook_secret=self.webhook_secret,
-                is_default=chosen is None or chosen.provider is PaymentProvider.SANDBOX,
+                is_default=current_default is None
+                or current_default.provider is PaymentProvider.SANDBOX,
             )
         except PaymentAccountNameTaken:
             found = await self._find(tenant_id)
             if found is None:
                 raise
             return found  # another gateway was faster
-        log.info("default_payment_account_made", account_id=str(made.id))
-        return made
+        log.info("default_payment_account_made", account_id=str(created.id))
+        return created

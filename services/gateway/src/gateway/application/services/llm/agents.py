@@ -1,4 +1,4 @@
-"""How a tenant's agents answer, changed while they do."""
+"""Versioned agent configurations, editable at runtime."""
 
 from dataclasses import dataclass
 
@@ -12,10 +12,11 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True)
 class AgentConfigs:
-    """Reads find the tenant's own published version before the platform's; writes make versions
-    of the tenant's own. Without a tenant both are about the platform's.
+    """Management of agent configurations.
 
-    Raises, where a name and a type are given: `AgentConfigNotFound`.
+    Reads prefer the tenant's published version to the platform's; writes create tenant versions. A
+    tenant id of ``None`` addresses the platform's. Methods that take a name and a type raise
+    `AgentConfigNotFound`.
     """
 
     open: LLMSettingsUnitOfWorkFactory
@@ -23,7 +24,7 @@ class AgentConfigs:
     async def list(
         self, tenant_id: TenantId | None, *, limit: int, cursor: str | None
     ) -> Page[AgentConfig]:
-        """The published version of every agent, by name and type."""
+        """List the published version of each agent, ordered by name and type."""
         async with self.open(tenant_id) as work:
             found = await work.agents.list()
         return paginate_by_key(
@@ -31,7 +32,7 @@ class AgentConfigs:
         )
 
     async def get(self, tenant_id: TenantId | None, name: str, kind: AgentType) -> AgentConfig:
-        """The published version."""
+        """Return the published version."""
         async with self.open(tenant_id) as work:
             return await work.agents.get(name, kind)
 
@@ -44,7 +45,7 @@ class AgentConfigs:
         limit: int,
         cursor: str | None,
     ) -> Page[AgentConfig]:
-        """The newest first: the tenant's, or the platform's where the tenant has none."""
+        """List the tenant's versions, newest first, or the platform's if it has none."""
         async with self.open(tenant_id) as work:
             found = await work.agents.versions(name, kind)
         return paginate_by_key(
@@ -59,15 +60,15 @@ class AgentConfigs:
         publish: bool,
         expected_version: int | None,
     ) -> AgentConfig:
-        """The next version of an agent, the first one where the tenant has none yet.
+        """Save a new version of an agent.
 
         Raises:
-            VersionConflict: what answers now is not the version that was expected.
+            VersionConflict: the published version is not ``expected_version``.
         """
         async with self.open(tenant_id) as work:
             if expected_version is not None:
-                present = await work.agents.get(agent.name, agent.type)
-                expect_version(present.version, expected_version)
+                current = await work.agents.get(agent.name, agent.type)
+                expect_version(current.version, expected_version)
             saved = await work.agents.save(agent, publish=publish)
             await work.commit()
         return saved
@@ -75,7 +76,7 @@ class AgentConfigs:
     async def publish(
         self, tenant_id: TenantId | None, name: str, kind: AgentType, version: int
     ) -> AgentConfig:
-        """Let one of the tenant's versions answer. Raises `VersionNotFound`."""
+        """Publish one of the tenant's versions. Raises `VersionNotFound`."""
         async with self.open(tenant_id) as work:
             await work.agents.publish(name, kind, version)
             published = await work.agents.get(name, kind)
@@ -85,7 +86,7 @@ class AgentConfigs:
     async def roll_back(
         self, tenant_id: TenantId | None, name: str, kind: AgentType
     ) -> AgentConfig:
-        """Let the version before the published one answer. Raises `NoEarlierVersion`."""
+        """Publish the version before the current one. Raises `NoEarlierVersion`."""
         async with self.open(tenant_id) as work:
             await work.agents.roll_back(name, kind)
             published = await work.agents.get(name, kind)
@@ -93,7 +94,7 @@ class AgentConfigs:
         return published
 
     async def withdraw(self, tenant_id: TenantId | None, name: str, kind: AgentType) -> None:
-        """Publish none of the tenant's; the platform's answers again."""
+        """Unpublish the tenant's version, so that the platform's applies again."""
         async with self.open(tenant_id) as work:
             await work.agents.withdraw(name, kind)
             await work.commit()

@@ -1,4 +1,4 @@
-"""A tenant's models: listed, changed, and tried out."""
+"""Management and testing of a tenant's LLM configurations."""
 
 import asyncio
 from collections.abc import Callable
@@ -28,34 +28,31 @@ from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Queue, Task
 
 PROBE_TIMEOUT = timedelta(seconds=30)
-_LOOK = timedelta(seconds=0.5)
-"""How often the cache is asked for an outcome of which the word was lost."""
+_POLL_INTERVAL = timedelta(seconds=0.5)
+"""Interval for polling the cache, in case the pub/sub message with the result is lost."""
 
 
 class LLMConfigExists(Conflict):
-    """There is a model of yours by this name already: save its next version."""
-
     code = "llm_config_exists"
-    message = "There is a model of yours by this name already: save its next version."
+    message = "You already have a model with this name. Update it to save a new version."
 
 
 class ProbeTimedOut(Unavailable):
-    """No worker has tried the model within 30 s."""
-
     code = "llm_probe_unanswered"
-    message = "No worker has tried the model within 30 s."
+    message = "No worker tested the model within 30 s."
 
 
 LLMConfigBuilder = Callable[[LLMConfig | None], LLMConfig]
-"""Makes a configuration, with the key of this one."""
+"""Builds a configuration, reusing the API key of the given one."""
 
 
 @dataclass(frozen=True, slots=True)
 class LLMConfigs:
-    """Reads find the tenant's own active model of a name before the platform's; writes make
-    versions of the tenant's own. Without a tenant both are about the platform's.
+    """Management of LLM configurations.
 
-    Raises, where a name is given: `LLMConfigNotFound`.
+    Reads prefer the tenant's active model to the platform's of the same name; writes create tenant
+    versions. A tenant id of ``None`` addresses the platform's. Methods that take a name raise
+    `LLMConfigNotFound`.
     """
 
     open: LLMSettingsUnitOfWorkFactory
@@ -65,20 +62,20 @@ class LLMConfigs:
     async def list(
         self, tenant_id: TenantId | None, *, inactive: bool, limit: int, cursor: str | None
     ) -> Page[LLMConfig]:
-        """Every model that the tenant may use, by name; ``inactive`` adds those out of use."""
+        """List the models available to the tenant by name; ``inactive`` adds deactivated ones."""
         async with self.open(tenant_id) as work:
             found = await work.models.list(inactive=inactive)
         return paginate_by_key(found, lambda config: config.name, limit=limit, cursor=cursor)
 
     async def get(self, tenant_id: TenantId | None, name: str) -> LLMConfig:
-        """The one that answers under that name now."""
+        """Return the active configuration of this name."""
         async with self.open(tenant_id) as work:
             return await work.models.get(name)
 
     async def versions(
         self, tenant_id: TenantId | None, name: str, *, limit: int, cursor: str | None
     ) -> Page[LLMConfigVersion]:
-        """The newest first: the tenant's, or the platform's where the tenant has none."""
+        """List the tenant's versions, newest first, or the platform's if it has none."""
         async with self.open(tenant_id) as work:
             found = await work.models.versions(name)
         return paginate_by_key(
@@ -86,13 +83,13 @@ class LLMConfigs:
         )
 
     async def create(self, tenant_id: TenantId | None, config: LLMConfig) -> LLMConfig:
-        """A model of one's own, in front of the platform's of that name if there is one.
+        """Create a tenant's model, which overrides any platform model of the same name.
 
         Raises:
             LLMConfigExists: the tenant has an active one by that name.
         """
         async with self.open(tenant_id) as work:
-            if await _own(work, tenant_id, config.name) is not None:
+            if await _find_own(work, tenant_id, config.name) is not None:
                 raise LLMConfigExists
             return await _save(work, config)
 
@@ -104,39 +101,39 @@ class LLMConfigs:
         *,
         expected_version: int | None,
     ) -> LLMConfig:
-        """The next version of a name, the first one where the tenant has none yet.
+        """Save a new version of a model.
 
-        It may take over the key of the present version if it goes to the same address: whoever may
-        change a model need not be one who may read its key.
+        The current API key is reused only if the provider and base URL are unchanged: a caller who
+        may edit a model must not be able to send its key elsewhere.
 
         Raises:
-            VersionConflict: what answers now is not the version that was expected.
-            KeyNotAllowed, InvalidLLMConfig: the rules of models.
+            VersionConflict: the active version is not ``expected_version``.
+            KeyNotAllowed, InvalidLLMConfig: the configuration is invalid.
         """
         async with self.open(tenant_id) as work:
             if expected_version is not None:
                 expect_version((await work.models.get(name)).version, expected_version)
-            present = await _own(work, tenant_id, name)
-            changed = config(present)
-            if present is not None and not _same_address(present, changed):
+            current = await _find_own(work, tenant_id, name)
+            changed = config(current)
+            if current is not None and not _same_address(current, changed):
                 changed = config(None)
             return await _save(work, changed)
 
     async def deactivate(self, tenant_id: TenantId | None, name: str) -> None:
-        """Put the tenant's own out of use; the platform's of that name answers again."""
+        """Deactivate the tenant's model, so that the platform's of that name applies again."""
         async with self.open(tenant_id) as work:
             await work.models.deactivate(name)
             await work.commit()
 
     async def test(self, tenant_id: TenantId, name: str) -> ProbeOutcome:
-        """Let a worker ask the model one short question.
+        """Test a model by having a worker send it one short prompt.
 
         Raises:
-            ProbeTimedOut: no worker did within 30 s.
+            ProbeTimedOut: no result arrived within 30 s.
         """
         probe_id = str(new_id())
         topic = probe_handler.topic(probe_id)
-        async with self.cache.subscribe(topic) as heard:
+        async with self.cache.subscribe(topic) as subscription:
             async with self.open_for_tenant(tenant_id) as work:
                 await work.models.get(name)
                 payload = {"config": name, "id": probe_id}
@@ -153,22 +150,24 @@ class LLMConfigs:
             try:
                 async with asyncio.timeout(PROBE_TIMEOUT.total_seconds()):
                     while True:
-                        answer = await heard.next(_LOOK) or await self.cache.get(topic)
-                        if answer is not None:
-                            return ProbeOutcome(**orjson.loads(answer))
+                        result = await subscription.next(_POLL_INTERVAL) or await self.cache.get(
+                            topic
+                        )
+                        if result is not None:
+                            return ProbeOutcome(**orjson.loads(result))
             except TimeoutError as error:
                 raise ProbeTimedOut from error
 
 
-async def _own(
+async def _find_own(
     work: LLMSettingsUnitOfWork, tenant_id: TenantId | None, name: str
 ) -> LLMConfig | None:
-    """The tenant's active model of that name."""
+    """Return the tenant's own active model of this name."""
     try:
-        present = await work.models.get(name)
+        current = await work.models.get(name)
     except LLMConfigNotFound:
         return None
-    return present if present.tenant_id == tenant_id else None
+    return current if current.tenant_id == tenant_id else None
 
 
 async def _save(work: LLMSettingsUnitOfWork, config: LLMConfig) -> LLMConfig:

@@ -1,4 +1,4 @@
-"""Pages of what is read as a whole: a tenant's models, templates and agents are few."""
+"""In-memory cursor pagination for short lists: models, templates and agents."""
 
 from collections.abc import Callable, Iterable
 from typing import TypeVar
@@ -17,14 +17,13 @@ T = TypeVar("T")
 def paginate_by_key(
     things: Iterable[T], place: Callable[[T], str], *, limit: int, cursor: str | None
 ) -> Page[T]:
-    """A page in the order of their places, each of which is another. Raises `BadLimit`,
-    `BadCursor`."""
+    """Return a page ordered by ``place``, a unique sort key. Raises `BadLimit`, `BadCursor`."""
     limit = validate_limit(limit)
     after = "" if cursor is None else decode_cursor(cursor, after=str)["after"]
-    rest = sorted((thing for thing in things if place(thing) > after), key=place)
+    rest = sorted((item for item in things if place(item) > after), key=place)
     return page_of(rest[: limit + 1], limit, lambda last: encode_cursor(after=place(last)))
 
 
 def newest_first_key(version: int) -> str:
-    """The place of a version in a list that begins with the newest."""
+    """Return a sort key that orders versions newest first."""
     return f"{2**31 - version:010d}"

@@ -1,4 +1,4 @@
-"""Prompt templates as a tenant's people write, publish and try them."""
+"""Versioning, publishing and previewing of prompt templates."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -15,18 +15,17 @@ from shared.kernel.ids import TenantId
 
 
 class PromptTemplateExists(Conflict):
-    """There is a template of yours by this name already: save its next version."""
-
     code = "prompt_template_exists"
-    message = "There is a template of yours by this name already: save its next version."
+    message = "You already have a template with this name. Update it to save a new version."
 
 
 @dataclass(frozen=True, slots=True)
 class PromptTemplates:
-    """Reads find the tenant's own published version of a name before the platform's; writes make
-    versions of the tenant's own. Without a tenant both are about the platform's.
+    """Management of prompt templates.
 
-    Raises, where a name is given: `PromptTemplateNotFound`.
+    Reads prefer the tenant's published version to the platform's; writes create tenant versions. A
+    tenant id of ``None`` addresses the platform's. Methods that take a name raise
+    `PromptTemplateNotFound`.
     """
 
     open: LLMSettingsUnitOfWorkFactory
@@ -34,20 +33,20 @@ class PromptTemplates:
     async def list(
         self, tenant_id: TenantId | None, *, limit: int, cursor: str | None
     ) -> Page[PromptTemplate]:
-        """The published version of every name, by name."""
+        """List the published version of each template, ordered by name."""
         async with self.open(tenant_id) as work:
             found = await work.templates.list()
         return paginate_by_key(found, lambda template: template.name, limit=limit, cursor=cursor)
 
     async def get(self, tenant_id: TenantId | None, name: str) -> PromptTemplate:
-        """The published version."""
+        """Return the published version."""
         async with self.open(tenant_id) as work:
             return await work.templates.get(name)
 
     async def versions(
         self, tenant_id: TenantId | None, name: str, *, limit: int, cursor: str | None
     ) -> Page[PromptTemplate]:
-        """The newest first: the tenant's, or the platform's where the tenant has none."""
+        """List the tenant's versions, newest first, or the platform's if it has none."""
         async with self.open(tenant_id) as work:
             found = await work.templates.versions(name)
         return paginate_by_key(
@@ -57,11 +56,11 @@ class PromptTemplates:
     async def create(
         self, tenant_id: TenantId | None, name: str, *, body: str, description: str, publish: bool
     ) -> PromptTemplate:
-        """The first version of a name of one's own, which the platform may have too.
+        """Create the tenant's first version of a template. The platform may have the same name.
 
         Raises:
-            PromptTemplateExists: the tenant has it already.
-            InvalidTemplate, InvalidPromptTemplate: it cannot be kept.
+            PromptTemplateExists: the tenant already has a template of this name.
+            InvalidTemplate, InvalidPromptTemplate: the template is invalid.
         """
         template = PromptTemplate(
             name=name, body=body, description=description, tenant_id=tenant_id
@@ -83,11 +82,11 @@ class PromptTemplates:
         publish: bool,
         expected_version: int | None,
     ) -> PromptTemplate:
-        """The next version of a name, the first one where the tenant has none yet.
+        """Save a new version of a template.
 
         Raises:
-            VersionConflict: what answers now is not the version that was expected.
-            InvalidTemplate, InvalidPromptTemplate: it cannot be kept.
+            VersionConflict: the published version is not ``expected_version``.
+            InvalidTemplate, InvalidPromptTemplate: the template is invalid.
         """
         template = PromptTemplate(
             name=name, body=body, description=description, tenant_id=tenant_id
@@ -100,7 +99,7 @@ class PromptTemplates:
         return saved
 
     async def publish(self, tenant_id: TenantId | None, name: str, version: int) -> PromptTemplate:
-        """Let one of the tenant's versions answer. Raises `VersionNotFound`."""
+        """Publish one of the tenant's versions. Raises `VersionNotFound`."""
         async with self.open(tenant_id) as work:
             await work.templates.publish(name, version)
             published = await work.templates.get(name)
@@ -108,7 +107,7 @@ class PromptTemplates:
         return published
 
     async def roll_back(self, tenant_id: TenantId | None, name: str) -> PromptTemplate:
-        """Let the version before the published one answer. Raises `NoEarlierVersion`."""
+        """Publish the version before the current one. Raises `NoEarlierVersion`."""
         async with self.open(tenant_id) as work:
             await work.templates.roll_back(name)
             published = await work.templates.get(name)
@@ -116,7 +115,7 @@ class PromptTemplates:
         return published
 
     async def withdraw(self, tenant_id: TenantId | None, name: str) -> None:
-        """Publish none of the tenant's; the platform's of that name answers again."""
+        """Unpublish the tenant's version, so that the platform's applies again."""
         async with self.open(tenant_id) as work:
             await work.templates.withdraw(name)
             await work.commit()
@@ -129,7 +128,7 @@ class PromptTemplates:
         *,
         version: int | None,
     ) -> str:
-        """The prompt as a job with these variables would get it.
+        """Render the prompt as it would be for a job with these variables.
 
         Raises:
             VersionNotFound: there is no such version.

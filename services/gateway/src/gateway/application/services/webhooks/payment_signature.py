@@ -1,4 +1,4 @@
-"""Whether a payment provider's webhook is what it says it is."""
+"""Signature verification for payment provider webhooks."""
 
 from collections.abc import Callable, Mapping, Sequence
 from time import monotonic
@@ -17,7 +17,7 @@ from shared.kernel.ids import TenantId
 
 
 class PaymentWebhookAccess:
-    """Holds every tenant's payment accounts for ten seconds, as `WebhookAccess` holds channels."""
+    """A verifier of payment webhooks. It caches each tenant's accounts for ten seconds."""
 
     def __init__(
         self, source: PaymentEndpointSource, *, now: Callable[[], float] = monotonic
@@ -29,12 +29,12 @@ class PaymentWebhookAccess:
     async def admit(
         self, tenant_id: TenantId, provider: PaymentProvider, account_id: PaymentAccountId | None
     ) -> None:
-        """Raises `UnknownEndpoint`: no such tenant, or no such account of it."""
+        """Check that the tenant and the account exist. Raises `UnknownEndpoint`."""
         if _choose(await self._endpoints.get(tenant_id), provider, account_id):
             return
-        # it may have been made a moment ago
-        present = await self._endpoints.get_newer(tenant_id, SECRET_RELOAD_INTERVAL)
-        if not _choose(present, provider, account_id):
+        # The account may be newer than the cache entry.
+        reloaded = await self._endpoints.get_newer(tenant_id, SECRET_RELOAD_INTERVAL)
+        if not _choose(reloaded, provider, account_id):
             raise UnknownEndpoint
 
     async def verify(
@@ -45,17 +45,17 @@ class PaymentWebhookAccess:
         headers: Mapping[str, str],
         body: bytes,
     ) -> PaymentAccountId:
-        """The account whose secret the sender knows; the lowest id if several share it.
+        """Return the account whose secret authenticates the request; the lowest id if several do.
 
         Raises:
-            BadSignature: it knows none, also after a look at the present ones.
+            BadSignature: no secret matches, even after reloading them.
         """
-        known = await self._endpoints.get(tenant_id)
-        sender = _sender(_choose(known, provider, account_id), headers, body)
+        cached = await self._endpoints.get(tenant_id)
+        sender = _sender(_choose(cached, provider, account_id), headers, body)
         if sender is None:
-            present = await self._endpoints.get_newer(tenant_id, SECRET_RELOAD_INTERVAL)
-            if present is not known:
-                sender = _sender(_choose(present, provider, account_id), headers, body)
+            reloaded = await self._endpoints.get_newer(tenant_id, SECRET_RELOAD_INTERVAL)
+            if reloaded is not cached:
+                sender = _sender(_choose(reloaded, provider, account_id), headers, body)
         if sender is None:
             raise BadSignature
         return sender

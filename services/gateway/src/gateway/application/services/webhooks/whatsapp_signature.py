@@ -1,4 +1,4 @@
-"""Whether a webhook is what it says it is."""
+"""HMAC signature verification for WhatsApp webhooks."""
 
 from collections.abc import Callable, Sequence
 from datetime import timedelta
@@ -12,28 +12,24 @@ from shared.security.signatures import hmac_sha512_matches
 
 SECRET_CACHE_TTL = timedelta(seconds=10)
 SECRET_RELOAD_INTERVAL = timedelta(seconds=1)
-"""A signature that fits nothing makes us look again, but no more often than this per tenant."""
+"""Minimum interval, per tenant, between reloads caused by an unmatched signature."""
 
 SIGNATURE_LENGTH = 128
 """Hexadecimal digits of an HMAC-SHA512."""
 
 
 class UnknownEndpoint(NotFound):
-    """There is no webhook at this address."""
-
     code = "unknown_webhook"
     message = "There is no webhook at this address."
 
 
 class BadSignature(Unauthorized):
-    """The signature fits none of this address's secrets."""
-
     code = "bad_signature"
-    message = "The signature fits none of this address's secrets."
+    message = "The webhook signature is missing or invalid."
 
 
 class WebhookAccess:
-    """Holds every tenant's webhook secrets for ten seconds and judges signatures by them."""
+    """A verifier of WhatsApp webhooks. It caches each tenant's secrets for ten seconds."""
 
     def __init__(self, source: EndpointSource, *, now: Callable[[], float] = monotonic) -> None:
         self._endpoints: TtlCache[TenantId, Sequence[Endpoint] | None] = TtlCache(
@@ -43,15 +39,15 @@ class WebhookAccess:
     async def admit(
         self, tenant_id: TenantId, channel_id: ChannelId | None, signature: str | None
     ) -> None:
-        """Refuse what cannot be right, before anybody reads a body of a megabyte.
+        """Reject an invalid request early, before its body is read.
 
         Raises:
-            UnknownEndpoint: no such tenant, or no such channel of it.
-            BadSignature: there is nothing that could be a signature.
+            UnknownEndpoint: the tenant or the channel does not exist.
+            BadSignature: the signature is missing or has the wrong length.
         """
-        known = self._endpoints.peek(tenant_id) or await self._endpoints.get(tenant_id)
-        chosen = _choose(known, channel_id)
-        if not chosen:  # it may have been made a moment ago
+        cached = self._endpoints.peek(tenant_id) or await self._endpoints.get(tenant_id)
+        chosen = _choose(cached, channel_id)
+        if not chosen:  # the channel may be newer than the cache entry
             chosen = _choose(await self._reread(tenant_id), channel_id)
         if not chosen:
             raise UnknownEndpoint
@@ -61,17 +57,17 @@ class WebhookAccess:
     async def verify(
         self, tenant_id: TenantId, channel_id: ChannelId | None, body: bytes, signature: str | None
     ) -> ChannelId:
-        """The channel whose secret signed this body; the lowest id if several share the secret.
+        """Return the channel whose secret signed the body; the lowest id if several share it.
 
         Raises:
-            BadSignature: no secret fits, also after a look at the present ones.
+            BadSignature: no secret matches, even after reloading them.
         """
-        known = self._endpoints.peek(tenant_id) or await self._endpoints.get(tenant_id)
-        signed_by = _signed_by(_choose(known, channel_id), body, signature)
+        cached = self._endpoints.peek(tenant_id) or await self._endpoints.get(tenant_id)
+        signed_by = _signed_by(_choose(cached, channel_id), body, signature)
         if signed_by is None:
-            present = await self._reread(tenant_id)
-            if present is not known:
-                signed_by = _signed_by(_choose(present, channel_id), body, signature)
+            reloaded = await self._reread(tenant_id)
+            if reloaded is not cached:
+                signed_by = _signed_by(_choose(reloaded, channel_id), body, signature)
         if signed_by is None:
             raise BadSignature
         return signed_by
@@ -79,14 +75,14 @@ class WebhookAccess:
     def recognise(
         self, tenant_id: TenantId, channel_id: ChannelId | None, body: bytes, signature: str | None
     ) -> ChannelId | None:
-        """As `verify`, by the secrets of the last ten seconds alone; ``None`` refuses nothing."""
+        """Verify against cached secrets only. ``None`` means undecided: fall back to `verify`."""
         return _signed_by(_choose(self._endpoints.peek(tenant_id), channel_id), body, signature)
 
     async def endpoint(self, tenant_id: TenantId, channel_id: ChannelId) -> Endpoint:
-        """A channel's webhook, for one who signs in its name (the simulator).
+        """Return a channel's endpoint and secrets, so that the simulator can sign events.
 
         Raises:
-            UnknownEndpoint: it has none.
+            UnknownEndpoint: the channel is unknown or inactive.
         """
         found = _choose(await self._endpoints.get(tenant_id), channel_id)
         if not found:
@@ -103,7 +99,7 @@ def _choose(
     if channel_id is None:
         return endpoints or ()
     for endpoint in endpoints or ():
-        if endpoint.channel_id.int == channel_id.int:  # UUIDs are compared by Python code
+        if endpoint.channel_id.int == channel_id.int:  # faster than UUID.__eq__
             return (endpoint,)
     return ()
 

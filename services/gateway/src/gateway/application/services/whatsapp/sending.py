@@ -1,4 +1,4 @@
-"""Sending from outside the inbox: a system of the shop tells a customer something."""
+"""Sending of WhatsApp notifications through the API, outside the staff inbox."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -12,15 +12,13 @@ from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 
 
 class ChannelRequired(Invalid):
-    """Say which channel sends: the shop has none that is active, or several."""
-
     code = "channel_needed"
-    message = "Say which channel sends: the shop has none that is active, or several."
+    message = "Specify the channel to send from: the shop has no active channel, or more than one."
 
 
 @dataclass(frozen=True, slots=True)
 class WhatsAppSender:
-    """Notices: who answers in the conversation stays who it was."""
+    """A sender of notifications. They do not change the conversation's owner."""
 
     conversations: ConversationService
     channels: ChannelQueries
@@ -28,12 +26,12 @@ class WhatsAppSender:
     async def to_phone(
         self, tenant_id: TenantId, phone: str, text: str, *, via: ChannelId | None, actor: str
     ) -> tuple[ConversationId, Sequence[SendId]]:
-        """Send to a number; customer and conversation are made if there are none.
+        """Send to a phone number, creating the customer and the conversation if needed.
 
         Raises:
-            ChannelRequired: no channel is named and not exactly one is active.
+            ChannelRequired: no channel is given and the shop does not have exactly one active.
             RecipientOptedOut: the customer has opted out.
-            ChannelNotFound, BadPhone, NothingToSend: as they say.
+            ChannelNotFound, BadPhone, NothingToSend: an argument is invalid.
         """
         channel = via or await self._only_channel(tenant_id)
         conversation = await self.conversations.open(tenant_id, channel, phone=phone)
@@ -42,7 +40,10 @@ class WhatsAppSender:
     async def to_conversation(
         self, tenant_id: TenantId, conversation_id: ConversationId, text: str, *, actor: str
     ) -> tuple[ConversationId, Sequence[SendId]]:
-        """Send into a conversation. Raises ConversationNotFound, WantsNoMessages, NothingToSend."""
+        """Send to an existing conversation.
+
+        Raises `ConversationNotFound`, `RecipientOptedOut`, `NothingToSend`.
+        """
         sent = await self.conversations.send_notice(tenant_id, conversation_id, text, actor=actor)
         return conversation_id, sent
 

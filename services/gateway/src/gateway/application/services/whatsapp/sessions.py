@@ -1,4 +1,4 @@
-"""The sessions behind a shop's numbers: how they are, and pairing them with a phone."""
+"""WAHA session management: status, start, logout and pairing with a phone."""
 
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
@@ -20,7 +20,7 @@ from shared.waha.errors import WahaRefused, WahaUnavailable
 from shared.waha.session_config import WebhookTarget, completed, new_config
 
 WahaClientFactory = Callable[[Channel, str | None], AbstractAsyncContextManager[WahaClient]]
-"""A client for a channel's server, given the channel and its key."""
+"""Opens a client for a channel's WAHA server, given the channel and its API key."""
 
 _NEXT_STEPS: Final = {
     "missing": "Start the session: POST â€¦/start.",
@@ -38,21 +38,19 @@ _ALREADY_LINKED: Final = "A phone is linked already. To link another one, POST â
 
 
 def next_step(status: str) -> str | None:
-    """Say how to get a session in this status working. ``None`` if it works."""
+    """Return advice for getting a session to work, or ``None`` if it is working."""
     if status == "working":
         return None
     return _NEXT_STEPS.get(status, "Ask WAHA for the current status: GET the session by its id.")
 
 
 class NothingToPair(Conflict):
-    """A simulated number has no session."""
-
     code = "nothing_to_pair"
     message = "A simulated number has no session."
 
 
 @dataclass(frozen=True, slots=True)
-class _Number:
+class _SessionContext:
     channel: Channel
     api_key: str | None = field(repr=False)
     target: WebhookTarget
@@ -60,9 +58,9 @@ class _Number:
 
 @dataclass(frozen=True, slots=True)
 class WhatsAppSessions:
-    """Asks WAHA itself. No transaction is open while it is asked.
+    """Session operations that call WAHA directly, with no database transaction open.
 
-    Every method raises ChannelNotFound, NothingToPair, and what `WahaClient` raises.
+    Every method may raise `ChannelNotFound`, `NothingToPair` and the errors of `WahaClient`.
     """
 
     uow: UnitOfWorkFactory
@@ -71,13 +69,13 @@ class WhatsAppSessions:
     addresses: PublicAddresses
 
     async def status(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
-        """How the session is at this moment."""
-        number = await self._number(tenant_id, channel_id)
+        """Return the session's current state."""
+        number = await self._load_context(tenant_id, channel_id)
         async with self._waha(number) as waha:
             return await waha.status()
 
     async def qr(self, tenant_id: TenantId, channel_id: ChannelId) -> bytes:
-        """The code to scan with the phone, as PNG; it lives for about twenty seconds."""
+        """Return the pairing QR code as PNG. It is valid for about twenty seconds."""
         async with self._pairing(tenant_id, channel_id, "scan_qr_code") as waha:
             return await waha.qr()
 
@@ -113,27 +111,27 @@ class WhatsAppSessions:
         return await self.status(tenant_id, channel_id)
 
     async def start(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
-        """Make the session send its events to the channel, start it, and say how it is.
+        """Configure the session's webhook, start the session and return its state.
 
-        What WAHA does not know is made. One that runs with our webhook stays as it is; one whose
-        webhook is missing or signs with another secret is configured anew, which restarts it.
+        A missing session is created. One that already has this webhook is left unchanged. If the
+        webhook is missing or has another secret, the session is reconfigured, which restarts it.
         """
-        number = await self._number(tenant_id, channel_id)
+        number = await self._load_context(tenant_id, channel_id)
         async with self._waha(number) as waha:
             await _configure(waha, number.target)
             await waha.start()
             return await waha.status()
 
     async def restart(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
-        """Stop and start it; it keeps its login."""
-        number = await self._number(tenant_id, channel_id)
+        """Restart the session without logging it out."""
+        number = await self._load_context(tenant_id, channel_id)
         async with self._waha(number) as waha:
             await waha.restart()
             return await waha.status()
 
     async def logout(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
         """Unlink the phone. Conversations and the session's configuration stay."""
-        number = await self._number(tenant_id, channel_id)
+        number = await self._load_context(tenant_id, channel_id)
         async with self._waha(number) as waha:
             try:
                 await waha.logout()
@@ -147,12 +145,12 @@ class WhatsAppSessions:
         self, tenant_id: TenantId, channel_id: ChannelId, expected: str
     ) -> AsyncIterator[WahaClient]:
         """Open a client for a pairing step. If the step fails, the error says what to do next."""
-        number = await self._number(tenant_id, channel_id)
+        number = await self._load_context(tenant_id, channel_id)
         async with self._waha(number) as waha:
             try:
                 yield waha
             except (WahaRefused, WahaUnavailable) as error:
-                if "status" not in error.data:  # no answer at all
+                if "status" not in error.data:  # WAHA did not respond
                     raise
                 status = (await waha.status()).status
                 if status == expected:
@@ -166,7 +164,7 @@ class WhatsAppSessions:
                     session_status=status,
                 ) from error
 
-    async def _number(self, tenant_id: TenantId, channel_id: ChannelId) -> _Number:
+    async def _load_context(self, tenant_id: TenantId, channel_id: ChannelId) -> _SessionContext:
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)
             tenant = await uow.tenants.get(tenant_id)
@@ -177,27 +175,27 @@ class WhatsAppSessions:
             self.addresses.webhook(tenant_id, channel_id),
             SecretStr(secrets.webhook_secret(channel)),
         )
-        return _Number(channel, secrets.api_key(channel), target)
+        return _SessionContext(channel, secrets.api_key(channel), target)
 
-    def _waha(self, number: _Number) -> AbstractAsyncContextManager[WahaClient]:
+    def _waha(self, number: _SessionContext) -> AbstractAsyncContextManager[WahaClient]:
         return self.open_waha(number.channel, number.api_key)
 
 
 async def _configure(waha: WahaClient, target: WebhookTarget) -> None:
-    present = await waha.config()
-    wanted = completed(await _create(waha, target) if present is None else present, target)
+    current = await waha.config()
+    wanted = completed(await _create(waha, target) if current is None else current, target)
     if wanted is not None:
         await waha.replace_config(wanted)
 
 
 async def _create(waha: WahaClient, target: WebhookTarget) -> Mapping[str, Any]:
-    """The session's configuration afterwards: somebody else may make it at the same moment."""
+    """Create the session and return its configuration, tolerating a concurrent creation."""
     config = new_config(target)
     try:
         await waha.create(config)
     except WahaRefused:
-        made = await waha.config()
-        if made is None:
+        existing = await waha.config()
+        if existing is None:
             raise
-        return made
+        return existing
     return config

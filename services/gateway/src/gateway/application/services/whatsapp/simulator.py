@@ -1,4 +1,4 @@
-"""Being the customers: what their phones send goes through the very webhook that WAHA uses."""
+"""The WhatsApp simulator. Its customers' messages go through the same webhook as WAHA's."""
 
 import base64
 import binascii
@@ -26,47 +26,37 @@ from shared.waha.addresses import ChatAddress, of_phone, phone_of
 
 MAX_IMAGE_BYTES = 2_000_000
 MAX_FILE_BYTES = 5_000_000
-_SHOWN = 200
-"""Messages of a chat that a phone loads."""
+_MAX_CHAT_MESSAGES = 200
+"""Number of chat messages that a phone loads."""
 
 Deliver: TypeAlias = Callable[[SimulatedShop, bytes], Awaitable[None]]
 """Posts a signed event to the shop's webhook; raises Unavailable when it is not accepted."""
 
 
 class NoSimulator(NotFound):
-    """This tenant has no simulated number."""
-
     code = "no_simulator"
     message = "This tenant has no simulated number."
 
 
 class NoSuchPhone(NotFound):
-    """The simulator has no such customer or message."""
-
     code = "no_such_phone"
     message = "The simulator has no such customer or message."
 
 
 class BadPhoneNumber(Invalid):
-    """A simulated customer needs a phone number such as +62 812 3456 7890."""
-
     code = "bad_phone"
     message = "A simulated customer needs a phone number such as +62 812 3456 7890."
 
 
 class InvalidSimulatorImage(Invalid):
-    """A picture is JPEG, PNG, WebP or GIF, in base64, of at most 2 MB."""
-
     code = "bad_picture"
-    message = "A picture is JPEG, PNG, WebP or GIF, in base64, of at most 2 MB."
+    message = "An image must be base64-encoded JPEG, PNG, WebP or GIF, and at most 2 MB."
 
 
 class BadFile(Invalid):
-    """A file is a picture, sound, film, PDF, office document or text, and has at most 5 MB."""
-
     code = "bad_file"
     message = (
-        "A file is a picture, sound, film, PDF, office document or text, and has at most 5 MB."
+        "A file must be an image, audio, video, PDF, office document or text, and at most 5 MB."
     )
 
 
@@ -105,14 +95,14 @@ SimulatedContent: TypeAlias = Text | Location | Photo | File
 class SimulatorService:
     phones: SimulatedPhones
     media: MediaStore
-    """Where the shop's own files are."""
+    """The store of files that the shop sends."""
     media_url: Callable[[SimulatedShop, str], str]
-    """Where a picture of a shop's simulated chat can be fetched."""
+    """Builds the URL of an attachment in a simulated chat."""
     now: Clock
     chance: random.Random
 
     async def shop(self, tenant: str) -> SimulatedShop:
-        """Raises NoSimulator."""
+        """Return a shop by tenant id or slug. Raises `NoSimulator`."""
         found = await self.phones.find_shop(tenant)
         if found is None:
             raise NoSimulator
@@ -127,40 +117,40 @@ class SimulatorService:
     async def add_customer(
         self, shop: SimulatedShop, *, name: str | None, phone: str | None
     ) -> SimulatedCustomer:
-        """A new phone, or the known one of this number; what is left out is invented.
+        """Add a simulated customer, or update the one with this number. Missing values are random.
 
         Raises:
-            BadPhoneNumber: nobody could have this number.
+            BadPhoneNumber: the number is invalid.
         """
-        address = of_phone(_international(phone)) if phone else self._invented_address()
+        address = of_phone(_international(phone)) if phone else self._random_address()
         if address is None or phone_of(address) is None:
             raise BadPhoneNumber
         chosen = (name or "").strip() or await self.phones.name_of(shop, address)
-        customer = SimulatedCustomer(address=address, name=chosen or self._invented_name())
+        customer = SimulatedCustomer(address=address, name=chosen or self._random_name())
         await self.phones.add_customer(shop, address, customer.name)
         return customer
 
     async def chat(self, shop: SimulatedShop, address: str, *, after: str | None = None) -> Chat:
-        """What a phone shows. Raises NoSuchPhone."""
+        """Return a phone's chat. Raises `NoSuchPhone`."""
         await self._name(shop, address)
-        return await self.phones.chat(shop, address, after=after, limit=_SHOWN)
+        return await self.phones.chat(shop, address, after=after, limit=_MAX_CHAT_MESSAGES)
 
     async def send(
         self, shop: SimulatedShop, address: str, sent: SimulatedContent, deliver: Deliver
     ) -> str:
-        """Send as the customer; returns the message's native id once the shop has accepted it.
+        """Send a message as the customer and return its native id once the webhook accepts it.
 
         Raises:
             NoSuchPhone: the simulator has no such customer.
-            InvalidSimulatorImage, BadFile: it is none.
-            Unavailable: the webhook did not accept it; nothing is left behind.
+            InvalidSimulatorImage, BadFile: the attachment is invalid.
+            Unavailable: the webhook did not accept it; the message is removed.
         """
         name = await self._name(shop, address)
         native_id = self._native_id()
-        said, content = self._told(shop, native_id, sent)
-        await self.phones.put(shop, address, native_id, said.body or "", content)
+        message, content = self._build_content(shop, native_id, sent)
+        await self.phones.put(shop, address, native_id, message.body or "", content)
         event = waha_shapes.message_event(
-            said,
+            message,
             shop=shop,
             address=address,
             name=name,
@@ -176,10 +166,10 @@ class SimulatorService:
         return native_id
 
     async def see(self, shop: SimulatedShop, address: str, deliver: Deliver) -> int:
-        """The chat is open on the phone: tell the shop that its bubbles are read; how many were."""
+        """Send read receipts for the shop's unread messages and return their number."""
         await self._name(shop, address)
-        fresh = await self.phones.see(shop, address)
-        for native_id in fresh:
+        unread = await self.phones.see(shop, address)
+        for native_id in unread:
             event = waha_shapes.read_receipt_event(
                 shop=shop,
                 address=address,
@@ -188,10 +178,10 @@ class SimulatorService:
                 at=self.now(),
             )
             await deliver(shop, event)
-        return len(fresh)
+        return len(unread)
 
     async def file(self, shop: SimulatedShop, native_id: str) -> SentFile:
-        """What came with a message of the chat, from either side. Raises NoSuchPhone."""
+        """Load the attachment of a message in either direction. Raises `NoSuchPhone`."""
         found = await self.phones.file(shop, native_id)
         data = found.data if found else None
         if found and data is None and found.path:
@@ -202,31 +192,31 @@ class SimulatorService:
         return replace(found, data=data, mimetype=mimetype)
 
     async def answer(self, shop: SimulatedShop, address: str, native_id: str) -> ReplyState:
-        """What became of a message. Raises NoSuchPhone."""
+        """Return the state of the reply to a message. Raises `NoSuchPhone`."""
         found = await self.phones.answer(shop, address, native_id)
         if found is None:
             raise NoSuchPhone("this phone has sent no such message")
         return found
 
-    def _told(
+    def _build_content(
         self, shop: SimulatedShop, native_id: str, sent: SimulatedContent
     ) -> tuple[MessageContent, Mapping[str, Any]]:
-        """As WAHA would tell it, and as the phone remembers it."""
+        """Return the message's content for the WAHA event and for the simulator's storage."""
         if isinstance(sent, Text):
             return MessageContent(body=sent.text), {"type": "text"}
         if isinstance(sent, Location):
-            place = {
+            location = {
                 "latitude": sent.latitude,
                 "longitude": sent.longitude,
                 "name": sent.name,
                 "address": sent.address,
             }
-            return MessageContent(location=place), {"type": "location", **place}
+            return MessageContent(location=location), {"type": "location", **location}
         data, name = sent.data, sent.name if isinstance(sent, File) else None
         decoded = _decoded(sent)
         mimetype = file_type(decoded) if isinstance(sent, File) else image_type(decoded)
         if mimetype is None:
-            raise _refusal(sent)
+            raise _attachment_error(sent)
         content: dict[str, Any] = {"type": kind_of(mimetype), "mimetype": mimetype, "data": data}
         if name:
             content |= {"filename": name, "size": len(decoded)}
@@ -242,35 +232,35 @@ class SimulatorService:
     def _native_id(self) -> str:
         return f"3EB0{self.chance.getrandbits(72):018X}"
 
-    def _invented_address(self) -> ChatAddress | None:
+    def _random_address(self) -> ChatAddress | None:
         return of_phone(f"62812{self.chance.randrange(10**7, 10**8)}")
 
-    def _invented_name(self) -> str:
+    def _random_name(self) -> str:
         return f"{self.chance.choice(_GIVEN_NAMES)} {self.chance.choice(_FAMILY_NAMES)}"
 
 
 def _international(phone: str) -> str:
-    """People write 0812…; without a country it is Indonesia's."""
+    """Replace a leading 0 with Indonesia's country code."""
     digits = phone.strip()
     return f"62{digits[1:]}" if digits.startswith("0") else digits
 
 
 def _decoded(sent: Photo | File) -> bytes:
     limit = MAX_FILE_BYTES if isinstance(sent, File) else MAX_IMAGE_BYTES
-    if len(sent.data) > 2 * limit:  # not worth the memory of decoding
-        raise _refusal(sent)
+    if len(sent.data) > 2 * limit:  # reject before spending memory on decoding
+        raise _attachment_error(sent)
     try:
         decoded = base64.b64decode(sent.data, validate=True)
     except (binascii.Error, ValueError) as error:
-        raise _refusal(sent) from error
+        raise _attachment_error(sent) from error
     if not decoded or len(decoded) > limit:
-        raise _refusal(sent)
+        raise _attachment_error(sent)
     if reason := oversize_reason(decoded):
-        raise _refusal(sent, reason)
+        raise _attachment_error(sent, reason)
     return decoded
 
 
-def _refusal(sent: Photo | File, detail: str = "") -> Invalid:
+def _attachment_error(sent: Photo | File, detail: str = "") -> Invalid:
     return BadFile(detail) if isinstance(sent, File) else InvalidSimulatorImage(detail)
 
 

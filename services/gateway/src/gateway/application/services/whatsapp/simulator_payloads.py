@@ -1,4 +1,4 @@
-"""Events as a WAHA server writes them, for the phones that the simulator plays."""
+"""Builders of WAHA-format webhook events for the simulator."""
 
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass
@@ -10,7 +10,7 @@ import orjson
 from gateway.application.ports.simulated_phone import SimulatedShop
 
 _SHOP_ADDRESS = "628000000000@c.us"
-"""The number that a simulated shop has on its customers' phones."""
+"""The WhatsApp address of every simulated shop."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,7 +39,7 @@ def message_event(
     event_id: str,
     at: datetime,
 ) -> bytes:
-    """A customer's message."""
+    """Build the ``message`` event for a customer's message."""
     payload: dict[str, Any] = {
         "id": f"false_{address}_{native_id}",
         "timestamp": int(at.timestamp()),
@@ -67,7 +67,7 @@ def message_event(
 def read_receipt_event(
     *, shop: SimulatedShop, address: str, native_id: str, event_id: str, at: datetime
 ) -> bytes:
-    """The customer has read a bubble of the shop."""
+    """Build the ``message.ack`` event for a message that the customer has read."""
     payload: dict[str, Any] = {
         "id": f"true_{address}_{native_id}",
         "from": _SHOP_ADDRESS,
