@@ -1,6 +1,6 @@
-"""What workers tell of their circuit breakers through the cache, and how they hear of resets.
+"""Share circuit breaker snapshots and reset requests between processes through the cache.
 
-A breaker lives in the memory of one process; this is only its picture, some seconds old at most.
+A breaker lives in one worker's memory. Its snapshot is at most a few seconds old.
 """
 
 import asyncio
@@ -16,30 +16,30 @@ from shared.cache.port import Cache
 
 PUBLISH_INTERVAL: Final = timedelta(seconds=5)
 SNAPSHOT_TTL: Final = timedelta(seconds=15)
-"""A worker that has said nothing for so long is not there."""
+"""A worker that has published no snapshot for this long is considered gone."""
 RESETS: Final = "breakers:reset"
-"""The topic on which workers hear which breaker to reset."""
+"""The pub/sub topic on which workers receive reset requests."""
 _PREFIX: Final = "breakers:of:"
-_PATIENCE: Final = timedelta(seconds=2)
+_RESET_TIMEOUT: Final = timedelta(seconds=2)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BreakerSnapshot:
-    """One breaker of one worker. Counts are since the worker's start."""
+    """The state of one breaker in one worker. Counts are totals since the worker started."""
 
     name: str
-    """Provider, model and a digest of address and key."""
+    """Provider, model and a digest of the base URL and API key."""
     state: str
     """``closed``, ``open`` or ``half_open``."""
     calls: int
     failures: int
     refused: int
-    """Calls that were not made because it was open."""
+    """Calls rejected because the breaker was open."""
     opened: int
     cause: str | None
     """The code of the error that opened it."""
     retry_in_seconds: float | None
-    """When it lets a probe pass."""
+    """Time until the breaker allows a probe call."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,57 +52,57 @@ class WorkerSnapshot:
 class ResetRequest:
     id: str
     name: str | None
-    """``None``: every breaker."""
+    """``None`` resets every breaker."""
 
 
 async def publish_snapshot(cache: Cache, picture: WorkerSnapshot) -> None:
-    """Put the worker's picture where `look` finds it."""
-    told = orjson.dumps([asdict(breaker) for breaker in picture.breakers])
-    await cache.set(_PREFIX + picture.worker, told, SNAPSHOT_TTL)
+    """Store a worker's snapshot for `read_snapshots`."""
+    payload = orjson.dumps([asdict(breaker) for breaker in picture.breakers])
+    await cache.set(_PREFIX + picture.worker, payload, SNAPSHOT_TTL)
 
 
 async def read_snapshots(cache: Cache) -> list[WorkerSnapshot]:
-    """What every worker that is there has said last, by name."""
+    """Return the latest snapshot of every live worker, sorted by worker name."""
     found = await cache.entries(_PREFIX)
     return [
         WorkerSnapshot(
-            key.removeprefix(_PREFIX), [BreakerSnapshot(**each) for each in orjson.loads(told)]
+            key.removeprefix(_PREFIX), [BreakerSnapshot(**each) for each in orjson.loads(payload)]
         )
-        for key, told in sorted(found.items())
+        for key, payload in sorted(found.items())
     ]
 
 
 async def request_reset(
-    cache: Cache, name: str | None, *, patience: timedelta = _PATIENCE
+    cache: Cache, name: str | None, *, patience: timedelta = _RESET_TIMEOUT
 ) -> dict[str, int]:
-    """Have the breakers of this name closed, or all.
+    """Ask all workers to close the named breaker, or every breaker if ``name`` is ``None``.
 
     Returns:
-        How many each worker reset, for those that answered within ``patience``. Workers that have
-        no such breaker answer too, with 0.
+        The number of breakers reset, by worker, for workers that replied within ``patience``. A
+            worker without such a breaker replies with 0.
     """
     request = ResetRequest(uuid4().hex, name)
-    answers: dict[str, int] = {}
-    async with cache.subscribe(_answers(request.id)) as told:
+    counts: dict[str, int] = {}
+    async with cache.subscribe(_reply_topic(request.id)) as subscription:
         await cache.publish(RESETS, orjson.dumps(asdict(request)))
         try:
             async with asyncio.timeout(patience.total_seconds()):
-                async for message in told:
-                    answer = orjson.loads(message)
-                    answers[answer["worker"]] = answer["reset"]
+                async for message in subscription:
+                    reply = orjson.loads(message)
+                    counts[reply["worker"]] = reply["reset"]
         except TimeoutError:
             pass
-    return answers
+    return counts
 
 
 async def acknowledge_reset(cache: Cache, request: ResetRequest, worker: str, reset: int) -> None:
-    """Say that the request was heard and what came of it."""
-    answer = {"worker": worker, "reset": reset}
-    await cache.publish(_answers(request.id), orjson.dumps(answer))
+    """Reply to a reset request with the number of breakers that this worker reset."""
+    reply = {"worker": worker, "reset": reset}
+    await cache.publish(_reply_topic(request.id), orjson.dumps(reply))
 
 
 def read_request(message: bytes) -> ResetRequest | None:
-    """``None`` for what is none."""
+    """Parse a reset request. Return ``None`` if it is malformed."""
     try:
         body: dict[str, Any] = orjson.loads(message)
         name = body["name"]
@@ -111,5 +111,5 @@ def read_request(message: bytes) -> ResetRequest | None:
         return None
 
 
-def _answers(request_id: str) -> str:
+def _reply_topic(request_id: str) -> str:
     return f"{RESETS}:{request_id}"

@@ -1,7 +1,7 @@
-"""The inbox: what the outside told us is committed, byte for byte, before it is acknowledged.
+"""The inbox: store each incoming webhook, byte for byte, before it is acknowledged.
 
-Group commit: while one statement is in flight, new events wait; the next statement takes them.
-There is no timer, so a lone event waits for nobody; a burst goes in two halves.
+Writes use group commit: events that arrive while a statement runs go into the next one. There is no
+timer, so a single event is written at once. A burst is split into two halves.
 """
 
 import asyncio
@@ -31,23 +31,28 @@ from shared.persistence.driver.connection import DRIVER_ERRORS
 
 log = structlog.get_logger()
 
-_FEW_ROWS = 16
+_MIN_SPLIT_ROWS = 16
 _OPTIMISTIC_ROWS = 8
-"""A batch of so many tries `_STORE_NEW` first. Fewer leave the database time to spare."""
+"""Batches of at least this size try `_INSERT_OPTIMISTIC` first. Smaller ones mean low load."""
 _PESSIMISTIC_SECONDS = 60.0
-"""No batch does for so long after that has failed, which costs a statement and a logged error."""
+"""After an optimistic insert hits a duplicate, use ``ON CONFLICT`` for this many seconds.
+
+Each failed attempt costs a statement and an error in the server's log.
+"""
 _MAX_ROWS = 500
 _MAX_BYTES = 4_000_000
 _STATEMENT_SECONDS = 5.0
-_PATIENCE = timedelta(seconds=10)
+_STORE_TIMEOUT = timedelta(seconds=10)
 _WAKE_SECONDS = 0.05
-"""Workers are told of a lone event at once, and of a stream no more often than this: each
-notification is a transaction of its own, and so is the claim that follows it."""
+"""Minimum interval between worker wake-ups; a single event wakes them at once.
+
+Each notification costs a transaction, and so does the claim that follows it.
+"""
 _NUL = re.compile(r"(\\\\)|\\u0000")
-"""In JSON, where PostgreSQL takes none; behind a backslash that is written out it is plain text."""
+"""Matches NUL escapes, which jsonb rejects. After an escaped backslash they are plain text."""
 _LOCK_ORDER = itemgetter("digest", "tenant_id", "endpoint_id")
-"""Rows are inserted as they are given, and in one order by all: no deadlock between gateways."""
-_LOST = (
+"""All gateways insert rows in this order, which prevents deadlocks between them."""
+_CONNECTION_ERRORS = (
     OSError,
     asyncpg.InterfaceError,
     asyncpg.InternalClientError,
@@ -60,9 +65,9 @@ BATCH_ROWS = Histogram(
 ACCEPTED = Counter("inbox_events_total", "Events that were committed", ["source"])
 REFUSED = Counter("inbox_refused_total", "Events that could not be committed", ["source"])
 
-# One statement makes rows and work, which has the event's id: an event that is already there makes
-# no second work, also when it is tried again because nobody knows whether the first commit
-# happened. The clock is asked once, not by three defaults of each row.
+# One statement inserts the events and their tasks. A duplicate event creates no second task, so
+# retrying after a commit with an unknown outcome is safe. The clock is read once instead of by
+# three column defaults per row.
 _STATEMENT = """
     WITH clock AS MATERIALIZED (
         SELECT platform_now() AS now
@@ -82,23 +87,24 @@ _STATEMENT = """
            (SELECT now FROM clock), (SELECT now FROM clock)
     FROM stored
 """
-_STORE = _STATEMENT.format(
+_INSERT_IDEMPOTENT = _STATEMENT.format(
     on_conflict="ON CONFLICT (tenant_id, source, endpoint_id, body_sha256) DO NOTHING"
 )
-_STORE_NEW = _STATEMENT.format(on_conflict="")
-"""Fails as a whole if one is there already, and takes a tenth less: it looks each up only once."""
+_INSERT_OPTIMISTIC = _STATEMENT.format(on_conflict="")
+"""Faster because it checks each key only once, but the whole batch fails on a duplicate."""
 
 
 class InboxUnavailable(Unavailable):
-    """The event could not be stored; the sender should try again."""
-
     code = "inbox_unavailable"
-    message = "The event could not be stored; the sender should try again."
+    message = "The event could not be stored. Send it again."
 
 
 class InboxEvent(NamedTuple):
-    """One delivery as it came. ``source`` is ``waha`` or a payment provider; ``endpoint_id`` the
-    channel or payment account that it was addressed to."""
+    """One webhook delivery as it was received.
+
+    ``source`` is ``waha`` or a payment provider. ``endpoint_id`` is the channel or payment account
+    that it was addressed to.
+    """
 
     tenant_id: TenantId
     source: str
@@ -108,26 +114,26 @@ class InboxEvent(NamedTuple):
 
 
 Outcome: TypeAlias = Callable[[InboxUnavailable | None], None]
-"""Is told once what has become of an event: ``None`` after its commit."""
-_Waiting: TypeAlias = tuple[dict[str, Any], bytes, Outcome, float]
-"""An event's row, its body, who waits for it, and until when by the loop's clock."""
+"""A callback that is called once per event: with ``None`` after the commit, or with the error."""
+_PendingEvent: TypeAlias = tuple[dict[str, Any], bytes, Outcome, float]
+"""A pending event: its row, body, callback and deadline on the event loop's clock."""
 
 
 class InboxWriter:
-    """Commits events in groups, on a connection of its own in the role that may only insert.
+    """Writes events in batches, on a dedicated connection with the insert-only role.
 
-    ``async with InboxWriter(database) as inbox``: leaving it stores what is still waiting.
+    Use it as ``async with InboxWriter(database) as inbox``. Exiting flushes pending events.
     """
 
-    def __init__(self, database: Database, *, patience: timedelta = _PATIENCE) -> None:
+    def __init__(self, database: Database, *, patience: timedelta = _STORE_TIMEOUT) -> None:
         self._database = database
-        self._patience = patience.total_seconds()
-        self._waiting: deque[_Waiting] = deque()
+        self._timeout_seconds = patience.total_seconds()
+        self._waiting: deque[_PendingEvent] = deque()
         self._arrived = asyncio.Event()
         self._closing = False
         self._pessimistic_until = 0.0
-        self._woke = 0.0
-        self._waking: asyncio.TimerHandle | None = None
+        self._last_wake = 0.0
+        self._wake_timer: asyncio.TimerHandle | None = None
         self._connection: asyncpg.Connection | None = None
 
     async def __aenter__(self) -> Self:
@@ -144,32 +150,32 @@ class InboxWriter:
         self._closing = True
         self._arrived.set()
         await self._flusher
-        if self._waking is not None:
-            self._waking.cancel()
+        if self._wake_timer is not None:
+            self._wake_timer.cancel()
             self._wake()
         await self._disconnect()
 
     def accept(self, event: InboxEvent) -> "asyncio.Future[None]":
-        """Store an event and make its work; to be awaited, which ends after the commit.
+        """Store an event and enqueue its task. The future resolves after the commit.
 
-        The same body at the same endpoint again is stored already, which is just as good.
+        Idempotent: the same body for the same endpoint is stored only once.
 
         Raises:
-            InboxUnavailable: it is not stored, or nobody can tell within ``patience``.
+            InboxUnavailable: it was not stored, or the outcome is unknown after ``patience``.
         """
         stored = self._loop.create_future()
         self.submit(event, partial(_resolve, stored))
         return stored
 
     def submit(self, event: InboxEvent, tell: Outcome) -> None:
-        """`accept` for a caller without a task, who is told later, never within this call."""
+        """Store an event like `accept`, with a callback. The callback never runs synchronously."""
         if self._closing:
             self._loop.call_soon(tell, InboxUnavailable())
             return
         if not self._waiting:
             self._arrived.set()
         tenant_id, source, endpoint_id, body, headers = event
-        # made now, while the database is busy, and not when it waits for the next statement
+        # build the row now, while the database is busy, so that the next statement is not delayed
         row = {
             "tenant_id": tenant_id,
             "source": source,
@@ -178,63 +184,63 @@ class InboxWriter:
             "digest": sha256(body).hexdigest(),
             "headers": dict(headers),
         }
-        self._waiting.append((row, body, tell, self._loop.time() + self._patience))
+        self._waiting.append((row, body, tell, self._loop.time() + self._timeout_seconds))
 
     async def _flush(self) -> None:
         while True:
             await self._arrived.wait()
             self._arrived.clear()
-            batch: list[_Waiting] = []
+            batch: list[_PendingEvent] = []
             while batch := self._next_batch(answered=len(batch)):
                 BATCH_ROWS.observe(len(batch))
-                await self._store_in_time(batch)
+                await self._store_before_deadline(batch)
             if self._closing:
                 return
 
-    def _next_batch(self, *, answered: int) -> list[_Waiting]:
-        """Those that wait; of a crowd, half of all who are about.
+    def _next_batch(self, *, answered: int) -> list[_PendingEvent]:
+        """Take the next batch: all pending events, or half of the active senders under load.
 
-        Who was just ``answered`` is back while this batch is stored. With two halves, gateway and
-        database work side by side; a large batch and a small one would take turns for ever, and one
-        of the two be idle.
+        The senders that were just ``answered`` send again while this batch is stored. Two equal
+        halves keep the gateway and the database busy in parallel. A large and a small batch would
+        alternate forever and leave one of them idle.
         """
         half = (len(self._waiting) + answered + 1) // 2
-        batch: list[_Waiting] = []
+        batch: list[_PendingEvent] = []
         size = 0
-        for _ in range(min(len(self._waiting), max(half, _FEW_ROWS), _MAX_ROWS)):
+        for _ in range(min(len(self._waiting), max(half, _MIN_SPLIT_ROWS), _MAX_ROWS)):
             size += len(self._waiting[0][1])
             if batch and size > _MAX_BYTES:
                 break
             batch.append(self._waiting.popleft())
         return batch
 
-    async def _store_in_time(self, batch: list[_Waiting]) -> None:
-        """Or let it go: behind a database that hangs, events would fill the memory."""
+    async def _store_before_deadline(self, batch: list[_PendingEvent]) -> None:
+        """Store a batch or fail it at its deadline, so a hung database cannot exhaust memory."""
         *_, deadline = batch[0]
         try:
             async with asyncio.timeout_at(deadline):
                 failure = await self._store(batch)
-        except Exception as error:  # noqa: BLE001 - logged, and whoever waits is told
-            self._settle(batch, error)
+        except Exception as error:  # noqa: BLE001  # logged and passed to the callbacks
+            self._complete(batch, error)
             await self._disconnect()
             return
         if failure is None or len(batch) == 1 or isinstance(failure, OSError):
-            self._loop.call_soon(self._settle, batch, failure)  # the next statement goes first
-        else:  # one of them is at fault: only that one is refused
+            self._loop.call_soon(self._complete, batch, failure)  # start the next statement first
+        else:  # one event is invalid: retry individually so that only that one fails
             for waiting in batch:
-                await self._store_in_time([waiting])
+                await self._store_before_deadline([waiting])
 
     def _wake(self) -> None:
-        self._waking, self._woke = None, self._loop.time()
+        self._wake_timer, self._last_wake = None, self._loop.time()
         self._database.waker.wake(Queue.CRM_TASKS)
 
-    async def _store(self, batch: list[_Waiting]) -> Exception | None:
-        """Run the statement, twice if the connection broke: doing it again is harmless."""
+    async def _store(self, batch: list[_PendingEvent]) -> Exception | None:
+        """Insert a batch and return the error, if any. Retries once after a broken connection."""
         failure: Exception | None = None
         for _ in range(2):
             try:
                 await self._insert(await self._connect(), batch)
-            except _LOST as error:
+            except _CONNECTION_ERRORS as error:
                 failure = ConnectionError(str(error))
             except (asyncpg.PostgresError, ValueError, TypeError) as error:
                 if self._connection is None or self._connection.is_closed():
@@ -246,18 +252,18 @@ class InboxWriter:
             await self._disconnect()
         return failure
 
-    async def _insert(self, connection: asyncpg.Connection, batch: list[_Waiting]) -> None:
+    async def _insert(self, connection: asyncpg.Connection, batch: list[_PendingEvent]) -> None:
         arguments = _arguments(batch)
         if len(batch) >= _OPTIMISTIC_ROWS and self._loop.time() >= self._pessimistic_until:
             try:
-                await connection.execute(_STORE_NEW, *arguments, timeout=_STATEMENT_SECONDS)
+                await connection.execute(_INSERT_OPTIMISTIC, *arguments, timeout=_STATEMENT_SECONDS)
             except asyncpg.UniqueViolationError:
                 self._pessimistic_until = self._loop.time() + _PESSIMISTIC_SECONDS
             else:
                 return
-        await connection.execute(_STORE, *arguments, timeout=_STATEMENT_SECONDS)
+        await connection.execute(_INSERT_IDEMPOTENT, *arguments, timeout=_STATEMENT_SECONDS)
 
-    def _settle(self, batch: list[_Waiting], failure: Exception | None) -> None:
+    def _complete(self, batch: list[_PendingEvent], failure: Exception | None) -> None:
         if failure is not None:
             name = type(failure).__name__
             log.warning("inbox_not_stored", events=len(batch), error=name, exc_info=failure)
@@ -265,17 +271,17 @@ class InboxWriter:
         sources = [row["source"] for row, _, _, _ in batch]
         for source in set(sources):
             counter.labels(source).inc(sources.count(source))
-        if self._waking is None:
-            self._waking = self._loop.call_at(self._woke + _WAKE_SECONDS, self._wake)
-        for _, _, tell, _ in batch:
+        if self._wake_timer is None:
+            self._wake_timer = self._loop.call_at(self._last_wake + _WAKE_SECONDS, self._wake)
+        for _, _, callback, _ in batch:
             try:
-                tell(None if failure is None else _unavailable(failure))
-            except Exception:  # the others are told all the same
+                callback(None if failure is None else _unavailable(failure))
+            except Exception:  # the remaining callbacks must still run
                 log.exception("inbox_outcome_not_told")
 
     async def _connect(self) -> asyncpg.Connection:
         if self._connection is None or self._connection.is_closed():
-            # never in the pool, so the role can stay for as long as the connection lives
+            # this connection is never pooled, so the role can be set for the whole session
             self._connection = await connect(
                 self._database.dsn,
                 timeout=_STATEMENT_SECONDS,
@@ -292,7 +298,7 @@ class InboxWriter:
 
 
 def _resolve(stored: "asyncio.Future[None]", error: InboxUnavailable | None) -> None:
-    if stored.done():  # its request was cancelled; the row may be there all the same
+    if stored.done():  # the request was cancelled; the row may still have been stored
         return
     if error is None:
         stored.set_result(None)
@@ -306,14 +312,14 @@ def _unavailable(cause: Exception) -> InboxUnavailable:
     return error
 
 
-def _arguments(batch: list[_Waiting]) -> tuple[str, bytes]:
-    """The rows as JSON, and the bodies end to end: arrays cost driver and database more."""
+def _arguments(batch: list[_PendingEvent]) -> tuple[str, bytes]:
+    """Encode the rows as JSON and concatenate the bodies, which is cheaper than arrays."""
     rows, bodies, _, _ = zip(*batch, strict=True)
-    begins = 1  # as SQL counts
+    begins = 1  # SQL offsets start at 1
     for row, row_id in zip(rows, new_id_texts(len(rows)), strict=True):
         row["id"], row["begins"] = row_id, begins
         begins += row["size"]
-    told = orjson.dumps(sorted(rows, key=_LOCK_ORDER), default=str).decode()
-    if "\\u0000" in told:
-        told = _NUL.sub(r"\1", told)
-    return told, b"".join(bodies)
+    payload = orjson.dumps(sorted(rows, key=_LOCK_ORDER), default=str).decode()
+    if "\\u0000" in payload:
+        payload = _NUL.sub(r"\1", payload)
+    return payload, b"".join(bodies)

@@ -1,4 +1,4 @@
-"""What the gateway, which accepts LLM jobs, and the workers, which do them, have agreed on."""
+"""Task kinds, topics and notifications that the gateway and the workers share for LLM jobs."""
 
 from collections.abc import Mapping
 from datetime import timedelta
@@ -11,12 +11,12 @@ from shared.kernel.ids import TenantId
 from shared.messaging.port import Queue, Task
 
 RUN: Final = "job.run"
-"""The kind of work on ``ai_tasks`` whose key is the job's id."""
+"""Task kind on ``ai_tasks`` that runs a job. Its key is the job id."""
 CALLBACK: Final = "webhook.deliver"
-"""The kind of work on ``crm_tasks`` that tells an address of ours' users what happened."""
+"""Task kind on ``crm_tasks`` that delivers one outgoing webhook."""
 
 DISPATCH_EVENTS: Final = "webhook.news"
-"""The kind of work on ``crm_tasks`` that finds out what an endpoint, its key, was not told yet."""
+"""Task kind on ``crm_tasks`` that turns new events into deliveries. Its key is the endpoint id."""
 
 
 def run_task(
@@ -26,7 +26,7 @@ def run_task(
     delay: timedelta = timedelta(0),
     payload: dict[str, Any] | None = None,
 ) -> Task:
-    """The work of doing this job. Its row is kept until the job has ended."""
+    """Build the task that runs a job. Its queue row remains until the job has ended."""
     key = str(job_id)
     return Task(
         queue=Queue.AI_TASKS,
@@ -39,24 +39,28 @@ def run_task(
 
 
 def topic(tenant_id: TenantId, job_id: UUID) -> str:
-    """Where the cache tells how a job's runs end, and that it is cancelled."""
+    """Return the topic that announces the end of a job's runs and its cancellation."""
     return f"job:{tenant_id}:{job_id}"
 
 
 def progress_topic(tenant_id: TenantId, job_id: UUID) -> str:
-    """Where it tells that a run has begun, and the text that it writes: nothing that who only waits
-    for the end has to hear."""
+    """Return the topic for run starts and streamed text.
+
+    It is separate from `topic`, so callers that only wait for the result do not receive them.
+    """
     return f"job-progress:{tenant_id}:{job_id}"
 
 
 def topics_of_ids(ending: str) -> str:
-    """The topics of all jobs whose id ends so, as a cache can listen to them `always`."""
+    """Return a pattern for the topics of all jobs whose id has this suffix."""
     return f"job:*{ending}"
 
 
 def callback_task(job_id: UUID, *, delay: timedelta = timedelta(0)) -> Task:
-    """The work of telling the job's ``callback_url`` that it has ended. The same tenant's
-    conversations go first: there somebody waits."""
+    """Build the task that posts a finished job to its ``callback_url``.
+
+    It has low priority, because customers are waiting in the tenant's conversations.
+    """
     return Task(
         queue=Queue.CRM_TASKS,
         kind=CALLBACK,
@@ -68,7 +72,7 @@ def callback_task(job_id: UUID, *, delay: timedelta = timedelta(0)) -> Task:
 
 
 def delivery_task(delivery_id: UUID, *, delay: timedelta = timedelta(0)) -> Task:
-    """The same work for a delivery of an endpoint: telling it of one event."""
+    """Build the task that delivers one event to a webhook endpoint."""
     return Task(
         queue=Queue.CRM_TASKS,
         kind=CALLBACK,
@@ -80,7 +84,7 @@ def delivery_task(delivery_id: UUID, *, delay: timedelta = timedelta(0)) -> Task
 
 
 def dispatch_events_task(endpoint_id: UUID) -> Task:
-    """The work of finding out what an endpoint has not been told of."""
+    """Build the task that creates deliveries for an endpoint's new events."""
     return Task(queue=Queue.CRM_TASKS, kind=DISPATCH_EVENTS, key=str(endpoint_id), priority=-1)
 
 
@@ -104,17 +108,19 @@ ENDED: Final = frozenset(
 
 
 def status_notification(status: str, run: int, ended: Mapping[str, Any] | None = None) -> bytes:
-    """The job has changed its state; whoever hears it reads the row, unless ``ended`` says what
-    stands there: the columns `ENDED`."""
-    told = {"type": "status", "status": status, "run": run}
-    return orjson.dumps(told if ended is None else told | {"ended": ended})
+    """Encode a status change.
+
+    ``ended`` holds the `ENDED` columns. Without it, subscribers read the job's row.
+    """
+    body = {"type": "status", "status": status, "run": run}
+    return orjson.dumps(body if ended is None else body | {"ended": ended})
 
 
 def reset_notification(run: int, attempt: int) -> bytes:
-    """A new call begins; text that was told before is void."""
+    """Encode the start of a new model call, which discards the text streamed so far."""
     return orjson.dumps({"type": "reset", "run": run, "attempt": attempt})
 
 
 def delta_notification(run: int, attempt: int, text: str) -> bytes:
-    """More of the text that call is writing."""
+    """Encode the next chunk of streamed text."""
     return orjson.dumps({"type": "delta", "run": run, "attempt": attempt, "text": text})

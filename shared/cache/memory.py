@@ -1,4 +1,4 @@
-"""The cache of a single process, for tests and where no server is configured."""
+"""In-process cache, used in tests and when REDIS_URL is not set."""
 
 from collections import OrderedDict, defaultdict
 from collections.abc import AsyncIterator, Callable, Mapping
@@ -10,7 +10,7 @@ from shared.cache.subscription import SubscriptionBuffer
 
 
 class MemoryCache:
-    """At most ``capacity`` keys; the ones unused for longest make room."""
+    """An LRU cache of at most ``capacity`` keys, with in-process pub/sub."""
 
     def __init__(self, *, capacity: int = 10_000, now: Callable[[], float] = monotonic) -> None:
         self._capacity = capacity
@@ -47,19 +47,19 @@ class MemoryCache:
         }
 
     async def publish(self, topic: str, message: bytes, *, may_wait: bool = False) -> None:
-        for heard in self._listeners.get(topic, ()):
-            heard.put(message)
+        for buffer in self._listeners.get(topic, ()):
+            buffer.put(message)
 
     @asynccontextmanager
     async def subscribe(self, *topics: str) -> AsyncIterator[SubscriptionBuffer]:
-        heard = SubscriptionBuffer()
+        buffer = SubscriptionBuffer()
         for topic in topics:
-            self._listeners[topic].add(heard)
+            self._listeners[topic].add(buffer)
         try:
-            yield heard
+            yield buffer
         finally:
             for topic in topics:
-                self._listeners[topic].discard(heard)
+                self._listeners[topic].discard(buffer)
                 if not self._listeners[topic]:
                     del self._listeners[topic]
 

@@ -1,4 +1,4 @@
-"""The cache that the settings ask for."""
+"""Open the cache that the settings select."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -11,8 +11,10 @@ from shared.config.settings import CacheSettings
 
 @asynccontextmanager
 async def open_cache(settings: CacheSettings, *, always: str | None = None) -> AsyncIterator[Cache]:
-    """Redis when REDIS_URL is set, else the memory of this process. Never fails to open. Listening
-    to topics like ``always`` costs nothing; see `RedisCache`."""
+    """Open Redis if REDIS_URL is set, otherwise an in-process cache. Opening never fails.
+
+    Topics that match the pattern ``always`` need no subscription round trip; see `RedisCache`.
+    """
     if settings.redis_url is None:
         yield MemoryCache()
         return

@@ -1,7 +1,7 @@
-"""The cache as its users see it: a place to remember what can be forgotten.
+"""The cache interface: expiring keys and pub/sub.
 
-Nothing here is ever the only copy of anything. When the server is away, reads find nothing, writes
-and messages vanish, and no method raises: the platform becomes slower, never wrong.
+The cache never holds the only copy of anything. While the server is down, reads miss, writes and
+messages are dropped, and no method raises. The platform gets slower but stays correct.
 """
 
 from collections.abc import Mapping
@@ -13,7 +13,7 @@ from shared.cache.subscription import SubscriptionBuffer
 
 
 class Cache(Protocol):
-    """Keys with a time to live, and topics that tell whoever listens just now."""
+    """Keys with a time to live, and topics that deliver to their current subscribers."""
 
     async def get(self, key: str) -> bytes | None: ...
 
@@ -22,21 +22,26 @@ class Cache(Protocol):
     async def delete(self, key: str) -> None: ...
 
     async def entries(self, prefix: str) -> Mapping[str, bytes]:
-        """Every key that begins so, with its value. For pages that people look at: a server reads
-        all its keys for it."""
+        """Return all entries whose key starts with ``prefix``.
+
+        The server scans every key, so use this only for admin pages.
+        """
         ...
 
     async def publish(self, topic: str, message: bytes, *, may_wait: bool = False) -> None:
-        """Tell the present subscribers, in the order of the calls and without waiting for a server;
-        the message is lost on everybody else. One that ``may_wait`` travels with the next that may
-        not, or alone after a twentieth of a second."""
+        """Publish to the current subscribers, in call order, without waiting for the server.
+
+        With ``may_wait`` the message is batched with the next urgent one, or sent after 50 ms.
+        """
         ...
 
     def subscribe(self, *topics: str) -> AbstractAsyncContextManager[SubscriptionBuffer]:
-        """Messages of these topics from now on, with those that are still on their way. After a
-        lost connection some may be missing."""
+        """Subscribe to topics. Messages that are already in flight may be delivered too.
+
+        Messages can be lost while the connection is down.
+        """
         ...
 
     async def healthy(self) -> bool:
-        """Whether the server answers at the moment."""
+        """Check whether the server is responding."""
         ...

@@ -1,4 +1,4 @@
-"""The cache on Redis or Valkey. A server that is away is a cache that knows nothing."""
+"""Cache on Redis or Valkey. While the server is down, every read is a miss."""
 
 import asyncio
 from collections import defaultdict
@@ -24,12 +24,14 @@ T = TypeVar("T")
 log = structlog.get_logger()
 
 _TIMEOUT = 0.5
-"""Seconds for one command, with the wait for a connection. A cache slower than this is worth less
-than no cache."""
-_LISTING = 3.0
-"""Seconds for reading all keys."""
-_REST = 1.0
-"""Seconds during which a server that failed is not asked again."""
+"""Seconds allowed for one command, including the wait for a connection.
+
+A slower cache is worse than none.
+"""
+_SCAN_TIMEOUT = 3.0
+"""Seconds allowed for scanning all keys."""
+_COOLDOWN_SECONDS = 1.0
+"""Seconds to skip the server after a failure."""
 _RECONNECT = 0.5
 _FAILURES = (RedisError, OSError, asyncio.TimeoutError)
 _PUBLISH = b"""
@@ -39,17 +41,22 @@ _PUBLISH = b"""
         redis.call('PUBLISH', topic, message)
     end
 """
-"""Any number of messages in one argument, each text behind its length: redis-py reads every answer
-in Python."""
+"""Lua script that publishes many length-prefixed messages passed in one argument.
+
+This gives one response per batch, which matters because redis-py parses responses in Python.
+"""
 _EVAL = b"*4\r\n$4\r\nEVAL\r\n$%d\r\n%b\r\n$1\r\n0\r\n$%d\r\n%b\r\n"
-"""The command on the wire: redis-py's way there is long, and all Python."""
-_UNHURRIED = 0.05
-"""Seconds that a message which may wait does so for another."""
+"""The EVAL command in wire format, to bypass redis-py's slow command encoding."""
+_BATCH_DELAY_SECONDS = 0.05
+"""Seconds that a ``may_wait`` message waits to be batched with others."""
 
 
 class RedisCache:
-    """``prefix`` keeps installations, and test runs, on one server apart. Topics like ``always``,
-    in which a ``*`` stands for anything, are heard without a subscription of their own."""
+    """A `Cache` backed by Redis.
+
+    ``prefix`` separates installations and test runs on one server. ``always`` is a pattern with one
+    ``*`` that stays subscribed, so matching topics need no subscription of their own.
+    """
 
     def __init__(
         self,
@@ -59,7 +66,7 @@ class RedisCache:
         always: str | None = None,
         now: Callable[[], float] = monotonic,
     ) -> None:
-        # `_ask` has the time limit: redis-py's own cost a task and a timer for each message
+        # `_execute` applies the timeout: redis-py's timeouts cost a task and a timer per message
         pool = BlockingConnectionPool.from_url(
             url,
             max_connections=20,
@@ -67,31 +74,38 @@ class RedisCache:
             socket_timeout=None,
             socket_connect_timeout=_TIMEOUT,
         )
-        # it waits for minutes, so it has a connection of its own
-        self._listening = Redis.from_url(url, socket_timeout=None, socket_connect_timeout=_TIMEOUT)
-        self._topics = _Topics(self._listening, self._note_away, always and prefix + always)
+        # pub/sub blocks for minutes, so it gets its own connection
+        self._pubsub_client = Redis.from_url(
+            url, socket_timeout=None, socket_connect_timeout=_TIMEOUT
+        )
+        self._topics = _Topics(self._pubsub_client, self._mark_down, always and prefix + always)
         self._redis = Redis(connection_pool=pool)
         self._prefix = prefix
         self._now = now
-        self._untold: list[bytes] = []
+        self._pending: list[bytes] = []
         self._urgent = asyncio.Event()
-        self._telling: asyncio.Task[None] | None = None
-        self._away_until = 0.0
-        self._is_away = False
+        self._flush_task: asyncio.Task[None] | None = None
+        self._down_until = 0.0
+        self._is_down = False
 
     async def get(self, key: str) -> bytes | None:
-        value = await self._ask(lambda: self._redis.get(self._prefix + key), None)
+        value = await self._execute(lambda: self._redis.get(self._prefix + key), None)
         return value if isinstance(value, bytes) else None
 
     async def set(self, key: str, value: bytes, ttl: timedelta) -> None:
         milliseconds = max(1, int(ttl.total_seconds() * 1000))
-        await self._ask(lambda: self._redis.set(self._prefix + key, value, px=milliseconds), None)
+        await self._execute(
+            lambda: self._redis.set(self._prefix + key, value, px=milliseconds), None
+        )
 
     async def delete(self, key: str) -> None:
-        await self._ask(lambda: self._redis.delete(self._prefix + key), None)
+        await self._execute(lambda: self._redis.delete(self._prefix + key), None)
 
     async def entries(self, prefix: str) -> Mapping[str, bytes]:
-        return await self._ask(lambda: self._entries(self._prefix + prefix), None, _LISTING) or {}
+        return (
+            await self._execute(lambda: self._entries(self._prefix + prefix), None, _SCAN_TIMEOUT)
+            or {}
+        )
 
     async def _entries(self, prefix: str) -> dict[str, bytes]:
         pattern = "".join(f"[{char}]" if char in "*?[" else char for char in prefix) + "*"
@@ -107,96 +121,97 @@ class RedisCache:
         if not may_wait:
             self._urgent.set()
         name = (self._prefix + topic).encode()
-        self._untold += len(name).to_bytes(4), name, len(message).to_bytes(4), message
-        if self._telling is None or self._telling.done():
-            self._telling = asyncio.create_task(self._tell(), name="cache messages")
+        self._pending += len(name).to_bytes(4), name, len(message).to_bytes(4), message
+        if self._flush_task is None or self._flush_task.done():
+            self._flush_task = asyncio.create_task(self._flush(), name="cache messages")
 
-    async def _tell(self) -> None:
-        """A hundred jobs that end at once are told in one message and on one connection."""
-        while self._untold:
+    async def _flush(self) -> None:
+        """Send the buffered messages in batches, one command per batch."""
+        while self._pending:
             if not self._urgent.is_set():
-                await sleep_until(self._urgent, _UNHURRIED)
+                await sleep_until(self._urgent, _BATCH_DELAY_SECONDS)
             self._urgent.clear()
-            told, self._untold = b"".join(self._untold), []
-            await self._ask(partial(self._send, told), None)
+            payload, self._pending = b"".join(self._pending), []
+            await self._execute(partial(self._send, payload), None)
 
-    async def _send(self, told: bytes) -> None:
+    async def _send(self, payload: bytes) -> None:
         pool = self._redis.connection_pool
         connection = await pool.get_connection()  # type: ignore[no-untyped-call] # redis-py's
         try:
-            await connection.send_packed_command(_EVAL % (len(_PUBLISH), _PUBLISH, len(told), told))
+            await connection.send_packed_command(
+                _EVAL % (len(_PUBLISH), _PUBLISH, len(payload), payload)
+            )
             await connection.read_response()
-        except BaseException:  # its answer would be the next user's
+        except BaseException:  # otherwise the connection's next user would read this response
             await connection.disconnect(nowait=True)
             raise
         finally:
             await pool.release(connection)
 
     async def healthy(self) -> bool:
-        self._away_until = 0.0
-        return await self._ask(lambda: self._redis.ping(), False) is not False
+        self._down_until = 0.0
+        return await self._execute(lambda: self._redis.ping(), False) is not False
 
     def subscribe(self, *topics: str) -> AbstractAsyncContextManager[SubscriptionBuffer]:
         return _Subscription(self._topics, [self._prefix + topic for topic in topics])
 
     async def aclose(self) -> None:
-        if self._telling is not None:
-            await asyncio.wait([self._telling], timeout=2 * _TIMEOUT)
-            await cancel_and_wait([self._telling])
+        if self._flush_task is not None:
+            await asyncio.wait([self._flush_task], timeout=2 * _TIMEOUT)
+            await cancel_and_wait([self._flush_task])
         await self._topics.aclose()
         await self._redis.aclose(close_connection_pool=True)
-        await self._listening.aclose()
+        await self._pubsub_client.aclose()
 
-    async def _ask(
-        self, command: Callable[[], Awaitable[T]], otherwise: T | None, seconds: float = _TIMEOUT
+    async def _execute(
+        self, command: Callable[[], Awaitable[T]], default: T | None, seconds: float = _TIMEOUT
     ) -> T | None:
-        if self._now() < self._away_until:
-            return otherwise
+        if self._now() < self._down_until:
+            return default
         try:
             async with asyncio.timeout(seconds):
-                answer = await command()
+                result = await command()
         except _FAILURES as error:
-            self._note_away(error)
-            return otherwise
-        if self._is_away:
-            self._is_away = False
+            self._mark_down(error)
+            return default
+        if self._is_down:
+            self._is_down = False
             log.info("cache_back")
-        return answer
+        return result
 
-    def _note_away(self, error: BaseException) -> None:
-        self._away_until = self._now() + _REST
-        if not self._is_away:
-            self._is_away = True
+    def _mark_down(self, error: BaseException) -> None:
+        self._down_until = self._now() + _COOLDOWN_SECONDS
+        if not self._is_down:
+            self._is_down = True
             log.warning("cache_away", error=type(error).__name__)
 
 
 class _Topics:
-    """What this process listens to, over one connection: a hundred who wait for a hundred jobs cost
-    the server one, and none of them waits until it is made.
+    """All subscriptions of this process, multiplexed over one connection.
 
-    Subscriptions change one after the other, each change bringing all that was wished meanwhile.
-    After a failure the connection is made anew, with everything that somebody listens to.
+    Subscription changes are batched and applied one batch at a time. After a failure the connection
+    is reopened and every active topic is subscribed again.
     """
 
     def __init__(
-        self, redis: Redis, note_away: Callable[[BaseException], None], always: str | None
+        self, redis: Redis, mark_down: Callable[[BaseException], None], always: str | None
     ) -> None:
         self._always = always
         self._begin, _, self._end = (always or "").partition("*")
         self._redis = redis
-        self._note_away = note_away
+        self._mark_down = mark_down
         self._listeners: defaultdict[str, set[SubscriptionBuffer]] = defaultdict(set)
-        self._known: set[str] = set()
-        """What the server was told that we listen to."""
+        self._subscribed: set[str] = set()
+        """The topics currently subscribed on the server."""
         self._pubsub: PubSub | None = None
-        self._reading: asyncio.Task[None] | None = None
+        self._reader: asyncio.Task[None] | None = None
         self._changes: Batcher[None, None, None] = Batcher(self._change, small=MAX_BATCH_SIZE)
 
     async def join(self, heard: SubscriptionBuffer, names: Sequence[str]) -> None:
-        """Give it the messages of these topics from now on."""
+        """Start delivering messages of these topics to the buffer."""
         for name in names:
             self._listeners[name].add(heard)
-        if self._must_tell(names):
+        if self._needs_update(names):
             await self._changes.submit(None, None)
 
     async def leave(self, heard: SubscriptionBuffer, names: Sequence[str]) -> None:
@@ -204,29 +219,29 @@ class _Topics:
             self._listeners[name].discard(heard)
             if not self._listeners[name]:
                 del self._listeners[name]
-        if self._must_tell(names):
+        if self._needs_update(names):
             await self._changes.submit(None, None)
 
     async def aclose(self) -> None:
-        if self._reading is not None:
-            await cancel_and_wait([self._reading])
+        if self._reader is not None:
+            await cancel_and_wait([self._reader])
         await self._drop(self._pubsub)
 
-    def _must_tell(self, names: Sequence[str]) -> bool:
-        """Whether the server has to know who listens to these: of some it tells us anyway."""
-        return self._pubsub is None or not all(map(self._is_always_heard, names))
+    def _needs_update(self, names: Sequence[str]) -> bool:
+        """Check whether the server must be updated. Topics that match ``always`` need no update."""
+        return self._pubsub is None or not all(map(self._matches_pattern, names))
 
-    def _is_always_heard(self, name: str) -> bool:
+    def _matches_pattern(self, name: str) -> bool:
         return bool(self._always) and name.startswith(self._begin) and name.endswith(self._end)
 
-    async def _change(self, _: None, wishes: Sequence[None]) -> Sequence[None]:
-        wanted = {name for name in self._listeners if not self._is_always_heard(name)}
-        fresh, stale = wanted - self._known, self._known - wanted
+    async def _change(self, _: None, requests: Sequence[None]) -> Sequence[None]:
+        wanted = {name for name in self._listeners if not self._matches_pattern(name)}
+        fresh, stale = wanted - self._subscribed, self._subscribed - wanted
         before = self._pubsub
         always = [self._always] if self._always and before is None else []
         if fresh or stale or always:
             pubsub = before or self._redis.pubsub(
-                ignore_subscribe_messages=True, push_handler_func=_as_it_is
+                ignore_subscribe_messages=True, push_handler_func=_pass_through
             )
             try:
                 async with asyncio.timeout(_TIMEOUT):
@@ -237,23 +252,23 @@ class _Topics:
                     if stale:
                         await pubsub.unsubscribe(*stale)
             except _FAILURES as error:
-                self._note_away(error)
+                self._mark_down(error)
                 await self._drop(pubsub)
             else:
                 if self._pubsub is before:
-                    self._pubsub, self._known = pubsub, wanted
-        if self._reading is None or self._reading.done():
-            self._reading = asyncio.create_task(self._read(), name="cache topics")
-        return [None] * len(wishes)
+                    self._pubsub, self._subscribed = pubsub, wanted
+        if self._reader is None or self._reader.done():
+            self._reader = asyncio.create_task(self._read(), name="cache topics")
+        return [None] * len(requests)
 
     async def _drop(self, pubsub: PubSub | None) -> None:
         if pubsub is self._pubsub:
-            self._pubsub, self._known = None, set()
+            self._pubsub, self._subscribed = None, set()
         if pubsub is not None:
-            await pubsub.aclose()  # type: ignore[no-untyped-call] # redis-py types it not
+            await pubsub.aclose()  # type: ignore[no-untyped-call]  # redis-py has no types here
 
     async def _read(self) -> None:
-        """Hand messages out, and open the connection anew when it was lost, until cancelled."""
+        """Dispatch messages until cancelled, reconnecting when the connection is lost."""
         while True:
             pubsub = self._pubsub
             if pubsub is None:
@@ -261,40 +276,40 @@ class _Topics:
                 await self._changes.submit(None, None)
                 continue
             try:
-                await self._hand_out(pubsub)
+                await self._dispatch(pubsub)
             except _FAILURES:
                 await self._drop(pubsub)
 
-    async def _hand_out(self, pubsub: PubSub) -> None:
-        """Read from the connection itself: `PubSub.get_message` sets a timer for each message."""
+    async def _dispatch(self, pubsub: PubSub) -> None:
+        """Read from the connection directly: `PubSub.get_message` sets a timer per message."""
         connection: Any = pubsub.connection
         while pubsub is self._pubsub:
-            told = await connection.read_response(push_request=True)
-            if told[0] in (b"message", b"pmessage"):
-                for heard in self._listeners.get(told[-2].decode(), ()):
-                    heard.put(told[-1])
+            frame = await connection.read_response(push_request=True)
+            if frame[0] in (b"message", b"pmessage"):
+                for buffer in self._listeners.get(frame[-2].decode(), ()):
+                    buffer.put(frame[-1])
             else:
-                await pubsub.handle_message(told)  # type: ignore[no-untyped-call] # redis-py's
+                await pubsub.handle_message(frame)  # type: ignore[no-untyped-call] # redis-py's
 
 
 class _Subscription:
     def __init__(self, topics: _Topics, names: Sequence[str]) -> None:
         self._topics = topics
         self._names = names
-        self._heard = SubscriptionBuffer()
+        self._buffer = SubscriptionBuffer()
 
     async def __aenter__(self) -> SubscriptionBuffer:
         try:
-            await self._topics.join(self._heard, self._names)
+            await self._topics.join(self._buffer, self._names)
         except BaseException:
             await self.__aexit__()
             raise
-        return self._heard
+        return self._buffer
 
     async def __aexit__(self, *_: object) -> None:
-        await self._topics.leave(self._heard, self._names)
+        await self._topics.leave(self._buffer, self._names)
 
 
-async def _as_it_is(pushed: T) -> T:
-    """redis-py's own handler makes a log line of every message, with all that is in it."""
+async def _pass_through(pushed: T) -> T:
+    """Replace redis-py's default push handler, which logs every message with its content."""
     return pushed

@@ -1,4 +1,4 @@
-"""Load a `.env` file into the process environment, below the variables that are already set."""
+"""Load a `.env` file into the environment without overriding variables that are already set."""
 
 import functools
 import io
@@ -12,7 +12,7 @@ from dotenv import load_dotenv
 from dotenv.parser import parse_stream
 
 PATH_VARIABLE = "AI_PLATFORM_ENV_FILE"
-"""Names another file than `./.env`. An empty value switches the file off."""
+"""Names a file to load instead of `./.env`. An empty value disables loading."""
 
 
 @dataclass(frozen=True, slots=True)

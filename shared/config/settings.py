@@ -1,7 +1,7 @@
-"""Settings of all services: small frozen groups read from the environment, units in their types.
+"""Settings of all services, as small frozen groups read from the environment.
 
-Only `main`, `worker` and `bootstrap` modules read them; everything else is given what it needs.
-`.env.example` documents every variable; a test keeps the two equal.
+Only `main`, `worker` and `bootstrap` modules read them; other code receives the values it needs.
+`.env.example` documents every variable, and a test keeps the two in sync.
 """
 
 from datetime import timedelta
@@ -78,11 +78,11 @@ Text = Annotated[str | None, BeforeValidator(_blank_is_unset)]
 ServerAddress = Annotated[
     str | None, BeforeValidator(_blank_is_unset), AfterValidator(_server_address)
 ]
-"""The address of an HTTP server, without a slash at its end."""
+"""The base URL of an HTTP server, without a trailing slash."""
 
 
 def _hosts(*servers: str | None) -> tuple[str, ...]:
-    """``host:port`` of each server that is named, as OUTBOUND_ALLOW_HOSTS would name it."""
+    """Return ``host:port`` of each configured server, in the format of OUTBOUND_ALLOW_HOSTS."""
     found = [urlsplit(server) for server in servers if server is not None]
     return tuple(
         f"{parts.hostname}:{parts.port or (443 if parts.scheme == 'https' else 80)}"
@@ -91,7 +91,7 @@ def _hosts(*servers: str | None) -> tuple[str, ...]:
 
 
 class Group(BaseSettings):
-    """Fields are the environment variables of the same name in upper case."""
+    """Base class of a settings group. Each field is read from its name in upper case."""
 
     model_config = SettingsConfigDict(frozen=True, extra="ignore", case_sensitive=False)
 
@@ -105,15 +105,15 @@ class DatabaseSettings(Group):
     database_max_overflow: int = Field(default=0, ge=0)
     database_pool_recycle_seconds: Seconds = timedelta(seconds=3600)
     database_pool_timeout_seconds: Seconds = timedelta(seconds=10)
-    """Longest wait for a free connection before `Unavailable`; in the gateway a quarter second."""
+    """Maximum wait for a free connection before `Unavailable`. The gateway uses 0.25 s."""
 
 
 class CacheSettings(Group):
     redis_url: Secret = None
-    """Unset: each process remembers for itself."""
+    """If unset, each process uses its own in-memory cache."""
     redis_job_ttl: Seconds = timedelta(seconds=3600)
     conversation_ttl: Seconds = timedelta(seconds=86400)
-    """How long a conversation's prompt context stays cached."""
+    """Time to live of a conversation's cached prompt context."""
 
 
 class QueueSettings(Group):
@@ -140,12 +140,12 @@ class LlmSettings(Group):
     """Names (or patterns with `*`) of variables that `llm_configs.api_key_env` may point at."""
     llm_default_timeout_seconds: Seconds = timedelta(seconds=120)
     llm_chat_timeout_seconds: Seconds = timedelta(seconds=30)
-    """Longest wait for one model call while a customer waits in a chat."""
+    """Timeout of one model call while a customer waits in a chat."""
     llm_max_retries: int = Field(default=3, ge=0)
     llm_retry_initial_delay: Seconds = timedelta(seconds=1)
     llm_retry_max_delay: Seconds = timedelta(seconds=60)
     llm_provider_concurrency: int = Field(default=64, ge=1)
-    """Calls in flight at once to one model of a provider with one key, in each worker process."""
+    """Maximum concurrent calls per provider, model and key, in each worker process."""
     circuit_breaker_failure_threshold: int = Field(default=5, ge=1)
     circuit_breaker_success_threshold: int = Field(default=2, ge=1)
     circuit_breaker_timeout_seconds: Seconds = timedelta(seconds=60)
@@ -154,27 +154,29 @@ class LlmSettings(Group):
 
 class WahaSettings(Group):
     waha_server_url: ServerAddress = None
-    """Seeds the WAHA channel of DEFAULT_TENANT; never a fallback for other tenants. Being named
-    here, its host and port may be reached although private or plain http."""
+    """Seeds the WAHA channel of DEFAULT_TENANT; never a fallback for other tenants.
+
+    Its host and port are allowed even if they are private or use plain HTTP.
+    """
     waha_api_key: Secret = None
     waha_timeout_seconds: Seconds = timedelta(seconds=30)
     send_pace_seconds: SecondsOrZero = timedelta(seconds=1)
-    """Least time between two messages of one number."""
+    """Minimum time between two messages from one number."""
     typing_seconds_per_character: SecondsOrZero = timedelta(seconds=0.03)
     typing_max_seconds: SecondsOrZero = timedelta(seconds=5)
 
 
 class PaymentSettings(Group):
-    """The keys seed accounts of DEFAULT_TENANT; never a fallback for other tenants."""
+    """Payment provider settings. The keys seed DEFAULT_TENANT's accounts and no others."""
 
     midtrans_server_key: Secret = None
     midtrans_is_production: bool = False
     midtrans_server_url: ServerAddress = None
-    """Takes the place of Midtrans' own addresses for every shop, for tests; may be private."""
+    """Replaces Midtrans' URLs for every shop, for tests. May be a private address."""
     xendit_secret_key: Secret = None
     xendit_callback_token: Secret = None
     xendit_server_url: ServerAddress = None
-    """The same for Xendit."""
+    """Replaces Xendit's URL in the same way."""
 
 
 class SecuritySettings(Group):
@@ -183,7 +185,7 @@ class SecuritySettings(Group):
     api_key_pepper: Secret = None
     """32 random bytes in base64; API keys are stored as HMAC under it."""
     outbound_allow_hosts: CommaSeparated = ()
-    """`host` or `host:port` that may be reached although it is private or plain http."""
+    """`host` or `host:port` entries that are allowed even if private or plain HTTP."""
     default_tenant: Text = None
     """Slug of the tenant that the WAHA_* and MIDTRANS_* variables seed."""
 
@@ -194,18 +196,20 @@ class HttpSettings(Group):
     http_fast_path: bool = True
     """Answer valid WhatsApp webhooks and job submissions without ASGI. Responses are the same."""
     public_base_url: Text = None
-    """How the outside reaches the gateway; webhook addresses are made from it."""
+    """The gateway's external URL, used to build webhook URLs."""
     trusted_proxies: Annotated[
         tuple[IPv4Network | IPv6Network, ...], NoDecode, BeforeValidator(_networks)
     ] = ()
     """Addresses or networks of the proxies whose ``X-Forwarded-For`` names the client."""
     simulator_enabled: bool = False
-    """Customers can be played, and they pay in the sandbox if the shop has no payment account."""
+    """Enables simulated customers. They pay in the sandbox if the shop has no payment account."""
     demo_enabled: bool = False
-    """Demo credentials exist; refused together with a non-loopback host."""
+    """Creates demo credentials. Rejected together with a non-loopback host."""
     media_dir: Annotated[Path | None, BeforeValidator(_blank_is_unset)] = None
-    """Folder of product pictures and files of chats, shared by all services that show, fetch and
-    send them; unset takes none in."""
+    """Folder for product images and chat attachments, shared by all services.
+
+    If unset, no files are accepted.
+    """
 
     @property
     def is_public(self) -> bool:
@@ -214,22 +218,22 @@ class HttpSettings(Group):
 
     @property
     def base_url(self) -> str:
-        """How the outside reaches the gateway, without a slash at its end."""
+        """The gateway's external URL, without a trailing slash."""
         here = f"http://{self.http_host}:{self.http_port}"
         return (self.public_base_url or here).rstrip("/")
 
 
 class ConversationSettings(Group):
     message_buffer_initial_delay: SecondsOrZero = timedelta(seconds=2)
-    """Quiet time after the last bubble before the AI answers."""
+    """Quiet time after the customer's last message before the AI replies."""
     message_buffer_max_delay: SecondsOrZero = timedelta(seconds=10)
-    """Longest wait since the first unanswered bubble."""
+    """Maximum wait since the first unanswered message."""
     conversation_lease_seconds: Seconds = timedelta(seconds=30)
     turn_deadline_seconds: Seconds = timedelta(seconds=90)
     turns_per_customer_hour: int = Field(default=60, ge=1)
-    """AI answers one customer may have within an hour; then a person goes on."""
+    """AI replies per customer and hour. Beyond that the conversation is handed over to staff."""
     unknown_send_seconds: Seconds = timedelta(seconds=60)
-    """How long a send without a clear outcome waits for its echo or read-back."""
+    """Time that a send with an unknown outcome waits for its echo or a history check."""
 
 
 class ObservabilitySettings(Group):
@@ -244,7 +248,7 @@ class ObservabilitySettings(Group):
 
 
 class PlatformSettings(Group):
-    """Every group; a service reads those it needs."""
+    """All settings groups. Each service reads the ones it needs."""
 
     database: DatabaseSettings = Field(default_factory=DatabaseSettings)
     cache: CacheSettings = Field(default_factory=CacheSettings)
@@ -259,13 +263,12 @@ class PlatformSettings(Group):
 
     @property
     def outbound_hosts(self) -> tuple[str, ...]:
-        """What channels may reach although it is private or plain http: the hosts that the operator
-        listed, and the WAHA server that the operator named."""
+        """Private or plain-HTTP hosts that channels may reach: OUTBOUND_ALLOW_HOSTS and WAHA."""
         return (*self.security.outbound_allow_hosts, *_hosts(self.waha.waha_server_url))
 
     @property
     def payment_hosts(self) -> tuple[str, ...]:
-        """The same for payment providers."""
+        """Private or plain-HTTP hosts that payment clients may reach."""
         named = _hosts(self.payments.midtrans_server_url, self.payments.xendit_server_url)
         return (*self.security.outbound_allow_hosts, *named)
 

@@ -1,7 +1,7 @@
-"""Doing together what many ask for at once.
+"""Batch concurrent requests by key.
 
-While one piece of work is under way, further wishes gather; the next takes them all. There is no
-timer, so a lone wish waits for nobody, and a burst costs two transactions instead of one each.
+Requests that arrive while a batch runs form the next batch. There is no timer, so a single request
+runs at once.
 """
 
 import asyncio
@@ -15,83 +15,86 @@ G = TypeVar("G", bound=Hashable)
 W = TypeVar("W")
 R = TypeVar("R")
 
-_SMALL = 10
+_DEFAULT_BATCH_SIZE = 10
 MAX_BATCH_SIZE = 100
-_PIECE_SECONDS = 0.05
-"""A burst goes in pieces, so that what follows, often in another process, begins with the first.
-Small ones add less delay, large ones take less CPU: so a piece is what comes in this time on
-average, and grows with the load. docs/performance.md has the figures."""
+_BATCH_SECONDS = 0.05
+"""A batch holds the items that arrive in this time on average, so it grows with the load.
+
+Small batches let the next stage, often in another process, start sooner. Large ones use less CPU.
+"""
 
 BatchHandler = Callable[[G, Sequence[W]], Awaitable[Sequence[R | Exception]]]
-"""Does the wishes of one group; each one's result, or its error, in their order. What it raises is
-everybody's error."""
+"""Processes one group's batch and returns a result or an error per item, in order.
+
+An exception that it raises fails the whole batch.
+"""
 
 
 class Batcher(Generic[G, W, R]):
-    """``await gathered.submit(tenant_id, wish)`` is one wish's own result.
+    """Collects concurrent `submit` calls into batches and returns each caller's own result.
 
-    Of each group at most one piece of work runs at a time, and every wish is part of a piece that
-    began after it. Who stops waiting does not stop the others' work. ``small`` wishes fit into any
-    piece, and under load up to a hundred.
+    At most one batch per group runs at a time, and an item always joins a batch that starts after
+    it was submitted. Cancelling one caller does not affect the others. The size limit of a batch is
+    ``small``, and rises to `MAX_BATCH_SIZE` under load.
     """
 
     def __init__(
         self,
         together: "BatchHandler[G, W, R]",
         *,
-        small: int = _SMALL,
+        small: int = _DEFAULT_BATCH_SIZE,
         monotonic: Callable[[], float] = time.monotonic,
     ) -> None:
-        self._together = together
+        self._handler = together
         self._small = small
         self._monotonic = monotonic
         self._rate, self._rate_at = 0.0, monotonic()
-        """Wishes a second; what is a second old counts for a third."""
-        self._wishes: dict[G, deque[tuple[W, asyncio.Future[R]]]] = {}
-        self._working: set[asyncio.Task[None]] = set()
+        """Items per second, as an exponential moving average with a time constant of one second."""
+        self._pending: dict[G, deque[tuple[W, asyncio.Future[R]]]] = {}
+        self._tasks: set[asyncio.Task[None]] = set()
 
     async def submit(self, group: G, wish: W) -> R:
-        """Raises whatever the work raised for this wish."""
-        done: asyncio.Future[R] = asyncio.get_running_loop().create_future()
-        if group in self._wishes:
-            self._wishes[group].append((wish, done))
-            return await done
-        self._wishes[group] = deque([(wish, done)])
-        task = asyncio.create_task(self._work(group))
-        self._working.add(task)
-        task.add_done_callback(self._working.discard)
-        return await done
+        """Add an item to its group's next batch and return its result, or raise its error."""
+        future: asyncio.Future[R] = asyncio.get_running_loop().create_future()
+        if group in self._pending:
+            self._pending[group].append((wish, future))
+            return await future
+        self._pending[group] = deque([(wish, future)])
+        task = asyncio.create_task(self._run_batches(group))
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+        return await future
 
     def is_busy(self, group: G) -> bool:
-        """Whether a wish of the group waits or is being done."""
-        return group in self._wishes
+        """Check whether the group has a pending or running batch."""
+        return group in self._pending
 
-    async def _work(self, group: G) -> None:
-        """Until nobody of the group wishes anything any more."""
-        waiting = self._wishes[group]
+    async def _run_batches(self, group: G) -> None:
+        """Run batches until the group has no pending items."""
+        waiting = self._pending[group]
         while waiting:
-            now = [waiting.popleft() for _ in range(self._piece_of(len(waiting)))]
+            batch = [waiting.popleft() for _ in range(self._next_batch_size(len(waiting)))]
             try:
-                results = await self._together(group, [wish for wish, _ in now])
-            except Exception as error:  # noqa: BLE001 - whoever waits is told
-                results = [error] * len(now)
-            for (_, done), result in zip(now, results, strict=True):
-                _settle(done, result)
-        del self._wishes[group]
+                results = await self._handler(group, [item for item, _ in batch])
+            except Exception as error:  # noqa: BLE001  # passed to the callers
+                results = [error] * len(batch)
+            for (_, future), result in zip(batch, results, strict=True):
+                _resolve(future, result)
+        del self._pending[group]
 
-    def _piece_of(self, waiting: int) -> int:
-        """How many of them go now."""
+    def _next_batch_size(self, waiting: int) -> int:
+        """Return the size of the next batch and update the arrival rate."""
         before, self._rate_at = self._rate_at, self._monotonic()
         self._rate *= math.exp(before - self._rate_at)
-        piece = min(waiting, max(self._small, int(self._rate * _PIECE_SECONDS)), MAX_BATCH_SIZE)
-        self._rate += piece
-        return piece
+        size = min(waiting, max(self._small, int(self._rate * _BATCH_SECONDS)), MAX_BATCH_SIZE)
+        self._rate += size
+        return size
 
 
-def _settle(done: "asyncio.Future[R]", result: R | Exception) -> None:
-    if done.done():  # whoever waited has gone
+def _resolve(future: "asyncio.Future[R]", result: R | Exception) -> None:
+    if future.done():  # the caller was cancelled
         return
     if isinstance(result, Exception):
-        done.set_exception(result)
+        future.set_exception(result)
     else:
-        done.set_result(result)
+        future.set_result(result)

@@ -1,4 +1,4 @@
-"""The wall clock, named so that it can be passed in."""
+"""The wall clock, as a type that can be injected."""
 
 from collections.abc import Callable
 from datetime import UTC, datetime
@@ -7,5 +7,5 @@ Clock = Callable[[], datetime]
 
 
 def utc_now() -> datetime:
-    """The present moment, aware, in UTC. What is compared with rows asks ``platform_now()``."""
+    """Return the current time in UTC. To compare with rows, use ``platform_now()`` in SQL."""
     return datetime.now(UTC)

@@ -1,16 +1,16 @@
-"""The errors of the platform, one tree.
+"""The platform's error hierarchy.
 
 DomainError
-├── Invalid        the request can never succeed as it stands
-│   └── Unauthorized   nobody, or nobody known, is asking
-├── Forbidden      the asker is known and may not
-├── NotFound       it does not exist for this tenant
-├── Conflict       it does not fit the present state
-├── TooMany        a limit is spent; worth another try after ``retry_after``
-└── Unavailable    something we depend on is away; worth another try
+├── Invalid        the request can never succeed as written
+│   └── Unauthorized   credentials are missing or unknown
+├── Forbidden      the caller is authenticated but lacks permission
+├── NotFound       the resource does not exist for this tenant
+├── Conflict       the request conflicts with the current state
+├── TooMany        a limit was reached; retry after ``retry_after``
+└── Unavailable    a dependency is down; retry later
 
-A concrete error picks one kind, sets a stable ``code`` and says in one sentence what is wrong.
-It knows nothing of HTTP or queues: those map kinds, once, at their edge.
+A concrete error subclasses one category and sets a stable ``code`` and a ``message``. Errors know
+nothing about HTTP or queues: each of those layers maps the categories in one place.
 """
 
 from datetime import timedelta
@@ -18,7 +18,7 @@ from typing import Any, ClassVar
 
 
 class DomainError(Exception):
-    """An outcome the caller must know about, with a stable code and the data that explains it."""
+    """An expected failure, with a stable code and the data that explains it."""
 
     code: ClassVar[str] = "error"
     message: ClassVar[str] = "Something went wrong."
@@ -36,45 +36,43 @@ class DomainError(Exception):
 
 
 class Invalid(DomainError):
-    """The request is not valid."""
+    """The request can never succeed as written."""
 
     code = "invalid"
     message = "The request is not valid."
 
 
 class Unauthorized(Invalid):
-    """Credentials are missing or not known."""
+    """The caller is not authenticated."""
 
     code = "unauthorized"
-    message = "Credentials are missing or not known."
+    message = "The credentials are missing or invalid."
 
 
 class Forbidden(DomainError):
-    """This is not allowed."""
+    """The caller is authenticated but lacks permission."""
 
     code = "forbidden"
-    message = "This is not allowed."
+    message = "You do not have permission to do this."
 
 
 class NotFound(DomainError):
-    """It does not exist."""
+    """The resource does not exist for this tenant."""
 
     code = "not_found"
-    message = "It does not exist."
+    message = "The resource was not found."
 
 
 class Conflict(DomainError):
-    """It does not fit the present state."""
-
     code = "conflict"
-    message = "It does not fit the present state."
+    message = "The request conflicts with the current state."
 
 
 class TooMany(DomainError):
-    """A limit is spent."""
+    """A limit was reached. The caller may retry after ``retry_after``."""
 
     code = "too_many_requests"
-    message = "A limit is spent."
+    message = "A limit has been reached. Try again later."
 
     def __init__(self, detail: str = "", /, *, retry_after: timedelta, **data: Any) -> None:
         super().__init__(detail, **data)
@@ -82,10 +80,10 @@ class TooMany(DomainError):
 
 
 class Unavailable(DomainError):
-    """Something this depends on is away for the moment."""
+    """A dependency is down. The caller may retry."""
 
     code = "unavailable"
-    message = "Something this depends on is away for the moment."
+    message = "A required service is temporarily unavailable. Try again later."
 
     def __init__(
         self, detail: str = "", /, *, retry_after: timedelta | None = None, **data: Any

@@ -1,4 +1,4 @@
-"""Domain events and the base of the aggregates that record them."""
+"""Base classes of domain events and of the aggregates that record them."""
 
 from dataclasses import dataclass, field, fields
 from datetime import datetime
@@ -11,7 +11,7 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class DomainEvent:
-    """Something that happened, in the past tense; ``name`` and ``version`` never change meaning."""
+    """A fact, named in the past tense. A ``name`` and ``version`` never change their meaning."""
 
     name: ClassVar[str]
     version: ClassVar[int] = 1
@@ -20,9 +20,9 @@ class DomainEvent:
     occurred_at: datetime
 
     def body(self) -> dict[str, Any]:
-        """The event's own plain values, as JSON knows them."""
+        """Return the event's own fields as JSON values."""
         kind: type = type(self)
-        return {name: _plain(getattr(self, name)) for name in _own_fields(kind)}
+        return {name: _json_value(getattr(self, name)) for name in _own_fields(kind)}
 
 
 @cache
@@ -30,7 +30,7 @@ def _own_fields(kind: type) -> list[str]:
     return [each.name for each in fields(kind) if each.name not in ("tenant_id", "occurred_at")]
 
 
-def _plain(value: Any) -> Any:
+def _json_value(value: Any) -> Any:
     if isinstance(value, UUID):
         return str(value)
     if isinstance(value, datetime):
@@ -40,9 +40,9 @@ def _plain(value: Any) -> Any:
 
 @dataclass(eq=False, kw_only=True)
 class Aggregate:
-    """A thing with identity whose verbs keep promises and record events.
+    """An entity whose methods enforce its invariants and record domain events.
 
-    Only verbs record; loading one from its row does not.
+    Loading an aggregate from the database records no events.
     """
 
     _events: list[DomainEvent] = field(default_factory=list, init=False, repr=False)
@@ -51,6 +51,6 @@ class Aggregate:
         self._events.append(event)
 
     def pull_events(self) -> list[DomainEvent]:
-        """Hand over what was recorded since the last call."""
+        """Return and clear the recorded events."""
         events, self._events = self._events, []
         return events

@@ -6,10 +6,8 @@ from shared.kernel.errors import Invalid
 
 
 class CurrencyMismatch(Invalid):
-    """Amounts of different currencies do not add up."""
-
     code = "currency_mismatch"
-    message = "Amounts of different currencies do not add up."
+    message = "Amounts in different currencies cannot be added."
 
 
 @dataclass(frozen=True, slots=True, order=False)
@@ -21,7 +19,7 @@ class Money:
 
     def __add__(self, other: "Money") -> "Money":
         if other.currency != self.currency:
-            raise CurrencyMismatch(f"{self.currency} and {other.currency} do not add up")
+            raise CurrencyMismatch(f"Cannot add amounts in {self.currency} and {other.currency}")
         return Money(self.amount + other.amount, self.currency)
 
     def __mul__(self, quantity: int) -> "Money":

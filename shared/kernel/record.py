@@ -1,4 +1,4 @@
-"""Values that are made for every job, and so have to be cheap."""
+"""A cheap dataclass decorator for values that are created for every job."""
 
 from dataclasses import dataclass, field
 from typing import TypeVar, dataclass_transform
@@ -8,6 +8,8 @@ T = TypeVar("T")
 
 @dataclass_transform(kw_only_default=True, frozen_default=True, field_specifiers=(field,))
 def record(kind: type[T]) -> type[T]:
-    """A dataclass that is frozen for the type checker alone: to freeze fields at run time makes
-    each cost several times as much, which was a twentieth of gateway and worker."""
+    """Make a dataclass that is frozen only for the type checker.
+
+    Freezing at run time makes construction several times slower.
+    """
     return dataclass(slots=True, kw_only=True, unsafe_hash=True)(kind)

@@ -1,4 +1,4 @@
-"""How long another server asks us to wait."""
+"""Parse the Retry-After header."""
 
 from datetime import UTC, datetime, timedelta
 from email.utils import parsedate_to_datetime
@@ -8,10 +8,10 @@ MIN_RETRY_AFTER = timedelta(seconds=1)
 
 
 def read_retry_after(value: str | None, *, now: datetime, longest: timedelta) -> timedelta | None:
-    """Read a Retry-After header: seconds or a date (RFC 9110, 10.2.3), also "1.5" and "6s".
+    """Parse a Retry-After value: seconds or a date (RFC 9110, 10.2.3), also "1.5" and "6s".
 
-    At least a second and at most ``longest``, because servers have been seen to say 0, -1 and
-    86400; ``None`` for what cannot be read.
+    The result is clamped between one second and ``longest``, because real servers send 0, -1 and
+    86400. Returns ``None`` for an invalid value.
     """
     if value is None or not value.isascii():
         return None

@@ -1,12 +1,12 @@
-"""Waiting for something that may not come."""
+"""Wait for an event with a timeout."""
 
 import asyncio
 from contextlib import suppress
 
 
 async def sleep_until(woken: asyncio.Event, longest: float | None) -> None:
-    """Sleep until woken, ``longest`` seconds at most."""
-    # not wait_for: until Python 3.12 it forgets a cancellation that meets the event
+    """Sleep until the event is set, for at most ``longest`` seconds."""
+    # not wait_for: before Python 3.12 it loses a cancellation that coincides with the event
     with suppress(TimeoutError):
         async with asyncio.timeout(longest):
             await woken.wait()

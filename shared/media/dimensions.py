@@ -1,8 +1,8 @@
-"""The limits on a picture's dimensions, checked from its headers alone.
+"""Check an image's dimensions against the limits by reading only its headers.
 
-The platform never decodes a picture, but browsers, phones and models do, and a few bytes can
-declare gigabytes of pixels. An imaging library would not do here: it rejects a truncated file
-without saying what size the file declares, while other decoders allocate that size.
+The platform never decodes an image, but browsers, phones and models do, and a few bytes can declare
+gigabytes of pixels. An imaging library would not do here: it rejects a truncated file without
+reporting the declared size, while other decoders allocate that size.
 """
 
 import re
@@ -17,7 +17,7 @@ from shared.media.kinds import image_type
 MAX_SIDE: Final = 16_384
 MAX_PIXELS: Final = 64_000_000
 _MAX_BLOCKS: Final = 200_000
-"""Bounds the time of a check. A real picture of 16 MB has at most a third as many."""
+"""Bounds the time of a check. A real 16 MB image has at most a third as many blocks."""
 
 _Size: TypeAlias = tuple[int, int]
 _NO_SIZE: Final = (0, 0)
@@ -27,7 +27,7 @@ _JPEG_SCAN: Final = 0xDA
 
 
 def oversize_reason(data: bytes) -> str | None:
-    """Explain why a picture exceeds the limits; ``None`` for any other file."""
+    """Explain why an image exceeds the limits. Return ``None`` for any other file."""
     read = _READERS.get(image_type(data) or "")
     if read is None:
         return None

@@ -1,4 +1,4 @@
-"""Files of the platform, by paths such as ``0192…/3fa8….jpg``, and the folder that keeps them."""
+"""File storage by relative path, such as ``0192…/3fa8….jpg``, and its folder implementation."""
 
 import asyncio
 from pathlib import Path
@@ -9,38 +9,33 @@ from shared.kernel.errors import Unavailable
 
 
 class NoMediaFolder(Unavailable):
-    """MEDIA_DIR names no folder, so there is no place for files."""
-
     code = "no_media_folder"
-    message = "MEDIA_DIR names no folder, so there is no place for files."
+    message = "Files cannot be stored because MEDIA_DIR is not set."
 
 
 class MediaNotWritten(Unavailable):
-    """The folder that MEDIA_DIR names could not be written to."""
-
     code = "media_not_written"
-    message = "The folder that MEDIA_DIR names could not be written to."
+    message = "The folder in MEDIA_DIR is not writable."
 
 
 class MediaStore(Protocol):
-    """What is stored under a path never changes."""
+    """Storage for immutable files: the content under a path never changes."""
 
     async def put(self, path: str, data: bytes) -> None:
-        """Keep it. Raises `Unavailable` when there is no place for it."""
+        """Store a file. Raises `Unavailable` if it cannot be written."""
         ...
 
     async def find(self, path: str) -> bytes | None:
-        """``None`` also for a path that leads elsewhere."""
+        """Return a file's content, or ``None`` if it is missing or outside the store."""
         ...
 
     async def remove(self, path: str) -> None:
-        """Nobody finds it any more; where nothing is, nothing happens. Raises `Unavailable` when
-        that cannot be done now."""
+        """Delete a file if it exists. Raises `Unavailable` if it cannot be deleted now."""
         ...
 
 
 class MediaFolder:
-    """Keeps the promises of `MediaStore`. Processes that share the folder see the same files."""
+    """A `MediaStore` in a local folder, which several processes may share."""
 
     def __init__(self, folder: Path | None) -> None:
         self._folder = folder and folder.resolve()
@@ -79,7 +74,7 @@ class MediaFolder:
 
 
 def _write(file: Path, data: bytes) -> None:
-    """Whole or not at all, for whoever reads beside it."""
+    """Write atomically, so that a concurrent reader never sees a partial file."""
     if file.exists():
         return
     file.parent.mkdir(parents=True, exist_ok=True)

@@ -1,4 +1,4 @@
-"""What files are, by their bytes, and where the gateway shows pictures of products."""
+"""Detect file types from their content, and build media paths and URLs."""
 
 from typing import Final
 from urllib.parse import quote
@@ -7,7 +7,7 @@ from uuid import UUID
 MEDIA_PREFIX = "/media/"
 
 _CHATS: Final = "chats"
-_ENDINGS: Final = {
+_EXTENSIONS: Final = {
     "image/jpeg": "jpg",
     "image/png": "png",
     "image/webp": "webp",
@@ -26,7 +26,7 @@ _ENDINGS: Final = {
     "application/vnd.openxmlformats-officedocument.presentationml.presentation": "pptx",
     "text/plain": "txt",
 }
-_BEGINNINGS: Final = (
+_MAGIC_BYTES: Final = (
     (b"OggS", "audio/ogg"),
     (b"ID3", "audio/mpeg"),
     (b"\xff\xfb", "audio/mpeg"),
@@ -42,7 +42,7 @@ _CONTROLS: Final = bytes(sorted(set(range(32)) - set(b"\t\n\r\f\x1b")))
 
 
 def image_type(data: bytes) -> str | None:
-    """The MIME type by the first bytes, whatever the sender calls it; ``None``: no picture."""
+    """Detect an image's MIME type from its first bytes. Return ``None`` for other files."""
     if data.startswith(b"\xff\xd8\xff"):
         return "image/jpeg"
     if data.startswith(b"\x89PNG\r\n\x1a\n"):
@@ -55,10 +55,12 @@ def image_type(data: bytes) -> str | None:
 
 
 def file_type(data: bytes) -> str | None:
-    """The same for everything that people send in chats: pictures, sound, films, documents. Text of
-    any kind is plain text. ``None``: a program, an archive, or nothing that we know."""
+    """Detect the MIME type of a chat attachment: image, audio, video or document.
+
+    All text counts as ``text/plain``. Returns ``None`` for programs, archives and unknown types.
+    """
     found = image_type(data) or next(
-        (t for start, t in _BEGINNINGS if data.startswith(start)), None
+        (t for start, t in _MAGIC_BYTES if data.startswith(start)), None
     )
     if found is not None:
         return found
@@ -73,38 +75,38 @@ def file_type(data: bytes) -> str | None:
 
 
 def kind_of(mimetype: str) -> str:
-    """``image``, ``voice``, ``video`` or ``document``, as chats tell them apart."""
+    """Map a MIME type to ``image``, ``voice``, ``video`` or ``document``."""
     return {"image": "image", "audio": "voice", "video": "video"}.get(
         mimetype.partition("/")[0], "document"
     )
 
 
 def private_path(tenant_id: UUID, file_id: UUID, mimetype: str) -> str:
-    """Where a file of a chat is kept; only who may read the chat is shown it."""
+    """Return the storage path of a chat attachment, which only the chat's readers may see."""
     return f"{tenant_id}/{_CHATS}/{file_id}.{extension_of(mimetype)}"
 
 
 def is_private(path: str) -> bool:
-    """Whether this is no picture for everybody."""
+    """Check whether a path is a chat attachment rather than a public image."""
     return _CHATS in path.split("/")
 
 
 def extension_of(mimetype: str) -> str:
-    """What a file of this type is called: ``jpg``."""
-    return _ENDINGS[mimetype]
+    """Return the file extension for a MIME type, such as ``jpg``."""
+    return _EXTENSIONS[mimetype]
 
 
 def product_image_url(base_url: str, path: str) -> str:
-    """Where the gateway at ``base_url`` shows the picture that is stored under this path."""
+    """Return the gateway's public URL of a stored product image."""
     return f"{base_url}{MEDIA_PREFIX}{quote(path)}"
 
 
 def _office_type(data: bytes) -> str | None:
-    """An office document is an archive with a folder of its program's."""
+    """Detect an Office document: a ZIP archive with a folder named after its application."""
     if b"[Content_Types].xml" not in data:
         return None
-    ending = next((ending for folder, ending in _OFFICE if folder in data), None)
-    return next((kind for kind, known in _ENDINGS.items() if known == ending), None)
+    extension = next((extension for folder, extension in _OFFICE if folder in data), None)
+    return next((kind for kind, known in _EXTENSIONS.items() if known == extension), None)
 
 
 def _is_text(data: bytes) -> bool:

@@ -1,4 +1,4 @@
-"""A file whose age says that a service lives: read by `/ready`, by container health checks."""
+"""Heartbeat files, whose age shows `/ready` and container health checks that a service is alive."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -9,14 +9,14 @@ from time import time
 
 INTERVAL = timedelta(seconds=5)
 STALE_AFTER = timedelta(seconds=15)
-"""Three beats missed: the service hangs, or is gone."""
+"""After three missed beats the service is considered hung or dead."""
 
 
 @asynccontextmanager
 async def heartbeat(run_dir: Path | None, service: str) -> AsyncIterator[None]:
-    """Beat while the block runs. Enter it when the service can work, not before.
+    """Touch the heartbeat file while the block runs. Enter it only once the service is ready.
 
-    The beat is a task of the service's own loop: a loop that is blocked stops beating.
+    The task runs on the service's own event loop, so a blocked loop stops the heartbeat.
     """
     if run_dir is None:
         yield
@@ -34,16 +34,16 @@ async def heartbeat(run_dir: Path | None, service: str) -> AsyncIterator[None]:
 
 
 def age(run_dir: Path, service: str) -> timedelta | None:
-    """Time since the last beat; ``None`` when the service never beat or has ended."""
+    """Return the time since the last beat, or ``None`` if the service is not running."""
     try:
-        beaten = _path(run_dir, service).stat().st_mtime
+        modified_at = _path(run_dir, service).stat().st_mtime
     except FileNotFoundError:
         return None
-    return timedelta(seconds=max(0.0, time() - beaten))
+    return timedelta(seconds=max(0.0, time() - modified_at))
 
 
 def is_alive(run_dir: Path, service: str) -> bool:
-    """Whether the service has beaten lately."""
+    """Check whether the service's heartbeat is recent."""
     since = age(run_dir, service)
     return since is not None and since < STALE_AFTER
 

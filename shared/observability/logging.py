@@ -1,7 +1,7 @@
-"""Logs: one JSON line per event, with ids and without what people wrote.
+"""Structured logging: one JSON line per event, with personal data and secrets redacted.
 
-A name of an event and ids are all a line needs. What slips in all the same is cut out here: keys
-that hold text, numbers or secrets are masked by name, and phone numbers and keys by their shape.
+A log line needs only an event name and ids. As a safeguard, sensitive fields are masked by key
+name, and phone numbers and API keys by pattern.
 """
 
 import json
@@ -21,8 +21,10 @@ import structlog
 from shared.config.settings import ObservabilitySettings
 
 REQUEST_ID: ContextVar[str | None] = ContextVar("request_id", default=None)
-"""Stands in every line that is logged while it is set. structlog's own binding costs ten times as
-much, too much for a request that may log nothing."""
+"""Added to every log line while it is set.
+
+Much cheaper than structlog's context binding, which matters for requests that log nothing.
+"""
 
 _MASK = "[redacted]"
 _PRIVATE_KEYS = re.compile(
@@ -30,7 +32,7 @@ _PRIVATE_KEYS = re.compile(
     r"|token|api_?key|authorization|cookie|signature|url|dsn)($|_)",
     re.IGNORECASE,
 )
-_PRIVATE_SHAPES = (
+_PRIVATE_PATTERNS = (
     re.compile(r"aip_[a-z0-9]{12}_[A-Za-z0-9_-]{43}"),
     re.compile(r"\b(?:sk|pk|rk|SB-Mid|Mid|xnd)[-_][A-Za-z0-9_-]{12,}"),
     re.compile(r"\b[a-z][a-z0-9+]*://[^\s/:@]*:[^\s/@]+@"),
@@ -47,7 +49,7 @@ def configure(service: str, settings: ObservabilitySettings) -> None:
     shared: list[structlog.typing.Processor] = [
         structlog.contextvars.merge_contextvars,
         structlog.processors.add_log_level,
-        partial(_stamp, service),
+        partial(_add_context, service),
         _exception_type,
         redact,
     ]
@@ -76,26 +78,26 @@ def configure(service: str, settings: ObservabilitySettings) -> None:
 def _json(event: Any, *, default: Callable[[Any], Any]) -> str:
     try:
         return orjson.dumps(event, default=default).decode()
-    except TypeError:  # half a character, a huge number, a key that is no text
+    except TypeError:  # a lone surrogate, a huge integer or a non-string key
         return json.dumps(event, default=default, separators=(",", ":"))
 
 
 def redact(_: Any, __: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
-    """Mask what must not be written down; the last processor before the line is rendered."""
-    private, others = _told_apart(*event)
+    """Mask sensitive values. This is the last processor before rendering."""
+    private, others = _partition_keys(*event)
     for key in private:
         event[key] = _MASK
     for key in others:
         if type(value := event[key]) is str:
-            event[key] = _without_private_shapes(value)
+            event[key] = _mask_patterns(value)
         elif type(value) not in _HARMLESS:
             event[key] = _clean(value)
     return event
 
 
-@lru_cache(maxsize=1000)  # there are as many as the code has lines that log
-def _told_apart(*keys: str) -> tuple[Sequence[str], Sequence[str]]:
-    """Those that are private by their names, and those whose values have to be looked at."""
+@lru_cache(maxsize=1000)  # one entry per logging call site
+def _partition_keys(*keys: str) -> tuple[Sequence[str], Sequence[str]]:
+    """Split keys into those masked by name and those whose values must be scanned."""
     unsafe = [key for key in keys if key not in _SAFE_NAMES]
     private = [key for key in unsafe if _PRIVATE_KEYS.search(key) and not _ID_KEYS.search(key)]
     return private, [key for key in unsafe if key not in private]
@@ -103,8 +105,8 @@ def _told_apart(*keys: str) -> tuple[Sequence[str], Sequence[str]]:
 
 def _clean(value: Any) -> Any:
     if isinstance(value, str):
-        return _without_private_shapes(value)
-    if isinstance(value, UUID):  # asyncpg's own kind would be written as "UUID('…')"
+        return _mask_patterns(value)
+    if isinstance(value, UUID):  # asyncpg's subclass would be written as "UUID('…')"
         return str(value)
     if isinstance(value, Mapping):
         return {k: _MASK if _PRIVATE_KEYS.search(str(k)) else _clean(v) for k, v in value.items()}
@@ -113,19 +115,19 @@ def _clean(value: Any) -> Any:
     return value
 
 
-@lru_cache(maxsize=1000)  # methods, routes, tenants: most of a line has been seen a moment ago
-def _without_private_shapes(value: str) -> str:
-    if value.isalnum() and not value.isdigit():  # as ids are: every shape has a sign, or no letter
+@lru_cache(maxsize=1000)  # most values repeat: methods, routes, tenants
+def _mask_patterns(value: str) -> str:
+    if value.isalnum() and not value.isdigit():  # fast path for ids: no pattern matches these
         return value
-    for shape in _PRIVATE_SHAPES:
-        value = shape.sub(_MASK, value)
+    for pattern in _PRIVATE_PATTERNS:
+        value = pattern.sub(_MASK, value)
     return value
 
 
-def _stamp(
+def _add_context(
     service: str, _: Any, __: str, event: MutableMapping[str, Any]
 ) -> MutableMapping[str, Any]:
-    """When it was said, by which service, and in which request."""
+    """Add the timestamp, service name and request id."""
     event["timestamp"] = datetime.now(UTC).isoformat(timespec="microseconds")[:-6] + "Z"
     event.setdefault("service", service)
     if (request_id := REQUEST_ID.get()) is not None:
@@ -134,13 +136,13 @@ def _stamp(
 
 
 def _exception_type(_: Any, __: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
-    """Keep an exception's type and where it was raised; its message may quote a customer."""
-    told = event.pop("exc_info", None)
-    if not told:
+    """Log an exception's type and stack frames, but not its message, which may be private."""
+    exc_info = event.pop("exc_info", None)
+    if not exc_info:
         return event
-    error = told if isinstance(told, BaseException) else sys.exc_info()[1]
-    if isinstance(told, tuple):
-        error = told[1]
+    error = exc_info if isinstance(exc_info, BaseException) else sys.exc_info()[1]
+    if isinstance(exc_info, tuple):
+        error = exc_info[1]
     if error is None:
         return event
     event["exc_type"] = type(error).__name__
@@ -154,7 +156,7 @@ def _exception_type(_: Any, __: str, event: MutableMapping[str, Any]) -> Mutable
 
 
 def _library_line(_: Any, __: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
-    """Other people's log lines are sentences with data in them: keep who spoke and how loudly."""
+    """Reduce a library's log record to its logger and level: its text may hold private data."""
     record = event.get("_record")
     if record is not None:
         event["event"] = "library_message"

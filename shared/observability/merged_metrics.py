@@ -1,4 +1,4 @@
-"""The metrics of all processes of one machine on one page, each sample with its process' name."""
+"""Merge the metrics of all local processes into one page, labelled by process."""
 
 import asyncio
 from collections.abc import Iterable, Mapping
@@ -13,22 +13,22 @@ from shared.observability.metrics import SOCKET_SUFFIX, own_sockets, read_metric
 
 
 async def read_all(process: str, run_dir: Path | None) -> bytes:
-    """Our own metrics and those of the neighbours in ``run_dir``, in Prometheus' text format.
+    """Return the metrics of this process and the others in ``run_dir``, in Prometheus format.
 
-    ``process`` is our name; where we answer on a socket ourselves, that socket's name counts. A
-    neighbour that does not answer is left out.
+    ``process`` labels this process, unless it serves a metrics socket, whose name is then used. A
+    process that does not respond is left out.
     """
     sockets = [] if run_dir is None else sorted(run_dir.glob(f"*{SOCKET_SUFFIX}"))
     ours = own_sockets()
     neighbours = [socket for socket in sockets if socket not in ours]
-    answers = await asyncio.gather(*(read_metrics(socket) for socket in neighbours))
-    told = {next((_name(socket) for socket in ours), process): generate_latest(REGISTRY)}
-    told.update((_name(socket), text) for socket, text in zip(neighbours, answers, strict=True))
-    return await asyncio.to_thread(merge, told)
+    responses = await asyncio.gather(*(read_metrics(socket) for socket in neighbours))
+    pages = {next((_name(socket) for socket in ours), process): generate_latest(REGISTRY)}
+    pages.update((_name(socket), text) for socket, text in zip(neighbours, responses, strict=True))
+    return await asyncio.to_thread(merge, pages)
 
 
 def merge(told: Mapping[str, bytes]) -> bytes:
-    """One page of several processes' pages: each family once, ``process`` in every sample."""
+    """Merge metrics pages: list each family once and add a ``process`` label to every sample."""
     families: dict[str, Metric] = {}
     for process, text in told.items():
         for family in text_string_to_metric_families(text.decode()):

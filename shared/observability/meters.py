@@ -1,7 +1,6 @@
-"""Counters and histograms for what is counted with every request, job or piece of work.
+"""Lock-free Prometheus counters and histograms for hot paths.
 
-They are the library's, without its lock and its checks, which are more code than the counting.
-So they are for the event loop's thread alone.
+They skip the library's lock and checks, so use them only from the event loop's thread.
 """
 
 from bisect import bisect_left

@@ -1,4 +1,4 @@
-"""Metrics of one process, and where they can be read.
+"""Serve and read the Prometheus metrics of one process.
 
 Metrics are module-level `prometheus_client` objects beside the code they measure. The gateway
 serves its own at ``/metrics``; a worker opens METRICS_PORT, or a unix socket in RUN_DIR that the
@@ -20,24 +20,24 @@ _HEAD = (
 )
 _REQUEST_SECONDS = 5.0
 SOCKET_SUFFIX = ".metrics.sock"
-_own_sockets: set[Path] = set()  # as the registry, one for the whole process
+_own_sockets: set[Path] = set()  # process-wide, like the registry
 
 
 @asynccontextmanager
 async def serve_metrics(service: str, settings: ObservabilitySettings) -> AsyncIterator[None]:
-    """Answer ``GET /metrics`` while the block runs, on the port or the socket of the settings."""
+    """Serve ``GET /metrics`` on the configured port and socket while the block runs."""
     servers: list[asyncio.Server] = []
     socket_path = None
     try:
         if settings.metrics_port is not None:
             servers.append(
-                await asyncio.start_server(_answer, "0.0.0.0", settings.metrics_port)  # noqa: S104
+                await asyncio.start_server(_handle_scrape, "0.0.0.0", settings.metrics_port)  # noqa: S104
             )
         if settings.run_dir is not None:
             settings.run_dir.mkdir(parents=True, exist_ok=True)
             socket_path = settings.run_dir / f"{service}{SOCKET_SUFFIX}"
             socket_path.unlink(missing_ok=True)
-            servers.append(await asyncio.start_unix_server(_answer, socket_path))
+            servers.append(await asyncio.start_unix_server(_handle_scrape, socket_path))
             _own_sockets.add(socket_path)
         yield
     finally:
@@ -49,7 +49,7 @@ async def serve_metrics(service: str, settings: ObservabilitySettings) -> AsyncI
             socket_path.unlink(missing_ok=True)
 
 
-async def _answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+async def _handle_scrape(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     try:
         async with asyncio.timeout(_REQUEST_SECONDS):
             await reader.readuntil(b"\r\n\r\n")
@@ -57,7 +57,7 @@ async def _answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) ->
             writer.write(_HEAD.format(length=len(body)).encode() + body)
             await writer.drain()
     except (OSError, TimeoutError, asyncio.IncompleteReadError, asyncio.LimitOverrunError):
-        pass  # a scraper that went away
+        pass  # the scraper disconnected
     finally:
         writer.close()
         with suppress(OSError):
@@ -65,20 +65,20 @@ async def _answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) ->
 
 
 def own_sockets() -> frozenset[Path]:
-    """The sockets that this very process answers on."""
+    """Return the metrics sockets that this process serves."""
     return frozenset(_own_sockets)
 
 
 async def read_metrics(socket_path: Path) -> bytes:
-    """The metrics of a neighbour process; empty when it does not answer, or breaks off."""
+    """Fetch another process's metrics. Return empty bytes on a failed or partial response."""
     try:
         async with asyncio.timeout(_REQUEST_SECONDS):
             reader, writer = await asyncio.open_unix_connection(socket_path)
             writer.write(b"GET /metrics HTTP/1.1\r\nhost: localhost\r\n\r\n")
-            answer = await reader.read()
+            response = await reader.read()
             writer.close()
     except (OSError, TimeoutError):
         return b""
-    head, _, body = answer.partition(b"\r\n\r\n")
+    head, _, body = response.partition(b"\r\n\r\n")
     is_whole = head.endswith(b"content-length: %d" % len(body))
     return body if is_whole else b""

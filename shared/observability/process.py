@@ -1,4 +1,4 @@
-"""The life of a service process: settings, logs, signals, metrics, exit code."""
+"""Run a service process: settings, logging, signals, metrics and exit code."""
 
 import asyncio
 import gc
@@ -17,11 +17,14 @@ from shared.observability.metrics import serve_metrics
 
 T = TypeVar("T")
 Serve = Callable[[PlatformSettings, asyncio.Event], Awaitable[None]]
-"""Runs a service until the event is set, then finishes what it holds and returns."""
+"""Runs a service until the event is set, then finishes its in-flight work and returns."""
 
-_NEW_OBJECTS = 50_000
-"""Containers made and not freed, after which the collector looks at the young ones. More than
-a hundred jobs in flight hold: looking at those found nothing, and took a thirtieth of a worker."""
+_GC_THRESHOLD = 50_000
+"""Net allocations that trigger a young-generation collection.
+
+It is above what a hundred in-flight jobs hold, so the collector does not keep scanning live
+objects.
+"""
 
 log = structlog.get_logger()
 
@@ -47,23 +50,25 @@ def run_services(process: str, services: Mapping[str, Serve]) -> None:
 
 
 def run_tuned(work: Coroutine[Any, Any, T]) -> T:
-    """`asyncio.run` with the event loop and the garbage collector as a service has them."""
+    """Run a coroutine like `asyncio.run`, with the services' event loop and GC settings."""
     tune_garbage_collector()
     with asyncio.Runner(loop_factory=loop_factory()) as runner:
         return runner.run(work)
 
 
 def tune_garbage_collector() -> None:
-    """What is imported by now stays for good, and requests make few cycles: looking at everything
-    after each 700 new objects took a tenth of a busy gateway's time."""
+    """Freeze the objects created at import time and make garbage collection less frequent.
+
+    Requests create few reference cycles, so the default threshold of 700 wastes CPU.
+    """
     gc.collect()
     gc.freeze()
-    gc.set_threshold(_NEW_OBJECTS, 10, 10)
-    gc.enable()  # who starts a service may have spared its imports too
+    gc.set_threshold(_GC_THRESHOLD, 10, 10)
+    gc.enable()  # the entry point may have disabled it during imports
 
 
 def loop_factory() -> Callable[[], asyncio.AbstractEventLoop] | None:
-    """libuv's loop where it is installed: half the price of Python's own for a busy socket."""
+    """Return uvloop's loop factory if it is installed, because it is faster than asyncio's."""
     try:
         import uvloop
     except ImportError:
@@ -84,7 +89,7 @@ async def _run(process: str, settings: PlatformSettings, services: Mapping[str, 
 
 
 async def _guard(name: str, serve: Serve, settings: PlatformSettings, stop: asyncio.Event) -> bool:
-    """Run one service; whatever ends it ends the process, and is told once, here."""
+    """Run one service and log how it ended. Its end stops the whole process."""
     log.info("service_starting", service=name)
     try:
         await serve(settings, stop)

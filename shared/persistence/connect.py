@@ -82,9 +82,7 @@ def parse_url(url: str) -> URL:
     except (ArgumentError, ValueError):
         parsed = None
     if parsed is None or parsed.get_backend_name() not in ("postgres", "postgresql"):
-        raise UnusableDatabaseUrl(
-            "The database URL is no address such as postgresql://user@host/db"
-        )
+        raise UnusableDatabaseUrl("The database URL must look like postgresql://user@host/db")
     return parsed
 
 
@@ -139,7 +137,7 @@ async def is_behind_pooler(
     *,
     timeout: float | None = None,
 ) -> bool:
-    """Check for a connection pooler, which greets with a process id of its own making."""
+    """Detect a connection pooler, which reports a made-up process id at connection time."""
     # no prepared statement: a pooler in transaction mode may not support them
     query = f"SELECT WHERE pg_backend_pid() <> {int(connection.get_server_pid())}"
     return bool(await connection.execute(query, timeout=timeout) == "SELECT 1")

@@ -1,4 +1,4 @@
-"""Doing a unit of work again when another transaction was in its way."""
+"""Retry a unit of work after a deadlock, serialization failure or lock timeout."""
 
 import asyncio
 import random
@@ -15,16 +15,16 @@ MAX_CONTENTION_ATTEMPTS = 5
 async def retry_on_contention(
     unit: Callable[[], Awaitable[T]], rng: random.Random | None = None
 ) -> T:
-    """What ``unit`` returns, at the latest the fifth time; in between up to a third of a second.
+    """Run ``unit``, retrying on contention: five attempts, with random pauses of up to 0.32 s.
 
-    The whole unit is done anew, so it must hold nothing that may not happen twice.
+    The whole unit runs again, so it must have no side effects outside its transaction.
 
     Raises:
-        Contended: others were in the way all the time.
+        Contended: every attempt conflicted with another transaction.
     """
-    for tries in range(1, MAX_CONTENTION_ATTEMPTS):
+    for attempt in range(1, MAX_CONTENTION_ATTEMPTS):
         try:
             return await unit()
         except Contended:
-            await asyncio.sleep((rng or random).uniform(0, 0.02 * 2**tries))
+            await asyncio.sleep((rng or random).uniform(0, 0.02 * 2**attempt))
     return await unit()

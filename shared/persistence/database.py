@@ -1,4 +1,4 @@
-"""The connection to PostgreSQL as the runtime role, and short transactions across tenants."""
+"""The PostgreSQL connection pool of the runtime role, and short cross-tenant transactions."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
@@ -28,41 +28,39 @@ from shared.persistence.connect import (
 from shared.persistence.driver.connection import DRIVER_ERRORS, AutoBeginConnection, driver_of
 from shared.persistence.driver.pool import FairPool, check_in, check_out
 
-_GOODBYE_SECONDS = 2.0
-_STATEMENTS_KEPT = 300
-"""Prepared per connection: more than a process has, catalogue searches of any length included."""
+_CLOSE_TIMEOUT_SECONDS = 2.0
+_STATEMENT_CACHE_SIZE = 300
+"""Prepared statements per connection. Enough for all of a process's queries, searches included."""
 _READ_ONLY = "25006"
-"""A standby, or an operator's switch."""
+"""SQLSTATE of a write on a standby, or on a server that an operator set to read-only."""
 
-_Greeting = Callable[[AutoBeginConnection], Awaitable[None]]
+_Prepare = Callable[[AutoBeginConnection], Awaitable[None]]
 
 
 class DatabaseUnavailable(Unavailable):
-    """The database does not answer."""
-
     code = "database_unavailable"
-    message = "The database does not answer."
+    message = "The database is not responding."
 
 
 class CommitUnclear(DatabaseUnavailable):
-    """The connection broke during COMMIT: whether it happened, only another look can tell."""
+    """The outcome of a COMMIT is unknown; only reading the data again can tell."""
 
-    message = "The connection broke during COMMIT: whether it happened, only another look can tell."
+    message = "The database connection broke during the commit. Check whether it was saved."
 
 
 class Contended(Unavailable):
-    """Another transaction was in the way and this one is undone; the same again will do."""
+    """A deadlock, serialization failure or lock timeout. Retrying is safe."""
 
     code = "contended"
-    message = "Another transaction was in the way and this one is undone; the same again will do."
+    message = "The change conflicted with another transaction and was not saved. Try again."
 
 
 class UnsafeRole(Exception):
-    """The runtime role could walk around row-level security."""
+    """The runtime role is able to bypass row-level security."""
 
 
 class SystemRole(StrEnum):
-    """The four roles that see across tenants, each only what its work needs."""
+    """The roles that can access all tenants, each limited to what its task needs."""
 
     INGEST = "platform_ingest"
     RELAY = "platform_relay"
@@ -70,26 +68,29 @@ class SystemRole(StrEnum):
     OPERATOR = "platform_operator"
 
 
-_BY_INDEX: Final = "SET LOCAL enable_seqscan = off; SET LOCAL enable_bitmapscan = off; "
-"""The queue is empty most of the time. A plan that is made then reads the whole table, as nothing
-is in it; and the connection keeps that plan when thousands of finished rows wait for a vacuum.
-A bitmap scan, too, reads all of those each time."""
+_FORCE_INDEX_SCANS: Final = "SET LOCAL enable_seqscan = off; SET LOCAL enable_bitmapscan = off; "
+"""Forces index scans on the queue.
+
+The table is usually empty, so the planner would pick a sequential scan, and the connection would
+keep that plan when thousands of dead rows await a vacuum. A bitmap scan also reads all dead rows
+each time.
+"""
 
 
 class NullWaker:
-    """A waker for processes without workers: rows are found by the next poll."""
+    """A `Waker` that does nothing. Workers find new tasks on their next poll."""
 
     def wake(self, queue: Queue) -> None:
         return None
 
 
 class Database:
-    """An engine of the runtime role. ``waker`` is told which queues got work with each commit."""
+    """The runtime role's engine, and the ``waker`` to notify when a commit adds tasks."""
 
     def __init__(self, engine: AsyncEngine, waker: Waker | None = None) -> None:
         self.engine = engine
         self.waker: Waker = waker or NullWaker()
-        self._beside: list[Callable[[], Awaitable[None]]] = []
+        self._close_callbacks: list[Callable[[], Awaitable[None]]] = []
 
     @property
     def dsn(self) -> str:
@@ -98,22 +99,22 @@ class Database:
         return url.render_as_string(hide_password=False)
 
     def closes_with_it(self, close: Callable[[], Awaitable[None]]) -> None:
-        """Have a connection beside the pool closed together with the pool."""
-        self._beside.append(close)
+        """Register a callback that closes a non-pooled connection when the pool closes."""
+        self._close_callbacks.append(close)
 
     async def close(self) -> None:
-        """Say goodbye to the server, if it listens."""
+        """Close all connections gracefully, or abandon them if the server does not respond."""
         try:
-            async with asyncio.timeout(_GOODBYE_SECONDS):
-                for close in self._beside:
+            async with asyncio.timeout(_CLOSE_TIMEOUT_SECONDS):
+                for close in self._close_callbacks:
                     await close()
                 await self.engine.dispose()
-        except TimeoutError:  # nobody is there to say it to
+        except TimeoutError:
             await self.engine.dispose(close=False)
 
 
 def asyncpg_url(url: str) -> str:
-    """The same address with the driver named, whatever form the operator wrote."""
+    """Return the URL with the ``postgresql+asyncpg`` scheme."""
     return make_url(url).set(drivername="postgresql+asyncpg").render_as_string(hide_password=False)
 
 
@@ -121,12 +122,13 @@ def asyncpg_url(url: str) -> str:
 async def open_database(
     settings: DatabaseSettings, waker: Waker | None = None
 ) -> AsyncIterator[Database]:
-    """Open the pool, refuse a role that row-level security would not bind, close at the end.
+    """Open the connection pool and check that row-level security applies to its role.
 
     Raises:
-        UnsafeRole: superuser, BYPASSRLS, owner of our tables or member of their owner.
+        UnsafeRole: the role is a superuser, has BYPASSRLS, or owns the tables (also through
+            membership).
         UnusableDatabaseUrl: an invalid option, or a pooler in transaction mode.
-        DatabaseUnavailable: no answer.
+        DatabaseUnavailable: the server does not respond.
     """
     if settings.database_url is None:
         raise DatabaseUnavailable("DATABASE_URL is not set")
@@ -147,33 +149,33 @@ async def open_database(
 
 
 def make_engine(url: str, **pool: Any) -> AsyncEngine:
-    """An engine whose connections `connection` can begin. Nothing is connected yet."""
+    """Create an engine for use with `connection`. It connects lazily."""
     return create_engine(
         url,
         connect_args={
             "connection_class": AutoBeginConnection,
-            "prepared_statement_cache_size": _STATEMENTS_KEPT,
-            "statement_cache_size": _STATEMENTS_KEPT,  # asyncpg's own, for `Prepared`
+            "prepared_statement_cache_size": _STATEMENT_CACHE_SIZE,
+            "statement_cache_size": _STATEMENT_CACHE_SIZE,  # asyncpg's own, for `Prepared`
         },
         json_serializer=to_json,
         json_deserializer=orjson.loads,
         hide_parameters=True,
         poolclass=FairPool,
-        pool_use_lifo=True,  # a server process that has just worked has its caches warm
+        pool_use_lifo=True,  # the most recently used server process has warm caches
         **pool,
     )
 
 
 def to_json(value: Any) -> str:
-    """A value for a JSON column."""
-    # asyncpg's UUIDs are a subclass, which orjson leaves to us
-    return orjson.dumps(value, default=_plain).decode()
+    """Serialize a value for a JSON column."""
+    # asyncpg's UUID is a subclass, which orjson does not serialize itself
+    return orjson.dumps(value, default=_json_default).decode()
 
 
-def _plain(value: Any) -> Any:
+def _json_default(value: Any) -> Any:
     if isinstance(value, UUID | StrEnum):
         return str(value)
-    raise TypeError(f"{type(value).__name__} is no JSON value")
+    raise TypeError(f"{type(value).__name__} is not JSON serializable")
 
 
 _ROLE = text(
@@ -211,14 +213,16 @@ async def _refuse_unsafe_role(engine: AsyncEngine) -> None:
 
 @asynccontextmanager
 async def connection(engine: AsyncEngine, settings: str = "") -> AsyncIterator[AsyncConnection]:
-    """A pooled connection inside a transaction that is rolled back unless committed.
+    """Yield a pooled connection in a transaction that rolls back unless it is committed.
 
-    ``settings`` are the ``SET LOCAL`` commands that it begins with; they are ours, never a
-    caller's text. A connection whose command was cancelled is thrown away: its answer must never
-    reach the next user of the pool. Raises `DatabaseUnavailable` when the server is away and
-    `Contended` when another transaction was in the way.
+    ``settings`` are ``SET LOCAL`` commands and must never contain user input. A connection whose
+    command was cancelled is discarded, so its response cannot reach the next user of the pool.
+
+    Raises:
+        DatabaseUnavailable: the server is unreachable.
+        Contended: the transaction conflicted with another one.
     """
-    opened = await _take(engine, lambda driver: driver.begin(settings))
+    opened = await _acquire(engine, lambda driver: driver.begin(settings))
     try:
         yield opened
     except BaseException as error:
@@ -230,20 +234,20 @@ async def connection(engine: AsyncEngine, settings: str = "") -> AsyncIterator[A
             raise Contended from error
         raise
     finally:
-        await _give_back(opened)
+        await _release(opened)
 
 
 async def fetch_autocommit(
     engine: AsyncEngine, sql: str, arguments: Sequence[Any]
 ) -> Sequence[asyncpg.Record]:
-    """The rows of a statement that is a transaction of its own.
+    """Run one statement in its own transaction and return its rows.
 
     Raises:
-        CommitUnclear: the answer never came.
-        DatabaseUnavailable: the server is away, or has refused; nothing is committed.
-        Contended: another transaction was in the way.
+        CommitUnclear: no response arrived, so the outcome is unknown.
+        DatabaseUnavailable: the server is unreachable or read-only; nothing was committed.
+        Contended: the statement conflicted with another transaction.
     """
-    opened = await _take(engine, AutoBeginConnection.make_sure)
+    opened = await _acquire(engine, AutoBeginConnection.make_sure)
     try:
         return await driver_of(opened).run(sql, arguments)
     except DBAPIError as error:
@@ -254,29 +258,29 @@ async def fetch_autocommit(
             raise (DatabaseUnavailable if was_refused else CommitUnclear) from error
         raise
     finally:
-        await _give_back(opened)
+        await _release(opened)
 
 
-async def _take(engine: AsyncEngine, greet: _Greeting) -> AsyncConnection:
+async def _acquire(engine: AsyncEngine, prepare: _Prepare) -> AsyncConnection:
     try:
-        return await _greeted(engine, greet)
+        return await _check_out_live(engine, prepare)
     except (OSError, DBAPIError, PoolTimeout) as error:
         raise DatabaseUnavailable from error
 
 
-async def _greeted(engine: AsyncEngine, greet: _Greeting) -> AsyncConnection:
-    """A connection that has answered; those of the pool that died are thrown away."""
+async def _check_out_live(engine: AsyncEngine, prepare: _Prepare) -> AsyncConnection:
+    """Check out a connection on which ``prepare`` succeeds, discarding stale ones."""
     while True:
         opened = await check_out(engine)
         driver = driver_of(opened)
         had_worked = driver.was_used
         try:
-            await greet(driver)
+            await prepare(driver)
         except BaseException as error:
             await opened.invalidate()
             await opened.close()
-            took_leave = isinstance(error, asyncpg.InternalClientError)
-            if not (took_leave or (driver.is_closed() and isinstance(error, DRIVER_ERRORS))):
+            was_terminated = isinstance(error, asyncpg.InternalClientError)
+            if not (was_terminated or (driver.is_closed() and isinstance(error, DRIVER_ERRORS))):
                 raise
             if not had_worked:
                 raise DatabaseUnavailable from error
@@ -284,16 +288,16 @@ async def _greeted(engine: AsyncEngine, greet: _Greeting) -> AsyncConnection:
             return opened
 
 
-async def _give_back(opened: AsyncConnection) -> None:
+async def _release(opened: AsyncConnection) -> None:
     try:
         if not opened.invalidated:
-            await _tidy(opened)
+            await _reset(opened)
     finally:
         await _close(opened)
 
 
-async def _tidy(opened: AsyncConnection) -> None:
-    """Leave nothing on the connection that SQLAlchemy does not know of."""
+async def _reset(opened: AsyncConnection) -> None:
+    """Roll back a transaction that SQLAlchemy does not know about; drop a broken connection."""
     driver = driver_of(opened)
     try:
         if driver.owns_transaction and not driver.is_spoiled:
@@ -311,16 +315,17 @@ async def _close(opened: AsyncConnection) -> None:
     except DBAPIError as error:
         if not is_disconnect(error):
             raise
-        # the server went before it heard the rollback: what was read stays true, the rest is undone
+        # the connection broke before the rollback; the server rolls back anyway, and reads stay
+        # valid
         await opened.close()
 
 
 async def commit(opened: AsyncConnection) -> None:
-    """Commit.
+    """Commit the transaction.
 
     Raises:
-        CommitUnclear: the answer never came.
-        DatabaseUnavailable: that of an earlier statement never came; nothing is committed.
+        CommitUnclear: no response to COMMIT arrived, so the outcome is unknown.
+        DatabaseUnavailable: an earlier statement got no response; nothing was committed.
     """
     if opened.invalidated or (driver := driver_of(opened)).is_spoiled:
         raise DatabaseUnavailable
@@ -333,7 +338,7 @@ async def commit(opened: AsyncConnection) -> None:
 
 
 def is_disconnect(error: BaseException) -> bool:
-    """Whether the server went away, rather than refused what we asked."""
+    """Check whether an error means that the server is unavailable, not that a query failed."""
     if isinstance(error, DBAPIError):
         sqlstate = getattr(error.orig, "sqlstate", None) or ""
         return (
@@ -341,14 +346,14 @@ def is_disconnect(error: BaseException) -> bool:
             or (isinstance(error, InterfaceError | OperationalError) and not sqlstate)
             or sqlstate[:2] in ("08", "57")
             or sqlstate == _READ_ONLY
-            or sqlstate == "25P03"  # we stood still in the middle of it
+            or sqlstate == "25P03"  # idle-in-transaction timeout
             or isinstance(error.orig, AsyncAdapt_asyncpg_dbapi.InternalClientError)
         )
     return isinstance(error, ConnectionError)
 
 
 def is_contention(error: BaseException) -> bool:
-    """Whether the transaction lost against another one: serialization, deadlock, lock timeout."""
+    """Check whether an error is a serialization failure, deadlock or lock timeout."""
     sqlstate = getattr(error.orig, "sqlstate", None) if isinstance(error, DBAPIError) else None
     return sqlstate in ("40001", "40P01", "55P03")
 
@@ -357,11 +362,11 @@ def is_contention(error: BaseException) -> bool:
 async def system_transaction(
     database: Database, role: SystemRole, first: str = ""
 ) -> AsyncIterator[AsyncConnection]:
-    """A short transaction under one of the cross-tenant roles; commits at the end.
+    """Run a short transaction under a cross-tenant role, and commit it on exit.
 
-    ``first`` is a statement of ours that travels with its beginning, such as taking a lock.
+    ``first`` is trusted SQL that is sent together with ``BEGIN``, such as taking a lock.
     """
-    plans = _BY_INDEX if role is SystemRole.RELAY else ""
+    plans = _FORCE_INDEX_SCANS if role is SystemRole.RELAY else ""
     settings = f"SET LOCAL ROLE {role.value}; {plans}{first}"
     async with connection(database.engine, settings) as opened:
         yield opened
@@ -369,5 +374,5 @@ async def system_transaction(
 
 
 async def database_now(opened: AsyncConnection) -> Any:
-    """The moment by the database's clock, for comparing with rows."""
+    """Return the database's current time, for comparing with stored timestamps."""
     return (await opened.execute(text("SELECT platform_now()"))).scalar_one()

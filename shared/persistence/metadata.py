@@ -1,4 +1,4 @@
-"""The one MetaData that every context declares its tables on, and the columns they share."""
+"""The SQLAlchemy MetaData of all tables, and builders for common columns and indexes."""
 
 from typing import Any
 
@@ -16,16 +16,16 @@ metadata = MetaData(
 )
 
 NOW = text("platform_now()")
-"""The database's clock, by which every due time, lease and expiry is judged."""
+"""The database clock, used for all due times, leases and expiries."""
 
 
 def tenant_id(**options: Any) -> Column[Any]:
-    """The column that leads every key and that row-level security compares."""
+    """Build the ``tenant_id`` column, which leads every key and drives row-level security."""
     return Column("tenant_id", UUID, nullable=False, **options)
 
 
 def timestamp_column(name: str, *, required: bool = False, now: bool = False) -> Column[Any]:
-    """A ``timestamptz`` column; ``now`` gives it the database's clock as default."""
+    """Build a ``timestamptz`` column. With ``now`` it defaults to the database clock."""
     return Column(
         name,
         DateTime(timezone=True),
@@ -35,7 +35,7 @@ def timestamp_column(name: str, *, required: bool = False, now: bool = False) ->
 
 
 def full_text_index(name: str) -> Index:
-    """Of the words of ``body``, as ``conversations_found`` looks for them."""
+    """Build the full-text index on ``body`` that ``conversations_found`` searches."""
     words = text("to_tsvector('simple', translate(body, '/._&+-', '      '))")
     return Index(
         name, words, postgresql_using="gin", postgresql_with={"gin_pending_list_limit": 256}
@@ -43,9 +43,9 @@ def full_text_index(name: str) -> Index:
 
 
 def lookup_index(name: str, column: str) -> Index:
-    """Finds rows by an id that only some of them have.
+    """Build a partial index on a nullable id column.
 
-    It does not begin with the tenant. Every statement names one, and while a table is young the
-    planner takes any index that does, to read all of that tenant's rows by it.
+    It deliberately omits ``tenant_id``. Every query filters by tenant, and on a small table the
+    planner would pick any index that starts with it and scan all of that tenant's rows.
     """
     return Index(name, column, postgresql_where=text(f"{column} is not null"))

@@ -1,8 +1,8 @@
-"""Bring a database to the newest schema: ``python -m shared.persistence.migrate``.
+"""Migrate a database to the latest schema: ``python -m shared.persistence.migrate``.
 
-Reads DATABASE_MIGRATION_URL, the owner role. Safe to run again and from several places at once:
-an advisory lock lets one through at a time. With ``--sql FROM:TO`` it prints the SQL of those
-revisions instead, for whoever applies it by hand, and needs no database.
+Connects with DATABASE_MIGRATION_URL, the owner role. It is safe to run repeatedly and concurrently,
+because an advisory lock serializes runs. ``--sql FROM:TO`` prints the SQL of those revisions
+instead, and needs no database.
 """
 
 import argparse
@@ -26,7 +26,7 @@ MIGRATION_LOCK = 0x41495F504C4154  # "AI_PLAT"
 
 
 def alembic_config() -> Config:
-    """Alembic's configuration; the scripts lie beside this module."""
+    """Build the Alembic configuration for the ``migrations`` folder next to this module."""
     config = Config()
     config.set_main_option("script_location", str(Path(__file__).parent / "migrations"))
     return config
@@ -47,7 +47,7 @@ def upgrade(url: str, revision: str = "head") -> None:
 
 
 async def migrate(url: str, revision: str = "head") -> None:
-    """The same inside a running loop."""
+    """Run the migrations like `upgrade`, inside a running event loop."""
     engine = create_engine(url)
     try:
         async with engine.begin() as connection:
@@ -75,7 +75,7 @@ async def apply_migrations(connection: AsyncConnection, revision: str = "head") 
 
 
 def write_sql(revisions: str, output: TextIO) -> None:
-    """Write what an upgrade over ``revisions``, such as ``0002:0003``, would execute."""
+    """Write the SQL that an upgrade over ``revisions``, such as ``0002:0003``, would execute."""
     config = alembic_config()
     config.output_buffer = output
     command.upgrade(config, revisions, sql=True)

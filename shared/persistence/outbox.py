@@ -1,4 +1,4 @@
-"""Events and work as parts of a statement, so that they are written with what they speak of."""
+"""Transactional outbox: SQL that writes events and tasks together with the data they describe."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -9,7 +9,7 @@ from shared.messaging.port import Task
 
 
 def insert_events_sql(only_if: str = "true") -> str:
-    """A part of a ``WITH`` that writes ``:events``, which is the JSON of `event_rows`."""
+    """Return a CTE that inserts ``:events``, the JSON from `event_rows`."""
     return f"""
     told AS (
         INSERT INTO domain_events (id, tenant_id, name, version, body, occurred_at)
@@ -23,10 +23,11 @@ def insert_events_sql(only_if: str = "true") -> str:
 
 
 def enqueue_tasks_sql(only_if: str = "true") -> str:
-    """Parts of a ``WITH`` that give ``:tenant`` the work ``:tasks``, the JSON of `task_rows`, over
-    the alias ``t``. The statement has to read all of ``renewed``: the work that was there already.
+    """Return CTEs that enqueue ``:tasks``, the JSON from `task_rows`, for ``:tenant``.
 
-    Work that is new goes in at once, for a third of what ``enqueue_task`` takes row by row.
+    ``only_if`` can refer to a task as ``t``. New tasks are inserted in bulk. Existing ones go
+    through the slower ``enqueue_task`` in the CTE ``renewed``, which the statement must read in
+    full.
     """
     return f"""
     tasks AS MATERIALIZED (

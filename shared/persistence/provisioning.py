@@ -1,4 +1,4 @@
-"""Preparing somebody else's PostgreSQL server, such as a managed one, without a superuser."""
+"""Set up the roles and database on an external PostgreSQL server, without a superuser."""
 
 import secrets
 from collections.abc import Mapping
@@ -16,17 +16,13 @@ _LOCALE: Final = "C.UTF-8"
 
 
 class ProvisioningRefused(Forbidden):
-    """The administrator's role lacks a privilege."""
-
     code = "provisioning_refused"
-    message = "The administrator's role lacks a privilege."
+    message = "The administrator's role lacks a required privilege."
 
 
 class UnsupportedServer(Invalid):
-    """The server is too old."""
-
     code = "unsupported_server"
-    message = "The server is too old."
+    message = "The PostgreSQL server is too old."
 
 
 async def provision(
@@ -81,7 +77,7 @@ def role_url(admin_url: str, database: str, role: str, password: str | None) -> 
 
 
 async def _check_server(admin: asyncpg.Connection, database: str) -> None:
-    """Refuse before anything is created."""
+    """Check the server version and the administrator's privileges before creating anything."""
     version = admin.get_server_version().major
     if version < MIN_SERVER_VERSION:
         raise UnsupportedServer(
@@ -116,7 +112,7 @@ async def _create_database(admin: asyncpg.Connection, name: str) -> None:
 
 
 async def _grant_access(admin_url: str, database: str) -> None:
-    """Open a database or a schema that the provider owns to the platform's roles."""
+    """Grant the platform's roles access to a database or schema that the provider owns."""
     url = parse_url(admin_url).set(database=database).render_as_string(hide_password=False)
     admin = await connect(url, timeout=30)
     try:

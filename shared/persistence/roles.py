@@ -1,9 +1,9 @@
-"""The database's roles and the database itself, created before the first migration.
+"""Create the PostgreSQL roles and the database, before the first migration.
 
-That takes a role with CREATEROLE and CREATEDB. Compose's PostgreSQL has no Python: it runs
-infra/docker/postgres/init.sql, which a test compares with the definitions here.
+This needs a role with CREATEROLE and CREATEDB. The Compose container has no Python and runs
+infra/docker/postgres/init.sql instead, which a test compares with the definitions here.
 
-Roles belong to the whole server, so they are made when absent, never changed and never dropped.
+Roles are server-wide, so they are created if missing but never changed or dropped.
 """
 
 from contextlib import suppress
@@ -16,10 +16,10 @@ OWNER = "platform_owner"
 """Owns the tables and runs the migrations (DATABASE_MIGRATION_URL)."""
 
 RUNTIME = "platform_app"
-"""What every process connects as (DATABASE_URL); row-level security binds it."""
+"""The role that every service connects as (DATABASE_URL). Row-level security applies to it."""
 
 SYSTEM_ROLES = ("platform_ingest", "platform_relay", "platform_sweeper", "platform_operator")
-"""See across tenants, each only what its work needs; entered with SET LOCAL ROLE."""
+"""Cross-tenant roles, each limited to what its task needs. Entered with SET LOCAL ROLE."""
 
 ROLES = (
     (OWNER, "LOGIN NOSUPERUSER NOBYPASSRLS"),
@@ -30,26 +30,26 @@ _DUPLICATE = (asyncpg.DuplicateObjectError, asyncpg.UniqueViolationError)
 
 
 async def create_roles(connection: asyncpg.Connection) -> frozenset[str]:
-    """Make the roles that are missing, and say which. Several callers at once are fine."""
-    made: set[str] = set()
+    """Create the missing roles and return their names. Safe to run concurrently."""
+    created: set[str] = set()
     for name, options in ROLES:
         if await connection.fetchval("SELECT 1 FROM pg_roles WHERE rolname = $1", name):
             continue
         with suppress(*_DUPLICATE):  # another process was quicker
             await connection.execute(f"CREATE ROLE {name} {options}")
-            made.add(name)
+            created.add(name)
     for role in SYSTEM_ROLES:
         member = await connection.fetchval("SELECT pg_has_role($1, $2, 'MEMBER')", RUNTIME, role)
         if not member:
             with suppress(*_DUPLICATE):  # another process was quicker
                 await connection.execute(f"GRANT {role} TO {RUNTIME}")
-    return frozenset(made)
+    return frozenset(created)
 
 
 async def create_database(
     connection: asyncpg.Connection, name: str, *, locale: str | None = None
 ) -> bool:
-    """Make the database if it is absent; say whether it was made."""
+    """Create the database if it is missing. Return whether it was created."""
     if await connection.fetchval("SELECT 1 FROM pg_database WHERE datname = $1", name):
         return False
     statement = f"CREATE DATABASE {quote_name(name)} OWNER {OWNER} TEMPLATE template0"

@@ -1,6 +1,7 @@
-"""Tables that more than one context reads or writes. The rest stand in each context's own module.
+"""Tables that several services use. Each service declares its other tables itself.
 
-Primary and foreign keys lead with ``tenant_id``: a row can point only at rows of its own tenant.
+Primary and foreign keys start with ``tenant_id``, so a row can only reference its own tenant's
+rows.
 """
 
 from sqlalchemy import (
@@ -111,8 +112,10 @@ inbox_events = Table(
     CheckConstraint("source ~ '^[a-z][a-z0-9_]*$' and length(source) <= 63", name="source"),
     CheckConstraint("state in ('received', 'stored', 'ignored', 'parked')", name="state"),
 )
-"""What the outside told us, byte for byte, before anybody understood it. No foreign keys: what
-arrives for a tenant that is just being deleted must not fail."""
+"""Incoming webhooks, stored byte for byte before parsing.
+
+There are no foreign keys, so an event for a tenant that is being deleted does not fail.
+"""
 
 queue_messages = Table(
     "queue_messages",
@@ -141,7 +144,7 @@ queue_messages = Table(
         "tenant_id",
         text("priority DESC"),
         "available_at",
-        text("uuid_send(id)"),  # in the id's order, and of no use for finding a row by its id
+        text("uuid_send(id)"),  # sorts like the id, but the planner cannot use it for id lookups
     ),
     Index(
         "ix_queue_messages_ordering",
@@ -159,7 +162,7 @@ queue_messages = Table(
         postgresql_where=text("published_at IS NOT NULL"),
     ),
 )
-"""Work to do. A row lives until the transaction that did the work deletes it."""
+"""The task queue. A row is deleted by the transaction that completes its task."""
 
 dead_letters = Table(
     "dead_letters",
@@ -187,7 +190,7 @@ ACTIVITY = (
     " 'conversation.handed_over', 'conversation.moved', 'conversation.assigned',"
     " 'conversation.labelled', 'conversation.unlabelled')"
 )
-"""What staff see between the messages of a conversation."""
+"""The events that staff see in a conversation's timeline."""
 
 domain_events = Table(
     "domain_events",
@@ -199,7 +202,7 @@ domain_events = Table(
     Column("version", SmallInteger, nullable=False),
     Column("body", JSONB, nullable=False),
     timestamp_column("occurred_at", required=True),
-    # under row-level security no index is searched by ``->>``, which is not leakproof
+    # under row-level security ``->>`` cannot use an index, because it is not leakproof
     Column("conversation_key", Text, Computed("body ->> 'conversation_id'", persisted=True)),
     Index("ix_domain_events_stream", "tenant_id", "tx", "id"),
     Index("ix_domain_events_activity", "conversation_key", "id", postgresql_where=text(ACTIVITY)),
@@ -256,9 +259,12 @@ sends = Table(
         "state in ('pending', 'sending', 'unknown', 'sent', 'failed', 'cancelled')", name="state"
     ),
 )
-"""Every bubble that leaves. With the SQL function ``claim_send`` this is the whole contract
-between the commerce agent, which commits rows, and the messenger, which sends them. ``slot_at`` is
-the bubble's place in its number's pace."""
+"""Outbound messages.
+
+This table and the SQL function ``claim_send`` are the whole contract between the commerce agent,
+which inserts rows, and the messenger, which sends them. ``slot_at`` is the message's time slot
+under its number's rate limit.
+"""
 
 simulator_customers = Table(
     "simulator_customers",
@@ -271,7 +277,7 @@ simulator_customers = Table(
     PrimaryKeyConstraint("tenant_id", "channel_id", "address"),
     ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
 )
-"""The people whose phones the simulator plays, by the name that their WhatsApp would show."""
+"""Simulated customers, with their WhatsApp display names."""
 
 simulator_messages = Table(
     "simulator_messages",
@@ -296,8 +302,10 @@ simulator_messages = Table(
         "native_id",
     ),
 )
-"""What a simulated customer's phone shows: for a simulator channel this stands where WhatsApp's own
-memory stands for a real number. Business code reads none of it."""
+"""The chat history on a simulated customer's phone.
+
+It stands in for WhatsApp's own storage on a simulator channel. Business code never reads it.
+"""
 
 job_batches = Table(
     "job_batches",
@@ -384,12 +392,16 @@ jobs = Table(
     CheckConstraint("max_retries between 0 and 20", name="max_retries"),
     CheckConstraint("next_retry_at is null or status = 'RETRYING'", name="next_retry_is_planned"),
 )
-"""Prompts for the agents and what became of them. The trigger ``jobs_follow_the_graph`` holds the
-edges between states. ``run`` is the fence: it rises with every start, and a worker writes only
-where its own run still stands. ``cost_nanos`` counts billionths of a US dollar. No key to
-``tenants``: everybody's submissions would meet at the lock of that one row. No index on
-``metadata``: under row-level security PostgreSQL does not use one, as ``@>`` is not leakproof; the
-filter looks at a tenant's jobs in the order of the list."""
+"""LLM jobs and their results.
+
+The trigger ``jobs_follow_the_graph`` enforces the status transitions. ``run`` is the fencing token:
+it increases on every start, and a worker writes only while its own run is current. ``cost_nanos``
+is in billionths of a US dollar.
+
+There is no foreign key to ``tenants``, because all submissions would contend for that row's lock.
+There is no index on ``metadata``, because ``@>`` is not leakproof and cannot use one under
+row-level security; the filter scans a tenant's jobs in list order.
+"""
 
 job_attempts = Table(
     "job_attempts",
@@ -420,5 +432,7 @@ job_attempts = Table(
     CheckConstraint("number >= 1 and run >= 1 and milliseconds >= 0", name="numbers"),
     CheckConstraint("tokens_in >= 0 and tokens_out >= 0 and cost_nanos >= 0", name="usage"),
 )
-"""One row for each call of a model that a job made. ``outcome`` is ``ok``, an error's code, or
-``interrupted`` where the worker died with the run."""
+"""One row per model call of a job.
+
+``outcome`` is ``ok``, an error code, or ``interrupted`` if the worker died during the run.
+"""

@@ -1,4 +1,4 @@
-"""One tenant, one transaction: what all contexts' units of work are made of."""
+"""The tenant-scoped transaction on which every service's unit of work is built."""
 
 import asyncio
 from functools import partial
@@ -29,17 +29,17 @@ _closing = partial(
     Prepared, tasks=JSONB, tenant=PG_UUID, claim=PG_UUID, generation=BigInteger, lease=PG_UUID
 )
 _CLOSE = _closing(f"WITH {insert_events_sql()}, {_WORK_AND_CLAIM}", events=JSONB)
-"""What a transaction ends with, in one statement: its events, its work, and its claim."""
+"""The last statement of a transaction: writes its events and tasks, and finishes its claim."""
 _CLOSE_WITHOUT_EVENTS = _closing(f"WITH {_WORK_AND_CLAIM}")
-"""An insert opens its table and its policy also for no row."""
+"""A variant without the events insert, which opens the table and its policy even for zero rows."""
 
 
 class Transaction:
-    """A transaction bound to one tenant; leaving it without `commit` rolls back.
+    """A transaction scoped to one tenant. Exiting without `commit` rolls back.
 
-    ``async with Transaction(database, tenant_id) as tx:`` sets the tenant that row-level security
-    compares, for this transaction only. Tasks and events become visible with the commit, together
-    with the rows they speak of; afterwards sleeping workers are woken.
+    ``async with Transaction(database, tenant_id) as tx:`` sets the tenant for row-level security,
+    for this transaction only. Tasks and events are committed atomically with the data (the outbox
+    pattern), and idle workers are woken afterwards.
     """
 
     connection: AsyncConnection
@@ -53,8 +53,8 @@ class Transaction:
         self._claim: Claim | None = None
 
     async def __aenter__(self) -> Self:
-        mine = f"SET LOCAL app.tenant = '{UUID(str(self.tenant_id))}'"
-        self._scope = connection(self._database.engine, mine)
+        set_tenant = f"SET LOCAL app.tenant = '{UUID(str(self.tenant_id))}'"
+        self._scope = connection(self._database.engine, set_tenant)
         self.connection = await self._scope.__aenter__()
         return self
 
@@ -67,26 +67,26 @@ class Transaction:
         await self._scope.__aexit__(kind, error, trace)
 
     async def enqueue(self, task: Task) -> None:
-        """Put work into the queue with the commit."""
+        """Add a task that is enqueued on commit."""
         self._tasks.append(task)
         self.will_wake(task.queue)
 
     def will_wake(self, queue: Queue) -> None:
-        """Wake the queue's workers after the commit; for statements that enqueue by themselves."""
+        """Wake the queue's workers after the commit. For statements that enqueue tasks directly."""
         self._queues.add(queue)
 
     async def finish(self, claim: Claim) -> Finish:
-        """Delete the claimed row, or give it back when its generation has risen meanwhile.
+        """Delete the claimed task, or release it if it was enqueued again in the meantime.
 
-        The row that stood behind it in its order becomes claimable with the commit.
+        The next task with the same ordering key becomes claimable on commit.
         """
-        [(answer,)] = await _FINISH.fetch(self.connection, _claim_values(claim))
-        outcome = Finish(answer)
+        [(result,)] = await _FINISH.fetch(self.connection, _claim_values(claim))
+        outcome = Finish(result)
         self._finished(claim, outcome)
         return outcome
 
     def finish_with_commit(self, claim: Claim) -> None:
-        """The same as part of `commit`, which refuses to commit when the claim is lost."""
+        """Finish the claim as part of `commit`, which fails if the claim was lost."""
         self._claim = claim
 
     def _finished(self, claim: Claim, outcome: Finish) -> None:
@@ -94,15 +94,16 @@ class Transaction:
             self.will_wake(claim.queue)
 
     def record(self, *events: DomainEvent) -> None:
-        """Keep events for the commit, which writes them beside what they tell of."""
+        """Add domain events that are written on commit."""
         self._events.extend(events)
 
     async def commit(self) -> None:
-        """Write the events and the work, finish the claim, commit, wake the workers.
+        """Write the events and tasks, finish the claim, commit, and wake the workers.
 
         Raises:
-            ClaimLost: somebody else has the claim of `finish_with_commit`; nothing is committed.
-            CommitUnclear: the connection broke, and nobody can tell.
+            ClaimLost: another worker holds the claim of `finish_with_commit`; nothing was
+                committed.
+            CommitUnclear: the connection broke, so the outcome is unknown.
         """
         if self._events or self._tasks or self._claim is not None:
             await self._close()
@@ -111,7 +112,7 @@ class Transaction:
             for queue in self._queues:
                 self._database.waker.wake(queue)
             self._queues.clear()
-            await asyncio.sleep(0)  # the wake-up leaves before whatever the caller does next
+            await asyncio.sleep(0)  # let the wake-up go out before the caller continues
 
     async def _close(self) -> None:
         claim, self._claim = self._claim, None

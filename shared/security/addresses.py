@@ -1,4 +1,4 @@
-"""Which addresses may be reached where tenants choose them."""
+"""SSRF protection: decide which tenant-supplied addresses may be contacted."""
 
 import socket
 from collections.abc import Iterable, Sequence
@@ -11,14 +11,12 @@ _NAT64 = ip_network("64:ff9b::/96")
 
 
 class AddressRefused(Forbidden):
-    """This address is not public; OUTBOUND_ALLOW_HOSTS may allow it."""
-
     code = "address_refused"
-    message = "This address is not public; OUTBOUND_ALLOW_HOSTS may allow it."
+    message = "The address is not public. To allow it, add it to OUTBOUND_ALLOW_HOSTS."
 
 
 class AllowedHosts:
-    """The operator's list: ``host`` for all its ports, ``host:port`` for one."""
+    """The operator's allowlist. ``host`` allows all ports, ``host:port`` only one."""
 
     def __init__(self, entries: Sequence[str]) -> None:
         self._entries = frozenset(entry.lower().rstrip(".") for entry in entries)
@@ -68,8 +66,7 @@ def _literal_addresses(host: str) -> list[str]:
 
 
 def is_public(address: str) -> bool:
-    """Whether an IP address belongs to the internet and not to somebody's inside; what is no
-    address in its usual form does not."""
+    """Check whether an IP address is publicly routable. Non-standard notations are not."""
     try:
         ip: IPv4Address | IPv6Address = ip_address(address.partition("%")[0])
     except ValueError:

@@ -1,7 +1,7 @@
-"""Secrets at rest: AES-256-GCM under a key of each tenant, which the master key wraps.
+"""Encrypt secrets at rest with AES-256-GCM, using per-tenant keys wrapped by the master key.
 
-What is sealed is bound to its place (tenant, table, column, row): copied to another row, another
-column or another tenant it no longer opens. NIST SP 800-38D; nonces are random, 96 bits.
+The tenant, table, column and row are authenticated as associated data, so a ciphertext that is
+copied elsewhere does not decrypt. Nonces are 96 random bits (NIST SP 800-38D).
 """
 
 import base64
@@ -22,10 +22,10 @@ _KEY_BYTES = 32
 
 
 class DecryptionFailed(DomainError):
-    """A stored secret does not open with this key at this place."""
+    """The key is wrong, or the ciphertext was altered or copied from another row."""
 
     code = "undecipherable"
-    message = "A stored secret does not open with this key at this place."
+    message = "A stored secret could not be decrypted. Check MASTER_KEY."
 
 
 class WeakKey(ValueError):
@@ -33,15 +33,15 @@ class WeakKey(ValueError):
 
 
 def new_secret_key() -> str:
-    """32 random bytes in base64, as MASTER_KEY and API_KEY_PEPPER are written."""
+    """Generate 32 random bytes in base64, the format of MASTER_KEY and API_KEY_PEPPER."""
     return base64.b64encode(os.urandom(_KEY_BYTES)).decode()
 
 
 def read_secret_key(value: SecretStr, name: str) -> bytes:
-    """The bytes of a key that was configured as base64.
+    """Decode a configured base64 key.
 
     Raises:
-        WeakKey: it is something else; the message says ``name`` and not the value.
+        WeakKey: it is not 32 bytes in base64. The message includes ``name`` but not the value.
     """
     try:
         key = base64.b64decode(value.get_secret_value(), validate=True)
@@ -53,61 +53,69 @@ def read_secret_key(value: SecretStr, name: str) -> bytes:
 
 
 class KeyRing:
-    """Holds the master key and opens tenants' keys with it."""
+    """Holds the master key, which wraps and unwraps the tenants' keys."""
 
     def __init__(self, master_key: SecretStr) -> None:
         self._master = AESGCM(read_secret_key(master_key, "MASTER_KEY"))
 
     def new_wrapped_key(self, tenant_id: TenantId) -> bytes:
-        """Make a tenant's key; only its wrapped form ever leaves."""
-        return _encrypt(self._master, os.urandom(_KEY_BYTES), _key_place(tenant_id))
+        """Generate a tenant key and return it encrypted with the master key."""
+        return _encrypt(self._master, os.urandom(_KEY_BYTES), _key_associated_data(tenant_id))
 
     def tenant(self, tenant_id: TenantId, wrapped_key: bytes) -> "TenantCipher":
-        """Open a tenant's key.
+        """Unwrap a tenant's key and return its cipher.
 
         Raises:
             DecryptionFailed: it was wrapped by another master key, or for another tenant.
         """
-        return TenantCipher(tenant_id, _decrypt(self._master, wrapped_key, _key_place(tenant_id)))
+        return TenantCipher(
+            tenant_id, _decrypt(self._master, wrapped_key, _key_associated_data(tenant_id))
+        )
 
 
 class TenantCipher:
-    """Seals and opens one tenant's secrets."""
+    """Encrypts and decrypts one tenant's secrets."""
 
     def __init__(self, tenant_id: TenantId, key: bytes) -> None:
         self._tenant_id = tenant_id
         self._cipher = AESGCM(key)
 
     def seal(self, plaintext: str, *, table: str, column: str, row: UUID) -> bytes:
-        """Encrypt for exactly this place."""
-        return _encrypt(self._cipher, plaintext.encode(), self._place(table, column, row))
+        """Encrypt a value for one table, column and row."""
+        return _encrypt(self._cipher, plaintext.encode(), self._associated_data(table, column, row))
 
     def open(self, ciphertext: bytes, *, table: str, column: str, row: UUID) -> str:
-        """Decrypt what was sealed for this place.
+        """Decrypt a value that `seal` encrypted.
 
         Raises:
-            DecryptionFailed: it was sealed for another place, or altered.
+            DecryptionFailed: it was altered, or encrypted for another table, column or row.
         """
-        return _decrypt(self._cipher, ciphertext, self._place(table, column, row)).decode()
+        return _decrypt(
+            self._cipher, ciphertext, self._associated_data(table, column, row)
+        ).decode()
 
-    def _place(self, table: str, column: str, row: UUID) -> bytes:
+    def _associated_data(self, table: str, column: str, row: UUID) -> bytes:
         return f"{self._tenant_id}|{table}|{column}|{row}".encode()
 
 
-def _key_place(tenant_id: TenantId) -> bytes:
+def _key_associated_data(tenant_id: TenantId) -> bytes:
     return f"{tenant_id}|tenants|wrapped_key".encode()
 
 
-def _encrypt(cipher: AESGCM, plaintext: bytes, place: bytes) -> bytes:
+def _encrypt(cipher: AESGCM, plaintext: bytes, associated_data: bytes) -> bytes:
     nonce = os.urandom(_NONCE_BYTES)
-    return _VERSION + nonce + cipher.encrypt(nonce, plaintext, place)
+    return _VERSION + nonce + cipher.encrypt(nonce, plaintext, associated_data)
 
 
-def _decrypt(cipher: AESGCM, sealed: bytes, place: bytes) -> bytes:
-    version, nonce, body = sealed[:1], sealed[1 : 1 + _NONCE_BYTES], sealed[1 + _NONCE_BYTES :]
+def _decrypt(cipher: AESGCM, ciphertext: bytes, associated_data: bytes) -> bytes:
+    version, nonce, body = (
+        ciphertext[:1],
+        ciphertext[1 : 1 + _NONCE_BYTES],
+        ciphertext[1 + _NONCE_BYTES :],
+    )
     if version != _VERSION or len(nonce) != _NONCE_BYTES:
         raise DecryptionFailed
     try:
-        return cipher.decrypt(nonce, body, place)
+        return cipher.decrypt(nonce, body, associated_data)
     except InvalidTag as error:
         raise DecryptionFailed from error

@@ -1,9 +1,8 @@
-"""HTTP to addresses that tenants choose, without becoming their way into our network.
+"""An HTTP client for tenant-supplied URLs, protected against SSRF.
 
-The name is resolved once, every address it has is judged, and the connection goes to the address
-that was judged: a name that changes its mind in between (DNS rebinding) gains nothing. There are no
-redirects, and plain http only to hosts the operator listed. HTTPS_PROXY is honoured, after the same
-check.
+The host name is resolved once, all its addresses are checked, and the connection uses a checked
+address, which defeats DNS rebinding. Redirects are not followed, and plain HTTP is allowed only for
+hosts on the operator's allowlist. HTTPS_PROXY is used after the same check.
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,18 +16,18 @@ from shared.security.addresses import AddressRefused, AllowedHosts
 if TYPE_CHECKING:
     from shared.security.transport import CheckedTransport
 
-_MOST_CONNECTIONS = 200
+_MAX_CONNECTIONS = 200
 
 
 def safe_transport(
-    allow_hosts: Sequence[str], *, max_connections: int | None = _MOST_CONNECTIONS
+    allow_hosts: Sequence[str], *, max_connections: int | None = _MAX_CONNECTIONS
 ) -> "CheckedTransport":
-    """A transport that reaches public https addresses, and what ``allow_hosts`` lists.
+    """Create a transport that reaches only public HTTPS addresses and ``allow_hosts``.
 
-    Requests raise `AddressRefused` for everything else, and wait for one another when there are
-    more than ``max_connections`` at once; ``None`` lets them all pass.
+    Other requests raise `AddressRefused`. Requests beyond ``max_connections`` wait; ``None`` means
+    no limit.
     """
-    # a tenth of a second that the gateway seldom needs
+    # imported lazily: it is slow to import and the gateway seldom needs it
     from shared.security.proxy import Proxy
     from shared.security.transport import CheckedTransport
 
@@ -44,10 +43,10 @@ def open_client(
     base_url: str = "",
     headers: Mapping[str, str] | None = None,
 ) -> httpx2.AsyncClient:
-    """A client on a safe transport: no redirects, and only HTTPS_PROXY from the environment.
+    """Create a client on `safe_transport`. It follows no redirects.
 
     Raises:
-        AddressRefused: ``base_url`` is none.
+        AddressRefused: ``base_url`` is not a valid URL.
     """
     try:
         return httpx2.AsyncClient(
@@ -59,4 +58,4 @@ def open_client(
             trust_env=False,
         )
     except httpx2.InvalidURL as error:
-        raise AddressRefused("this is no address") from error
+        raise AddressRefused("The URL is not valid") from error

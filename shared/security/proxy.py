@@ -11,8 +11,6 @@ from shared.kernel.errors import Invalid
 
 
 class InvalidProxy(Invalid):
-    """HTTPS_PROXY must be an http:// or https:// address, such as http://proxy.example:3128."""
-
     code = "invalid_proxy"
     message = (
         "HTTPS_PROXY must be an http:// or https:// address, such as http://proxy.example:3128."

@@ -1,4 +1,4 @@
-"""Signatures of what comes in and of what goes out."""
+"""HMAC signatures of incoming and outgoing webhooks."""
 
 import base64
 import hmac
@@ -12,7 +12,7 @@ _WHSEC_BYTES: Final = 32
 
 
 def hmac_sha512(secret: str, body: bytes) -> str:
-    """Lower-case hex, as WAHA puts it into ``X-Webhook-Hmac`` (over the raw body alone)."""
+    """Sign the raw body as WAHA does in ``X-Webhook-Hmac``: HMAC-SHA512 in lower-case hex."""
     signature = _keyed(secret).copy()
     signature.update(body)
     return signature.hexdigest()
@@ -20,7 +20,7 @@ def hmac_sha512(secret: str, body: bytes) -> str:
 
 @lru_cache(maxsize=1000)
 def _keyed(secret: str) -> hmac.HMAC:
-    """Ready for a body: to begin with the key costs as much as a whole webhook's bytes."""
+    """Return a cached, keyed HMAC. Setting up the key costs as much as hashing a webhook."""
     return hmac.new(secret.encode(), digestmod="sha512")
 
 
@@ -32,13 +32,15 @@ def hmac_sha512_matches(secret: str, body: bytes, signature: str | None) -> bool
 
 
 def new_standard_secret() -> str:
-    """A secret as Standard Webhooks writes it: ``whsec_`` and 256 random bits in base64."""
+    """Generate a Standard Webhooks secret: ``whsec_`` and 256 random bits in base64."""
     return _WHSEC + base64.b64encode(secrets.token_bytes(_WHSEC_BYTES)).decode()
 
 
 def standard_signature(keys: Iterable[str], *, message_id: str, timestamp: int, body: bytes) -> str:
-    """The header ``webhook-signature`` of Standard Webhooks: one ``v1`` for each secret, so that
-    a receiver may hold any of them."""
+    """Build the Standard Webhooks ``webhook-signature`` header.
+
+    It has one ``v1`` signature per secret, so the receiver can verify it with any of them.
+    """
     signed = b".".join((message_id.encode(), str(timestamp).encode(), body))
     digests = (hmac.digest(_key_of(secret), signed, "sha256") for secret in keys)
     return " ".join(f"v1,{base64.b64encode(digest).decode()}" for digest in digests)

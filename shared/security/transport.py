@@ -1,8 +1,8 @@
-"""httpx2's interface over aiohttp's connections.
+"""An httpx2 transport that uses aiohttp's connections and checks every address.
 
-httpx2's own transport reads HTTP in Python and looks at every idle connection around each request:
-with a hundred calls at once that was the larger part of what a call costs. aiohttp's parser is
-compiled, and a connection that the other side has ended tells so by itself.
+httpx2's own transport parses HTTP in Python and polls every idle connection on each request, which
+dominates the cost at high concurrency. aiohttp has a compiled parser and is notified when the peer
+closes a connection.
 """
 
 import asyncio
@@ -18,12 +18,12 @@ from yarl import URL
 from shared.security.addresses import AllowedHosts
 from shared.security.proxy import Proxy
 
-_KEPT_SECONDS = 30
-_LONGEST_LINE = 65_536
-"""Of an answer's headers; some of those that real servers send exceed aiohttp's 8 KiB."""
-_NEVER_BY_ITSELF = ("Accept", "Content-Type", "User-Agent")
-_NOT_PASSED_ON = (b"transfer-encoding", b"accept-encoding")
-"""The body goes out whole, and the answer shall come as it is."""
+_KEEPALIVE_SECONDS = 30
+_MAX_HEADER_BYTES = 65_536
+"""Limit for a response header line. Some real servers exceed aiohttp's default of 8 KiB."""
+_SKIP_AUTO_HEADERS = ("Accept", "Content-Type", "User-Agent")
+_DROPPED_HEADERS = (b"transfer-encoding", b"accept-encoding")
+"""Dropped because the request body is sent in one piece and the response must be uncompressed."""
 
 _ERRORS: Sequence[tuple[type[Exception], type[httpx2.TransportError]]] = (
     (aiohttp.ConnectionTimeoutError, httpx2.ConnectTimeout),
@@ -35,21 +35,21 @@ _ERRORS: Sequence[tuple[type[Exception], type[httpx2.TransportError]]] = (
     (aiohttp.ClientResponseError, httpx2.RemoteProtocolError),
     (aiohttp.ClientError, httpx2.NetworkError),
 )
-"""The first that fits. Callers rely on the first three: with them no byte of a request has left."""
+"""The first match wins. Callers rely on the first three meaning that nothing was sent."""
 
 
 class CheckedTransport(httpx2.AsyncBaseTransport):
-    """Connects to the very addresses that ``allowed`` has checked; TLS still verifies the name.
+    """A transport that connects only to addresses that ``allowed`` has checked.
 
-    Requests wait for one another when there are more than ``max_connections`` at once; ``None``
-    lets them all pass. Of the time limits, "connect" holds from the wait for a connection until
-    there is one, and "read" for each silence after it.
+    TLS still verifies the host name. Requests beyond ``max_connections`` wait; ``None`` means no
+    limit. The "connect" timeout includes the wait for a free connection, and the "read" timeout
+    applies to each read.
 
-    Compression is declined, and a body that has it all the same stays packed: 400 bytes, packed
-    three times, hold the event loop for seconds without a byte that a limit could count.
+    Compression is declined, and a body that is compressed anyway is not decompressed: 400
+    triple-compressed bytes can block the event loop for seconds without reaching a size limit.
 
-    A ``proxy`` is asked for a tunnel to the checked address, so that it cannot resolve the name to
-    another one. Only hosts that ``allowed`` lists are handed to it by name.
+    A ``proxy`` is asked for a tunnel to the checked IP address, so it cannot resolve the name
+    differently. Only allowlisted hosts are passed to it by name.
     """
 
     def __init__(
@@ -59,27 +59,27 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         self._proxy = proxy
         self._max_connections = max_connections or 0
         self._sessions: dict[bool, aiohttp.ClientSession] = {}
-        """By whether the session goes through the proxy."""
+        """Keyed by whether the session uses the proxy."""
         self._checked = lru_cache(maxsize=16)(self._check)
 
     async def handle_async_request(self, request: httpx2.Request) -> httpx2.Response:
         if self._sessions:
-            await _listened()
+            await _poll_sockets()
         limits = request.extensions.get("timeout", {})
-        answer = await self.send(
+        response = await self.send(
             request.method,
             str(request.url),
             [
                 (name.decode(), value.decode())
                 for name, value in request.headers.raw
-                if name.lower() not in _NOT_PASSED_ON
+                if name.lower() not in _DROPPED_HEADERS
             ],
             await request.aread(),
             connect=limits.get("connect"),
             read=limits.get("read"),
         )
         return httpx2.Response(
-            answer.status, headers=answer.headers, stream=answer, request=request
+            response.status, headers=response.headers, stream=response, request=request
         )
 
     async def send(
@@ -92,13 +92,13 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         connect: float | None = None,
         read: float | None = None,
     ) -> "StreamedResponse":
-        """The same without httpx2's objects, for less CPU; limits in seconds.
+        """Send a request without building httpx2 objects, to save CPU. Timeouts are in seconds.
 
-        For callers that try again: a kept connection that has just ended may be taken for open.
+        Callers must retry, because a keep-alive connection that has just closed may still be used.
 
         Raises:
             AddressRefused: the address is not allowed.
-            httpx2.TransportError: no answer came.
+            httpx2.TransportError: no response arrived.
         """
         url = self._checked(address)
         proxy = self._proxy.url if self._proxy and self._proxy.serves(url) else None
@@ -106,7 +106,7 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         if target != url and not any(name.lower() == "host" for name, _ in headers):
             headers = [*headers, ("host", url.host_port_subcomponent or "")]
         try:
-            answer = await self._open_session(is_proxied=proxy is not None).request(
+            response = await self._open_session(is_proxied=proxy is not None).request(
                 method,
                 target,
                 proxy=proxy,
@@ -120,7 +120,7 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
             raise httpx2.ConnectError(f"HTTPS_PROXY answered {error.status}") from None
         except aiohttp.ClientError as error:
             raise _as_httpx2(error) from error
-        return StreamedResponse(answer)
+        return StreamedResponse(response)
 
     async def aclose(self) -> None:
         for session in self._sessions.values():
@@ -134,7 +134,7 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         try:
             async with asyncio.timeout(timeout_seconds):
                 found = await _Resolver(self._allowed).resolve(host, port)
-        except OSError as error:  # a timeout is one
+        except OSError as error:  # includes timeouts
             raise httpx2.ConnectError(
                 f"{host} cannot be resolved here; list it in OUTBOUND_ALLOW_HOSTS to leave that to "
                 "HTTPS_PROXY"
@@ -143,17 +143,17 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         return url.with_host(min(found, key=lambda each: each["family"] != socket.AF_INET)["host"])
 
     def _check(self, address: str) -> URL:
-        """Judge what the address itself says; where a name leads is the resolver's to judge."""
+        """Check the scheme and a literal IP address. The resolver checks host names."""
         url = httpx2.URL(address)
         port = url.port or (443 if url.scheme == "https" else 80)
         self._allowed.check_scheme(url.scheme, url.host, port)
-        if _is_address(url.host):  # aiohttp asks its resolver for names alone
+        if _is_address(url.host):  # aiohttp does not call the resolver for IP addresses
             self._allowed.check(url.host, port, [url.host])
-        # the client has made a header of what stood before the host's name
+        # the client has already turned the URL's credentials into a header
         return URL(address, encoded=True).with_user(None)
 
     def _open_session(self, *, is_proxied: bool) -> aiohttp.ClientSession:
-        """Made by the first request: it belongs to the event loop that runs then."""
+        """Return the session, created on first use because it binds to the running loop."""
         if is_proxied not in self._sessions:
             session = self._sessions[is_proxied] = aiohttp.ClientSession(
                 connector=aiohttp.TCPConnector(
@@ -161,53 +161,55 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
                     resolver=None if is_proxied else _Resolver(self._allowed),
                     use_dns_cache=False,
                     limit=self._max_connections,
-                    keepalive_timeout=_KEPT_SECONDS,
+                    keepalive_timeout=_KEEPALIVE_SECONDS,
                 ),
                 cookie_jar=aiohttp.DummyCookieJar(),
                 headers={"Accept-Encoding": "identity"},
-                skip_auto_headers=_NEVER_BY_ITSELF,
+                skip_auto_headers=_SKIP_AUTO_HEADERS,
                 auto_decompress=False,
-                max_line_size=_LONGEST_LINE,
-                max_field_size=_LONGEST_LINE,
+                max_line_size=_MAX_HEADER_BYTES,
+                max_field_size=_MAX_HEADER_BYTES,
             )
-            # it would ask again by itself where an answer breaks off; who calls decides that
+            # disable aiohttp's automatic retry: the caller decides whether to resend
             session._retry_connection = False
         return self._sessions[is_proxied]
 
 
 class StreamedResponse(httpx2.AsyncByteStream):
-    """One whose body is still to be read, which may raise `httpx2.TransportError`."""
+    """An HTTP response with an unread body. Reading may raise `httpx2.TransportError`."""
 
     def __init__(self, answer: aiohttp.ClientResponse) -> None:
         self.status = answer.status
-        self._answer = answer
+        self._response = answer
 
     @property
     def headers(self) -> list[tuple[bytes, bytes]]:
-        return [each for each in self._answer.raw_headers if each[0].lower() != b"content-encoding"]
+        return [
+            each for each in self._response.raw_headers if each[0].lower() != b"content-encoding"
+        ]
 
     async def read(self, most: int) -> bytes:
-        """The body, or its first ``most`` bytes; the answer is closed."""
-        body, content = bytearray(), self._answer.content
+        """Read up to ``most`` bytes of the body, then close the response."""
+        body, content = bytearray(), self._response.content
         try:
             while len(body) < most and not content.at_eof():
                 body += await content.readany()
         except aiohttp.ClientError as error:
             raise _as_httpx2(error) from error
         finally:
-            if not self._answer.closed:
-                self._answer.close()
+            if not self._response.closed:
+                self._response.close()
         return bytes(body[:most])
 
     async def __aiter__(self) -> AsyncIterator[bytes]:
         try:
-            async for chunk in self._answer.content.iter_any():
+            async for chunk in self._response.content.iter_any():
                 yield chunk
         except aiohttp.ClientError as error:
             raise _as_httpx2(error) from error
 
     async def aclose(self) -> None:
-        self._answer.close()  # a connection whose answer was read to its end is kept all the same
+        self._response.close()  # a fully read connection still returns to the pool
 
 
 class _Resolver(AbstractResolver):
@@ -221,7 +223,7 @@ class _Resolver(AbstractResolver):
         try:
             found = await loop.getaddrinfo(host, port, family=family, type=socket.SOCK_STREAM)
         except UnicodeError as error:
-            raise OSError(f"{host} is no name") from error
+            raise OSError(f"{host} is not a valid host name") from error
         self._allowed.check(host, port, [str(entry[4][0]) for entry in found])
         return [
             ResolveResult(
@@ -239,11 +241,11 @@ class _Resolver(AbstractResolver):
         """There is nothing to close."""
 
 
-async def _listened() -> None:
-    """Let the loop hear of kept connections that the other side has ended since it listened."""
-    gone_round = asyncio.Event()
-    asyncio.get_running_loop().call_soon(gone_round.set)
-    await gone_round.wait()
+async def _poll_sockets() -> None:
+    """Run one loop iteration, so that keep-alive connections closed by the peer are noticed."""
+    polled = asyncio.Event()
+    asyncio.get_running_loop().call_soon(polled.set)
+    await polled.wait()
 
 
 @lru_cache(maxsize=64)

@@ -1,4 +1,4 @@
-"""WhatsApp addresses as all engines write them, brought to one form."""
+"""Normalise the WhatsApp addresses of all WAHA engines to one format."""
 
 import re
 from enum import StrEnum
@@ -9,7 +9,7 @@ ChatAddress = NewType("ChatAddress", str)
 
 
 class AddressKind(StrEnum):
-    """Who or what is behind an address."""
+    """The type of chat that an address names."""
 
     PERSON = "person"
     LID = "lid"
@@ -21,7 +21,7 @@ class AddressKind(StrEnum):
     UNKNOWN = "unknown"
 
 
-_LONGEST = 128
+_MAX_LENGTH = 128
 _USER_OF_PERSON = re.compile(r"[0-9]{6,20}\Z")
 _USER = re.compile(r"[0-9a-z.-]{1,64}\Z")
 _SERVERS = {"s.whatsapp.net": "c.us"}
@@ -35,14 +35,14 @@ _KINDS = {
 
 
 def normalise(raw: Any) -> ChatAddress | None:
-    """The one form of an address; ``None`` when it is not one.
+    """Return the canonical form of an address, or ``None`` if it is invalid.
 
-    ``62811:77@s.whatsapp.net`` is ``62811@c.us``: the internal server is never sent to, and a
-    device is not another person. An object is read at ``_serialized``, as WEBJS writes it.
+    ``62811:77@s.whatsapp.net`` becomes ``62811@c.us``: messages are never sent to the internal
+    server name, and all devices belong to one person. WEBJS objects are read from ``_serialized``.
     """
     if isinstance(raw, dict):
         raw = raw.get("_serialized")
-    if not isinstance(raw, str) or len(raw) > _LONGEST:
+    if not isinstance(raw, str) or len(raw) > _MAX_LENGTH:
         return None
     user, at, server = raw.strip().lower().partition("@")
     if not at:
@@ -55,7 +55,7 @@ def normalise(raw: Any) -> ChatAddress | None:
 
 
 def kind(address: str) -> AddressKind:
-    """What a normalised address names."""
+    """Classify a normalised address."""
     user, _, server = address.partition("@")
     if address == "status@broadcast":
         return AddressKind.STATUS
@@ -66,18 +66,18 @@ def kind(address: str) -> AddressKind:
 
 
 def is_chat(address: str) -> bool:
-    """Whether a single person is behind it, so that the shop may answer."""
+    """Check whether the address is a one-to-one chat, the only kind that the shop replies to."""
     return kind(address) in (AddressKind.PERSON, AddressKind.LID)
 
 
 def phone_of(address: str) -> str | None:
-    """The phone number in E.164 with its plus sign; ``None`` when the address hides it."""
+    """Return the E.164 phone number with its plus sign, or ``None`` if the address hides it."""
     if kind(address) is not AddressKind.PERSON:
         return None
     return "+" + address.partition("@")[0]
 
 
 def of_phone(phone: str) -> ChatAddress | None:
-    """The address of a phone number written with spaces, dashes or a plus sign."""
+    """Convert a phone number, which may have spaces, dashes or a plus sign, to an address."""
     digits = re.sub(r"[\s().+-]", "", phone)
     return normalise(f"{digits}@c.us")

@@ -1,7 +1,7 @@
-"""WAHA's HTTP interface, apart from sending: sessions, identities, history, files.
+"""Client for WAHA's HTTP API, except sending: sessions, identities, history and files.
 
-Engines differ in the shape of their answers; what is missing reads as ``None``. Never called while
-a database transaction is open.
+Response formats differ between engines, and missing values are returned as ``None``. Never call it
+while a database transaction is open.
 """
 
 import asyncio
@@ -20,18 +20,21 @@ from shared.waha.identity import native_of
 from shared.waha.json_fields import Unreadable, as_dict, dig, name, read_json, read_timestamp
 from shared.waha.refusals import is_unknown_message
 
-_PAGE = 100
-_MOST_PAGES = 20
-_LARGEST_ANSWER = 16 * 1024 * 1024
-_LARGEST_FILE = 32 * 1024 * 1024
-_LONGEST_CALL = timedelta(seconds=30)
-"""For a whole answer: the client's own limit is for each wait, and a server that sends a byte now
-and then would keep a call alive for ever."""
+_PAGE_SIZE = 100
+_MAX_PAGES = 20
+_MAX_RESPONSE_BYTES = 16 * 1024 * 1024
+_MAX_FILE_BYTES = 32 * 1024 * 1024
+_CALL_TIMEOUT = timedelta(seconds=30)
+"""Timeout for a whole call.
+
+The HTTP client's timeout applies per read, so a server that trickles bytes could keep a call open
+forever.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class SessionState:
-    """A WAHA session as it stands."""
+    """The current state of a WAHA session."""
 
     status: str
     """Lower case, as in `SessionStatusEvent`; ``missing`` when WAHA knows no such session."""
@@ -45,9 +48,9 @@ class SessionState:
 
 
 class _EngineError(WahaUnavailable):
-    """A 500. Its body echoes the request, so it stays out of ``detail`` and ``data``."""
+    """An HTTP 500. Its body echoes the request, so it stays out of ``detail`` and ``data``."""
 
-    message = "A 500. Its body echoes the request, so it stays out of ``detail`` and ``data``."
+    message = "WAHA reported an internal error."
 
     def __init__(self, body: bytes) -> None:
         super().__init__("WAHA answered 500", status=500)
@@ -58,12 +61,12 @@ class _EngineError(WahaUnavailable):
 
 
 class WahaClient:
-    """One session of one server. ``client`` has the server's address and key set.
+    """A client for one WAHA session. ``client`` must have the base URL and API key set.
 
     Every method raises:
-        WahaUnavailable: no answer, or one that makes no sense.
-        WahaRefused: an answer that says no.
-        WahaUnauthorized: the key is not accepted.
+        WahaUnavailable: no response, or an invalid one.
+        WahaRefused: WAHA rejected the request.
+        WahaUnauthorized: the API key was rejected.
     """
 
     def __init__(
@@ -71,47 +74,47 @@ class WahaClient:
         client: httpx2.AsyncClient,
         session: str,
         *,
-        longest_call: timedelta = _LONGEST_CALL,
+        longest_call: timedelta = _CALL_TIMEOUT,
     ) -> None:
         self._client = client
-        self._longest_call = longest_call.total_seconds()
+        self._call_timeout = longest_call.total_seconds()
         self.session = session
         self._session = quote(session, safe="")
 
     async def status(self) -> SessionState:
-        """How the session is doing."""
-        answer = await self._find(f"/api/sessions/{self._session}")
-        if answer is None:
+        """Get the session's state."""
+        response = await self._find(f"/api/sessions/{self._session}")
+        if response is None:
             return SessionState("missing", None, None)
-        me = normalise(dig(answer, "me", "id"))
+        me = normalise(dig(response, "me", "id"))
         return SessionState(
-            status=(name(dig(answer, "status")) or "unknown").lower(),
+            status=(name(dig(response, "status")) or "unknown").lower(),
             phone=phone_of(me) if me else None,
-            engine=name(dig(answer, "engine", "engine")),
+            engine=name(dig(response, "engine", "engine")),
         )
 
     async def qr(self) -> bytes:
-        """The code to scan, as PNG. `WahaRefused` unless the session waits for it."""
+        """Get the QR code as PNG. Raises `WahaRefused` unless the session is waiting for a scan."""
         return await self._bytes(
-            "GET", f"/api/{self._session}/auth/qr", _LARGEST_ANSWER, {"accept": "image/png"}
+            "GET", f"/api/{self._session}/auth/qr", _MAX_RESPONSE_BYTES, {"accept": "image/png"}
         )
 
     async def config(self) -> dict[str, Any] | None:
-        """What the session is configured with; ``None`` when WAHA knows no such session."""
-        answer = await self._find(f"/api/sessions/{self._session}")
-        return None if answer is None else as_dict(dig(answer, "config"))
+        """Get the session's configuration, or ``None`` if the session does not exist."""
+        response = await self._find(f"/api/sessions/{self._session}")
+        return None if response is None else as_dict(dig(response, "config"))
 
     async def create(self, config: Mapping[str, Any]) -> None:
-        """Make the session and start it. `WahaRefused` with status 422 when there is one."""
+        """Create and start the session. Raises `WahaRefused` (422) if it already exists."""
         body = {"name": self.session, "start": True, "config": config}
         await self._json("POST", "/api/sessions", json=body)
 
     async def replace_config(self, config: Mapping[str, Any]) -> None:
-        """Configure the session anew; one that runs is restarted, its login stays."""
+        """Replace the configuration. A running session restarts but stays logged in."""
         await self._json("PUT", f"/api/sessions/{self._session}", json={"config": config})
 
     async def start(self) -> None:
-        """Start the session; one that runs stays as it is."""
+        """Start the session. Does nothing if it is running."""
         await self._json("POST", f"/api/sessions/{self._session}/start")
 
     async def restart(self) -> None:
@@ -144,38 +147,38 @@ class WahaClient:
         await self._json("POST", f"/api/{self._session}/auth/passkey/confirm")
 
     async def phone_of_lid(self, lid: str) -> ChatAddress | None:
-        """The ``…@c.us`` address behind a ``…@lid``, if WAHA knows it."""
-        answer = await self._find(f"/api/{self._session}/lids/{quote(lid, safe='')}")
-        found = normalise(dig(answer, "pn"))
+        """Resolve a ``…@lid`` to its ``…@c.us`` address, if WAHA knows it."""
+        response = await self._find(f"/api/{self._session}/lids/{quote(lid, safe='')}")
+        found = normalise(dig(response, "pn"))
         return found if found and phone_of(found) else None
 
     async def chats(self, since: datetime) -> list[ChatAddress]:
-        """The chats with one person in which something happened since then, latest first."""
+        """List the one-to-one chats with activity since the given time, latest first."""
         # Not chats/overview, which fetches each chat's profile picture from WhatsApp.
-        query = {"limit": _PAGE, "sortBy": "conversationTimestamp", "sortOrder": "desc"}
+        query = {"limit": _PAGE_SIZE, "sortBy": "conversationTimestamp", "sortOrder": "desc"}
         found: list[ChatAddress] = []
-        for page in range(_MOST_PAGES):
-            answer = await self._list(
-                f"/api/{self._session}/chats", query | {"offset": page * _PAGE}
+        for page in range(_MAX_PAGES):
+            response = await self._list(
+                f"/api/{self._session}/chats", query | {"offset": page * _PAGE_SIZE}
             )
-            for chat in answer:
+            for chat in response:
                 address = normalise(dig(chat, "id", "_serialized") or chat.get("id"))
-                at = _last_moment(chat)
+                at = _last_activity(chat)
                 if address and is_chat(address) and (at is None or at >= since):
                     found.append(address)
-            if len(answer) < _PAGE or _all_older(answer, since):
+            if len(response) < _PAGE_SIZE or _all_older(response, since):
                 break
         return list(dict.fromkeys(found))
 
     async def history(
         self, chat: str, since: datetime, *, own_only: bool = False
     ) -> list[dict[str, Any]]:
-        """The chat's messages since then, oldest first, without their files.
+        """List a chat's messages since the given time, oldest first, without their files.
 
-        They read with `shared.waha.parsing.parse_message`.
+        Parse them with `shared.waha.parsing.parse_message`.
         """
         query: dict[str, Any] = {
-            "limit": _PAGE,
+            "limit": _PAGE_SIZE,
             "downloadMedia": "false",
             "sortBy": "timestamp",
             "sortOrder": "desc",
@@ -184,15 +187,15 @@ class WahaClient:
         if own_only:
             query["filter.fromMe"] = "true"
         seen: dict[str | None, dict[str, Any]] = {}
-        for page in range(_MOST_PAGES):
-            answer = await self._list(
+        for page in range(_MAX_PAGES):
+            response = await self._list(
                 f"/api/{self._session}/chats/{quote(chat, safe='')}/messages",
-                query | {"offset": page * _PAGE},
+                query | {"offset": page * _PAGE_SIZE},
             )
             before = len(seen)
-            seen |= {native_of(message.get("id")): message for message in answer}
+            seen |= {native_of(message.get("id")): message for message in response}
             # A short page is not the last one: engines drop protocol messages after paging.
-            if len(seen) == before or _all_older(answer, since):
+            if len(seen) == before or _all_older(response, since):
                 break
         found = [
             each for each in seen.values() if _since(read_timestamp(each.get("timestamp")), since)
@@ -202,11 +205,11 @@ class WahaClient:
     async def message(
         self, chat: str, native_id: str, *, from_me: bool = False, download_media: bool = False
     ) -> dict[str, Any] | None:
-        """One message of a chat, or ``None``; ``download_media`` makes WAHA fetch its file."""
+        """Get one message, or ``None``. ``download_media`` makes WAHA fetch its file."""
         own = "true" if from_me else "false"
         full_id = quote(f"{own}_{chat}_{native_id}", safe="")
         try:
-            answer = await self._find(
+            response = await self._find(
                 f"/api/{self._session}/chats/{quote(chat, safe='')}/messages/{full_id}",
                 {"downloadMedia": "true" if download_media else "false"},
             )
@@ -214,20 +217,20 @@ class WahaClient:
             if not is_unknown_message(error.answer):
                 raise
             return None
-        return as_dict(answer) or None
+        return as_dict(response) or None
 
     async def media(self, path: str) -> bytes:
-        """A file by the ``path`` of its message; the host it named plays no part.
+        """Download a file by its media ``path``, always from the configured server.
 
         Raises:
-            WahaRefused: no longer there, or larger than 32 MiB.
+            WahaRefused: the file is gone or larger than 32 MiB.
         """
         if not path.startswith("/api/files/"):
             raise WahaRefused("not a file of WAHA", status=404)
-        return await self._bytes("GET", path, _LARGEST_FILE)
+        return await self._bytes("GET", path, _MAX_FILE_BYTES)
 
     async def _find(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
-        """The answer, or ``None`` where WAHA says 404."""
+        """GET a JSON resource. Return ``None`` on 404."""
         try:
             return await self._json("GET", path, query)
         except WahaRefused as refusal:
@@ -236,10 +239,10 @@ class WahaClient:
             raise
 
     async def _list(self, path: str, query: Mapping[str, Any]) -> list[dict[str, Any]]:
-        answer = await self._json("GET", path, query)
-        if not isinstance(answer, list):
+        response = await self._json("GET", path, query)
+        if not isinstance(response, list):
             raise WahaUnavailable(f"WAHA did not answer {path.rpartition('/')[2]} with a list")
-        return [item for item in answer if isinstance(item, dict)]
+        return [item for item in response if isinstance(item, dict)]
 
     async def _json(
         self,
@@ -248,7 +251,7 @@ class WahaClient:
         query: Mapping[str, Any] | None = None,
         json: Mapping[str, Any] | None = None,
     ) -> Any:
-        body = await self._bytes(method, path, _LARGEST_ANSWER, query=query, json=json)
+        body = await self._bytes(method, path, _MAX_RESPONSE_BYTES, query=query, json=json)
         try:
             return orjson.loads(body) if body.strip() else None
         except orjson.JSONDecodeError as error:
@@ -265,23 +268,23 @@ class WahaClient:
     ) -> bytes:
         request = self._client.stream(method, path, params=query, headers=headers, json=json)
         try:
-            async with asyncio.timeout(self._longest_call), request as answer:
-                if answer.status_code == 500:
-                    raise _EngineError(await read_at_most(answer, _LARGEST_ANSWER))
-                _refuse_unless_ok(answer.status_code)
-                return await read_at_most(answer, limit)
+            async with asyncio.timeout(self._call_timeout), request as response:
+                if response.status_code == 500:
+                    raise _EngineError(await read_at_most(response, _MAX_RESPONSE_BYTES))
+                _raise_for_status(response.status_code)
+                return await read_at_most(response, limit)
         except (httpx2.HTTPError, TimeoutError) as error:
             raise WahaUnavailable(f"WAHA: {type(error).__name__}") from error
 
 
-def _code(answer: Any) -> str:
-    code = name(dig(answer, "code"))
+def _code(response: Any) -> str:
+    code = name(dig(response, "code"))
     if code is None:
         raise WahaUnavailable("WAHA's answer has no code")
     return code
 
 
-def _refuse_unless_ok(status: int) -> None:
+def _raise_for_status(status: int) -> None:
     if status < 300:
         return
     if status in (401, 403):
@@ -292,7 +295,7 @@ def _refuse_unless_ok(status: int) -> None:
 
 
 async def read_at_most(answer: httpx2.Response, limit: int) -> bytes:
-    """The body of a streamed answer.
+    """Read the body of a streamed response, up to a size limit.
 
     Raises:
         WahaRefused: it is larger than ``limit`` bytes.
@@ -301,11 +304,11 @@ async def read_at_most(answer: httpx2.Response, limit: int) -> bytes:
     async for chunk in answer.aiter_bytes():
         body += chunk
         if len(body) > limit:
-            raise WahaRefused(f"an answer of more than {limit} bytes", status=413)
+            raise WahaRefused(f"WAHA's response is larger than {limit} bytes", status=413)
     return bytes(body)
 
 
-def _last_moment(chat: dict[str, Any]) -> datetime | None:
+def _last_activity(chat: dict[str, Any]) -> datetime | None:
     return read_timestamp(dig(chat, "lastMessage", "timestamp")) or read_timestamp(
         dig(chat, "timestamp|conversationTimestamp")
     )
@@ -316,6 +319,6 @@ def _since(at: datetime | None, since: datetime) -> bool:
 
 
 def _all_older(items: list[dict[str, Any]], since: datetime) -> bool:
-    """Whether the newest of a page is already too old, so that no later page can matter."""
-    times = [at for item in items if (at := _last_moment(item))]
+    """Check whether a page's newest item is too old, so that later pages can be skipped."""
+    times = [at for item in items if (at := _last_activity(item))]
     return bool(times) and max(times) < since - timedelta(seconds=1)

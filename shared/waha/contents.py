@@ -1,4 +1,4 @@
-"""What is in a message, whichever engine delivered it."""
+"""Extract a message's content from the payload of any WAHA engine."""
 
 import re
 from decimal import Decimal
@@ -10,7 +10,7 @@ from shared.waha.identity import native_of
 from shared.waha.json_fields import MAX_TEXT_LENGTH, as_dict, dig, name, number, text
 from shared.waha.raw_message import RawMessage
 
-_MOST_CONTACTS = 20
+_MAX_CONTACTS = 20
 _WITH_THUMBNAIL = (
     ContentType.CONTACT,
     ContentType.LOCATION,
@@ -22,7 +22,7 @@ _NOT_DECRYPTED = ("ciphertext", "placeholderMessage", "chat")
 
 
 def read_content(payload: dict[str, Any]) -> tuple[ContentType, str | None, dict[str, Any]]:
-    """The kind, the text and the rest of a message's content."""
+    """Return a message's content type, text and structured content."""
     raw = RawMessage.read(payload)
     body = text(payload.get("body")) or _wrapped_text(raw)
     kind, content = (
@@ -47,7 +47,7 @@ def _wrapped_text(raw: RawMessage) -> str | None:
 
 
 def _own_text(kind: ContentType, raw: RawMessage) -> str | None:
-    """The text that WAHA does not copy into ``body``: a tapped label, the note on a cart."""
+    """Return text that WAHA does not copy into ``body``: a tapped label or a cart's note."""
     if kind is ContentType.LIST_REPLY:
         return (
             text(dig(raw.fields, "Response", "SelectedDisplayText"))  # a oneof, as Go writes it
@@ -61,18 +61,18 @@ def _own_text(kind: ContentType, raw: RawMessage) -> str | None:
 def _order(raw: RawMessage) -> tuple[ContentType, dict[str, Any]] | None:
     if raw.kind not in ("orderMessage", "order"):
         return None
-    total = _whole(raw.fields.get("totalAmount1000"))
+    total = _unsigned_int(raw.fields.get("totalAmount1000"))
     order = {
         "id": name(dig(raw.fields, "orderId|orderID")),
-        "item_count": _whole(raw.fields.get("itemCount")),
+        "item_count": _unsigned_int(raw.fields.get("itemCount")),
         "total": str(Decimal(total) / 1000) if total else None,
         "currency": name(raw.fields.get("totalCurrencyCode")),
     }
     return ContentType.ORDER, {"order": order}
 
 
-def _whole(value: Any) -> int | None:
-    """A protobuf integer that is not negative: a number, a string, or NOWEB's ``{low, high}``."""
+def _unsigned_int(value: Any) -> int | None:
+    """Read a non-negative protobuf integer: a number, a string, or NOWEB's ``{low, high}``."""
     low, high = number(dig(value, "low")), number(dig(value, "high"))
     found = number(value) if low is None or high is None else high * 2**32 + low % 2**32
     return int(found) if found is not None and 0 <= found < 2**63 else None
@@ -86,7 +86,7 @@ def _product(raw: RawMessage) -> tuple[ContentType, dict[str, Any]] | None:
 
 
 def _unreadable(raw: RawMessage) -> tuple[ContentType, dict[str, Any]]:
-    """Name a message that has neither text nor a file."""
+    """Classify a message that has neither text nor a file."""
     if raw.is_view_once:
         return ContentType.VIEW_ONCE, {}
     if raw.kind is None or raw.kind in _NOT_DECRYPTED:
@@ -131,7 +131,7 @@ def _location(payload: dict[str, Any]) -> tuple[ContentType, dict[str, Any]] | N
         return None
     latitude, longitude = number(given.get("latitude")), number(given.get("longitude"))
     content: dict[str, Any] = {}
-    if latitude is not None and longitude is not None and _on_earth(latitude, longitude):
+    if latitude is not None and longitude is not None and _is_valid_position(latitude, longitude):
         content = {"latitude": latitude, "longitude": longitude}
     for key in ("name", "address"):
         if found := name(given.get(key)):
@@ -141,7 +141,7 @@ def _location(payload: dict[str, Any]) -> tuple[ContentType, dict[str, Any]] | N
     return ContentType.LOCATION, content
 
 
-def _on_earth(latitude: float, longitude: float) -> bool:
+def _is_valid_position(latitude: float, longitude: float) -> bool:
     return -90 <= latitude <= 90 and -180 <= longitude <= 180
 
 
@@ -154,7 +154,7 @@ def _contacts(
         cards = [body]
     if not cards:
         return None
-    return ContentType.CONTACT, {"contacts": [_contact(card) for card in cards[:_MOST_CONTACTS]]}
+    return ContentType.CONTACT, {"contacts": [_contact(card) for card in cards[:_MAX_CONTACTS]]}
 
 
 def _contact(card: str) -> dict[str, Any]:
@@ -225,10 +225,10 @@ def _media_type(payload: dict[str, Any], key: str | None, mimetype: str | None) 
 
 
 def media_path(url: Any) -> str | None:
-    """The part of a media address that is asked of the configured server.
+    """Return the path of a media URL, to be requested from the configured server.
 
-    The host in it is never followed: a message could name any. What does not lie under WAHA's own
-    file route (a bucket, say) has no path; it is fetched again through the message.
+    The URL's host is ignored, because a message could name any host. A URL outside WAHA's file
+    route (a bucket, for example) gives ``None``; that file is fetched through its message instead.
     """
     if not isinstance(url, str) or len(url) > 2_048:
         return None

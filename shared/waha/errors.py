@@ -1,27 +1,23 @@
-"""What can go wrong between us and a WAHA server.
+"""Errors from calls to a WAHA server.
 
-An answer's text never enters an error: a failed send echoes the customer's message.
+They never include the response body, because a failed send echoes the customer's message.
 """
 
 from shared.kernel.errors import Forbidden, Invalid, Unavailable
 
 
 class WahaUnavailable(Unavailable):
-    """The WAHA server does not answer, or not sensibly."""
-
     code = "waha_unavailable"
-    message = "The WAHA server does not answer, or not sensibly."
+    message = "The WAHA server did not respond, or its response was invalid."
 
 
 class WahaRefused(Invalid):
-    """WAHA says that this cannot be done; ``data['status']`` is the HTTP status."""
+    """WAHA rejected the request. ``data['status']`` is the HTTP status."""
 
     code = "waha_refused"
-    message = "WAHA says that this cannot be done; ``data['status']`` is the HTTP status."
+    message = "WAHA rejected the request."
 
 
 class WahaUnauthorized(Forbidden):
-    """WAHA does not accept the key."""
-
     code = "waha_unauthorized"
-    message = "WAHA does not accept the key."
+    message = "WAHA rejected the API key."

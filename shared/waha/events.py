@@ -1,4 +1,4 @@
-"""What WAHA tells us, in our words. `shared.waha.parsing.parse_event` makes these from bytes."""
+"""Typed WAHA webhook events, as `shared.waha.parsing.parse_event` returns them."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -10,7 +10,7 @@ from shared.waha.addresses import ChatAddress
 
 
 class ContentType(StrEnum):
-    """What kind of thing was said."""
+    """The type of a message's content."""
 
     TEXT = "text"
     IMAGE = "image"
@@ -35,7 +35,7 @@ class ContentType(StrEnum):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class WahaEvent:
-    """Anything that came through the webhook."""
+    """Base class of all WAHA webhook events."""
 
     session: str
     """The name of the WAHA session, by which the channel is found."""
@@ -43,17 +43,17 @@ class WahaEvent:
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class MessageEvent(WahaEvent):
-    """Somebody said something in a chat with one person."""
+    """A message in a one-to-one chat."""
 
     native_id: str
-    """The id's last segment: what all events about one message have in common."""
+    """The last segment of the message id, which is the same in all events about the message."""
     chat: ChatAddress
-    """The other person, also for an own message."""
+    """The customer's address, even if the shop sent the message."""
     sender: str
-    """Who wrote it: ``chat``, or the shop's own address."""
+    """The author: ``chat``, or the shop's own address."""
     from_me: bool
     source_is_api: bool
-    """Sent through WAHA's API, so not typed on the phone. Only known of own messages."""
+    """True if sent through WAHA's API rather than typed on the phone. Only set with ``from_me``."""
     text: str | None
     """Body or caption; never empty or blank."""
     content_type: ContentType
@@ -68,19 +68,19 @@ class MessageEvent(WahaEvent):
     alternate: str | None = None
     """The same person's other address (``@lid`` or phone), where the engine names it."""
     push_name: str | None = None
-    """What the sender calls themselves, one line of at most a hundred characters; never ours."""
+    """The customer's display name: one line, at most 100 characters. Unset with ``from_me``."""
     recovered_hint: bool = False
-    """It came from a history, not as news: keep it, never answer it by itself."""
+    """True if read from the chat history instead of a webhook. It triggers no reply by itself."""
 
     @property
     def answerable(self) -> bool:
-        """Whether there is anything to answer; an encryption stub has nothing."""
+        """False for an undecrypted placeholder, which has no content to reply to."""
         return self.content_type is not ContentType.UNKNOWN or self.text is not None
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class EditedEvent(WahaEvent):
-    """A message has a new text."""
+    """A message was edited."""
 
     native_id: str
     """The message that was edited, not the edit."""
@@ -96,16 +96,16 @@ class RevokedEvent(WahaEvent):
     """A message was deleted for everyone."""
 
     native_id: str
-    """The message that is gone."""
+    """The id of the deleted message."""
     chat: ChatAddress | None
-    """``None``: the engine does not say where."""
+    """``None`` if the engine does not name the chat."""
     from_me: bool
     alternate: str | None = None
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ReactionEvent(WahaEvent):
-    """Somebody reacted to a message."""
+    """A reaction to a message."""
 
     native_id: str
     """The reaction itself."""
@@ -114,14 +114,14 @@ class ReactionEvent(WahaEvent):
     chat: ChatAddress
     from_me: bool
     emoji: str | None
-    """``None``: the reaction was taken back."""
+    """``None`` if the reaction was removed."""
     sent_at: datetime | None = None
     alternate: str | None = None
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class AckEvent(WahaEvent):
-    """How far a message of ours has come; the highest level wins, whatever the order."""
+    """A delivery or read receipt. The highest level wins, whatever the order of arrival."""
 
     native_id: str
     chat: ChatAddress | None
@@ -132,7 +132,7 @@ class AckEvent(WahaEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SessionStatusEvent(WahaEvent):
-    """The session of a number changed: the state of its channel."""
+    """A session's status changed, and with it the state of its channel."""
 
     status: str
     """Lower case: ``working``, ``scan_qr_code``, ``starting``, ``stopped``, ``failed``…"""
@@ -142,7 +142,7 @@ class SessionStatusEvent(WahaEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class IgnoredEvent(WahaEvent):
-    """Nothing follows from it."""
+    """An event that needs no processing."""
 
     reason: str
     """A stable code: ``group``, ``status``, ``newsletter``, ``broadcast``, ``own_chat``,

@@ -1,4 +1,4 @@
-"""Which message an id names, whose it is, which chat it belongs to, what its writer is called."""
+"""Identify a WAHA message: its id, direction, chat and sender name."""
 
 import re
 from dataclasses import dataclass
@@ -9,14 +9,16 @@ from shared.waha.json_fields import as_dict, clean, dig, name
 
 _PREFIXED = re.compile(r"(true|false)_([^_]*@[^_]*)_(.+)\Z", re.DOTALL)
 _PARTICIPANT = re.compile(r"_[^_]*@[^_]*\Z")
-_LONGEST = 256
-_LONGEST_NAME = 100
+_MAX_ID_LENGTH = 256
+_MAX_PUSH_NAME_LENGTH = 100
 
 
 @dataclass(frozen=True, slots=True)
 class MessageId:
-    """``{fromMe}_{chat}_{native}[_{participant}]`` taken apart. ``native`` alone names a message:
-    the prefix and the chat differ between the events about one message."""
+    """The parts of ``{fromMe}_{chat}_{native}[_{participant}]``.
+
+    Only ``native`` identifies a message: the prefix and chat differ between its events.
+    """
 
     native: str
     own: bool | None = None
@@ -24,23 +26,23 @@ class MessageId:
 
 
 def read_id(raw: Any) -> MessageId | None:
-    """Take a message id apart, in full or bare form, as string or WEBJS object."""
+    """Parse a message id in full or bare form, given as a string or a WEBJS object."""
     if isinstance(raw, dict):
         raw = raw.get("_serialized") or raw.get("id") or raw.get("ID")
     if not isinstance(raw, str):
         return None
-    full = raw[: _LONGEST * 2].strip()
+    full = raw[: _MAX_ID_LENGTH * 2].strip()
     own: bool | None = None
     chat: str | None = None
     if found := _PREFIXED.match(full):
         own, chat, full = found[1] == "true", normalise(found[2]), found[3]
-    # only the name is cleaned: an address with a NUL in it is nobody's
-    native = clean(_PARTICIPANT.sub("", full), _LONGEST).strip()
+    # only the native id is cleaned: an address that contains NUL is simply invalid
+    native = clean(_PARTICIPANT.sub("", full), _MAX_ID_LENGTH).strip()
     return MessageId(native, own, chat) if native else None
 
 
 def native_of(raw: Any) -> str | None:
-    """The bare id, or ``None``."""
+    """Return the native part of a message id, or ``None``."""
     found = read_id(raw)
     return found.native if found else None
 
@@ -51,7 +53,7 @@ class OwnAddresses:
 
     addresses: frozenset[str] = frozenset()
     number: ChatAddress | None = None
-    """The one of them that shows the number."""
+    """The address that contains the phone number."""
 
     @classmethod
     def read(cls, envelope: Any) -> "OwnAddresses":
@@ -63,7 +65,7 @@ class OwnAddresses:
 
 @dataclass(frozen=True, slots=True)
 class ChatTarget:
-    """Where a message belongs: ``chat`` if one person is behind it, else why it is none."""
+    """The one-to-one chat of a message, or the reason in ``refusal`` why it has none."""
 
     own: bool
     chat: ChatAddress | None
@@ -74,10 +76,11 @@ _NOT_A_CHAT = (AddressKind.STATUS, AddressKind.GROUP, AddressKind.NEWSLETTER, Ad
 
 
 def find_chat(payload: dict[str, Any], message: MessageId | None, me: OwnAddresses) -> ChatTarget:
-    """Find the chat of a message or of an event about one.
+    """Find the chat of a message, or of an event about a message.
 
-    One sign of being our own is enough, and one address of a group, story or channel: taking an
-    own message for a customer's makes the shop talk to itself, the other way round it is silent.
+    Any single sign marks a message as the shop's own, and any group, status or newsletter address
+    rules it out. Mistaking an own message for a customer's would make the shop reply to itself,
+    while the opposite mistake only leaves it silent.
     """
     inside = message.chat if message else None
     sender = normalise(payload.get("from"))
@@ -102,9 +105,9 @@ def find_chat(payload: dict[str, Any], message: MessageId | None, me: OwnAddress
 def alternate(
     payload: dict[str, Any], chat: ChatAddress, *, own: bool, me: OwnAddresses
 ) -> str | None:
-    """The other address of the same person, where the engine names it.
+    """Return the customer's other address (LID or phone), if the engine provides it.
 
-    GOWS says it of the sender, or of the receiver of an own message; NOWEB of the chat.
+    GOWS provides it for the sender, or for the recipient of an own message; NOWEB for the chat.
     """
     info = dig(payload, "_data", "Info")
     candidates = (
@@ -119,12 +122,12 @@ def alternate(
 
 
 def push_name(payload: dict[str, Any]) -> str | None:
-    """What the writer of a message calls themselves; each engine keeps it somewhere else."""
+    """Return the sender's display name, which each engine stores in a different field."""
     raw = dig(payload, "_data")
     candidates = (
         dig(raw, "pushName"),  # NOWEB
         dig(raw, "Info", "PushName"),  # GOWS
         dig(raw, "notifyName"),  # WEBJS, and the simulator
     )
-    found = next((called for value in candidates if (called := name(value))), "")
-    return found[:_LONGEST_NAME].rstrip() or None
+    found = next((display_name for value in candidates if (display_name := name(value))), "")
+    return found[:_MAX_PUSH_NAME_LENGTH].rstrip() or None

@@ -1,7 +1,7 @@
-"""Bytes from outside made into values that cannot hurt: JSON, text, numbers, moments.
+"""Safely read text, numbers and timestamps from untrusted JSON.
 
-WAHA forwards what strangers sent, in the shape its engine happens to have. Nothing here raises but
-`Unreadable`: what is missing or of the wrong type reads as ``None``.
+WAHA forwards user input in engine-specific formats. Missing or mistyped values are returned as
+``None``, and the only exception raised is `Unreadable`.
 """
 
 import json
@@ -20,17 +20,15 @@ MAX_NAME_LENGTH = 1_024
 
 
 class Unreadable(Invalid):
-    """The body is not an event of WAHA."""
-
     code = "unreadable"
-    message = "The body is not an event of WAHA."
+    message = "The body is not a valid WAHA event."
 
 
 def read_json(body: bytes) -> dict[str, Any]:
-    """The JSON object in ``body``.
+    """Parse ``body`` as a JSON object.
 
     Raises:
-        Unreadable: not JSON (NaN is not), nested beyond reason, or not an object.
+        Unreadable: it is invalid JSON (including NaN), too deeply nested, or not an object.
     """
     try:
         value = orjson.loads(body)
@@ -42,7 +40,7 @@ def read_json(body: bytes) -> dict[str, Any]:
 
 
 def _read_leniently(body: bytes) -> Any:
-    """Phones send half surrogate pairs and engines huge numbers; orjson takes neither."""
+    """Parse JSON that orjson rejects: lone surrogates from phones, huge numbers from engines."""
     try:
         return json.loads(body.decode(), parse_constant=_refuse)
     except (ValueError, RecursionError) as error:
@@ -57,12 +55,12 @@ _NOT_TEXT = re.compile("[\x00\ud800-\udfff]")
 
 
 def clean(value: str, limit: int = MAX_TEXT_LENGTH) -> str:
-    """The text as PostgreSQL can keep it: no NUL, no half surrogate, at most ``limit`` long."""
+    """Make text safe for PostgreSQL: remove NUL and lone surrogates, and cut it to ``limit``."""
     return _NOT_TEXT.sub("", value[: limit * 2])[:limit]
 
 
 def text(value: Any, limit: int = MAX_TEXT_LENGTH) -> str | None:
-    """The text with something to see in it, or ``None``."""
+    """Return cleaned text, or ``None`` if the value is blank or not a string."""
     if not isinstance(value, str):
         return None
     cleaned = clean(value, limit)
@@ -70,13 +68,13 @@ def text(value: Any, limit: int = MAX_TEXT_LENGTH) -> str | None:
 
 
 def name(value: Any) -> str | None:
-    """A short line: file names, titles, ids."""
+    """Return cleaned single-line text, for file names, titles and ids."""
     found = text(value, MAX_NAME_LENGTH)
     return " ".join(found.split()) if found else None
 
 
 def number(value: Any) -> float | None:
-    """A finite number, also where it stands in a string; booleans are none."""
+    """Return a finite number from a number or numeric string. Booleans give ``None``."""
     if isinstance(value, bool) or not isinstance(value, int | float | str):
         return None
     if isinstance(value, str) and not re.fullmatch(
@@ -91,13 +89,13 @@ def number(value: Any) -> float | None:
 
 
 _MILLISECONDS = 100_000_000_000
-"""Seconds reach this in the year 5138; milliseconds did in 1973."""
+"""Larger timestamps are in milliseconds: this is the year 5138 in seconds, 1973 in milliseconds."""
 _EARLIEST = datetime(2009, 1, 1, tzinfo=UTC).timestamp()
 _LATEST = datetime(2100, 1, 1, tzinfo=UTC).timestamp()
 
 
 def read_timestamp(value: Any) -> datetime | None:
-    """A time in seconds or milliseconds, whole or not, number or string; ``None`` if absurd."""
+    """Parse a Unix time in seconds or milliseconds. Return ``None`` outside 2009 to 2099."""
     found = number(value)
     if found is None:
         return None
@@ -107,7 +105,7 @@ def read_timestamp(value: Any) -> datetime | None:
 
 
 def dig(value: Any, *path: str) -> Any:
-    """What stands at ``path``; a step may name alternatives, as in ``"message|Message"``."""
+    """Return the nested value at ``path``. A step may list alternatives: ``"message|Message"``."""
     for step in path:
         if not isinstance(value, dict):
             return None
@@ -116,5 +114,5 @@ def dig(value: Any, *path: str) -> Any:
 
 
 def as_dict(value: Any) -> dict[str, Any]:
-    """The object, or an empty one."""
+    """Return the value if it is a dict, otherwise an empty dict."""
     return value if isinstance(value, dict) else {}

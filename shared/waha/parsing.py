@@ -1,7 +1,7 @@
-"""The reader of WAHA's webhook: WEBJS, NOWEB and GOWS say the same in three shapes.
+"""Parse WAHA webhooks from the WEBJS, NOWEB and GOWS engines into typed events.
 
-Any JSON object with a session and an event name becomes an event; nothing else is raised than
-`Unreadable`, for nothing a stranger sends may stop the rest.
+The input is untrusted and must not stop other events from being processed, so the only exception
+raised is `Unreadable`.
 """
 
 from collections.abc import Callable
@@ -33,7 +33,7 @@ from shared.waha.json_fields import Unreadable, dig, name, number, read_json, re
 from shared.waha.raw_message import is_protocol_traffic
 
 _HISTORY = "history"
-_NOBODY = OwnAddresses()
+_NO_ADDRESSES = OwnAddresses()
 
 
 def parse_event(body: bytes) -> WahaEvent:
@@ -45,7 +45,7 @@ def parse_event(body: bytes) -> WahaEvent:
     envelope = read_json(body)
     event, session = name(envelope.get("event")), name(envelope.get("session"))
     if event is None or session is None:
-        raise Unreadable("an event has a name and a session")
+        raise Unreadable("The event has no name or no session")
     reader = _READERS.get(event)
     if reader is None:
         return IgnoredEvent(session=session, reason="not_used", event=event)
@@ -58,7 +58,7 @@ def parse_event(body: bytes) -> WahaEvent:
 
 
 def parse_message(
-    payload: dict[str, Any], *, session: str, me: OwnAddresses = _NOBODY
+    payload: dict[str, Any], *, session: str, me: OwnAddresses = _NO_ADDRESSES
 ) -> MessageEvent | IgnoredEvent:
     """Read a message of a chat's history; it is marked as recovered.
 
@@ -72,7 +72,7 @@ def parse_message(
 
 
 class _Context:
-    """What the envelope says of every payload."""
+    """The envelope fields that apply to every payload."""
 
     def __init__(self, session: str, event: str, me: OwnAddresses, timestamp: Any) -> None:
         self.session, self.event, self.me, self.timestamp = session, event, me, timestamp
@@ -90,9 +90,9 @@ def _required_id(payload: dict[str, Any], context: _Context) -> MessageId:
 
 def _message(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     message = _required_id(payload, context)
-    where = find_chat(payload, message, context.me)
-    if where.chat is None:
-        return context.ignored(where.refusal or "unknown_address")
+    chat_target = find_chat(payload, message, context.me)
+    if chat_target.chat is None:
+        return context.ignored(chat_target.refusal or "unknown_address")
     if is_protocol_traffic(payload):
         return context.ignored("protocol")
     kind, body, content = read_content(payload)
@@ -100,32 +100,32 @@ def _message(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     return MessageEvent(
         session=context.session,
         native_id=message.native,
-        chat=where.chat,
-        sender=_sender(where, context.me),
-        from_me=where.own,
-        source_is_api=where.own and payload.get("source") == "api",
+        chat=chat_target.chat,
+        sender=_sender(chat_target, context.me),
+        from_me=chat_target.own,
+        source_is_api=chat_target.own and payload.get("source") == "api",
         text=body,
         content_type=kind,
         content=content,
         reply_to=quoted["id"] if quoted else None,
         sent_at=read_timestamp(payload.get("timestamp")) or read_timestamp(context.timestamp),
-        alternate=alternate(payload, where.chat, own=where.own, me=context.me),
-        push_name=None if where.own else push_name(payload),
+        alternate=alternate(payload, chat_target.chat, own=chat_target.own, me=context.me),
+        push_name=None if chat_target.own else push_name(payload),
         recovered_hint=context.event == _HISTORY,
     )
 
 
-def _sender(where: ChatTarget, me: OwnAddresses) -> str:
-    if not where.own:
-        return str(where.chat)
+def _sender(chat_target: ChatTarget, me: OwnAddresses) -> str:
+    if not chat_target.own:
+        return str(chat_target.chat)
     return me.number or next(iter(sorted(me.addresses)), "me")
 
 
 def _edited(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     message = _required_id(payload, context)
-    where = find_chat(payload, message, context.me)
-    if where.chat is None:
-        return context.ignored(where.refusal or "unknown_address")
+    chat_target = find_chat(payload, message, context.me)
+    if chat_target.chat is None:
+        return context.ignored(chat_target.refusal or "unknown_address")
     raw = dig(payload, "_data", "message|Message")
     edited = (
         payload.get("editedMessageId"),
@@ -135,18 +135,18 @@ def _edited(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     return EditedEvent(
         session=context.session,
         native_id=next((found for value in edited if (found := native_of(value))), message.native),
-        chat=where.chat,
-        from_me=where.own,
+        chat=chat_target.chat,
+        from_me=chat_target.own,
         text=text(payload.get("body")),
         sent_at=read_timestamp(payload.get("timestamp")) or read_timestamp(context.timestamp),
-        alternate=alternate(payload, where.chat, own=where.own, me=context.me),
+        alternate=alternate(payload, chat_target.chat, own=chat_target.own, me=context.me),
     )
 
 
 def _revoked(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     after, before = payload.get("after"), payload.get("before")
     raw = dig(after, "_data", "message|Message")
-    # each engine names the message that is gone somewhere else, the first that fits is it
+    # each engine puts the deleted message's id in a different field; use the first one found
     target = (
         payload.get("revokedMessageId"),
         dig(before, "id"),
@@ -157,38 +157,38 @@ def _revoked(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     native_id = next((found for value in target if (found := native_of(value))), None)
     if native_id is None:
         return context.ignored("target_unknown")
-    witness = after if isinstance(after, dict) else before if isinstance(before, dict) else payload
-    where = find_chat(witness, read_id(witness.get("id")), context.me)
-    if where.chat is None and where.refusal not in ("unknown_address", "own_chat"):
-        return context.ignored(where.refusal or "unknown_address")
+    source = after if isinstance(after, dict) else before if isinstance(before, dict) else payload
+    chat_target = find_chat(source, read_id(source.get("id")), context.me)
+    if chat_target.chat is None and chat_target.refusal not in ("unknown_address", "own_chat"):
+        return context.ignored(chat_target.refusal or "unknown_address")
     return RevokedEvent(
         session=context.session,
         native_id=native_id,
-        chat=where.chat,
-        from_me=where.own,
-        alternate=alternate(witness, where.chat, own=where.own, me=context.me)
-        if where.chat
+        chat=chat_target.chat,
+        from_me=chat_target.own,
+        alternate=alternate(source, chat_target.chat, own=chat_target.own, me=context.me)
+        if chat_target.chat
         else None,
     )
 
 
 def _reaction(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     message = _required_id(payload, context)
-    where = find_chat(payload, message, context.me)
+    chat_target = find_chat(payload, message, context.me)
     target = native_of(dig(payload, "reaction", "messageId"))
-    if where.chat is None:
-        return context.ignored(where.refusal or "unknown_address")
+    if chat_target.chat is None:
+        return context.ignored(chat_target.refusal or "unknown_address")
     if target is None:
         return context.ignored("target_unknown")
     return ReactionEvent(
         session=context.session,
         native_id=message.native,
         target_id=target,
-        chat=where.chat,
-        from_me=where.own,
+        chat=chat_target.chat,
+        from_me=chat_target.own,
         emoji=text(dig(payload, "reaction", "text"), 64),
         sent_at=read_timestamp(payload.get("timestamp")) or read_timestamp(context.timestamp),
-        alternate=alternate(payload, where.chat, own=where.own, me=context.me),
+        alternate=alternate(payload, chat_target.chat, own=chat_target.own, me=context.me),
     )
 
 
@@ -197,9 +197,9 @@ _ACK_NAMES = {"ERROR": -1, "PENDING": 0, "SERVER": 1, "DEVICE": 2, "READ": 3, "P
 
 def _ack(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     message = _required_id(payload, context)
-    where = find_chat(payload, message, context.me)
-    if where.chat is None and where.refusal not in ("unknown_address", "own_chat"):
-        return context.ignored(where.refusal or "unknown_address")
+    chat_target = find_chat(payload, message, context.me)
+    if chat_target.chat is None and chat_target.refusal not in ("unknown_address", "own_chat"):
+        return context.ignored(chat_target.refusal or "unknown_address")
     level = number(payload.get("ack"))
     if level is None:
         named = payload.get("ackName")
@@ -209,8 +209,8 @@ def _ack(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     return AckEvent(
         session=context.session,
         native_id=message.native,
-        chat=where.chat,
-        from_me=where.own,
+        chat=chat_target.chat,
+        from_me=chat_target.own,
         level=int(level),
     )
 

@@ -18,7 +18,7 @@ _METADATA: Final = frozenset({"messageContextInfo", "senderKeyDistributionMessag
 """These travel beside the content, or alone to set up encryption."""
 _PROTOCOL_KINDS: Final = frozenset(
     {
-        # NOWEB and GOWS. An album only announces pictures, which follow as messages of their own.
+        # NOWEB and GOWS. An album only announces images, which follow as messages of their own.
         "albumMessage",
         "callLogMesssage",  # spelled so in WhatsApp's schema
         "editedMessage",
@@ -89,7 +89,7 @@ class RawMessage:
 
 
 def is_protocol_traffic(payload: dict[str, Any]) -> bool:
-    """Whether no person wrote this: key exchange, a system notice, a pin, an album's header."""
+    """Detect non-user messages: key exchanges, system notifications, pins and album headers."""
     raw = RawMessage.read(payload)
     if raw.message.get("conversation"):
         return False

@@ -1,6 +1,6 @@
 """Definite failures that the GOWS engine reports as HTTP 500.
 
-WAHA answers 500 for every error of GOWS' gRPC server, with the cause in ``exception.message``. The
+WAHA returns 500 for every error of GOWS' gRPC server, with the cause in ``exception.message``. The
 same body echoes the request, so only the matched cause may enter an error or a log.
 """
 
@@ -34,7 +34,7 @@ def send_refusal(answer: Any) -> str | None:
 
 
 def is_unknown_message(answer: Any) -> bool:
-    """Whether a 500 to a message look-up only says that the store has no such message."""
+    """Check whether a 500 from a message lookup only means that the message was not found."""
     return _UNKNOWN_MESSAGE.search(_cause(answer)) is not None
 
 

@@ -1,4 +1,4 @@
-"""How the engines answer a send."""
+"""Parse the WAHA engines' responses to a send request."""
 
 from typing import Any
 
@@ -7,10 +7,10 @@ from shared.waha.json_fields import as_dict, dig
 
 
 def native_id_of_response(answer: Any) -> str | None:
-    """The sent message's native id, or ``None`` when the answer names none.
+    """Return the sent message's native id, or ``None`` if the response has none.
 
-    GOWS and newer servers answer ``{"id": "true_…"}``, WEBJS ``{"id": {"_serialized": "true_…"}}``,
-    NOWEB ``{"key": {"id": "3EB0…"}}``; some WEBJS builds hide that one under ``_data``.
+    GOWS and newer servers return ``{"id": "true_…"}``, WEBJS ``{"id": {"_serialized": "true_…"}}``
+    and NOWEB ``{"key": {"id": "3EB0…"}}``. Some WEBJS builds nest it under ``_data``.
     """
     body = as_dict(answer)
     candidates = (

@@ -1,7 +1,7 @@
-"""Sending through WAHA. Only the messenger may import this; a contract in pyproject.toml says so.
+"""Send messages through WAHA. An import contract restricts this module to the messenger.
 
-The errors answer one question: did the message leave? ``SendRefused`` and ``NotSent`` say no for
-certain; ``SendUnknown`` says that nobody knows, so that nothing may be repeated blindly.
+Each error states whether the message went out. After ``SendRefused`` and ``NotSent`` it certainly
+did not. After ``SendUnknown`` it may have, so it must not be resent blindly.
 """
 
 import asyncio
@@ -24,55 +24,56 @@ from shared.waha.refusals import send_refusal
 from shared.waha.responses import native_id_of_response
 
 VOICE_NOTE = "audio/ogg; codecs=opus"
-"""What phones record, and play as a voice message."""
-_COURTESY_TIMEOUT = timedelta(seconds=12)
-"""Seen and typing; WAHA itself waits ten seconds before it says that a session does not work."""
-_LONGEST_RETRY_AFTER = timedelta(minutes=5)
-_LARGEST_ANSWER = 4 * 1024 * 1024
-_NEVER_LEFT = (
+"""The MIME type that phones record and play as a voice message."""
+_AUXILIARY_TIMEOUT = timedelta(seconds=12)
+"""For read receipts, typing indicators and id reservations.
+
+WAHA itself waits ten seconds before it reports a broken session.
+"""
+_MAX_RETRY_AFTER = timedelta(minutes=5)
+_MAX_RESPONSE_BYTES = 4 * 1024 * 1024
+_NOT_SENT_ERRORS = (
     httpx2.ConnectError,
     httpx2.ConnectTimeout,
     httpx2.PoolTimeout,
     httpx2.UnsupportedProtocol,
-    Forbidden,  # our own transport does not go to that address
+    Forbidden,  # the SSRF check rejected the address
 )
 
 
 class SendRefused(Invalid):
-    """WhatsApp or WAHA will never take this message; it was not sent."""
+    """A permanent failure: the message was not sent and a retry will not help."""
 
     code = "send_refused"
-    message = "WhatsApp or WAHA will never take this message; it was not sent."
+    message = "WhatsApp or WAHA rejected the message. It was not sent."
 
 
 class NotSent(Unavailable):
-    """The message was certainly not sent; another try may succeed."""
+    """A temporary failure: the message was certainly not sent."""
 
     code = "not_sent"
-    message = "The message was certainly not sent; another try may succeed."
+    message = "The message was not sent. A retry may succeed."
 
 
 class SessionNotReady(NotSent):
-    """The number is not connected; ``data['status']`` says how it stands, in lower case."""
+    """The session is not connected. ``data['status']`` is its status in lower case."""
 
     code = "session_not_ready"
-    message = "The number is not connected; ``data['status']`` says how it stands, in lower case."
+    message = "The WhatsApp number is not connected."
 
 
 class SendUnknown(Unavailable):
-    """The message may have been sent, or may not."""
-
     code = "unknown_outcome"
-    message = "The message may have been sent, or may not."
+    message = "It is unknown whether the message was sent."
 
 
 class WahaSender:
-    """Sends for one session. ``client`` has the server's address and key set.
+    """Sends messages for one session. ``client`` must have the base URL and API key set.
 
     Every method raises:
-        SendRefused: certain and final.
-        NotSent: certain; `SessionNotReady` where the number is not connected.
-        SendUnknown: anything may have happened.
+        SendRefused: not sent, and a retry will not help.
+        NotSent: not sent, but can be retried; `SessionNotReady` if the number is disconnected.
+        SendUnknown: the message may or may not have been sent.
     """
 
     def __init__(
@@ -90,32 +91,32 @@ class WahaSender:
         """Mark the customer's messages as read."""
         ids = [full_id(chat, native_id) for native_id in native_ids]
         await self._post(
-            "/api/sendSeen", chat, {"messageIds": ids} if ids else {}, _COURTESY_TIMEOUT
+            "/api/sendSeen", chat, {"messageIds": ids} if ids else {}, _AUXILIARY_TIMEOUT
         )
 
     async def start_typing(self, chat: str) -> None:
-        await self._post("/api/startTyping", chat, {}, _COURTESY_TIMEOUT)
+        await self._post("/api/startTyping", chat, {}, _AUXILIARY_TIMEOUT)
 
     async def stop_typing(self, chat: str) -> None:
-        await self._post("/api/stopTyping", chat, {}, _COURTESY_TIMEOUT)
+        await self._post("/api/stopTyping", chat, {}, _AUXILIARY_TIMEOUT)
 
     async def reserve_id(self) -> str | None:
-        """An id for a message to come; ``None`` where the engine or version has no such thing."""
+        """Reserve an id for the next message. Return ``None`` if the engine does not support it."""
         path = f"/api/{quote(self._session, safe='')}/new-message-id"
         try:
-            answer = await self._ask("GET", path, None, _COURTESY_TIMEOUT)
+            response = await self._request("GET", path, None, _AUXILIARY_TIMEOUT)
         except SendRefused:
             return None
         except SendUnknown as error:
             if "status" in error.data:
                 return None
-            raise NotSent("no answer to a reservation") from error
-        return native_of(dig(answer, "id"))
+            raise NotSent("WAHA did not respond to the message id reservation") from error
+        return native_of(dig(response, "id"))
 
     async def send_text(
         self, chat: str, text: str, *, id: str | None = None, reply_to: str | None = None
     ) -> str | None:
-        """Send text; the native id, ``None`` when WAHA accepted without naming one."""
+        """Send text and return its native id, or ``None`` if WAHA accepted it without an id."""
         body = {"text": text} | _optional(id=id, reply_to=reply_to and full_id(chat, reply_to))
         return await self._send("/api/sendText", chat, body)
 
@@ -127,7 +128,7 @@ class WahaSender:
         caption: str | None = None,
         reply_to: str | None = None,
     ) -> str | None:
-        """Send a picture; ``file`` is ``{mimetype, filename?, url | data}`` with base64 data."""
+        """Send an image. ``file`` is ``{mimetype, filename?, url | data}`` with base64 data."""
         body = {"file": dict(file)} | _optional(
             caption=caption, reply_to=reply_to and full_id(chat, reply_to)
         )
@@ -142,8 +143,10 @@ class WahaSender:
         caption: str | None = None,
         reply_to: str | None = None,
     ) -> str | None:
-        """Send a ``voice`` message, a ``video`` or a ``document``, described as a picture is. WAHA
-        makes of sound and films what phones play, where they are not that already."""
+        """Send a ``voice`` message, ``video`` or ``document``. ``file`` is as in `send_image`.
+
+        WAHA converts audio and video to a format that phones play, if needed.
+        """
         path = {"voice": "/api/sendVoice", "video": "/api/sendVideo"}.get(kind, "/api/sendFile")
         body: dict[str, Any] = {"file": dict(file)} | _optional(
             caption=caption, reply_to=reply_to and full_id(chat, reply_to)
@@ -168,42 +171,42 @@ class WahaSender:
         return await self._send("/api/sendLocation", chat, body)
 
     async def _send(self, path: str, chat: str, body: Mapping[str, Any]) -> str | None:
-        answer = await self._post(path, chat, body, self._call_timeout)
-        return native_id_of_response(answer)
+        response = await self._post(path, chat, body, self._call_timeout)
+        return native_id_of_response(response)
 
     async def _post(self, path: str, chat: str, body: Mapping[str, Any], timeout: timedelta) -> Any:
-        return await self._ask(
+        return await self._request(
             "POST", path, {"session": self._session, "chatId": chat} | dict(body), timeout
         )
 
-    async def _ask(
+    async def _request(
         self, method: str, path: str, body: Mapping[str, Any] | None, timeout: timedelta
     ) -> Any:
-        """One call, ended after ``timeout`` whatever the server does meanwhile."""
+        """Make one request, with ``timeout`` as the limit for the whole call."""
         content = orjson.dumps(body) if body is not None else None
         headers = {"content-type": "application/json"} if body is not None else None
         try:
             async with (
                 asyncio.timeout(timeout.total_seconds()),
-                self._client.stream(method, path, content=content, headers=headers) as answer,
+                self._client.stream(method, path, content=content, headers=headers) as response,
             ):
-                raw = await read_at_most(answer, _LARGEST_ANSWER)
-        except _NEVER_LEFT as error:
+                raw = await read_at_most(response, _MAX_RESPONSE_BYTES)
+        except _NOT_SENT_ERRORS as error:
             raise NotSent(f"WAHA: {type(error).__name__}") from error
         except (httpx2.HTTPError, TimeoutError, WahaRefused) as error:
             raise SendUnknown(f"WAHA: {type(error).__name__}") from error
-        _judge(answer, _parsed(raw), path)
+        _raise_for_status(response, _parsed(raw), path)
         return _parsed(raw)
 
 
 def full_id(chat: str, native_id: str) -> str:
-    """A customer's message as WAHA wants it named."""
+    """Build WAHA's full id of a customer's message."""
     return native_id if "_" in native_id else f"false_{chat}_{native_id}"
 
 
 def _retry_after(response: httpx2.Response) -> timedelta | None:
-    said = response.headers.get("retry-after")
-    return read_retry_after(said, now=utc_now(), longest=_LONGEST_RETRY_AFTER)
+    header = response.headers.get("retry-after")
+    return read_retry_after(header, now=utc_now(), longest=_MAX_RETRY_AFTER)
 
 
 def _optional(**fields: Any) -> dict[str, Any]:
@@ -217,20 +220,20 @@ def _parsed(raw: bytes) -> Any:
         return None
 
 
-def _judge(response: httpx2.Response, answer: Any, path: str) -> None:
-    """Raise what a status means; the answer's text stays out of it, it echoes the message."""
+def _raise_for_status(response: httpx2.Response, body: Any, path: str) -> None:
+    """Raise the error for an HTTP status, leaving out the body, which echoes the message."""
     status = response.status_code
     detail = f"WAHA answered {status} to {path.rpartition('/')[2]}"
     if status < 300:
         return
-    if status == 422 and dig(answer, "session|expected"):
-        state = name(dig(answer, "status")) or "missing"
+    if status == 422 and dig(body, "session|expected"):
+        state = name(dig(body, "status")) or "missing"
         raise SessionNotReady(detail, status=state.lower())
     if status in (401, 403):
         raise SessionNotReady(detail, status="unauthorized")
     if status in (408, 425, 429):
         raise NotSent(detail, retry_after=_retry_after(response))
-    if status == 500 and (reason := send_refusal(answer)):
+    if status == 500 and (reason := send_refusal(body)):
         raise SendRefused(reason, status=status)
     if status >= 500 and status != 501:
         raise SendUnknown(detail, status=status)

@@ -1,4 +1,4 @@
-"""How a session must be configured at WAHA so that we hear of everything, and of nothing else."""
+"""Build the WAHA session configuration that sends the needed events to the gateway."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -17,19 +17,22 @@ EVENTS: Final = (
     "message.revoked",
     "session.status",
 )
-"""What we have a use for; ``message`` would tell half of ``message.any`` again."""
+"""The subscribed events. ``message`` is left out because ``message.any`` includes it."""
 
 _EVERYTHING: Final = "*"
 
 _RETRIES: Final = MappingProxyType({"policy": "constant", "delaySeconds": 5, "attempts": 360})
-"""Half an hour. Constant, because whatever waited must come within seconds of our return: an
-exponential wait would be as long again as we were away. Later a gap is found in the history."""
+"""Retries for half an hour.
+
+The delay is constant so that pending events arrive within seconds after an outage; exponential
+backoff could double the outage. Longer gaps are repaired from the chat history.
+"""
 
 _DEFAULTS: Final = MappingProxyType(
     {
-        # told apart from chats with one person and dropped by us anyway
+        # the platform handles only one-to-one chats
         "ignore": {"status": True, "groups": True, "channels": True, "broadcast": True},
-        # a gap can only be repaired from a history; the last ninety days are more than enough
+        # repairing a gap needs the history; the default of ninety days is enough
         "noweb": {"markOnline": True, "store": {"enabled": True, "fullSync": False}},
         "gows": {"storage": {"messages": True, "chats": True, "groups": False, "labels": False}},
     }
@@ -38,36 +41,40 @@ _DEFAULTS: Final = MappingProxyType(
 
 @dataclass(frozen=True, slots=True)
 class WebhookTarget:
-    """Where a session's events go, and what they are signed with."""
+    """The URL that receives a session's events, and the secret that signs them."""
 
     url: str
     secret: SecretStr
 
 
 def new_config(target: WebhookTarget) -> dict[str, Any]:
-    """The configuration of a session that WAHA does not know yet."""
+    """Build the configuration of a new session."""
     return {**_DEFAULTS, "webhooks": [_webhook({}, target)]}
 
 
 def completed(present: Mapping[str, Any], target: WebhookTarget) -> dict[str, Any] | None:
-    """The configuration with our webhook in it; ``None`` when it is there as it must be.
+    """Add or repair the platform's webhook in a configuration. Return ``None`` if it is correct.
 
-    Everything else stays: WAHA replaces a configuration as a whole. An entry with our address on
-    another host is our own, from before we moved. What was left open is chosen by us only while
-    nobody else listens to the session.
+    All other settings are preserved, because WAHA replaces a configuration as a whole. A webhook
+    with the same ids on another host is the platform's own, from an earlier base URL. Defaults are
+    filled in only if the session has no other webhooks.
     """
     webhooks = _list(present.get("webhooks"))
     ours = [webhook for webhook in webhooks if _is_ours(webhook, target)]
     if len(ours) == 1 and _delivers(ours[0], target):
         return None
     others = [webhook for webhook in webhooks if not _is_ours(webhook, target)]
-    kept = {key: value for key, value in present.items() if value is not None}
+    existing = {key: value for key, value in present.items() if value is not None}
     defaults: Mapping[str, Any] = {} if others else _DEFAULTS
-    return {**defaults, **kept, "webhooks": [*others, _webhook(ours[0] if ours else {}, target)]}
+    return {
+        **defaults,
+        **existing,
+        "webhooks": [*others, _webhook(ours[0] if ours else {}, target)],
+    }
 
 
 def _is_ours(webhook: Any, target: WebhookTarget) -> bool:
-    """It ends with the ids of tenant and channel, whatever host and path stand before them."""
+    """Check whether a webhook's URL ends with the target's tenant and channel ids."""
     url = dig(webhook, "url")
     return isinstance(url, str) and _ids(url) == _ids(target.url)
 
@@ -86,11 +93,11 @@ def _delivers(webhook: Any, target: WebhookTarget) -> bool:
 
 
 def _webhook(present: Any, target: WebhookTarget) -> dict[str, Any]:
-    kept = {key: value for key, value in as_dict(present).items() if value is not None}
-    events = [event for event in _list(kept.get("events")) if event not in EVENTS]
+    existing = {key: value for key, value in as_dict(present).items() if value is not None}
+    events = [event for event in _list(existing.get("events")) if event not in EVENTS]
     return {
         "retries": dict(_RETRIES),
-        **kept,
+        **existing,
         "url": target.url,
         "events": [*EVENTS, *events],
         "hmac": {"key": target.secret.get_secret_value()},

@@ -1,7 +1,7 @@
-"""Connections whose transactions begin in one message: ``BEGIN`` and the settings that hold for it.
+"""A connection class that sends ``BEGIN`` and the transaction's settings in one round trip.
 
-That message is also what finds out whether the server is still there, so nothing has to be asked
-before: a pooled connection that died is found before anything was done on it.
+That round trip doubles as the liveness check: a dead pooled connection is detected before any work
+is done on it, without a separate ping.
 """
 
 import asyncio
@@ -16,8 +16,11 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 T = TypeVar("T")
 
 IDLE_SECONDS: Final = 10
-"""The server ends a transaction in which nobody has said anything for so long. Nothing slow happens
-inside one, so its holder stands still, and others wait for its locks."""
+"""The server aborts a transaction that is idle for this long.
+
+Nothing slow happens inside a transaction, so an idle one belongs to a stalled process and only
+blocks others.
+"""
 
 _FRESH_SECONDS: Final = 1
 _SETTINGS: Final = f"SET idle_in_transaction_session_timeout = '{IDLE_SECONDS}s'"
@@ -28,53 +31,60 @@ DRIVER_ERRORS: Final = (
     asyncpg.InterfaceError,
     asyncpg.InternalClientError,
 )
-"""What a raw connection raises whose server has gone. The last one after the server took its leave
-and before the stream has ended: until then the connection does not say that it is closed."""
+"""Errors that a raw connection raises when the server is gone.
+
+``InternalClientError`` occurs between the server's termination message and the end of the stream,
+while the connection does not yet report itself closed.
+"""
 
 
 class AutoBeginConnection(asyncpg.Connection):  # type: ignore[misc]  # it has no types
-    """A connection of the pool. With its first statement SQLAlchemy takes the transaction over that
-    `begin` has begun; one in which it had none is for `end` to end."""
+    """A pooled connection whose transaction is opened by `begin`.
+
+    SQLAlchemy adopts the transaction with its first statement. If it runs none, call `end`.
+    """
 
     was_used = False
-    """It has worked before, so that it may have died since."""
+    """True once the connection has worked, so a later failure means that it went stale."""
     owns_transaction = False
-    """One has begun, and SQLAlchemy does not know of it."""
+    """True while a transaction is open that SQLAlchemy does not know about."""
     is_spoiled = False
-    """A command was cancelled or cut off: what became of it nobody knows."""
-    _answered_at = float("-inf")
+    """True after a command was cancelled or cut off, which leaves its outcome unknown."""
+    _responded_at = float("-inf")
 
     async def make_sure(self) -> None:
-        """Find out whether the server is there, unless it has just answered: of a statement that
-        commits by itself and gets no answer, nobody knows what became."""
-        if self.is_closed() or time.monotonic() - self._answered_at > _FRESH_SECONDS:
+        """Ping the server unless it responded within the last second.
+
+        Call it before an autocommit statement, whose outcome is unknown if no response arrives.
+        """
+        if self.is_closed() or time.monotonic() - self._responded_at > _FRESH_SECONDS:
             await self.execute(_SETTINGS)
             self.was_used = True
 
     async def begin(self, settings: str) -> None:
-        """Begin the transaction of the next statement, with ``SET LOCAL …`` commands."""
-        if not self.was_used:  # by itself: what a transaction sets goes with its rollback
+        """Begin a transaction and apply the ``SET LOCAL …`` commands in ``settings``."""
+        if not self.was_used:  # sent separately: a rollback would undo the setting
             await self.execute(_SETTINGS)
         await self.execute(f"BEGIN; {settings}")
         self.owns_transaction = self.was_used = True
 
     async def run(self, sql: str, arguments: Sequence[Any]) -> Sequence[asyncpg.Record]:
-        """The rows of a statement. Raises `DBAPIError`, as SQLAlchemy would."""
-        rows: Sequence[asyncpg.Record] = await self._answer(sql, self.fetch(sql, *arguments))
+        """Run a statement and return its rows. Raises `DBAPIError`, as SQLAlchemy would."""
+        rows: Sequence[asyncpg.Record] = await self._await_command(sql, self.fetch(sql, *arguments))
         return rows
 
     async def end(self, how: Literal["COMMIT", "ROLLBACK"]) -> None:
-        """End the transaction that it owns. Raises as `run`."""
+        """End the transaction that `begin` opened. Raises the same errors as `run`."""
         self.owns_transaction = False
-        await self._answer(how, self.execute(how))
+        await self._await_command(how, self.execute(how))
 
     def transaction(self, **options: Any) -> Any:
         begun, self.owns_transaction = self.owns_transaction, False
-        return _Begun(self) if begun else super().transaction(**options)
+        return _OpenTransaction(self) if begun else super().transaction(**options)
 
-    async def _answer(self, sql: str, asked: Awaitable[T]) -> T:
+    async def _await_command(self, sql: str, command: Awaitable[T]) -> T:
         try:
-            answer = await asked
+            result = await command
         except asyncio.CancelledError:
             self.is_spoiled = True
             raise
@@ -84,20 +94,20 @@ class AutoBeginConnection(asyncpg.Connection):  # type: ignore[misc]  # it has n
             if self.is_closed() or isinstance(error, OSError | asyncpg.InternalClientError):
                 self.is_spoiled = True
             raise DBAPIError(sql, None, error, connection_invalidated=self.is_spoiled) from error
-        self._answered_at = time.monotonic()
-        return answer
+        self._responded_at = time.monotonic()
+        return result
 
 
 def driver_of(opened: AsyncConnection) -> AutoBeginConnection:
-    """The connection behind SQLAlchemy's."""
+    """Return the asyncpg connection underneath a SQLAlchemy connection."""
     assert opened.sync_connection is not None
     driver = opened.sync_connection.connection.driver_connection
     assert isinstance(driver, AutoBeginConnection)
     return driver
 
 
-class _Begun:
-    """A transaction that runs already, as SQLAlchemy's driver uses one."""
+class _OpenTransaction:
+    """An already open transaction, with the interface that SQLAlchemy's driver expects."""
 
     def __init__(self, connection: asyncpg.Connection) -> None:
         self._connection = connection

@@ -1,8 +1,7 @@
-"""The connection pool: whoever has waited longest is next.
+"""A connection pool that serves waiters in FIFO order.
 
-SQLAlchemy's own lets anybody who asks just then take a connection that came back, past those who
-were woken for it; they queue up again at the end. Where more ask than there are connections, some
-wait until they give up while others are served again and again.
+SQLAlchemy's pool lets a new caller take a returned connection ahead of the waiter that was woken
+for it. Under load, some waiters then time out while others are served repeatedly.
 """
 
 import asyncio
@@ -19,7 +18,7 @@ T = TypeVar("T")
 
 
 class FairQueue(AsyncAdaptedQueue[T]):
-    """Hands what is put in to the one who has waited longest, before anybody else can see it."""
+    """A queue that hands each new item directly to the longest waiter."""
 
     def __init__(self, maxsize: int = 0, use_lifo: bool = False) -> None:
         super().__init__(maxsize, use_lifo)
@@ -36,7 +35,7 @@ class FairQueue(AsyncAdaptedQueue[T]):
         return len(self._items)
 
     def peek(self) -> T:
-        """What `get` would give. Raises `IndexError`."""
+        """Return the item that `get` would return, without removing it. Raises `IndexError`."""
         return self._items[-1 if self.use_lifo else 0]
 
     def put(self, item: T, block: bool = True, timeout: float | None = None) -> None:
@@ -44,9 +43,9 @@ class FairQueue(AsyncAdaptedQueue[T]):
 
     def put_nowait(self, item: T) -> None:
         while self._waiting:
-            next_one = self._waiting.popleft()
-            if not next_one.done():
-                next_one.set_result(item)
+            waiter = self._waiting.popleft()
+            if not waiter.done():
+                waiter.set_result(item)
                 return
         if self.full():
             raise Full
@@ -63,27 +62,27 @@ class FairQueue(AsyncAdaptedQueue[T]):
         return self.get(block=False)
 
     async def _wait(self, timeout: float | None) -> T:
-        mine: asyncio.Future[T] = asyncio.get_running_loop().create_future()
-        self._waiting.append(mine)
+        waiter: asyncio.Future[T] = asyncio.get_running_loop().create_future()
+        self._waiting.append(waiter)
         try:
             async with asyncio.timeout(timeout):
-                return await mine
+                return await waiter
         except BaseException as error:
-            if mine.done() and not mine.cancelled():  # both at once: somebody else shall have it
-                self.put_nowait(mine.result())
+            if waiter.done() and not waiter.cancelled():  # it arrived too late: pass it on
+                self.put_nowait(waiter.result())
             if isinstance(error, TimeoutError):
                 raise Empty from None
             raise
 
 
 class FairPool(AsyncAdaptedQueuePool):
-    """Connections in the order in which they were asked for."""
+    """A pool that hands out connections in the order they were requested."""
 
     _queue_class = FairQueue  # type: ignore[assignment]  # it is generic over its items
     _pool: FairQueue[Any]
 
     def has_one_ready(self) -> bool:
-        """Whether the next connection is there, and need not be opened anew within a second."""
+        """Check whether an idle connection is available and not due for recycling within 1 s."""
         if self._pool.empty():
             return False
         entry = self._pool.peek()
@@ -91,24 +90,23 @@ class FairPool(AsyncAdaptedQueuePool):
         return not (is_old or entry._is_hard_or_soft_invalidated())
 
     def has_room(self) -> bool:
-        """Whether a connection that comes back now is kept, and not closed."""
+        """Check whether a returned connection would be pooled rather than closed."""
         return not self._pool.full()
 
 
 async def check_out(engine: AsyncEngine) -> AsyncConnection:
-    """``engine.connect()``, without its greenlet where nothing is waited for: those of this and of
-    `check_in` were a twentieth of a message's way through the queue."""
+    """Connect like ``engine.connect()``, but skip the greenlet when no I/O is needed."""
     if _pool_of(engine).has_one_ready():
         return AsyncConnection(engine, engine.sync_engine.connect())
     return await engine.connect()
 
 
 async def check_in(opened: AsyncConnection) -> None:
-    """``opened.close()``, likewise."""
-    plain = opened.sync_connection
-    assert plain is not None
-    if plain.get_transaction() is None and _pool_of(opened.engine).has_room():
-        plain.close()
+    """Close like ``opened.close()``, but skip the greenlet when no I/O is needed."""
+    sync_connection = opened.sync_connection
+    assert sync_connection is not None
+    if sync_connection.get_transaction() is None and _pool_of(opened.engine).has_room():
+        sync_connection.close()
     else:
         await opened.close()
 

@@ -1,7 +1,7 @@
-"""Statements that every turn or job runs: SQLAlchemy compiles them once, asyncpg runs them.
+"""Hot-path statements, compiled once by SQLAlchemy and executed directly by asyncpg.
 
-SQLAlchemy's own execution was about a fifth of a turn's CPU. That is no matter for a page or a
-command, which use ``connection.execute``; both kinds may stand in one transaction.
+This avoids SQLAlchemy's execution overhead in every turn and job. Other code uses
+``connection.execute``. Both kinds can share a transaction.
 """
 
 from collections.abc import Mapping, Sequence
@@ -22,9 +22,9 @@ _DIALECT = dialect(json_serializer=to_json)  # type: ignore[no-untyped-call]  # 
 
 
 class Prepared:
-    """SQL whose values are written ``:name``, or an expression whose text is always the same.
+    """A precompiled statement: SQL with ``:name`` parameters, or an expression with fixed SQL.
 
-    ``types`` are those of the values that their places in the SQL do not tell, and of JSON.
+    ``types`` gives the types of JSON parameters and of those that PostgreSQL cannot infer.
     """
 
     def __init__(self, statement: str | ClauseElement, /, **types: Any) -> None:
@@ -35,20 +35,23 @@ class Prepared:
         binds = {name: compiled.binds[name] for name in compiled.positiontup}
         self.sql = str(compiled)
         self._constants = {name: bind.value for name, bind in binds.items() if not bind.required}
-        self._places = [
+        self._parameters = [
             (name, bind.type.dialect_impl(_DIALECT).bind_processor(_DIALECT))
             for name, bind in binds.items()
         ]
 
     def arguments(self, values: Mapping[str, Any]) -> Sequence[Any]:
-        """The values as asyncpg takes them for `sql`. Raises `KeyError` for one that is missing."""
+        """Convert named values to asyncpg's positional arguments.
+
+        Raises `KeyError` if one is missing.
+        """
         given = {**self._constants, **values}
-        return [write(given[name]) if write else given[name] for name, write in self._places]
+        return [write(given[name]) if write else given[name] for name, write in self._parameters]
 
     async def fetch(self, opened: AsyncConnection, values: Mapping[str, Any]) -> Sequence[Record]:
-        """Run it in the transaction of `shared.persistence.database.connection`; its rows, if any.
+        """Run the statement on a `shared.persistence.database.connection` and return its rows.
 
         Raises:
-            DBAPIError: the server refused or has gone; `IntegrityError` for a constraint.
+            DBAPIError: the statement or the connection failed; `IntegrityError` for a constraint.
         """
         return await driver_of(opened).run(self.sql, self.arguments(values))

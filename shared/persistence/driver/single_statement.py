@@ -1,6 +1,6 @@
-"""A tenant's transaction that is one statement, and so one round trip instead of three and more.
+"""Run a tenant transaction as a single statement: one round trip instead of three or more.
 
-In a busy process each round trip waits for the event loop and then for a core.
+In a busy process, each round trip waits for the event loop and then for a CPU core.
 """
 
 from collections.abc import Mapping, Sequence
@@ -12,20 +12,26 @@ from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, fetch_autocommit
 from shared.persistence.driver.prepared import Prepared, Record
 
-_AS_THE_TENANT = "(SELECT set_config('app.tenant', CAST(:tenant AS text), true)) IS NOT NULL"
-"""A condition without a column is tested once, before the first row is read; and the parts of a
-``WITH`` run when they are read, or after everything else. Were it otherwise, row-level security
-would show no row and refuse every write."""
+_SET_TENANT = "(SELECT set_config('app.tenant', CAST(:tenant AS text), true)) IS NOT NULL"
+"""Sets the tenant before any row is touched.
+
+PostgreSQL evaluates a condition without columns once, before reading the first row, and runs a CTE
+when it is read or at the very end. If that order ever changed, row-level security would hide all
+rows and reject all writes.
+"""
 
 
 class SingleStatement:
-    """``parts`` are those of a ``WITH``, and may name ``:tenant``; ``answer`` is a query over them.
-    Values and ``types`` as for `Prepared`."""
+    """A tenant-scoped statement that commits by itself.
+
+    ``parts`` are the CTEs of a ``WITH`` clause and may use ``:tenant``. ``answer`` is the query
+    over them. Values and ``types`` work as in `Prepared`.
+    """
 
     def __init__(self, parts: str, answer: str, /, **types: Any) -> None:
         self.prepared = Prepared(
             f"WITH {parts}, answer AS MATERIALIZED ({answer})"  # noqa: S608 - our own constants
-            f" SELECT * FROM answer WHERE {_AS_THE_TENANT}",
+            f" SELECT * FROM answer WHERE {_SET_TENANT}",
             tenant=PG_UUID,
             **types,
         )
@@ -33,9 +39,10 @@ class SingleStatement:
     async def commit(
         self, database: Database, tenant_id: TenantId, values: Mapping[str, Any]
     ) -> Sequence[Record]:
-        """Its rows, when it is committed. Whoever made work wakes the workers.
+        """Run and commit the statement, and return its rows.
 
-        Raises: as `shared.persistence.database.committed`.
+        A caller that enqueues tasks must wake the workers itself. Raises the same errors as
+        `shared.persistence.database.fetch_autocommit`.
         """
         arguments = self.prepared.arguments({**values, "tenant": tenant_id})
         return await fetch_autocommit(database.engine, self.prepared.sql, arguments)

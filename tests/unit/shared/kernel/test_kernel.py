@@ -36,7 +36,7 @@ def test_money_adds_within_one_currency() -> None:
 
 
 def test_an_errors_sentence_is_its_docstring_unless_said_otherwise() -> None:
-    assert str(NotFound()) == "It does not exist."
+    assert str(NotFound()) == "The resource was not found."
     assert NotFound("No such order", order="KB-1").data == {"order": "KB-1"}
     assert issubclass(Unauthorized, Invalid)
     assert Unavailable().retry_after is None
