@@ -75,7 +75,7 @@ TENANCY = (
         name="tenant-filter-dropped",
         breaks="a conversation is found by its id alone",
         file=f"{PERSISTENCE}/conversations/repository.py",
-        old="_LOCK = select(conversations).where(*_MINE)",
+        old="_LOCK = select(conversations).where(*_BY_ID)",
         new='_LOCK = select(conversations).where(conversations.c.id == bindparam("conversation"))',
         tests=(f"{FILTERS}::test_nothing_of_another_tenant_is_found",),
         says="assert await work.conversations.find(conversation.id) is None",

@@ -129,8 +129,9 @@ MONEY = (
         breaks="of buyers at the same moment too many get the last units",
         file=STOCK,
         old="            if not await self._update(_RESERVE, variant_id, wanted):\n",
-        new="            left = await self._connection.scalar(_LEFT, self._key(variant_id)) or 0\n"
-        "            held = _RELEASE.values(reserved=variants.c.on_hand - left + _WANTED)\n"
+        new="            key = self._key(variant_id)\n"
+        "            left = await self._connection.scalar(_AVAILABLE, key) or 0\n"
+        "            held = _RELEASE.values(reserved=variants.c.on_hand - left + _QUANTITY)\n"
         "            if left < wanted or not await self._update(held, variant_id, wanted):\n",
         tests=(f"{SELLING}::test_who_waited_for_units_sees_that_they_are_gone",),
         says=DID_NOT_RAISE,

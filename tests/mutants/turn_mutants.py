@@ -86,7 +86,7 @@ TURN = (
         breaks="a worker that lost the conversation commits its reply",
         file=f"{PERSISTENCE}/conversations/repository.py",
         old="    _RELEASE_LEASE.where(",
-        new="    _ONE.values(lease_owner=None, lease_until=None).where(",
+        new="    _UPDATE_ONE.values(lease_owner=None, lease_until=None).where(",
         tests=(f"{RULES}::test_nofence_the_commit_itself_asks_for_the_lease",),
         says="assert stale is None",
         rule="NOFENCE",
@@ -115,9 +115,9 @@ TURN = (
         name="effect-key-dropped",
         breaks="a tool that is called again under its key does not know its result",
         file=f"{PERSISTENCE}/unit_of_work.py",
-        old="happened = await self.turns.find_result("
+        old="previous = await self.turns.find_result("
         "effect.turn_id, step=effect.step, call=effect.call)",
-        new="happened = None",
+        new="previous = None",
         tests=(f"{RULES}::test_nokey_an_effect_asked_for_again_says_what_it_said",),
         says="""assert said == ['{"updated":["note"]}'] * 2""",
         rule="NOKEY",

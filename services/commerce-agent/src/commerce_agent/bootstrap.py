@@ -1,7 +1,7 @@
-"""The composition root of the commerce agent: every object is built here, in plain sight.
+"""The commerce agent's composition root, where all its objects are wired together.
 
-The model's libraries are imported only when the agent is built, so that help texts, migrations and
-tests with an agent of their own never wait for them.
+LLM libraries are imported only when the agent is built, so help texts, migrations and tests with
+their own agent start quickly.
 """
 
 import random
@@ -85,13 +85,13 @@ from shared.security.crypto import KeyRing, WeakKey
 if TYPE_CHECKING:
     from llm_worker.infrastructure.llm.guards import ResilienceState
 
-_LOOK_UP_TIME: Final = timedelta(seconds=10)
-"""Longest wait for one answer of a WAHA server about identities or history."""
+_WAHA_LOOKUP_TIMEOUT: Final = timedelta(seconds=10)
+"""Timeout of one WAHA request for identities or history."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Container:
-    """What the worker runs, and what tests look at."""
+    """The wired services that the worker runs and tests inspect."""
 
     work: QueueRuntime
     routes: Mapping[str, Route]
@@ -109,9 +109,10 @@ async def build(
     agent: ShopAgent | None = None,
     guards: "ResilienceState | None" = None,
 ) -> AsyncIterator[Container]:
-    """Build everything over an open database and queue. ``agent`` takes the place of the one with
-    models, whose libraries then are not loaded. ``guards`` are those of a process in which
-    the LLM worker runs too, and shows the circuits.
+    """Build the container on an open database and queue.
+
+    ``agent`` replaces the LLM agent, whose libraries are then not loaded. Pass ``guards`` when an
+    LLM worker in the same process shares its circuit breakers and publishes their status.
 
     Raises:
         WeakKey: MASTER_KEY is missing or not a key.
@@ -134,9 +135,9 @@ async def build(
             return
         async with _open_agent(
             settings, work.database, keys, cache, conversations, gateways, guards
-        ) as with_models:
+        ) as llm_agent:
             yield assemble(
-                settings, work, keys, cache, conversations, with_models, gateways, sender=sender
+                settings, work, keys, cache, conversations, llm_agent, gateways, sender=sender
             )
 
 
@@ -152,14 +153,14 @@ def assemble(
     sender: CallbackSender | None = None,
     files: ChannelFiles | None = None,
 ) -> Container:
-    """Put the parts together."""
+    """Wire the services and task routes from already opened resources."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, work.database)
     announcements = CacheChangeNotifier(cache)
     chat = settings.conversation
     buffer = BufferRule(
         quiet=chat.message_buffer_initial_delay, longest=chat.message_buffer_max_delay
     )
-    waha = WahaChannelServers(keys, settings.outbound_hosts, _LOOK_UP_TIME)
+    waha = WahaChannelServers(keys, settings.outbound_hosts, _WAHA_LOOKUP_TIMEOUT)
     servers = servers or waha
     messages = WAMessageHandler(
         uow=uow,
@@ -247,8 +248,8 @@ async def _open_agent(
             )
         )
         if guards is None:
-            board = BreakerStatusPublisher(cache, models.circuits, "commerce-agent")
-            await opened.enter_async_context(board.kept())
+            publisher = BreakerStatusPublisher(cache, models.circuits, "commerce-agent")
+            await opened.enter_async_context(publisher.kept())
         yield shop_agent(
             database,
             conversations,
@@ -267,7 +268,7 @@ def shop_agent(
     setups: LLMSettingsSource,
     build_runner: Callable[[Mapping[str, ToolExecutor]], AgentRunner],
 ) -> ShopAgent:
-    """The agent with all its tools over this database; ``build_runner`` chooses how it thinks."""
+    """Build the agent and its tools. ``build_runner`` creates the loop that calls the model."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, database)
     checks = PaymentStatusSync(uow, gateways)
     return ChatbotOrchestrator(

@@ -1,6 +1,6 @@
 """The commerce agent's process: ``python -m commerce_agent.worker``.
 
-It stores what WhatsApp says, answers conversations and looks for work that was lost.
+It stores incoming WhatsApp events, replies to conversations and recovers lost tasks.
 """
 
 import asyncio
@@ -28,9 +28,9 @@ log = structlog.get_logger()
 
 NAME: Final = "commerce-agent"
 CHANNEL_SWEEP_INTERVAL: Final = timedelta(minutes=4)
-"""What our own outage missed is found within five minutes of its end."""
+"""Short enough that messages missed in an outage are found within five minutes of its end."""
 EVENT_SWEEP_INTERVAL: Final = timedelta(seconds=2)
-"""Endpoints hear of what has happened within a few seconds."""
+"""Webhook endpoints receive new events within a few seconds."""
 RECONCILIATION_SWEEP_INTERVAL: Final = timedelta(minutes=15)
 
 
@@ -39,10 +39,10 @@ async def serve(
     stop: asyncio.Event,
     guards: "ResilienceState | None" = None,
 ) -> None:
-    """Work until ``stop`` is set, then finish or give back what is running.
+    """Run until ``stop`` is set, then finish or release the running tasks.
 
-    The heartbeat begins when everything is imported: a worker that beats can answer at once.
-    ``guards`` are those of a process in which the LLM worker runs too.
+    The heartbeat starts after all imports, so a live worker can reply at once. ``guards`` are
+    shared with an LLM worker in the same process.
     """
     async with (
         open_queue_runtime(settings) as work,
@@ -80,8 +80,10 @@ async def _repeat(
     *,
     routine: bool = False,
 ) -> None:
-    """Sweep at once and then regularly. What a database in trouble hides is found next time. That
-    something was found is logged unless it is ``routine``."""
+    """Run a sweep now and then at every interval. A database error defers it to the next run.
+
+    Findings are logged unless the sweep is ``routine``.
+    """
     while not stop.is_set():
         try:
             found = await sweep()

@@ -1,4 +1,4 @@
-"""Announcements over the cache's topics."""
+"""Publish conversation changes on the cache's pub/sub topics."""
 
 from typing import Final
 
@@ -12,7 +12,7 @@ _CHANGED: Final = orjson.dumps({"type": "changed"})
 
 
 class CacheChangeNotifier:
-    """Keeps the promises of `Announcements`."""
+    """Pub/sub implementation of `ChangeNotifier`."""
 
     def __init__(self, cache: Cache) -> None:
         self._cache = cache

@@ -1,4 +1,4 @@
-"""The prompt context of conversations in Redis, for CONVERSATION_TTL."""
+"""Cache of each conversation's prompt history, which expires after CONVERSATION_TTL."""
 
 from datetime import datetime, timedelta
 
@@ -9,12 +9,12 @@ from commerce_agent.application.ports.shop_agent import HistoryMessage
 from shared.cache.port import Cache
 from shared.kernel.ids import ConversationId, TenantId
 
-_FORM = 1
-"""Of the stored value; another number is another key."""
+_FORMAT_VERSION = 1
+"""The version of the stored format. It is part of the key."""
 
 
 class ConversationCache:
-    """Keeps the promises of `PromptCache`."""
+    """Implements `PromptCache`."""
 
     def __init__(self, cache: Cache, ttl: timedelta) -> None:
         self._cache = cache
@@ -31,17 +31,19 @@ class ConversationCache:
     ) -> None:
         value = {
             "stamp": remembered.stamp,
-            "history": [[said.by, said.text, said.at.isoformat()] for said in remembered.history],
+            "history": [
+                [message.by, message.text, message.at.isoformat()] for message in remembered.history
+            ],
         }
         await self._cache.set(_key(tenant_id, conversation_id), orjson.dumps(value), self._ttl)
 
 
 def _key(tenant_id: TenantId, conversation_id: ConversationId) -> str:
-    return f"conversation-context:{_FORM}:{tenant_id}:{conversation_id}"
+    return f"conversation-context:{_FORMAT_VERSION}:{tenant_id}:{conversation_id}"
 
 
 def _read(stored: bytes) -> CachedHistory | None:
-    """What was stored, or nothing if it is not what we store: the database knows it all."""
+    """Parse a cached value. Treat a malformed one as a cache miss."""
     try:
         value = orjson.loads(stored)
         history = tuple(

@@ -15,12 +15,12 @@ FORMULA_SIGNS: Final = ("=", "+", "-", "@", "\t", "\r")
 _SEPARATORS: Final = ",;\t|"
 _SAMPLE_ROWS: Final = 60
 _MAX_FIELD_LENGTH: Final = 1 << 30
-"""The module's default of 128 KB is less than descriptions with embedded pictures have."""
+"""The module's default of 128 KB is less than descriptions with embedded images need."""
 _OPEN_QUOTE: Final = 'a quote (") opens in this row and is not closed: remove it or close it'
 
 
 def read_csv(text: str) -> Table:
-    """The table in a CSV text."""
+    """Parse CSV text into a table."""
     csv.field_size_limit(_MAX_FIELD_LENGTH)
     lines = io.StringIO(text, newline="").readlines()
     if text.startswith("```"):  # a table copied from a chat, with its code fence
@@ -34,7 +34,7 @@ def read_csv(text: str) -> Table:
 
 
 def _fit(lines: Sequence[str], separator: str) -> tuple[float, int]:
-    """The share of the first rows that the separator splits, and the cells that result."""
+    """Score a separator by the share of sampled rows that it splits, then by the cell count."""
     widths = [len(each.cells) for each in islice(_records(lines, separator), _SAMPLE_ROWS)]
     return sum(width > 1 for width in widths) / max(len(widths), 1), sum(widths)
 
@@ -60,7 +60,7 @@ def _from(lines: Sequence[str], position: int) -> Iterator[str]:
 
 
 def _has_open_quote(span: Sequence[str], separator: str, width: int) -> bool:
-    """Tell a stray quote, which swallows the rows below, from a cell with line breaks."""
+    """Distinguish a stray quote, which swallows the rows below, from a multi-line cell."""
     try:
         next(csv.reader(span, delimiter=separator, skipinitialspace=True, strict=True))
     except csv.Error:

@@ -19,7 +19,7 @@ _TYPICAL_UTF8: Final = re.compile(rb"[\xc2\xc3][\x80-\xbf]|[\xe2-\xf0][\x80-\xbf
 _CONTROL: Final = re.compile(rb"[\x01-\x08\x0e-\x19]")
 _UNDECODED: Final = re.compile("[\udc80-\udcff]+")
 _CODE_PAGES: Final = ["gb18030", "big5", "cp932", "cp949", "cp874", "cp1251", "cp1253", "cp1256"]
-"""What Excel saves CSV in where the script is not Latin."""
+"""The code pages that Excel uses for CSV in non-Latin scripts."""
 
 
 def decode(data: bytes, encoding: str | None, warnings: Warnings) -> str:

@@ -42,7 +42,7 @@ _ERRORS: Final = {kind.code: kind for kind in (UnreadableFile, MissingColumn, Ba
 
 
 def memory_limit(file_size: int) -> int:
-    """The bytes a parser may allocate. A small file that needs much is a decompression bomb."""
+    """Return a parser's memory limit. A small file that needs much is a decompression bomb."""
     return min((70 << 20) + 60 * file_size, MAX_MEMORY_BYTES)
 
 
@@ -80,7 +80,7 @@ def write_error(folder: Path, error: Invalid) -> None:
 
 
 def read_report(folder: Path) -> FileReport:
-    """The parser's report. Raises the error that the parser raised, if it did."""
+    """Read the parser's report, or raise the error that the parser recorded."""
     result = orjson.loads((folder / _RESULT).read_bytes())
     if "error" in result:
         raise _ERRORS[result["error"]](result["detail"], **result["data"])

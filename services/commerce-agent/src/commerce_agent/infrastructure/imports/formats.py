@@ -22,7 +22,7 @@ _UNSUPPORTED: Final = {
 
 
 def read_tables(data: bytes, warnings: Warnings, *, encoding: str | None = None) -> list[Table]:
-    """The tables in a workbook, CSV or vCard file. Raises `UnreadableFile` for anything else."""
+    """Read the tables of a workbook, CSV or vCard file. Raises `UnreadableFile` for others."""
     if data.startswith(_WORKBOOKS):
         return read_workbook(data)
     start = data[:200].removeprefix(b"\xef\xbb\xbf").lstrip()

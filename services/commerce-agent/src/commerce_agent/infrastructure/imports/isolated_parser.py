@@ -93,5 +93,5 @@ def _prepare(folder: Path, file: BinaryIO, request: ParseRequest) -> None:
 
 
 def _environment() -> dict[str, str]:
-    """What Python needs to start, and none of the platform's secrets."""
+    """Return only the variables that Python needs to start, without the platform's secrets."""
     return {k: v for k, v in os.environ.items() if k.startswith(("PYTHON", "LD_", "DYLD_"))}

@@ -21,7 +21,7 @@ class _Card:
     is_closed: bool = False
 
     def parts(self, name: str) -> list[str]:
-        """The components of the first property of this name."""
+        """Return the components of the first property with this name."""
         value = self.properties.get(name, [("", "")])[0][1]
         return [_unescape(part) for part in re.findall(r"((?:\\.|[^;])*);", f"{value};")]
 
@@ -30,7 +30,7 @@ class _Card:
 
 
 def read_vcards(text: str) -> Table:
-    """The contacts of a vCard file. A row's number is the line on which its card begins."""
+    """Read a vCard file as a table. A row's number is the line on which its card begins."""
     cards = list(_cards(text))
     others = sorted({name for card in cards for name in card.properties} - _READ)
     others = others[: MAX_COLUMNS - len(_COLUMNS)]

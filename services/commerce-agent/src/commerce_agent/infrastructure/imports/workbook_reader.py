@@ -50,7 +50,7 @@ _DAMAGED: Final = (
 
 
 def read_workbook(data: bytes) -> list[Table]:
-    """The worksheets of a workbook; each is loaded when it is first read.
+    """Open a workbook and return its worksheets, which are loaded lazily.
 
     Raises:
         UnreadableFile: it is damaged, encrypted or beyond a limit.

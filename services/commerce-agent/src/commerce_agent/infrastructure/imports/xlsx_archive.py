@@ -39,7 +39,7 @@ _CELL: Final = re.compile(rb"<(?:\w+:)?c(\s[^<>]*)(?<!/)>(.*?)</(?:\w+:)?c>", re
 _VALUE: Final = re.compile(rb"<(?:\w+:)?v(?:\s[^<>]*)?>([^<]+)<")
 _FORMULA: Final = re.compile(rb"<(?:\w+:)?f[\s/>]")
 _ATTRIBUTE: Final = re.compile(rb"""\s([rst])=["']([^"']*)""")
-_TELLING_FORMAT: Final = re.compile(r"0{2,}|[#,0]*0\.000")
+_SIGNIFICANT_FORMAT: Final = re.compile(r"0{2,}|[#,0]*0\.000")
 """Formats that show something the value lacks: leading zeros, or exactly three decimals."""
 
 
@@ -73,8 +73,8 @@ def check_limits(archive: ZipFile) -> None:
 
 
 def read_cell_details(archive: ZipFile, sheet: str) -> CellDetails:
-    """Find the failed formulas and telling number formats of one sheet."""
-    details, formats = CellDetails(), _telling_formats(archive)
+    """Find one sheet's failed formulas and significant number formats."""
+    details, formats = CellDetails(), _significant_formats(archive)
     for xml in _whole_rows(archive, _sheet_path(archive, sheet)):
         if not formats and not any(mark in xml for mark in (b"<f", b":f", b't="e"')):
             continue
@@ -142,8 +142,8 @@ def _position(reference: bytes) -> tuple[int, int] | None:
     return int(match[2]) - 1, column - 1
 
 
-def _telling_formats(archive: ZipFile) -> dict[bytes, str]:
-    """Number formats by the index of the cell style that has them."""
+def _significant_formats(archive: ZipFile) -> dict[bytes, str]:
+    """Return the significant number formats, by cell style index."""
     if "xl/styles.xml" not in archive.namelist():
         return {}
     styles = _parse(archive, "xl/styles.xml")
@@ -152,7 +152,7 @@ def _telling_formats(archive: ZipFile) -> dict[bytes, str]:
         for each in styles.iterfind("{*}numFmts/{*}numFmt")
     }
     used = (codes.get(each.get("numFmtId"), "") for each in styles.iterfind("{*}cellXfs/{*}xf"))
-    return {b"%d" % i: code for i, code in enumerate(used) if _TELLING_FORMAT.fullmatch(code)}
+    return {b"%d" % i: code for i, code in enumerate(used) if _SIGNIFICANT_FORMAT.fullmatch(code)}
 
 
 def _sheet_path(archive: ZipFile, name: str) -> str:

@@ -1,5 +1,7 @@
-"""A turn and its journal as the messages that a model reads: nothing else decides what it sees, so
-a worker that takes a turn over shows its model exactly what the last one did."""
+"""Build the model's input messages from a turn and its journal.
+
+Nothing else affects the input, so a worker that resumes a turn sends the same messages.
+"""
 
 import re
 import unicodedata
@@ -28,15 +30,15 @@ from commerce_agent.infrastructure.llm.prompts import (
 from llm_worker.infrastructure.llm.prompt_prefix import system_message
 from llm_worker.infrastructure.llm.provider_data import carrying
 
-_LONGEST_HEARD = 4000
-_LONGEST_SAID = 1500
+_MAX_MESSAGE_LENGTH = 4000
+_MAX_HISTORY_LENGTH = 1500
 _TEMPLATE_TOKENS = re.compile(
     r"\[(/?(?:INST|SYS|TOOL_CALLS|AVAILABLE_TOOLS)[^\]\n]{0,20})\]", re.IGNORECASE
 )
 _JOINER = "\u200d"
 
 ImageDataUrls: TypeAlias = Mapping[str, str]
-"""By storage path, as ``data:`` addresses."""
+"""Images as ``data:`` URLs, by storage path."""
 NO_IMAGES: Final[ImageDataUrls] = MappingProxyType({})
 
 
@@ -48,84 +50,85 @@ def build_messages(
     history: int,
     pictures: ImageDataUrls = NO_IMAGES,
 ) -> list[BaseMessage]:
-    """The system prompt, the last ``history`` things that were said with a summary of what the
-    customer wrote before them, and the turn so far.
+    """Build the system prompt, the last ``history`` messages and the turn so far.
 
-    Tool results stand right behind the answer that asked for them, also when the customer spoke in
-    between; a draft that the customer overtook is left out. ``pictures`` are those of this turn.
+    Older customer messages are summarised. Tool results directly follow the completion that
+    requested them, even if the customer wrote in between. A draft superseded by a newer customer
+    message is left out. ``pictures`` holds this turn's images.
     """
-    said = turn.history[-history:] if history else ()
-    before = turn.history[: len(turn.history) - len(said)] if history else ()
-    conversation = [*_summary(before), *_history(said), *_turn(steps, pictures)]
+    recent = turn.history[-history:] if history else ()
+    before = turn.history[: len(turn.history) - len(recent)] if history else ()
+    conversation = [*_summary(before), *_history(recent), *_turn(steps, pictures)]
     if conversation and not isinstance(conversation[0], HumanMessage):
-        conversation.insert(0, HumanMessage(SHOP_WROTE_FIRST))  # some providers want a person first
+        # some providers need a user message first
+        conversation.insert(0, HumanMessage(SHOP_WROTE_FIRST))
     system = system_message(instructions(turn.shop, language), turn_context_prompt(turn))
     return [system, *_merged(conversation)]
 
 
-def wrap_customer_text(text: str, *, longest: int = _LONGEST_HEARD) -> str:
-    """A customer's words inside their delimiters, unable to end them.
+def wrap_customer_text(text: str, *, longest: int = _MAX_MESSAGE_LENGTH) -> str:
+    """Wrap customer text in delimiters that it cannot close, to resist prompt injection.
 
-    Angle brackets become look-alikes, hidden characters vanish, and words beyond ``longest`` are
-    cut off.
+    Angle brackets become look-alikes, invisible characters are removed, and the text is cut at
+    ``longest`` characters.
     """
-    shown = text
+    escaped = text
     if not text.isprintable():
-        shown = "".join(c for c in text if c in "\n\t" or c == _JOINER or _is_seen(c))
-    shown = shown.translate({ord("<"): "‹", ord(">"): "›"})
-    shown = _TEMPLATE_TOKENS.sub(r"(\1)", shown)
-    if len(shown) > longest:
-        shown = shown[:longest] + " […]"
-    return f"<customer_message>{shown.strip()}</customer_message>"
+        escaped = "".join(c for c in text if c in "\n\t" or c == _JOINER or _is_visible(c))
+    escaped = escaped.translate({ord("<"): "‹", ord(">"): "›"})
+    escaped = _TEMPLATE_TOKENS.sub(r"(\1)", escaped)
+    if len(escaped) > longest:
+        escaped = escaped[:longest] + " […]"
+    return f"<customer_message>{escaped.strip()}</customer_message>"
 
 
-def _is_seen(character: str) -> bool:
+def _is_visible(character: str) -> bool:
     return unicodedata.category(character) not in ("Cc", "Cf", "Cs", "Co")
 
 
 def _summary(before: Sequence[HistoryMessage]) -> Iterator[BaseMessage]:
-    if told := earlier_note([each.text for each in before if each.by == "customer"]):
-        yield HumanMessage(wrap_customer_text(f"(earlier) {told}"))
+    if note := earlier_note([each.text for each in before if each.by == "customer"]):
+        yield HumanMessage(wrap_customer_text(f"(earlier) {note}"))
 
 
-def _history(said: Iterable[HistoryMessage]) -> Iterator[BaseMessage]:
-    for each in said:
+def _history(history: Iterable[HistoryMessage]) -> Iterator[BaseMessage]:
+    for each in history:
         if each.by == "customer":
-            yield HumanMessage(wrap_customer_text(each.text, longest=_LONGEST_SAID))
+            yield HumanMessage(wrap_customer_text(each.text, longest=_MAX_HISTORY_LENGTH))
         elif each.by == "platform":
-            yield HumanMessage(f"Note of the shop's software: {each.text[:_LONGEST_SAID]}")
+            yield HumanMessage(f"Note of the shop's software: {each.text[:_MAX_HISTORY_LENGTH]}")
         elif each.text.strip():
-            yield AIMessage(each.text[:_LONGEST_SAID])
+            yield AIMessage(each.text[:_MAX_HISTORY_LENGTH])
 
 
 def _turn(steps: Sequence[JournalStep], pictures: ImageDataUrls) -> Iterator[BaseMessage]:
-    yield from (_heard(heard, pictures) for heard in opening_messages(steps))
+    yield from (_customer_message(step, pictures) for step in opening_messages(steps))
     for number, exchange in enumerate(exchanges(steps)):
         if not exchange.is_overtaken:
             yield from _exchange(exchange, number)
-        yield from (_heard(heard, pictures) for heard in exchange.heard)
+        yield from (_customer_message(step, pictures) for step in exchange.heard)
 
 
-def _heard(heard: CustomerMessageStep, pictures: ImageDataUrls) -> HumanMessage:
-    said, picture = wrap_customer_text(heard.text), pictures.get(heard.picture or "")
-    if picture is None:
-        return HumanMessage(said)
-    shown = {"type": "image_url", "image_url": {"url": picture}}
-    return HumanMessage([{"type": "text", "text": f"{said}\n{IMAGE_NOTE}"}, shown])
+def _customer_message(step: CustomerMessageStep, pictures: ImageDataUrls) -> HumanMessage:
+    text, image_url = wrap_customer_text(step.text), pictures.get(step.picture or "")
+    if image_url is None:
+        return HumanMessage(text)
+    image_block = {"type": "image_url", "image_url": {"url": image_url}}
+    return HumanMessage([{"type": "text", "text": f"{text}\n{IMAGE_NOTE}"}, image_block])
 
 
 def _exchange(exchange: Exchange, number: int) -> Iterator[BaseMessage]:
-    spoken = exchange.spoken
-    ids = {request.id: _call_id(number, call) for call, request in enumerate(spoken.tool_calls)}
+    response = exchange.spoken
+    ids = {request.id: _call_id(number, call) for call, request in enumerate(response.tool_calls)}
     yield AIMessage(
-        spoken.text,
+        response.text,
         tool_calls=[
             {"id": ids[each.id], "name": each.name, "args": dict(each.args), "type": "tool_call"}
-            for each in spoken.tool_calls
+            for each in response.tool_calls
         ],
-        additional_kwargs=carrying(spoken.provider_data, list(ids)),
+        additional_kwargs=carrying(response.provider_data, list(ids)),
     )
-    for request in spoken.tool_calls:
+    for request in response.tool_calls:
         done = exchange.done.get(request.id)
         result = done.result if done else error_result("not_done", "This call was not carried out.")
         yield ToolMessage(result, tool_call_id=ids[request.id], name=request.name)
@@ -134,36 +137,38 @@ def _exchange(exchange: Exchange, number: int) -> Iterator[BaseMessage]:
 
 
 def _call_id(exchange: int, call: int) -> str:
-    """Nine letters and digits, as the strictest provider wants them, and unique in the turn, which
-    the ids that models make up are not."""
+    """Build a tool call id of nine letters and digits, as the strictest provider requires.
+
+    Unlike model-generated ids, it is unique within the turn.
+    """
     return f"call{exchange:02}{call:03}"
 
 
 def _merged(messages: Iterable[BaseMessage]) -> Iterator[BaseMessage]:
-    """Neighbouring messages of the customer as one: many models expect the sides to alternate."""
+    """Merge consecutive user messages, because many models expect roles to alternate."""
     waiting: list[HumanMessage] = []
     for message in messages:
         if isinstance(message, HumanMessage):
             waiting.append(message)
             continue
         if waiting:
-            yield _as_one(waiting)
+            yield _combine(waiting)
             waiting = []
         yield message
     if waiting:
-        yield _as_one(waiting)
+        yield _combine(waiting)
 
 
-def _as_one(said: Sequence[HumanMessage]) -> HumanMessage:
-    """All words, then all pictures."""
-    words = "\n".join(message.text for message in said)
-    pictures = [
+def _combine(messages: Sequence[HumanMessage]) -> HumanMessage:
+    """Combine messages into one, with all text before all images."""
+    text = "\n".join(message.text for message in messages)
+    images = [
         block
-        for message in said
+        for message in messages
         if isinstance(message.content, list)
         for block in message.content
         if isinstance(block, dict) and block["type"] == "image_url"
     ]
-    if not pictures:
-        return HumanMessage(words)
-    return HumanMessage([{"type": "text", "text": words}, *pictures])
+    if not images:
+        return HumanMessage(text)
+    return HumanMessage([{"type": "text", "text": text}, *images])

@@ -1,12 +1,11 @@
-"""The shop agent's loop: ask the model, carry out what it asks for, check what it wants to say.
+"""The shop agent's loop: call the model, run the tools it requests, validate its draft.
 
-The graph is built once and has one node; the loop inside it is plain Python, because a graph of
-several nodes costs four times the CPU and three times the memory and gives us nothing: the journal
-is what makes a turn resumable, and the caps are counted in it. For the same reason there is no
-state: the node is handed its turn and hands back the outcome, in one step.
+The graph is built once and has one node, with a plain Python loop inside. More nodes would cost
+several times the CPU and memory for no gain: the journal makes a turn resumable and counts its
+limits. For the same reason the graph has no state; the node takes a turn and returns its outcome.
 
-A run of the graph holds more memory than all the rest of a turn. So in a crowd it ends where the
-model has to be asked, the turn waits outside, and another run goes on from the journal.
+A graph run uses more memory than the rest of a turn. Above `MAX_TURNS_IN_GRAPH` the run therefore
+ends before the model call, the turn waits outside, and a new run resumes from the journal.
 """
 
 import time
@@ -73,24 +72,26 @@ from shared.media.kinds import image_type
 MAX_MODEL_CALLS = 8
 MAX_TOOL_CALLS = 12
 MAX_FULL_HISTORY_MESSAGES = 12
-"""Earlier messages that a model is shown in full; a third of them when it says they are too many.
-Of the others it gets a summary: orders, prices and states come from tools, not from memory."""
+"""Earlier messages that the model sees in full; a third as many if its context overflows.
+
+Older ones are summarised, because orders, prices and states come from tools.
+"""
 
 MAX_TURNS_IN_GRAPH = 32
 """Turns of one process that may wait for their model inside the graph."""
 
-_MOST_PICTURES = 4
-_LARGEST_PICTURE = 3_500_000
-"""Bytes: what every provider takes, in base64."""
+_MAX_INPUT_IMAGES = 4
+_MAX_IMAGE_BYTES = 3_500_000
+"""The largest image, in bytes, that every provider accepts after base64 encoding."""
 
-_CONFIRMING = ModelResponseStep(
+_CONFIRM_ORDER_STEP = ModelResponseStep(
     text="", tool_calls=(ToolRequest(id="agreed", name=CONFIRM, args={}),)
 )
-"""What code says in the model's place when the customer has agreed."""
-_ASKING_FOR_LINK = ModelResponseStep(
+"""A synthetic model step that confirms the order once the customer has agreed."""
+_PAYMENT_LINK_STEP = ModelResponseStep(
     text="", tool_calls=(ToolRequest(id="placed", name=PAY, args={}),)
 )
-"""The same when their order was placed: nobody has to think about what comes next."""
+"""A synthetic model step that requests the payment link once the order is placed."""
 
 _STAFF_REQUESTED = {"id": "Pelanggan minta staf", "en": "The customer asks for staff"}
 
@@ -99,15 +100,15 @@ _CUT_OFF = "the answer is cut off in the middle; write a shorter one"
 Monotonic = Callable[[], float]
 
 
-class _NoAnswer(Exception):
-    """The model has nothing to say; ``fault`` chooses the template."""
+class _NoCompletion(Exception):
+    """The model gave no usable completion. ``fault`` selects the fallback reply."""
 
     def __init__(self, fault: FallbackReason) -> None:
         self.fault = fault
 
 
 class CRMLangGraphRunner:
-    """Answers turns. One per process; it keeps nothing between turns."""
+    """Runs conversation turns. One instance per process; it holds no per-turn state."""
 
     def __init__(
         self,
@@ -117,25 +118,24 @@ class CRMLangGraphRunner:
         monotonic: Monotonic = time.monotonic,
         media: MediaStore | None = None,
     ) -> None:
-        """``media`` holds the customers' pictures; without it no model sees any."""
+        """``media`` stores the customers' images. Without it, the model gets no images."""
         self._caller = caller
         self._media = media
         self._tools = ToolRegistry(executors)
         self._monotonic = monotonic
         self._graph = OneStepGraph(self._agent)
-        self._inside = 0
+        self._turns_in_graph = 0
 
     async def run(self, turn: Turn, journal: Journal, setup: TenantLLMSettings) -> AgentOutcome:
-        """Go on where the journal stands, until there is something to send or nothing left to say.
+        """Resume the turn from its journal and run until it has an outcome.
 
-        Calls that the model asked for and that have no result are carried out first; a draft that
-        was spoken and not judged is judged. At most `MAX_MODEL_CALLS` and `MAX_TOOL_CALLS` are in
-        the journal of a turn, however often it is resumed. Each question goes to the models that
-        ``setup`` chooses for its size: the turn's own, then those that stand in for it.
+        Pending tool calls run first, and a pending draft is validated. `MAX_MODEL_CALLS` and
+        `MAX_TOOL_CALLS` apply to the whole turn, however often it is resumed. Each prompt goes to
+        the chain that ``setup`` selects for its size: the turn's model, then its fallbacks.
 
         Raises:
-            AgentUnavailable: no model can answer at the moment, or the tenant's is set up wrongly.
-            Fenced: the conversation is no longer ours.
+            AgentUnavailable: no model is available, or the tenant's model is misconfigured.
+            Fenced: this worker has lost the conversation's lease.
         """
         loop = _TurnLoop(
             turn, journal, setup, self._caller, self._tools, self._monotonic, self._media
@@ -146,14 +146,16 @@ class CRMLangGraphRunner:
         return outcome
 
     async def _agent(self, loop: "_TurnLoop") -> AgentOutcome | None:
-        """``None``: the model has to speak, and too many wait for theirs in here."""
-        while (outcome := await loop.advance()) is None and self._inside < MAX_TURNS_IN_GRAPH:
-            self._inside += 1
+        """Run the graph's node. Return ``None`` if a model call is due and the graph is full."""
+        while (
+            outcome := await loop.advance()
+        ) is None and self._turns_in_graph < MAX_TURNS_IN_GRAPH:
+            self._turns_in_graph += 1
             try:
-                if (excuse := await loop.speak()) is not None:
-                    return excuse
+                if (fallback := await loop.speak()) is not None:
+                    return fallback
             finally:
-                self._inside -= 1
+                self._turns_in_graph -= 1
         return outcome
 
 
@@ -171,16 +173,16 @@ class _TurnLoop:
         media: MediaStore | None,
     ) -> None:
         self._media = media
-        self._seen: dict[str, str | None] = {}
-        self._turn, self._journal, self._setup = turn, journal, setup
+        self._image_urls: dict[str, str | None] = {}
+        self._turn, self._journal, self._llm_settings = turn, journal, setup
         self._caller = caller
         self._monotonic = monotonic
-        self._began = monotonic()
+        self._started_at = monotonic()
         self._language = _language(turn, journal)
         self._calls = ToolCalls(turn, journal, tools, self._language)
 
     async def advance(self) -> AgentOutcome | None:
-        """Do all that needs no model; ``None``: it has to `speak` next."""
+        """Run all steps that need no model. Return ``None`` if a model call is next."""
         while True:
             exchanges = view.exchanges(self._journal.steps)
             last = exchanges[-1] if exchanges else None
@@ -189,67 +191,67 @@ class _TurnLoop:
             if (request := self._staff_request()) is not None:
                 await self._journal.spoken(request)
             elif last is not None and (pending := last.pending()):
-                await self._carry_out(*pending[0])
+                await self._run_tool(*pending[0])
             elif last is not None and last.is_waiting_draft:
-                if (judged := await self._judge(last.spoken)) is not None:
-                    return judged
+                if (draft := await self._validate_draft(last.spoken)) is not None:
+                    return draft
             elif self._calls.agreed and not view.called_tool_since_last_message(
                 self._journal.steps, CONFIRM
             ):
-                await self._journal.spoken(_CONFIRMING)
+                await self._journal.spoken(_CONFIRM_ORDER_STEP)
             elif last is not None and view.has_placed(last):
-                await self._journal.spoken(_ASKING_FOR_LINK)
-            elif self._is_spent():
-                return self._template(FallbackReason.CAPS)
+                await self._journal.spoken(_PAYMENT_LINK_STEP)
+            elif self._is_over_limit():
+                return self._fallback_draft(FallbackReason.CAPS)
             else:
                 return None
 
     async def speak(self) -> Draft | None:
-        """Ask the model and keep what it says; a template where it has nothing to say."""
+        """Call the model and journal its completion. Return a fallback draft if there is none."""
         try:
-            await self._journal.spoken(await self._think())
-        except _NoAnswer as error:
-            return self._template(error.fault)
+            await self._journal.spoken(await self._complete())
+        except _NoCompletion as error:
+            return self._fallback_draft(error.fault)
         return None
 
     def _staff_request(self) -> ModelResponseStep | None:
-        """The hand-over that code makes in the model's place when the customer asks for staff."""
+        """Return a synthetic hand-over step if the customer asked for staff."""
         steps = self._journal.steps
         texts = [without_quote(each.text) for each in view.customer_messages(steps)]
         if view.called_tool_since_last_message(steps, HAND_OVER) or not asks_for_staff(texts):
             return None
         reason = _STAFF_REQUESTED.get(self._turn.shop.language, _STAFF_REQUESTED["id"])
-        said = " ".join(" / ".join(texts).split())[-300:]
-        args = {"reason": reason, "summary": f"{reason}: {said}"}
+        text = " ".join(" / ".join(texts).split())[-300:]
+        args = {"reason": reason, "summary": f"{reason}: {text}"}
         return ModelResponseStep(
             text="", tool_calls=(ToolRequest(id="staff", name=HAND_OVER, args=args),)
         )
 
-    async def _carry_out(self, call: int, request: ToolRequest) -> None:
+    async def _run_tool(self, call: int, request: ToolRequest) -> None:
         if view.tool_calls(self._journal.steps) < MAX_TOOL_CALLS:
             await self._calls.carry_out(call, request)
-        else:  # answered all the same: a turn with open requests could not take in a new message
+        else:  # still needs a result: a turn with pending calls cannot take a new message
             await self._calls.refuse(call, request)
 
-    def _is_spent(self) -> bool:
-        """Whether the turn may ask the model no more."""
+    def _is_over_limit(self) -> bool:
+        """Check whether the turn has used up its model or tool calls."""
         steps = self._journal.steps
         return view.model_calls(steps) >= MAX_MODEL_CALLS or view.tool_calls(steps) > MAX_TOOL_CALLS
 
-    async def _judge(self, draft: ModelResponseStep) -> Draft | None:
-        """The draft, if it may leave; ``None``: the model was asked to mend it."""
+    async def _validate_draft(self, draft: ModelResponseStep) -> Draft | None:
+        """Validate a draft. Return ``None`` if the model has to repair it."""
         blocks = self._blocks()
         if not insert_blocks(to_whatsapp(draft.text), blocks):
-            return self._template(FallbackReason.NO_ANSWER)  # nothing but a picture or a rule
+            return self._fallback_draft(FallbackReason.NO_ANSWER)  # only an image or a divider
         if validate_response(draft.text).quality is ResponseQuality.REFUSAL:
-            return self._template(FallbackReason.REFUSED)
-        said, currency = without_marks(draft.text), self._turn.shop.currency
+            return self._fallback_draft(FallbackReason.REFUSED)
+        text, currency = without_marks(draft.text), self._turn.shop.currency
         if (asked := self._turn.asked) is not None:  # a reply may repeat the recap's own code
-            said = said.replace(asked.question.recap.code, "YA")
+            text = text.replace(asked.question.recap.code, "YA")
         problems = [
             *([_CUT_OFF] if draft.is_cut_off else ()),
             *unknown_marks(draft.text, blocks),
-            *map(str, check_draft(said, self._facts(), currency=currency)),
+            *map(str, check_draft(text, self._facts(), currency=currency)),
         ]
         if not problems:
             return Draft(
@@ -260,12 +262,12 @@ class _TurnLoop:
             )
         steps = self._journal.steps
         if view.repairs_since_last_message(steps) or view.model_calls(steps) >= MAX_MODEL_CALLS:
-            return self._template(FallbackReason.INVALID_DRAFT)
+            return self._fallback_draft(FallbackReason.INVALID_DRAFT)
         await self._journal.checked(DraftRejectedStep(problems=tuple(problems)))
         return None
 
     def _blocks(self) -> tuple[Block, ...]:
-        """The turn's blocks. An order that a notice announced while the turn waited is not owed."""
+        """Return the turn's blocks. An order that a notification has announced is optional."""
         steps = self._journal.steps
         sent = "\n".join(each.text for each in self._turn.history if each.by == "ai")
         confirmed = (done for done in view.tool_result_steps(steps) if done.request.name == CONFIRM)
@@ -294,39 +296,41 @@ class _TurnLoop:
             facts.update(done.facts)
         return facts
 
-    async def _think(self) -> ModelResponseStep:
+    async def _complete(self) -> ModelResponseStep:
         attempts: list[Attempt] = []
         try:
-            reply = await self._ask(attempts)
+            reply = await self._call_with_retry(attempts)
         except InvalidResponse as error:  # the caller has tried twice
-            raise await self._unanswered(FallbackReason.NO_ANSWER, attempts) from error
+            raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts) from error
         except ModelRefused as error:
-            raise await self._unanswered(FallbackReason.REFUSED, attempts) from error
+            raise await self._record_empty_completion(FallbackReason.REFUSED, attempts) from error
         except (ContextTooLong, NoModelFits) as error:  # waiting makes nothing shorter
-            raise _NoAnswer(FallbackReason.CAPS) from error
+            raise _NoCompletion(FallbackReason.CAPS) from error
         except DomainError as error:
             raise agent_error(error) from error
         if reply.answer.is_empty:
-            raise await self._unanswered(FallbackReason.NO_ANSWER, attempts)
-        spoken = _spoken(reply, attempts)
+            raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts)
+        step = _response_step(reply, attempts)
         left = MAX_TOOL_CALLS - view.tool_calls(self._journal.steps)
-        return replace(spoken, tool_calls=spoken.tool_calls[: max(left, 1)])
+        return replace(step, tool_calls=step.tool_calls[: max(left, 1)])
 
-    async def _unanswered(self, fault: FallbackReason, attempts: Sequence[Attempt]) -> _NoAnswer:
-        """Silence and refusals are paid for too: they are kept as an answer without a word."""
+    async def _record_empty_completion(
+        self, fault: FallbackReason, attempts: Sequence[Attempt]
+    ) -> _NoCompletion:
+        """Journal an empty or refused completion as a step without text, since it is billed."""
         if any(attempt.tokens_in for attempt in attempts):
             last = attempts[-1]
-            silence = ModelResponseStep(
+            empty_step = ModelResponseStep(
                 text="",
                 model=last.model,
                 config_name=last.config_name,
                 milliseconds=sum(attempt.milliseconds for attempt in attempts),
             )
-            await self._journal.spoken(_with_all(attempts, silence))
-        return _NoAnswer(fault)
+            await self._journal.spoken(_with_usage(attempts, empty_step))
+        return _NoCompletion(fault)
 
-    async def _ask(self, attempts: list[Attempt]) -> ModelReply:
-        """Once more where that can help: with a shorter past, or after a refusal."""
+    async def _call_with_retry(self, attempts: list[Attempt]) -> ModelReply:
+        """Call the model, and retry once with less history after a refusal or an overflow."""
         try:
             return await self._call(MAX_FULL_HISTORY_MESSAGES, attempts)
         except ModelRefused:
@@ -338,12 +342,12 @@ class _TurnLoop:
 
     async def _call(self, history: int, attempts: list[Attempt]) -> ModelReply:
         turn = self._turn
-        elapsed = self._monotonic() - self._began
+        elapsed = self._monotonic() - self._started_at
         build = partial(build_messages, turn, self._journal.steps, self._language, history=history)
         messages = build()
         size = estimated_tokens(message.text for message in messages)
-        chain = self._setup.chain(turn.llm_config_name, prompt_tokens=size)
-        if any(config.sees_images for config in chain) and (pictures := await self._look()):
+        chain = self._llm_settings.chain(turn.llm_config_name, prompt_tokens=size)
+        if any(config.sees_images for config in chain) and (pictures := await self._load_images()):
             messages = build(pictures=pictures)
         return await self._caller.call_recorded(
             chain,
@@ -353,68 +357,70 @@ class _TurnLoop:
             attempts=attempts,
         )
 
-    async def _look(self) -> ImageDataUrls:
-        """The pictures that came in this turn, the latest few, each read once."""
+    async def _load_images(self) -> ImageDataUrls:
+        """Load this turn's most recent images, reading each file only once."""
         paths = [
-            heard.picture for heard in view.customer_messages(self._journal.steps) if heard.picture
+            message.picture
+            for message in view.customer_messages(self._journal.steps)
+            if message.picture
         ]
-        for path in paths[-_MOST_PICTURES:]:
-            if path not in self._seen:
+        for path in paths[-_MAX_INPUT_IMAGES:]:
+            if path not in self._image_urls:
                 data = await self._media.find(path) if self._media else None
-                shown = data is not None and len(data) <= _LARGEST_PICTURE
-                self._seen[path] = _as_address(data) if data and shown else None
-        return {path: shown for path, shown in self._seen.items() if shown}
+                shown = data is not None and len(data) <= _MAX_IMAGE_BYTES
+                self._image_urls[path] = _data_url(data) if data and shown else None
+        return {path: shown for path, shown in self._image_urls.items() if shown}
 
-    def _template(self, fault: FallbackReason) -> Draft:
-        """What code has to tell is told all the same; only without it there is an excuse."""
+    def _fallback_draft(self, fault: FallbackReason) -> Draft:
+        """Build a fallback draft: the mandatory blocks if there are any, otherwise an apology."""
         owed = tuple(block for block in self._blocks() if block.is_owed)
         text = "" if owed else fallback_reply(fault, self._language)
         return Draft(text=text, blocks=owed, fault=fault, prompt_version=PROMPT_VERSION)
 
 
-def _as_address(picture: bytes) -> str | None:
-    mimetype = image_type(picture)
-    return mimetype and f"data:{mimetype};base64,{b64encode(picture).decode()}"
+def _data_url(image: bytes) -> str | None:
+    mimetype = image_type(image)
+    return mimetype and f"data:{mimetype};base64,{b64encode(image).decode()}"
 
 
 @lru_cache(maxsize=1024)
 def _shop_facts(shop: ShopInfo) -> frozenset[Fact]:
-    """What a shop's own texts let every answer say; read again only when they change."""
+    """Return the facts in a shop's profile, which any reply may state."""
     own = (shop.name, shop.about, shop.address, shop.hours, *shop.policies)
     return fixed_facts(own, shop.links, currency=shop.currency)
 
 
 def _was_too_long(error: DomainError, attempts: Iterable[Attempt]) -> bool:
-    """Whether a model would have answered a shorter question, whatever those behind it said."""
+    """Check whether any model in the chain failed because the prompt was too long."""
     return isinstance(error, NoModelFits) or any(
         attempt.outcome == ContextTooLong.code for attempt in attempts
     )
 
 
-def _spoken(reply: ModelReply, attempts: Sequence[Attempt]) -> ModelResponseStep:
-    """An answer as it may be kept."""
-    answer = reply.answer
-    spoken = ModelResponseStep(
-        text=answer.text,
+def _response_step(reply: ModelReply, attempts: Sequence[Attempt]) -> ModelResponseStep:
+    """Convert a model reply to a journal step."""
+    completion = reply.answer
+    step = ModelResponseStep(
+        text=completion.text,
         tool_calls=tuple(
             ToolRequest(id=call.id, name=call.name, args=call.args, problem=call.problem)
-            for call in answer.tool_calls
+            for call in completion.tool_calls
         ),
         model=reply.record.model,
         config_name=reply.record.config_name,
         milliseconds=reply.record.milliseconds,
-        is_cut_off=validate_response(answer.text, ended=reply.ended).quality
+        is_cut_off=validate_response(completion.text, ended=reply.ended).quality
         is ResponseQuality.TRUNCATED,
         provider_data=provider_data_of(reply.sent),
     )
-    return _with_all(attempts, spoken)
+    return _with_usage(attempts, step)
 
 
-def _with_all(attempts: Sequence[Attempt], spoken: ModelResponseStep) -> ModelResponseStep:
-    """With what went wrong, and what was used: attempts that gave no answer are paid for too."""
+def _with_usage(attempts: Sequence[Attempt], step: ModelResponseStep) -> ModelResponseStep:
+    """Add the usage and failures of all attempts. Failed attempts are billed too."""
     used = RunRecord(attempts=list(attempts))
     return replace(
-        spoken,
+        step,
         tokens_in=used.tokens_in,
         tokens_out=used.tokens_out,
         cost_nanos=used.cost_nanos,
@@ -427,7 +433,7 @@ def _with_all(attempts: Sequence[Attempt], spoken: ModelResponseStep) -> ModelRe
 
 
 def _language(turn: Turn, journal: Journal) -> str:
-    heard = [each.text for each in view.customer_messages(journal.steps)]
-    earlier = [said.text for said in turn.history if said.by == "customer"]
-    recent = reversed([*earlier[-5:], *heard])
+    current = [each.text for each in view.customer_messages(journal.steps)]
+    earlier = [text.text for text in turn.history if text.by == "customer"]
+    recent = reversed([*earlier[-5:], *current])
     return choose_language(turn.customer.language, recent, turn.shop.language)

@@ -1,4 +1,4 @@
-"""Questions that the runner's loop asks of a journal. Pure functions of its steps."""
+"""Pure queries over a turn's journal steps, used by the agent loop."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -23,13 +23,13 @@ MAX_IMAGES = 4
 
 @dataclass(slots=True)
 class Exchange:
-    """One answer of the model and what came of it."""
+    """One model completion and the steps that followed from it."""
 
     spoken: ModelResponseStep
     done: dict[str, ToolResultStep] = field(default_factory=dict)
-    """By the id of the request; ids are unique within one answer only."""
+    """Tool results by request id. Ids are unique only within one completion."""
     heard: list[CustomerMessageStep] = field(default_factory=list)
-    """What the customer said after it and before the next one."""
+    """Customer messages that arrived after this completion and before the next."""
     checked: DraftRejectedStep | None = None
     discarded: bool = False
 
@@ -39,39 +39,39 @@ class Exchange:
 
     @property
     def is_overtaken(self) -> bool:
-        """A draft that was not sent because the customer spoke first."""
+        """True for a draft that was not sent because the customer wrote again first."""
         return self.is_draft and self.checked is None and (self.discarded or bool(self.heard))
 
     @property
     def is_waiting_draft(self) -> bool:
-        """A draft that nobody has judged yet."""
+        """True for a draft that has not been validated yet."""
         return self.is_draft and self.checked is None and not self.is_overtaken
 
     def pending(self) -> list[tuple[int, ToolRequest]]:
-        """Requests without a result, with their place in the answer."""
+        """Return the tool requests that have no result, with their index in the completion."""
         requests = enumerate(self.spoken.tool_calls)
         return [(call, each) for call, each in requests if each.id not in self.done]
 
 
 def opening_messages(steps: Sequence[JournalStep]) -> list[CustomerMessageStep]:
-    """What the customer had said before the model answered for the first time."""
-    heard: list[CustomerMessageStep] = []
+    """Return the customer messages that came before the first completion."""
+    messages: list[CustomerMessageStep] = []
     for step in steps:
         if isinstance(step, ModelResponseStep):
             break
         if isinstance(step, CustomerMessageStep):
-            heard.append(step)
-    return heard
+            messages.append(step)
+    return messages
 
 
 def exchanges(steps: Sequence[JournalStep]) -> list[Exchange]:
-    """The answers of a turn in order, each with its results."""
+    """Group the steps into exchanges, one per completion, in order."""
     found: list[Exchange] = []
     for step in steps:
         if isinstance(step, ModelResponseStep):
             found.append(Exchange(step))
         elif found:
-            _note(found[-1], step)
+            _add_step(found[-1], step)
     return found
 
 
@@ -92,18 +92,18 @@ def tool_calls(steps: Sequence[JournalStep]) -> int:
 
 
 def blocks(steps: Sequence[JournalStep]) -> tuple[Block, ...]:
-    """The texts that a reply of this turn carries."""
+    """Return the system-written text blocks for this turn's reply."""
     return latest_blocks(block for done in tool_result_steps(steps) for block in done.blocks)
 
 
 def images(steps: Sequence[JournalStep]) -> tuple[str, ...]:
-    """The pictures that go with a reply of this turn, each once."""
+    """Return the images for this turn's reply, without duplicates."""
     paths = (path for done in tool_result_steps(steps) for path in done.images)
     return tuple(dict.fromkeys(paths))[:MAX_IMAGES]
 
 
 def called_tool_since_last_message(steps: Sequence[JournalStep], tool: str) -> bool:
-    """Whether a tool was asked for since the customer last spoke."""
+    """Check whether a tool was requested since the customer's last message."""
     for step in reversed(steps):
         if isinstance(step, CustomerMessageStep):
             return False
@@ -115,15 +115,14 @@ def called_tool_since_last_message(steps: Sequence[JournalStep], tool: str) -> b
 
 
 def has_placed(exchange: Exchange) -> bool:
-    """Whether the customer's yes has become an order in this exchange, and nobody has asked for the
-    link to pay it."""
+    """Check whether this exchange placed an order without requesting its payment link."""
     asked = {call.name for call in exchange.spoken.tool_calls}
     placed = (done.request.name == CONFIRM and done.state for done in exchange.done.values())
     return PAY not in asked and ConversationState.PAYMENT in placed
 
 
 def repairs_since_last_message(steps: Sequence[JournalStep]) -> int:
-    """How often a draft was sent back since the customer last spoke."""
+    """Count the drafts rejected since the customer's last message."""
     count = 0
     for step in reversed(steps):
         if isinstance(step, CustomerMessageStep):
@@ -132,7 +131,7 @@ def repairs_since_last_message(steps: Sequence[JournalStep]) -> int:
     return count
 
 
-def _note(exchange: Exchange, step: JournalStep) -> None:
+def _add_step(exchange: Exchange, step: JournalStep) -> None:
     match step:
         case ToolResultStep():
             exchange.done[step.request.id] = step

@@ -1,8 +1,7 @@
-"""The least graph that LangGraph runs: one node, one step, no state.
+"""A minimal LangGraph graph: one node, one step, no state.
 
-Of a plain function, and of a node that writes to a channel, LangGraph makes traced runs in tasks of
-their own. Nobody traces here, so the node is a bare `Runnable` that leaves its outcome with its
-input.
+LangGraph wraps plain functions and channel writes in traced runs with their own tasks. Tracing is
+not used here, so the node is a bare `Runnable` that stores its result on its input.
 """
 
 from collections.abc import Awaitable, Callable
@@ -18,7 +17,7 @@ Out = TypeVar("Out")
 
 
 class OneStepGraph(Generic[In, Out]):
-    """Built once, for any number of runs at a time."""
+    """Runs a coroutine function as a graph. Built once and safe for concurrent runs."""
 
     def __init__(self, agent: Callable[[In], Awaitable[Out]]) -> None:
         node = NodeBuilder().subscribe_only("step").do(_Node(agent)).build()
@@ -30,7 +29,7 @@ class OneStepGraph(Generic[In, Out]):
         )
 
     async def run(self, given: In) -> Out:
-        """What the agent returns or raises."""
+        """Run the agent and return its result."""
         step: _Step[In, Out] = _Step(given)
         await self._graph.ainvoke(step)
         return step.outcome

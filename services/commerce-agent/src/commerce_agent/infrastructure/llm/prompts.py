@@ -1,4 +1,4 @@
-"""The agent's instructions. Whoever changes their meaning raises `PROMPT_VERSION`."""
+"""The agent's prompts. Increase `PROMPT_VERSION` whenever their meaning changes."""
 
 from collections.abc import Sequence
 from typing import Final
@@ -37,8 +37,8 @@ Your draft was not sent: it says things that no tool and no text of the shop sup
 Write the reply again without them. Use only what tool results of this turn say, or say politely
 that you are not sure. Do not mention this note."""
 
-_MOST_EARLIER: Final = 8
-_EARLIER_WORDS: Final = 60
+_MAX_EARLIER_MESSAGES: Final = 8
+_MAX_EARLIER_LENGTH: Final = 60
 
 SHOP_WROTE_FIRST: Final = "(The shop wrote first.)"
 IMAGE_NOTE: Final = (
@@ -48,21 +48,25 @@ IMAGE_NOTE: Final = (
 
 
 def instructions(shop: ShopInfo, language: str) -> str:
-    """Shop, language and rules: the same in every turn, and nothing that a customer or the
-    catalogue has written."""
+    """Build the static part of the system prompt: shop, language and rules.
+
+    It is the same in every turn and contains no customer or catalogue text.
+    """
     return "\n".join((*_shop(shop, language), "", _rules(language), "", ""))
 
 
 def turn_context_prompt(turn: Turn) -> str:
-    """What else a turn's system prompt says, and ends with."""
+    """Build the per-turn end of the system prompt: the time and the conversation state."""
     now = turn.now.astimezone(ZoneInfo(turn.shop.timezone))
     return f"Now: {now:%A %Y-%m-%d %H:%M} ({turn.shop.timezone})\nConversation: {turn.state}"
 
 
 def earlier_note(texts: Sequence[str]) -> str:
-    """What the customer wrote before the part that is shown in full, in a few words each."""
-    told = (" ".join(text.split())[:_EARLIER_WORDS] for text in texts[-_MOST_EARLIER:])
-    return "; ".join(each for each in told if each)
+    """Summarise older customer messages by shortening each of them."""
+    snippets = (
+        " ".join(text.split())[:_MAX_EARLIER_LENGTH] for text in texts[-_MAX_EARLIER_MESSAGES:]
+    )
+    return "; ".join(each for each in snippets if each)
 
 
 def repair_note(problems: tuple[str, ...]) -> str:

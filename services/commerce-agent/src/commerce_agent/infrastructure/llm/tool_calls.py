@@ -1,4 +1,4 @@
-"""Carrying out what a model asks for, and writing what came of it into the journal."""
+"""Execute the model's tool calls and record their results in the journal."""
 
 from collections.abc import Callable
 from typing import Any, TypeVar
@@ -39,14 +39,14 @@ T = TypeVar("T")
 
 
 class UnknownTool(NotFound):
-    """There is no such tool in this state of the conversation."""
+    """The model called a tool that is not offered in this conversation state."""
 
     code = "unknown_tool"
     message = "There is no such tool in this state of the conversation."
 
 
 class BadArguments(Invalid):
-    """These arguments cannot be used."""
+    """The model called a tool with invalid arguments."""
 
     code = "bad_arguments"
     message = "These arguments cannot be used."
@@ -65,59 +65,59 @@ class ToolCalls:
 
     @property
     def state(self) -> ConversationState:
-        """Where the conversation stands, moved by the results of this turn."""
+        """The conversation state, including changes made by this turn's tool results."""
         moves = (done.state for done in view.tool_result_steps(self._journal.steps) if done.state)
         return [self._turn.state, *moves][-1]
 
     @property
     def schemas(self) -> list[dict[str, Any]]:
-        """The tools that a model is offered now."""
+        """The schemas of the tools that are currently offered to the model."""
         return self._tools.schemas(self.state, self._handles.has_orders)
 
     @property
     def agreed(self) -> Question | None:
-        """The recap that the customer's waiting messages agree to."""
+        """The recap that the customer's pending messages confirm, if any."""
         return confirmed_recap(self._turn.asked, list(view.customer_messages(self._journal.steps)))
 
     async def carry_out(self, call: int, request: ToolRequest) -> None:
-        """Do what was asked and journal the result; what cannot be done is a result, too.
+        """Execute a tool call and journal its result. A domain error becomes an error result.
 
         Raises:
-            Fenced: the conversation is no longer ours.
-            Unavailable: our own database is away; nothing was journaled.
+            Fenced: this worker has lost the conversation's lease.
+            Unavailable: the database is down; nothing was journaled.
         """
-        change = _Change(self._journal, request, call)
+        change = _EffectRecorder(self._journal, request, call)
         try:
             outcome = await self._run(request, change)
         except Unavailable:
-            raise  # not the model's to know: the turn waits
+            raise  # not reported to the model: the turn is retried later
         except EffectAlreadyApplied as earlier:
             await self._journal.adopt(earlier.done, call=call)
             return
         except DomainError as error:
             outcome = ToolOutcome(result=error_result(error.code, error.detail, **_data(error)))
         if outcome is None:
-            assert change.told is not None
-            await self._journal.adopt(change.told, call=call)
+            assert change.step is not None
+            await self._journal.adopt(change.step, call=call)
         elif outcome.committed:
-            await self._journal.adopt(_done(request, outcome), call=call)
+            await self._journal.adopt(_result_step(request, outcome), call=call)
         else:
-            await self._journal.tool_done(_done(request, outcome), call=call)
+            await self._journal.tool_done(_result_step(request, outcome), call=call)
 
     async def refuse(self, call: int, request: ToolRequest) -> None:
-        """Journal that a call was one too many; nothing is done."""
+        """Journal an error result for a call over the limit, without executing it."""
         result = error_result("too_many_calls", "This reply has used up its tool calls.")
         await self._journal.tool_done(ToolResultStep(request=request, result=result), call=call)
 
     def ended_by(self, exchange: view.Exchange) -> bool:
-        """Whether the conversation was handed over in this exchange."""
+        """Check whether the conversation was handed over in this exchange."""
         return any(
             done.request.name == HAND_OVER and orjson.loads(done.result).get("handed_over") is True
             for done in exchange.done.values()
         )
 
-    async def _run(self, request: ToolRequest, change: "_Change") -> ToolOutcome | None:
-        # a yes counts wherever the conversation has gone since the recap
+    async def _run(self, request: ToolRequest, change: "_EffectRecorder") -> ToolOutcome | None:
+        # a confirmation is valid even if the state has changed since the recap
         asked = request.name == CONFIRM and self._turn.asked is not None
         state = ConversationState.CHECKOUT if asked else self.state
         has_orders = self._handles.has_orders
@@ -127,16 +127,16 @@ class ToolCalls:
             raise UnknownTool(f"There is no such tool. There are: {offered}.")
         if request.problem is not None:
             raise BadArguments(f"The arguments could not be read: {request.problem}")
-        arguments = _read(tool, request)
+        arguments = _parse_arguments(tool, request)
         assert isinstance(tool, StructuredTool)
         assert tool.coroutine is not None
         outcome: ToolOutcome | None = await tool.coroutine(self._context(change), **arguments)
         return outcome
 
-    def _context(self, change: "_Change") -> AgentContext:
+    def _context(self, change: "_EffectRecorder") -> AgentContext:
         turn = self._turn
         heard = tuple(view.customer_messages(self._journal.steps))
-        said = unquoted_customer_text(heard)
+        text = unquoted_customer_text(heard)
         before = (each.text for each in turn.history if each.by == "customer")
         return AgentContext(
             tenant_id=turn.tenant_id,
@@ -149,8 +149,8 @@ class ToolCalls:
             now=turn.now,
             shipping=turn.shop.shipping,
             handles=self._handles,
-            said=said,
-            written="\n".join((*before, said)),
+            said=text,
+            written="\n".join((*before, text)),
             agreed=self.agreed,
             effect=change.key,
             change=change,
@@ -160,25 +160,25 @@ class ToolCalls:
         )
 
 
-class _Change:
-    """The place of one call's effect in the journal, and what its tool has told of it."""
+class _EffectRecorder:
+    """Builds the `Effect` that journals a tool's result in the tool's own transaction."""
 
     def __init__(self, journal: Journal, request: ToolRequest, call: int) -> None:
         self._journal, self._request, self._call = journal, request, call
-        self.told: ToolResultStep | None = None
+        self.step: ToolResultStep | None = None
 
     def key(self) -> EffectKey:
         return self._journal.effect(self._request, call=self._call)
 
     def __call__(self, tell: Callable[[T], ToolOutcome], /) -> Effect[T]:
         def journaled(outcome: T) -> ToolResultStep:
-            self.told = _done(self._request, tell(outcome))
-            return self.told
+            self.step = _result_step(self._request, tell(outcome))
+            return self.step
 
         return Effect(self.key(), journaled)
 
 
-def _done(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
+def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
     return ToolResultStep(
         request=request,
         result=outcome.result,
@@ -191,25 +191,25 @@ def _done(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
 
 
 def _data(error: DomainError) -> dict[str, object]:
-    """What a model may make use of: plain values, no ids."""
+    """Return the error data that the model may see: plain values, no ids."""
     return {
         name: value for name, value in error.data.items() if isinstance(value, str | int | list)
     }
 
 
-def _read(tool: BaseTool, request: ToolRequest) -> dict[str, object]:
+def _parse_arguments(tool: BaseTool, request: ToolRequest) -> dict[str, object]:
     schema = tool.args_schema
     assert isinstance(schema, type)
     assert issubclass(schema, ToolArguments)
     try:
         read = schema.model_validate(dict(request.args))
     except ValidationError as error:
-        raise BadArguments(_told(error)) from error
+        raise BadArguments(_describe_errors(error)) from error
     return {name: getattr(read, name) for name in read.model_fields_set}
 
 
-def _told(error: ValidationError) -> str:
-    """Which arguments are wrong and why, without repeating what they said."""
+def _describe_errors(error: ValidationError) -> str:
+    """Describe which arguments are invalid and why, without repeating their values."""
     problems = error.errors(include_url=False, include_input=False, include_context=False)
     return "; ".join(
         f"{'.'.join(map(str, each['loc']))[:40] or 'arguments'}: {each['msg']}"

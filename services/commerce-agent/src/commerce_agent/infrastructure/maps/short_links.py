@@ -1,4 +1,4 @@
-"""Short links to Google Maps, followed step by step and never off the map."""
+"""Resolve Google Maps short links by reading their redirects."""
 
 import asyncio
 from collections.abc import Callable, Sequence
@@ -13,15 +13,15 @@ from shared.security.addresses import AddressRefused
 from shared.security.outbound import open_client
 
 _TIMEOUT: Final = timedelta(seconds=5)
-"""For all steps together: somebody is waiting for their total."""
-_MOST_STEPS: Final = 3
+"""Covers all redirects together, because a customer is waiting for the order total."""
+_MAX_REDIRECTS: Final = 3
 
 
 class HttpMapLinkResolver:
-    """Keeps the promise of `MapLinkResolver`.
+    """HTTP implementation of `MapLinkResolver`.
 
-    Only hosts that `read_map_link` knows as shorteners are asked, and nothing but the ``Location``
-    header of their answer is read: where it leads to is judged, not visited.
+    It requests only hosts that `read_map_link` recognises as shorteners, and reads only the
+    ``Location`` header. The final URL is parsed but never fetched.
     """
 
     def __init__(
@@ -45,9 +45,9 @@ class HttpMapLinkResolver:
 
 
 async def _follow(client: httpx2.AsyncClient, link: ShortLink) -> Location | None:
-    for _ in range(_MOST_STEPS):
-        async with client.stream("GET", link.url) as answer:
-            target = answer.headers.get("location")
+    for _ in range(_MAX_REDIRECTS):
+        async with client.stream("GET", link.url) as response:
+            target = response.headers.get("location")
         found = read_map_link(target) if target else None
         if not isinstance(found, ShortLink):
             return found

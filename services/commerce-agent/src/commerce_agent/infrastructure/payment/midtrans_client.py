@@ -1,4 +1,4 @@
-"""Midtrans Snap: a hosted page for each payment, and the Core API for what became of it."""
+"""Midtrans client: Snap for hosted payment pages, and the Core API for status and refunds."""
 
 import re
 from collections.abc import Mapping
@@ -47,19 +47,21 @@ _SERVERS: Final = {
     True: ("https://app.midtrans.com", "https://api.midtrans.com"),
     False: ("https://app.sandbox.midtrans.com", "https://api.sandbox.midtrans.com"),
 }
-"""Of the pages and of the Core API, by whether money moves."""
-_LONGEST_PAGE: Final = timedelta(days=7)
-_LONGEST_BODY: Final = 16_000
-_NAME: Final = 50
-_USED: Final = re.compile(r"order_id.*(sudah digunakan|already|taken|used)", re.IGNORECASE)
+"""The Snap and Core API base URLs, keyed by ``is_production``."""
+_MAX_PAGE_LIFETIME: Final = timedelta(days=7)
+_MAX_BODY_BYTES: Final = 16_000
+_MAX_NAME_LENGTH: Final = 50
+_DUPLICATE_ORDER_ID: Final = re.compile(
+    r"order_id.*(sudah digunakan|already|taken|used)", re.IGNORECASE
+)
 _EXPIRED, _UNCHANGEABLE, _NO_FUNDS = 407, 412, 414
 
 
 class MidtransClient:
-    """Keeps the promises of `PaymentGateway` for one server key.
+    """A `PaymentGateway` for one Midtrans server key.
 
-    Midtrans answers HTTP 200 also where it refuses: the ``status_code`` of the body counts.
-    ``provider_id`` is a transaction id here. DANA and BI-SNAP payments are found by nothing else.
+    Midtrans returns HTTP 200 for errors too, so the body's ``status_code`` decides. ``provider_id``
+    is the transaction id, the only way to look up DANA and BI-SNAP payments.
     """
 
     def __init__(
@@ -72,50 +74,53 @@ class MidtransClient:
         server: str | None = None,
         notification_url: str | None = None,
     ) -> None:
-        """``signature_key`` signs notifications beside the server key. ``server`` takes the place
-        of Midtrans' own addresses. ``notification_url`` replaces the dashboard's for our payments,
-        so that a shop's website can keep using that one."""
+        """Create a client.
+
+        ``signature_key`` is accepted for notifications in addition to the server key. ``server``
+        replaces Midtrans' base URLs. ``notification_url`` overrides the dashboard's URL for these
+        payments only, so a shop's website can keep using the dashboard's.
+        """
         self._http = http
         self._notification_url = notification_url
         self._key = server_key
         self._signature_keys = (server_key, *((signature_key,) if signature_key else ()))
         self._is_production = is_production
-        self._pages, self._core = (server, server) if server else _SERVERS[is_production]
+        self._snap_url, self._core_url = (server, server) if server else _SERVERS[is_production]
 
     @property
     def is_production(self) -> bool:
         return self._is_production
 
     async def create_transaction(self, page: PaymentPage) -> Transaction:
-        url = f"{self._pages}/snap/v1/transactions"
-        create = partial(self._http.ask, "POST", url, key=self._key, json=_page(page))
+        url = f"{self._snap_url}/snap/v1/transactions"
+        create = partial(self._http.ask, "POST", url, key=self._key, json=_snap_request(page))
         if self._notification_url:
             create = partial(create, headers={"x-override-notification": self._notification_url})
-        answer = await create()
-        link = read_text(answer.body, "redirect_url")
-        if answer.status == 201 and link:
-            return Transaction(url=link, page_token=read_text(answer.body, "token"))
-        reason = _error_messages(answer)
-        if answer.status == 406 or _USED.search(reason):
+        response = await create()
+        link = read_text(response.body, "redirect_url")
+        if response.status == 201 and link:
+            return Transaction(url=link, page_token=read_text(response.body, "token"))
+        reason = _error_messages(response)
+        if response.status == 406 or _DUPLICATE_ORDER_ID.search(reason):
             raise ReferenceTaken(reason=reason)
-        if answer.status < 400:
-            raise ProviderUnavailable("Midtrans made a page and did not say where")
-        raise ProviderRefused(reason=reason or f"status {answer.status}")
+        if response.status < 400:
+            raise ProviderUnavailable("Midtrans created a payment page but returned no URL")
+        raise ProviderRefused(reason=reason or f"status {response.status}")
 
     async def check_transaction_status(
         self, reference: str, provider_id: str = ""
     ) -> TransactionStatus:
-        code, said = await self._core_api("GET", provider_id or reference, "status")
+        code, payload = await self._core_api("GET", provider_id or reference, "status")
         if code == 404:  # also while the customer has not chosen how to pay
             return TransactionStatus(
                 reference=reference,
                 state=TransactionState.UNKNOWN,
                 is_production=self._is_production,
-                raw=said,
+                raw=payload,
             )
-        if not read_text(said, "transaction_status"):
-            raise ProviderRefused(reason=read_text(said, "status_message") or f"status {code}")
-        return read_status(said, is_production=self._is_production)
+        if not read_text(payload, "transaction_status"):
+            raise ProviderRefused(reason=read_text(payload, "status_message") or f"status {code}")
+        return read_status(payload, is_production=self._is_production)
 
     async def cancel(self, reference: str, provider_id: str = "") -> TransactionStatus:
         return await self._end(reference, provider_id, "cancel")
@@ -127,34 +132,37 @@ class MidtransClient:
         """Cancel a Snap page by its token: the Core API knows no page without a chosen method."""
         # A page stored without its token has it at the end of its link.
         token = page.page_token or urlsplit(page.url).path.rstrip("/").rpartition("/")[2]
-        url = f"{self._pages}/snap/v1/transactions/{quote(token, safe='')}/cancel"
+        url = f"{self._snap_url}/snap/v1/transactions/{quote(token, safe='')}/cancel"
         try:
             try:
-                answer = await self._http.ask("POST", url, key=self._key, json={})
+                response = await self._http.ask("POST", url, key=self._key, json={})
             except AccountRefused:
                 # For this endpoint alone the documentation shows the bare key instead of Basic.
                 bare = {"authorization": self._key}
-                answer = await self._http.ask("POST", url, key=self._key, json={}, headers=bare)
+                response = await self._http.ask("POST", url, key=self._key, json={}, headers=bare)
         except (ProviderUnavailable, AccountRefused) as error:
             log.warning("payment_page_not_cancelled", reason=error.code)
             return False
-        return "canceled_at" in answer.body or "already cancel" in _error_messages(answer).lower()
+        return (
+            "canceled_at" in response.body or "already cancel" in _error_messages(response).lower()
+        )
 
     async def refund(
         self, reference: str, amount: Money, *, key: str, reason: str, provider_id: str = ""
     ) -> TransactionStatus:
         body = {"refund_key": key, "amount": amount.amount, "reason": reason[:255]}
-        code, said = await self._core_api("POST", provider_id or reference, "refund", body)
-        if code == 404 and provider_id:  # nothing has happened, and the key guards a second try
+        code, payload = await self._core_api("POST", provider_id or reference, "refund", body)
+        # nothing was refunded, and the key makes a retry idempotent
+        if code == 404 and provider_id:
             return await self.refund(reference, amount, key=key, reason=reason)
         if code == _NO_FUNDS:
             raise ProviderUnavailable("the account does not hold enough to refund this now")
         if code >= 400:
-            raise ProviderRefused(reason=read_text(said, "status_message") or f"status {code}")
+            raise ProviderRefused(reason=read_text(payload, "status_message") or f"status {code}")
         status = await self.check_transaction_status(reference, provider_id)
         if status.state is TransactionState.PARTLY_REFUNDED and status.refunded is None:
             # Without the amount from the refund's own response, it would be asked for again.
-            accepted = read_status(said, is_production=self._is_production)
+            accepted = read_status(payload, is_production=self._is_production)
             return replace(status, refunded=accepted.refunded)
         return status
 
@@ -165,40 +173,43 @@ class MidtransClient:
         return read_notification(body)
 
     async def _end(self, reference: str, provider_id: str, how: str) -> TransactionStatus:
-        """Whatever is answered (407 is usual, 412 says that it is too late), the status tells."""
+        """Cancel or expire a payment, then fetch its status.
+
+        The response is ignored: 407 is normal, and 412 means that it was too late.
+        """
         await self._core_api("POST", provider_id or reference, how)
         return await self.check_transaction_status(reference, provider_id)
 
     async def _core_api(
         self, method: str, payment: str, action: str, json: object = None
     ) -> tuple[int, dict[str, Any]]:
-        url = f"{self._core}/v2/{quote(payment, safe='')}/{action}"
-        answer = await self._http.ask(method, url, key=self._key, json=json)
-        written = read_text(answer.body, "status_code")
-        code = int(written) if re.fullmatch("[0-9]{3}", written) else answer.status
+        url = f"{self._core_url}/v2/{quote(payment, safe='')}/{action}"
+        response = await self._http.ask(method, url, key=self._key, json=json)
+        status_code = read_text(response.body, "status_code")
+        code = int(status_code) if re.fullmatch("[0-9]{3}", status_code) else response.status
         raise_for_provider_status(code)
         if code in (402, 410):
-            raise AccountRefused(read_text(answer.body, "status_message"), status=code)
-        return code, answer.body
+            raise AccountRefused(read_text(response.body, "status_message"), status=code)
+        return code, response.body
 
 
-def _error_messages(answer: ProviderResponse) -> str:
-    messages = answer.body.get("error_messages")
+def _error_messages(response: ProviderResponse) -> str:
+    messages = response.body.get("error_messages")
     return "; ".join(map(str, messages)) if isinstance(messages, list) else ""
 
 
-def _page(page: PaymentPage) -> dict[str, Any]:
+def _snap_request(page: PaymentPage) -> dict[str, Any]:
     if page.amount.currency != CURRENCY:
         raise ProviderRefused("Midtrans takes rupiah only", reason="currency")
-    # the page's own clock starts when the call arrives
-    lives = page.closes_at - page.opens_at - TIMEOUT
-    minutes = min(lives, _LONGEST_PAGE) // timedelta(minutes=1)
+    # the page's lifetime starts when the request arrives
+    lifetime = page.closes_at - page.opens_at - TIMEOUT
+    minutes = min(lifetime, _MAX_PAGE_LIFETIME) // timedelta(minutes=1)
     opens_at = page.opens_at.astimezone(JAKARTA).strftime(TIME)
     body: dict[str, Any] = {
         "transaction_details": {"order_id": page.reference, "gross_amount": page.amount.amount},
         "item_details": [_line(item) for item in page.items],
         "customer_details": _customer(page),
-        # without a start the clock of a bank transfer begins when the customer chooses it
+        # without a start time, a bank transfer's expiry starts when the customer selects it
         "expiry": {"start_time": f"{opens_at} +0700", "unit": "minute", "duration": minutes},
         "page_expiry": {"unit": "minute", "duration": minutes},
         "credit_card": {"secure": True},
@@ -206,23 +217,23 @@ def _page(page: PaymentPage) -> dict[str, Any]:
     }
     if page.return_url:
         body["callbacks"] = {"finish": page.return_url}
-    if len(orjson.dumps(body)) > _LONGEST_BODY:
+    if len(orjson.dumps(body)) > _MAX_BODY_BYTES:
         whole = PaymentItem(code=page.reference, name=page.description, unit_price=page.amount)
         body["item_details"] = [_line(whole)]
     return body
 
 
 def _customer(page: PaymentPage) -> dict[str, str]:
-    told = {"first_name": page.customer_name[:255], "phone": page.customer_phone[:255]}
-    return {name: value for name, value in told.items() if value}
+    details = {"first_name": page.customer_name[:255], "phone": page.customer_phone[:255]}
+    return {name: value for name, value in details.items() if value}
 
 
 def _line(item: PaymentItem) -> dict[str, Any]:
-    """Names are cut as Midtrans' own library cuts them; a vertical bar breaks a shop counter's."""
+    """Build a line item, truncated as in Midtrans' SDK. A ``|`` breaks in-store payments."""
     name = item.name.replace("|", "/").strip() or item.code
     return {
-        "id": item.code[:_NAME],
-        "name": name[:_NAME],
+        "id": item.code[:_MAX_NAME_LENGTH],
+        "name": name[:_MAX_NAME_LENGTH],
         "price": item.unit_price.amount,
         "quantity": item.quantity,
     }

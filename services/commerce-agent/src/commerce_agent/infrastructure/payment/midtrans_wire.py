@@ -1,6 +1,6 @@
-"""Midtrans' bodies: of its status answers and of its notifications, which have one form.
+"""Parse Midtrans status responses and notifications, which share one format.
 
-The sandbox writes the same form, so that what is learnt there holds here.
+The sandbox provider produces the same format, so it exercises this code.
 """
 
 import hmac
@@ -26,10 +26,10 @@ from commerce_agent.infrastructure.payment.wire import (
 from shared.kernel.money import Money
 
 JAKARTA: Final = timezone(timedelta(hours=7))
-"""Its times have no offset and mean this one."""
+"""The time zone of Midtrans timestamps, which carry no offset."""
 TIME: Final = "%Y-%m-%d %H:%M:%S"
 CURRENCY: Final = "IDR"
-"""Pages are made in rupiah only, and some answers leave the currency out."""
+"""Pages are created in rupiah only, and some responses omit the currency."""
 REFERENCE_FIELD: Final = "custom_field1"
 """Repeats our reference: the status of a DANA payment may have its own id in ``order_id``."""
 
@@ -51,40 +51,42 @@ _STATES: Final[Mapping[str, TransactionState]] = {
 
 
 def signature(order_id: str, status_code: str, gross_amount: str, key: str) -> str:
-    """What Midtrans puts into ``signature_key``. The state of the payment is not covered by it,
-    which is one reason to ask for the status."""
-    said = f"{order_id}{status_code}{gross_amount}{key}"
-    return sha512(said.encode("utf-8", "surrogatepass")).hexdigest()
+    """Compute Midtrans' ``signature_key``.
+
+    It does not cover the transaction status, which is one reason to fetch the status separately.
+    """
+    payload = f"{order_id}{status_code}{gross_amount}{key}"
+    return sha512(payload.encode("utf-8", "surrogatepass")).hexdigest()
 
 
 def is_signed(body: bytes, *keys: str) -> bool:
-    """Whether one of the keys signed this notification."""
+    """Check whether one of the keys signed this notification."""
     try:
-        said = read_object(body)
+        payload = read_object(body)
     except ValueError:
         return False
-    given = read_text(said, "signature_key").encode("utf-8", "surrogatepass")
-    covered = [read_text(said, name) for name in ("order_id", "status_code", "gross_amount")]
+    given = read_text(payload, "signature_key").encode("utf-8", "surrogatepass")
+    covered = [read_text(payload, name) for name in ("order_id", "status_code", "gross_amount")]
     expected = [signature(covered[0], covered[1], covered[2], key).encode() for key in keys]
     return any(hmac.compare_digest(each, given.lower()) for each in expected)
 
 
 def read_notification(body: bytes) -> Notification:
-    """What it is about. Raises `ProviderRefused` where that is nothing."""
-    said = read_event(body)
-    transaction_id = read_id(said, "transaction_id")
-    reference = read_reference(said, "order_id", allow_foreign=bool(transaction_id))
+    """Parse a notification. Raises `ProviderRefused` if it names no payment."""
+    payload = read_event(body)
+    transaction_id = read_id(payload, "transaction_id")
+    reference = read_reference(payload, "order_id", allow_foreign=bool(transaction_id))
     is_test = reference.startswith(_DASHBOARD_TEST_PREFIX)
     return Notification(
         reference,
         transaction_id,
         transaction_id=transaction_id,
-        reports_settlement=_state(said) is TransactionState.PAID and not is_test,
+        reports_settlement=_state(payload) is TransactionState.PAID and not is_test,
     )
 
 
 def read_status(said: dict[str, Any], *, is_production: bool) -> TransactionStatus:
-    """A status answer that found a payment."""
+    """Parse the status response for an existing payment."""
     currency = read_text(said, "currency") or CURRENCY
     gross = read_money(read_text(said, "gross_amount"), currency)
     if gross is not None and gross.amount <= 0:
@@ -105,41 +107,43 @@ def read_status(said: dict[str, Any], *, is_production: bool) -> TransactionStat
         provider_id=read_text(said, "transaction_id"),
         method=_method(said),
         is_production=is_production,
-        paid_at=_moment(read_text(said, "settlement_time") or read_text(said, "transaction_time"))
+        paid_at=_parse_time(
+            read_text(said, "settlement_time") or read_text(said, "transaction_time")
+        )
         if state is TransactionState.PAID
         else None,
         raw=said,
     )
 
 
-def _state(said: dict[str, Any]) -> TransactionState:
-    status = read_text(said, "transaction_status")
+def _state(payload: dict[str, Any]) -> TransactionState:
+    status = read_text(payload, "transaction_status")
     if status not in _SETTLED:
         return _STATES.get(status, TransactionState.PENDING)
-    if read_text(said, "status_code") != "200":
+    if read_text(payload, "status_code") != "200":
         return TransactionState.PENDING
-    if status == "settlement":  # deny and cancel may say "accept", a settlement anything
+    if status == "settlement":  # a settlement is paid whatever its fraud status
         return TransactionState.PAID
-    match read_text(said, "fraud_status"):
+    match read_text(payload, "fraud_status"):
         case "" | "accept":
             return TransactionState.PAID
         case "deny":
             return TransactionState.FAILED
-    return TransactionState.PENDING  # a card that somebody has to look at
+    return TransactionState.PENDING  # a card payment that awaits manual review
 
 
-def _reference(said: dict[str, Any]) -> str:
-    order_id = read_text(said, "order_id")
-    if order_id == read_text(said, "transaction_id"):
-        return read_text(said, REFERENCE_FIELD) or order_id
+def _reference(payload: dict[str, Any]) -> str:
+    order_id = read_text(payload, "order_id")
+    if order_id == read_text(payload, "transaction_id"):
+        return read_text(payload, REFERENCE_FIELD) or order_id
     return order_id
 
 
-def _customer_fee(said: dict[str, Any], gross: Money) -> Money | None:
+def _customer_fee(payload: dict[str, Any], gross: Money) -> Money | None:
     """Return the fee that Midtrans added to the bill, if its breakdown adds up."""
-    # The documentation has the breakdown at the top level; real answers have it in metadata.
-    breakdown = read_nested(said, "metadata", "extra_info", "gross_amount_info") or read_nested(
-        said, "extra_info", "gross_amount_info"
+    # The documentation has the breakdown at the top level; real responses have it in metadata.
+    breakdown = read_nested(payload, "metadata", "extra_info", "gross_amount_info") or read_nested(
+        payload, "extra_info", "gross_amount_info"
     )
     original = read_money(read_text(breakdown, "original_amount"), gross.currency)
     stated = read_money(read_text(breakdown, "customer_imposed_payment_fee"), gross.currency)
@@ -149,43 +153,43 @@ def _customer_fee(said: dict[str, Any], gross: Money) -> Money | None:
     return fee
 
 
-def _refunded(said: dict[str, Any], currency: str) -> Money | None:
+def _refunded(payload: dict[str, Any], currency: str) -> Money | None:
     """Return the total of all refunds; without one, the sum of a complete list of them."""
-    total = read_money(read_text(said, "refund_amount"), currency)
-    listed = said.get("refunds")
+    total = read_money(read_text(payload, "refund_amount"), currency)
+    listed = payload.get("refunds")
     if total is not None or not isinstance(listed, list) or not listed:
         return total
     total = Money(0, currency)
     for refund in listed:
-        written = read_text(refund, "refund_amount") if isinstance(refund, dict) else ""
-        amount = read_money(written, currency)
+        text = read_text(refund, "refund_amount") if isinstance(refund, dict) else ""
+        amount = read_money(text, currency)
         if amount is None:
             return None
         total = Money(total.amount + amount.amount, amount.currency)
     return total
 
 
-def _unreadable(said: dict[str, Any]) -> str:
-    status = read_text(said, "transaction_status")
+def _unreadable(payload: dict[str, Any]) -> str:
+    status = read_text(payload, "transaction_status")
     if status not in (*_STATES, *_SETTLED):
         return f"Midtrans sent an unknown transaction_status: {status}."
-    if status == "settlement" and read_text(said, "status_code") != "200":
+    if status == "settlement" and read_text(payload, "status_code") != "200":
         return "Midtrans sent a settlement whose status_code is not 200."
     return ""
 
 
-def _method(said: dict[str, Any]) -> str:
-    kind = read_text(said, "payment_type")
-    accounts = said.get("va_numbers")
+def _method(payload: dict[str, Any]) -> str:
+    kind = read_text(payload, "payment_type")
+    accounts = payload.get("va_numbers")
     if isinstance(accounts, list) and accounts and isinstance(accounts[0], dict):
         return read_text(accounts[0], "bank") + "_va"
-    if read_text(said, "permata_va_number"):
+    if read_text(payload, "permata_va_number"):
         return "permata_va"
-    return read_text(said, "store") or kind
+    return read_text(payload, "store") or kind
 
 
-def _moment(written: str) -> datetime | None:
+def _parse_time(text: str) -> datetime | None:
     try:
-        return datetime.strptime(written, TIME).replace(tzinfo=JAKARTA)
+        return datetime.strptime(text, TIME).replace(tzinfo=JAKARTA)
     except ValueError:
         return None

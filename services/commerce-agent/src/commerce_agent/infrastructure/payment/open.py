@@ -1,4 +1,4 @@
-"""Opening the way to payment providers, for any process that needs it."""
+"""Wire up the payment gateways for any process that needs them."""
 
 from collections.abc import AsyncIterator
 from contextlib import aclosing, asynccontextmanager
@@ -33,7 +33,7 @@ _PROVIDER_HOSTS = (
 async def open_payment_gateways(
     settings: PlatformSettings, database: Database, keys: KeyRing
 ) -> AsyncIterator[StoredPaymentGateways]:
-    """``async with``: the connections to providers are closed at the end."""
+    """Open the payment gateways, and close their connections on exit."""
     async with aclosing(ProviderHttp([*settings.payment_hosts, *_PROVIDER_HOSTS])) as http:
         yield StoredPaymentGateways(
             accounts=PaymentAccountService(partial(SqlUnitOfWork, database), keys, utc_now),

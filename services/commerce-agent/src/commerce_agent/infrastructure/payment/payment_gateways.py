@@ -1,4 +1,4 @@
-"""Which provider an account belongs to, and how that is asked with the account's keys."""
+"""Create the right provider client for a payment account."""
 
 from dataclasses import dataclass
 from typing import assert_never
@@ -28,15 +28,15 @@ def _is_public_https(url: str) -> bool:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentProviders:
-    """Every provider there is."""
+    """The factory for all payment providers' clients."""
 
     http: ProviderHttp
     sandbox: SandboxPayments
     base_url: str
-    """Where customers reach the gateway."""
+    """The gateway's external URL."""
     midtrans_server: str | None = None
     xendit_server: str | None = None
-    """Servers that take the place of the providers' own."""
+    """Override the providers' base URLs."""
 
     def _midtrans_notification_url(self, account: AccountKeys) -> str | None:
         """Return the account's webhook URL, unless Midtrans could not deliver to it.
@@ -48,8 +48,10 @@ class PaymentProviders:
         return self.base_url + webhook_path(account.provider, account.tenant_id, account.account_id)
 
     def connect(self, account: AccountKeys) -> PaymentGateway:
-        """Ask with this account's keys. A new provider is one case more: where its name has none,
-        the type checker points here."""
+        """Create a client with this account's keys.
+
+        Add a case here for a new provider. The type checker reports a missing one.
+        """
         match account.provider:
             case PaymentProvider.MIDTRANS:
                 return MidtransClient(
@@ -82,12 +84,12 @@ class PaymentProviders:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StoredPaymentGateways:
-    """Keeps the promises of `PaymentGateways`."""
+    """A `PaymentGateways` that uses the shops' stored accounts."""
 
     accounts: PaymentAccountService
     providers: PaymentProviders
     has_sandbox: bool
-    """Whether a shop without any account gets one in the sandbox."""
+    """If true, a shop without a payment account gets a sandbox account."""
 
     async def default(self, tenant_id: TenantId) -> PaymentAccount | None:
         if self.has_sandbox:

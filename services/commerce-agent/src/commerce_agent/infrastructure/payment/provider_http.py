@@ -1,6 +1,6 @@
-"""HTTP to payment providers: one client for all accounts, a time limit, and no hidden retry.
+"""The HTTP client for payment providers: shared by all accounts, with a timeout and no retries.
 
-A call that may have moved money is never repeated here; whoever made it asks for the status first.
+A call that may have moved money is never repeated here. The caller checks the status first.
 """
 
 import asyncio
@@ -21,21 +21,21 @@ from shared.kernel.retry_after import read_retry_after
 from shared.security.outbound import open_client
 
 TIMEOUT: Final = timedelta(seconds=15)
-"""For a whole call, however slowly the provider speaks."""
-_LONGEST_ANSWER: Final = 1_000_000
-_LONGEST_WAIT: Final = timedelta(hours=1)
+"""Covers the whole call, even if the provider responds slowly."""
+_MAX_RESPONSE_BYTES: Final = 1_000_000
+_MAX_RETRY_AFTER: Final = timedelta(hours=1)
 
 
 @dataclass(frozen=True, slots=True)
 class ProviderResponse:
-    """Neither a refused key nor an outage: those are raised."""
+    """A provider's response. Authentication failures and outages are raised instead."""
 
     status: int
     body: dict[str, Any]
 
 
 class ProviderHttp:
-    """``async with aclosing(ProviderHttp(allow_hosts)) as http``."""
+    """A JSON client for provider APIs. Use it as ``async with aclosing(ProviderHttp(hosts))``."""
 
     def __init__(self, allow_hosts: Sequence[str], *, timeout: timedelta = TIMEOUT) -> None:
         self._allow_hosts = allow_hosts
@@ -44,7 +44,7 @@ class ProviderHttp:
     @cached_property
     def _client(self) -> httpx2.AsyncClient:
         client = open_client(self._allow_hosts, timeout=self._timeout)
-        # accounts of different shops share this client: nobody's cookie goes to another
+        # all shops share this client, so it must not store cookies
         client.cookies = CookieJar(DefaultCookiePolicy(allowed_domains=()))
         return client
 
@@ -61,49 +61,51 @@ class ProviderHttp:
         json: object = None,
         headers: Mapping[str, str] | None = None,
     ) -> ProviderResponse:
-        """Make one call, signed in with ``key`` as user and no password.
+        """Make one request, using Basic auth with ``key`` as the user and no password.
 
         Raises:
-            ProviderUnavailable: no answer, an outage, or too many calls.
-            AccountRefused: the provider does not accept the key.
+            ProviderUnavailable: a timeout, an outage or a rate limit.
+            AccountRefused: the provider rejected the key.
         """
-        said = {
+        request_headers = {
             "accept": "application/json",
             "authorization": "Basic " + base64.b64encode(f"{key}:".encode()).decode(),
             **(headers or {}),
         }
-        request = self._client.build_request(method, url, headers=said, json=json)
+        request = self._client.build_request(method, url, headers=request_headers, json=json)
         try:
             async with asyncio.timeout(self._timeout.total_seconds()):
-                status, told, content = await self._exchange(request)
+                status, response_headers, content = await self._exchange(request)
         except (TimeoutError, httpx2.HTTPError) as error:
             raise ProviderUnavailable from error
-        raise_for_provider_status(status, told)
+        raise_for_provider_status(status, response_headers)
         try:
-            # a list is the one other thing that is ever answered
+            # wrap a top-level list, the only other JSON type that providers return
             body = read_object(b'{"list":%b}' % content if content[:1] == b"[" else content)
         except ValueError as error:
             raise ProviderUnavailable("the payment provider's answer is unreadable") from error
         return ProviderResponse(status, body)
 
     async def _exchange(self, request: httpx2.Request) -> tuple[int, Mapping[str, str], bytes]:
-        answer = await self._client.send(request, stream=True)
+        response = await self._client.send(request, stream=True)
         try:
             content = bytearray()
-            async for chunk in answer.aiter_bytes():
+            async for chunk in response.aiter_bytes():
                 content += chunk
-                if len(content) > _LONGEST_ANSWER:
-                    raise ProviderUnavailable("the payment provider's answer has no end")
-            return answer.status_code, answer.headers, bytes(content)
+                if len(content) > _MAX_RESPONSE_BYTES:
+                    raise ProviderUnavailable("the payment provider's response is too large")
+            return response.status_code, response.headers, bytes(content)
         finally:
-            await answer.aclose()
+            await response.aclose()
 
 
 def raise_for_provider_status(code: int, headers: Mapping[str, str] | None = None) -> None:
-    """Raise what a status means at every provider; Midtrans also writes it into the body.
+    """Raise the error for a status that means the same at every provider.
+
+    Midtrans also reports such statuses in the response body.
 
     Raises:
-        ProviderUnavailable, AccountRefused: as `ProviderHttp.ask` says.
+        ProviderUnavailable, AccountRefused: see `ProviderHttp.ask`.
     """
     if code in (401, 403):
         raise AccountRefused(status=code)
@@ -112,6 +114,6 @@ def raise_for_provider_status(code: int, headers: Mapping[str, str] | None = Non
 
 
 def _retry_after(headers: Mapping[str, str]) -> timedelta | None:
-    """Midtrans and others say ``Retry-After``, Xendit the seconds until its window ends."""
-    said = headers.get("retry-after") or headers.get("rate-limit-reset")
-    return read_retry_after(said, now=utc_now(), longest=_LONGEST_WAIT)
+    """Read ``Retry-After``, or Xendit's seconds until its rate limit window resets."""
+    header = headers.get("retry-after") or headers.get("rate-limit-reset")
+    return read_retry_after(header, now=utc_now(), longest=_MAX_RETRY_AFTER)

@@ -1,7 +1,6 @@
-"""The sandbox: a payment provider of our own, in which no money moves.
+"""The sandbox: a built-in payment provider that moves no money.
 
-It speaks as Midtrans does, with the same reading, so that a shop that sells here has tried what
-happens there.
+It uses Midtrans' message format and parser, so testing with it exercises the Midtrans flow.
 """
 
 from collections.abc import Mapping
@@ -39,9 +38,9 @@ from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
 PATH: Final = "/pay/"
-"""The page's address below that of the gateway; its code follows."""
+"""The payment page's path on the gateway, followed by the page's code."""
 
-_WORDS: Final[Mapping[SandboxState, tuple[str, str]]] = {
+_MIDTRANS_STATUSES: Final[Mapping[SandboxState, tuple[str, str]]] = {
     SandboxState.OPEN: ("201", "pending"),
     SandboxState.FAILED: ("202", "deny"),
     SandboxState.PAID: ("200", "settlement"),
@@ -52,7 +51,7 @@ _WORDS: Final[Mapping[SandboxState, tuple[str, str]]] = {
 
 
 class SandboxClient:
-    """Keeps the promises of `PaymentGateway` without leaving the house."""
+    """A `PaymentGateway` for the sandbox, which makes no network calls."""
 
     def __init__(
         self,
@@ -63,7 +62,7 @@ class SandboxClient:
         key: str,
         base_url: str,
     ) -> None:
-        """``base_url`` is where customers reach the gateway."""
+        """``base_url`` is the gateway's external URL."""
         self._payments = payments
         self._tenant_id = tenant_id
         self._account_id = account_id
@@ -115,20 +114,20 @@ class SandboxClient:
     async def _end(self, reference: str, state: SandboxState) -> TransactionStatus:
         payment = await self._payments.find(self._tenant_id, self._account_id, reference)
         if payment is not None and payment.state.can_be_paid:
-            with suppress(SandboxPaymentEnded):  # paid at this very moment: the status tells
+            with suppress(SandboxPaymentEnded):  # paid concurrently; the status will show it
                 await self._payments.become(payment, state)
         return await self.check_transaction_status(reference)
 
 
 def notification(payment: SandboxPayment, key: str) -> bytes:
-    """What the sandbox tells the shop, signed as Midtrans signs."""
+    """Build a payment's notification, signed like Midtrans'."""
     body = _body(payment)
     signed = signature(body["order_id"], body["status_code"], body["gross_amount"], key)
     return orjson.dumps(body | {"signature_key": signed})
 
 
 def _body(payment: SandboxPayment) -> dict[str, Any]:
-    code, status = _WORDS[payment.state]
+    code, status = _MIDTRANS_STATUSES[payment.state]
     if payment.refunded.amount:
         whole = payment.refunded == payment.paid
         status = "refund" if whole else "partial_refund"
@@ -153,7 +152,7 @@ def _body(payment: SandboxPayment) -> dict[str, Any]:
 
 
 def _amount(money: Money) -> str:
-    """Two decimals, as Midtrans writes rupiah too."""
+    """Format an amount with decimals, which Midtrans uses even for rupiah."""
     digits = minor_digits(money.currency)
     whole, rest = divmod(money.amount, 10**digits)
     return f"{whole}.{rest:0{digits}}" if digits else f"{whole}.00"

@@ -1,4 +1,4 @@
-"""The sandbox's memory in SQL."""
+"""SQL storage for the sandbox provider's payments."""
 
 import re
 import secrets
@@ -33,7 +33,7 @@ _OWNER = text("SELECT tenant_id FROM sandbox_payments WHERE code = :code")
 
 
 class SqlSandboxPayments:
-    """Keeps the promises of `SandboxPayments`."""
+    """SQL implementation of `SandboxPayments`."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -85,43 +85,47 @@ class SqlSandboxPayments:
         self, payment: SandboxPayment, state: SandboxState, *, paid: Money | None = None
     ) -> SandboxPayment:
         async with Transaction(self._database, payment.tenant_id) as tx:
-            present = await _locked(tx.connection, payment)
-            if not present.state.can_be_paid:
-                raise SandboxPaymentEnded(state=present.state.value)
+            current = await _locked(tx.connection, payment)
+            if not current.state.can_be_paid:
+                raise SandboxPaymentEnded(state=current.state.value)
             changes = {"state": state.value, "paid": paid.amount if paid else None}
-            return await _changed(tx, present, changes)
+            return await _update_and_commit(tx, current, changes)
 
     async def refund(self, payment: SandboxPayment, amount: Money, *, key: str) -> SandboxPayment:
         async with Transaction(self._database, payment.tenant_id) as tx:
-            present = await _locked(tx.connection, payment)
-            if key in present.refunds:
-                return present
-            paid = present.paid.amount if present.paid else 0
-            if not 0 < amount.amount <= paid - present.refunded.amount:
+            current = await _locked(tx.connection, payment)
+            if key in current.refunds:
+                return current
+            paid = current.paid.amount if current.paid else 0
+            if not 0 < amount.amount <= paid - current.refunded.amount:
                 raise SandboxPaymentEnded("there is not so much to refund")
-            return await _changed(tx, present, {"refunds": {**present.refunds, key: amount.amount}})
+            return await _update_and_commit(
+                tx, current, {"refunds": {**current.refunds, key: amount.amount}}
+            )
 
 
 async def _locked(connection: AsyncConnection, payment: SandboxPayment) -> SandboxPayment:
-    query = _payments(payment.tenant_id).where(_is(payment)).with_for_update(of=pages)
+    query = _payments(payment.tenant_id).where(_by_id(payment)).with_for_update(of=pages)
     found = await _read(connection, query)
     if found is None:
         raise NoSandboxPayment
     return found
 
 
-async def _changed(
+async def _update_and_commit(
     tx: Transaction, payment: SandboxPayment, changes: dict[str, Any]
 ) -> SandboxPayment:
     now = await database_now(tx.connection)
-    await tx.connection.execute(update(pages).where(_is(payment)).values(changed_at=now, **changes))
-    after = await _read(tx.connection, _payments(payment.tenant_id).where(_is(payment)))
+    await tx.connection.execute(
+        update(pages).where(_by_id(payment)).values(changed_at=now, **changes)
+    )
+    after = await _read(tx.connection, _payments(payment.tenant_id).where(_by_id(payment)))
     await tx.commit()
     assert after is not None
     return after
 
 
-def _is(payment: SandboxPayment) -> Any:
+def _by_id(payment: SandboxPayment) -> Any:
     return (pages.c.tenant_id == payment.tenant_id) & (pages.c.id == payment.id)
 
 
@@ -158,7 +162,7 @@ def _to_payment(row: Mapping[Any, Any]) -> SandboxPayment:
     unit = row["currency"]
     state = SandboxState(row["state"])
     changed_at: datetime = row["changed_at"]
-    if state.can_be_paid and row["closes_at"] <= row["now"]:  # nobody has to be there to see it
+    if state.can_be_paid and row["closes_at"] <= row["now"]:  # expiry is computed on read
         state, changed_at = SandboxState.EXPIRED, row["closes_at"]
     return SandboxPayment(
         id=row["id"],

@@ -1,4 +1,4 @@
-"""What payment providers write, read without losing anything: numbers stay the text they were."""
+"""Lossless parsing of payment providers' JSON. Numbers are preserved as text."""
 
 import json
 import re
@@ -14,15 +14,16 @@ _ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.:~=+-]{0,127}")
 _UNSTORABLE = re.compile(r"[\x00\ud800-\udfff]")
 """JSON can hold these characters, and PostgreSQL cannot."""
 _MAX_FOREIGN_REFERENCE_LENGTH = 255
-_MOST = Decimal(10**18)
+_MAX_AMOUNT = Decimal(10**18)
 
 
 def read_object(body: bytes) -> dict[str, Any]:
-    """A JSON object, with every number as the text it was written in: signatures are made over that
-    text, and money is never a float.
+    """Parse a JSON object, leaving every number as its original text.
+
+    Signatures are computed over that text, and money must never be a float.
 
     Raises:
-        ValueError: it is something else.
+        ValueError: the body is not a JSON object.
     """
     try:
         read = json.loads(body.decode(), parse_float=str, parse_int=str, parse_constant=str)
@@ -34,7 +35,7 @@ def read_object(body: bytes) -> dict[str, Any]:
 
 
 def read_event(body: bytes) -> dict[str, Any]:
-    """What a webhook says. Raises `ProviderRefused` where that is nothing."""
+    """Parse a webhook body. Raises `ProviderRefused` if it is not a JSON object."""
     try:
         return read_object(body)
     except ValueError as error:
@@ -42,7 +43,7 @@ def read_event(body: bytes) -> dict[str, Any]:
 
 
 def read_text(body: dict[str, Any], name: str) -> str:
-    """A field that should be text; whatever else it is reads as nothing."""
+    """Return a text field, or an empty string if it is missing or has another type."""
     value = body.get(name)
     return _UNSTORABLE.sub("\N{REPLACEMENT CHARACTER}", value) if isinstance(value, str) else ""
 
@@ -75,19 +76,21 @@ def read_reference(body: dict[str, Any], name: str, *, allow_foreign: bool = Fal
 
 
 def read_money(amount: str, code: str) -> Money | None:
-    """Such as ``"154600.00"`` and ``"IDR"``. ``None`` where it is no amount of this currency: a
-    fraction of a rupiah is none."""
+    """Parse an amount and currency, such as ``"154600.00"`` and ``"IDR"``.
+
+    Returns ``None`` if the amount is invalid in that currency, such as a fraction of a rupiah.
+    """
     try:
         unit = currency(code)
         minor = Decimal(amount).scaleb(minor_digits(unit))
     except (ArithmeticError, UnknownCurrency):
         return None
-    if not minor.is_finite() or abs(minor) >= _MOST or minor != minor.to_integral_value():
+    if not minor.is_finite() or abs(minor) >= _MAX_AMOUNT or minor != minor.to_integral_value():
         return None
     return Money(int(minor), unit)
 
 
 def write_amount(money: Money) -> int | float:
-    """A JSON number in the currency's main unit; whole for the rupiah."""
+    """Convert to a JSON number in the currency's major unit; an integer for rupiah."""
     digits = minor_digits(money.currency)
     return money.amount if digits == 0 else float(Decimal(money.amount).scaleb(-digits))

@@ -1,4 +1,4 @@
-"""Xendit invoices: a hosted page for each payment."""
+"""Xendit client, which uses invoices as hosted payment pages."""
 
 import hmac
 from collections.abc import Iterable, Mapping, Sequence
@@ -38,17 +38,17 @@ from shared.kernel.money import Money
 log = structlog.get_logger()
 
 _SERVER: Final = "https://api.xendit.co"
-_MOST_ITEMS: Final = 75
+_MAX_ITEMS: Final = 75
 _STATES: Final[Mapping[str, TransactionState]] = {
     "PAID": TransactionState.PAID,
     "SETTLED": TransactionState.PAID,
     "PENDING": TransactionState.PENDING,
     "EXPIRED": TransactionState.EXPIRED,
 }
-"""Best first: of two invoices under one reference the paid one counts."""
-_LATER: Final = frozenset({"INSUFFICIENT_BALANCE", "REFUND_IN_PROGRESS"})
-_IN_VAIN: Final = frozenset({"FAILED", "CANCELLED"})
-"""Refunds that were taken on, and came to nothing later."""
+"""In order of precedence: of two invoices with one reference, the paid one counts."""
+_RETRYABLE_ERRORS: Final = frozenset({"INSUFFICIENT_BALANCE", "REFUND_IN_PROGRESS"})
+_FAILED_REFUND_STATUSES: Final = frozenset({"FAILED", "CANCELLED"})
+"""Statuses of refunds that were accepted but failed later."""
 _REFUNDS_PER_PAGE: Final = 50
 _MAX_REFUND_PAGES: Final = 10
 _NO_INVOICE: Final = "0" * 24
@@ -56,12 +56,10 @@ _DASHBOARD_TEST_REFERENCE: Final = "invoice_123124123"
 
 
 class XenditClient:
-    """Keeps the promises of `PaymentGateway` for one secret key, which also decides whether money
-    moves.
+    """A `PaymentGateway` for one Xendit secret key, which also selects test or live mode.
 
-    Nothing says that Xendit refuses a second invoice under one ``external_id``. So before one is
-    made its reference is looked up, and whatever is asked about a reference is asked of all its
-    invoices.
+    Xendit does not guarantee that ``external_id`` is unique. The reference is therefore looked up
+    before an invoice is created, and every operation considers all invoices with that reference.
     """
 
     def __init__(
@@ -73,8 +71,7 @@ class XenditClient:
         is_production: bool = False,
         server: str | None = None,
     ) -> None:
-        """Without ``callback_token`` no webhook is genuine. ``server`` takes the place of Xendit's
-        own address."""
+        """Without ``callback_token`` every webhook is rejected. ``server`` overrides the URL."""
         self._http = http
         self._key = secret_key
         self._token = callback_token
@@ -90,10 +87,10 @@ class XenditClient:
             if read_text(invoice, "status") != "PENDING":
                 raise ReferenceTaken
             return _transaction(invoice)
-        answer = await self._ask("POST", "/v2/invoices", json=_invoice(page))
-        if answer.status >= 400:
-            raise ProviderRefused(reason=_reason(answer))
-        return _transaction(answer.body)
+        response = await self._request("POST", "/v2/invoices", json=_invoice(page))
+        if response.status >= 400:
+            raise ProviderRefused(reason=_reason(response))
+        return _transaction(response.body)
 
     async def check_transaction_status(
         self, reference: str, provider_id: str = ""
@@ -108,14 +105,14 @@ class XenditClient:
         )
 
     async def cancel(self, reference: str, provider_id: str = "") -> TransactionStatus:
-        """An invoice can only be expired."""
+        """Expire the invoice, because Xendit cannot cancel one."""
         return await self.expire(reference, provider_id)
 
     async def expire(self, reference: str, provider_id: str = "") -> TransactionStatus:
         for invoice in await self._invoices(reference):
             if read_text(invoice, "status") == "PENDING":
-                # refused where it was paid meanwhile: the status tells
-                await self._ask("POST", f"/invoices/{quote(read_text(invoice, 'id'))}/expire!")
+                # fails if it was paid in the meantime; the status will show it
+                await self._request("POST", f"/invoices/{quote(read_text(invoice, 'id'))}/expire!")
         return await self.check_transaction_status(reference)
 
     async def refund(
@@ -123,37 +120,41 @@ class XenditClient:
     ) -> TransactionStatus:
         invoice: dict[str, Any] = next(iter(await self._invoices(reference)), {})
         invoice_id = read_text(invoice, "id")
-        begun = await self._refunds(invoice)
-        refund = next((each for each in begun if _is_named(each, key)), None)
+        existing = await self._refunds(invoice)
+        refund = next((each for each in existing if _has_key(each, key)), None)
         if refund is None:
-            made = await self._send_back(invoice_id, reference, amount, key=key, reason=reason)
-            # an old key is answered as it was the first time; the list says how it stands
-            refund = next((each for each in begun if each.get("id") == made.get("id")), made)
-        if refund.get("status") in _IN_VAIN:
+            created = await self._create_refund(
+                invoice_id, reference, amount, key=key, reason=reason
+            )
+            # a reused key returns the original response; the list has the current status
+            refund = next(
+                (each for each in existing if each.get("id") == created.get("id")), created
+            )
+        if refund.get("status") in _FAILED_REFUND_STATUSES:
             raise ProviderRefused(reason=read_text(refund, "failure_code") or "the refund failed")
         return await self.check_transaction_status(reference)
 
     def is_genuine(self, headers: Mapping[str, str], body: bytes) -> bool:
-        """The token is the same for every webhook and covers no body."""
+        """Check the callback token. It is static and does not sign the body."""
         given = headers.get("x-callback-token", "").encode()
         return bool(self._token) and hmac.compare_digest(str(self._token).encode(), given)
 
     def parse_notification(self, headers: Mapping[str, str], body: bytes) -> Notification:
-        """An invoice as it stands, or an event around a refund or a session."""
-        said = read_event(body)
+        """Parse an invoice webhook, or a refund or session event."""
+        payload = read_event(body)
         # the documentation's refund events have a second envelope inside the first
-        inner = read_nested(said, "data", "data") or read_nested(said, "data")
-        if "external_id" in said or not inner:
-            invoice_id = read_id(said, "id")
-            reference = read_reference(said, "external_id", allow_foreign=bool(invoice_id))
-            is_paid = _STATES.get(read_text(said, "status")) is TransactionState.PAID
+        inner = read_nested(payload, "data", "data") or read_nested(payload, "data")
+        if "external_id" in payload or not inner:
+            invoice_id = read_id(payload, "id")
+            reference = read_reference(payload, "external_id", allow_foreign=bool(invoice_id))
+            is_paid = _STATES.get(read_text(payload, "status")) is TransactionState.PAID
             is_test = reference == _DASHBOARD_TEST_REFERENCE
             return Notification(reference, invoice_id, reports_settlement=is_paid and not is_test)
         if invoice_id := read_id(inner, "invoice_id"):
-            return Notification("", invoice_id)  # a refund's reference_id is its maker's choice
+            return Notification("", invoice_id)  # a refund's reference_id is arbitrary
         return Notification(read_reference(inner, "reference_id"))
 
-    async def _send_back(
+    async def _create_refund(
         self, invoice_id: str, reference: str, amount: Money, *, key: str, reason: str
     ) -> dict[str, Any]:
         body = {
@@ -164,22 +165,26 @@ class XenditClient:
             "reason": "REQUESTED_BY_CUSTOMER",
             "metadata": {"reason": reason[:500], "key": key},
         }
-        answer = await self._ask("POST", "/refunds", json=body, headers={"idempotency-key": key})
-        if read_text(answer.body, "error_code") in _LATER:
-            raise ProviderUnavailable("this cannot be refunded at the moment", reason=answer.body)
-        if answer.status >= 400 and answer.status != 409:  # 409: the key was used, so it happened
-            raise ProviderRefused(reason=_reason(answer))
-        return answer.body
+        response = await self._request(
+            "POST", "/refunds", json=body, headers={"idempotency-key": key}
+        )
+        if read_text(response.body, "error_code") in _RETRYABLE_ERRORS:
+            raise ProviderUnavailable("this cannot be refunded at the moment", reason=response.body)
+        if (
+            response.status >= 400 and response.status != 409
+        ):  # 409: the key was used, so it happened
+            raise ProviderRefused(reason=_reason(response))
+        return response.body
 
     async def _invoices(self, reference: str) -> Sequence[dict[str, Any]]:
-        """All under this reference, the one that counts first."""
+        """List the invoices with this reference, in order of precedence."""
         query = urlencode({"external_id": reference, "limit": 10})
-        answer = await self._ask("GET", f"/v2/invoices?{query}")
-        if answer.status >= 400:
-            raise ProviderRefused(reason=_reason(answer))
+        response = await self._request("GET", f"/v2/invoices?{query}")
+        if response.status >= 400:
+            raise ProviderRefused(reason=_reason(response))
         order = list(_STATES)
         return sorted(
-            (invoice for invoice in _objects(answer) if invoice.get("external_id") == reference),
+            (invoice for invoice in _objects(response) if invoice.get("external_id") == reference),
             key=lambda invoice: (
                 order.index(read_text(invoice, "status"))
                 if read_text(invoice, "status") in _STATES
@@ -205,7 +210,7 @@ class XenditClient:
                 if refund.get("status") == "SUCCEEDED"
                 else None
                 for refund in refunds
-                if read_text(refund, "status") not in ("PENDING", *_IN_VAIN)
+                if read_text(refund, "status") not in ("PENDING", *_FAILED_REFUND_STATUSES)
             ]
             if None in done:
                 unreadable = "Xendit lists a refund without a readable amount or status."
@@ -224,12 +229,12 @@ class XenditClient:
             provider_id=read_text(invoice, "id"),
             method=read_text(invoice, "payment_channel") or read_text(invoice, "payment_method"),
             is_production=self._is_production,
-            paid_at=_moment(read_text(invoice, "paid_at")),
+            paid_at=_parse_time(read_text(invoice, "paid_at")),
             raw=invoice,
         )
 
     async def _refunds(self, invoice: dict[str, Any]) -> Sequence[dict[str, Any]]:
-        """An invoice does not say what went back. Empty also where the key may not look."""
+        """List an invoice's refunds. Empty if the key lacks permission to read them."""
         try:
             listed = await self._list_refunds(read_text(invoice, "id"))
             matches = [_is_refund_of(refund, invoice) for refund in listed]
@@ -248,17 +253,17 @@ class XenditClient:
         found: dict[str, dict[str, Any]] = {}
         query: dict[str, object] = {"invoice_id": invoice_id, "limit": _REFUNDS_PER_PAGE}
         for _ in range(_MAX_REFUND_PAGES):
-            answer = await self._ask("GET", f"/refunds?{urlencode(query)}")
-            if answer.status >= 400 and answer.status != 404:
-                raise ProviderRefused(reason=_reason(answer))
-            page = {read_text(refund, "id"): refund for refund in _objects(answer)}
+            response = await self._request("GET", f"/refunds?{urlencode(query)}")
+            if response.status >= 400 and response.status != 404:
+                raise ProviderRefused(reason=_reason(response))
+            page = {read_text(refund, "id"): refund for refund in _objects(response)}
             found |= page
-            if not page or answer.body.get("has_more") is not True:
+            if not page or response.body.get("has_more") is not True:
                 break
             query["after_id"] = next(reversed(page))
         return list(found.values())
 
-    async def _ask(
+    async def _request(
         self,
         method: str,
         path: str,
@@ -271,13 +276,13 @@ class XenditClient:
 
 
 def _invoice(page: PaymentPage) -> dict[str, Any]:
-    lives = page.closes_at - page.opens_at - TIMEOUT  # counted from when the call arrives
+    lifetime = page.closes_at - page.opens_at - TIMEOUT  # counted from when the call arrives
     body: dict[str, Any] = {
         "external_id": page.reference,
         "amount": write_amount(page.amount),
         "currency": page.amount.currency,
         "description": page.description,
-        "invoice_duration": int(lives.total_seconds()),
+        "invoice_duration": int(lifetime.total_seconds()),
         # no notification preference: Xendit would write to the customer by itself
         "should_send_email": False,
         "locale": "id",
@@ -287,8 +292,8 @@ def _invoice(page: PaymentPage) -> dict[str, Any]:
         body["customer"] = {"given_names": page.customer_name[:255]}
     if page.return_url:
         body |= {"success_redirect_url": page.return_url, "failure_redirect_url": page.return_url}
-    # lines are for the eye only, and a discount is none that it can show
-    if len(page.items) <= _MOST_ITEMS and all(i.unit_price.amount >= 0 for i in page.items):
+    # items are for display only, and the page cannot show a discount
+    if len(page.items) <= _MAX_ITEMS and all(i.unit_price.amount >= 0 for i in page.items):
         body["items"] = [
             {
                 "reference_id": item.code[:255],
@@ -304,12 +309,12 @@ def _invoice(page: PaymentPage) -> dict[str, Any]:
 def _transaction(invoice: dict[str, Any]) -> Transaction:
     url = read_text(invoice, "invoice_url")
     if not url:
-        raise ProviderUnavailable("Xendit made an invoice and did not say where")
+        raise ProviderUnavailable("Xendit created an invoice but returned no URL")
     return Transaction(url=url, provider_id=read_text(invoice, "id"))
 
 
 def _currency(invoice: dict[str, Any]) -> str:
-    """The field is optional in answers, so our invoices repeat it in their metadata."""
+    """Read an invoice's currency. The field is optional, so the metadata repeats it."""
     noted = read_text(read_nested(invoice, "metadata"), "currency")
     return read_text(invoice, "currency") or noted or "IDR"
 
@@ -321,23 +326,23 @@ def _is_refund_of(refund: dict[str, Any], invoice: dict[str, Any]) -> bool | Non
     return True if refund.get("reference_id") == invoice.get("external_id") else None
 
 
-def _objects(answer: ProviderResponse) -> Iterable[dict[str, Any]]:
-    """The elements of a list, wherever Xendit puts it."""
-    found = answer.body.get("list") or answer.body.get("data")
+def _objects(response: ProviderResponse) -> Iterable[dict[str, Any]]:
+    """Return the objects of a list response, in either of Xendit's formats."""
+    found = response.body.get("list") or response.body.get("data")
     return [each for each in found if isinstance(each, dict)] if isinstance(found, list) else []
 
 
-def _is_named(refund: dict[str, Any], key: str) -> bool:
+def _has_key(refund: dict[str, Any], key: str) -> bool:
     noted = refund.get("metadata")
     return isinstance(noted, dict) and noted.get("key") == key
 
 
-def _reason(answer: ProviderResponse) -> str:
-    code = read_text(answer.body, "error_code") or f"status {answer.status}"
-    return f"{code}: {read_text(answer.body, 'message')}"
+def _reason(response: ProviderResponse) -> str:
+    code = read_text(response.body, "error_code") or f"status {response.status}"
+    return f"{code}: {read_text(response.body, 'message')}"
 
 
-def _moment(written: str) -> datetime | None:
+def _parse_time(written: str) -> datetime | None:
     try:
         moment = datetime.fromisoformat(written)
     except ValueError:

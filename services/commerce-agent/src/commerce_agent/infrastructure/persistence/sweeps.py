@@ -1,5 +1,7 @@
-"""Work whose queue row is gone is found and made due again. Any number of sweepers may run: making
-due what is due already only looks at it once more."""
+"""Periodic sweeps that find due work without a queue row and enqueue it.
+
+Enqueuing is idempotent, so any number of sweepers may run.
+"""
 
 from collections.abc import Sequence
 from typing import Any, Final
@@ -23,7 +25,7 @@ from shared.messaging.port import Task
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.unit_of_work import Transaction
 
-_MOST: Final = 500
+_BATCH_SIZE: Final = 500
 _INBOX = text(
     """
     SELECT i.tenant_id, i.id, i.source FROM inbox_events i JOIN tenants t ON t.id = i.tenant_id
@@ -65,7 +67,7 @@ _CALLBACKS = text(
     ORDER BY d.tenant_id, d.next_at LIMIT :most
     """
 )
-_HOLDS = text(
+_EXPIRED_RESERVATIONS = text(
     """
     SELECT o.tenant_id, o.id, o.expires_at FROM orders o
     WHERE o.status = 'confirmed' AND o.expires_at < platform_now() - interval '30 seconds'
@@ -95,7 +97,7 @@ _TICKETS = text(
     ORDER BY t.tenant_id, t.next_at LIMIT :most
     """
 )
-_CLOCKS = text(
+_CONVERSATION_TIMERS = text(
     """
     SELECT c.tenant_id, c.id FROM conversations c
     WHERE c.next_at <= platform_now()
@@ -105,7 +107,7 @@ _CLOCKS = text(
     ORDER BY c.tenant_id, c.next_at LIMIT :most
     """
 )
-_DAYS = text(
+_UNRECONCILED_DAYS = text(
     """
     SELECT DISTINCT p.tenant_id, (p.created_at AT TIME ZONE t.timezone)::date AS day
     FROM payments p JOIN tenants t ON t.id = p.tenant_id
@@ -121,7 +123,7 @@ _DAYS = text(
     ORDER BY 1, 2 LIMIT :most
     """
 )
-_NEWS = text(
+_ENDPOINTS_WITH_EVENTS = text(
     """
     SELECT p.tenant_id, p.id FROM webhook_endpoints p
     WHERE p.active
@@ -152,14 +154,17 @@ _CHANNELS = text(
 
 
 class SqlSweeper:
-    """Looks across tenants in the role that sees ids and due columns; writes as each tenant."""
+    """Finds due work across tenants with the sweeper role, and enqueues it as each tenant."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
 
     async def restore_lost_work(self) -> int:
-        """Make due what waits in the inbox, unanswered, unsent, untold, held too long, promised, or
-        paid by nobody knows whom, without a queue row. Returns how much was found."""
+        """Recreate lost tasks and return how many were found.
+
+        Covers inbox events, turns, sends, webhook deliveries, stock reservations, payment checks,
+        and ticket and conversation timers.
+        """
         found = [
             *[
                 (row.tenant_id, inbox_task(InboxId(row.id), row.source))
@@ -177,17 +182,19 @@ class SqlSweeper:
                 (row.tenant_id, webhook_delivery_task(row.job_id, row.id))
                 for row in await self._find(_CALLBACKS)
             ],
-            *[(row.tenant_id, expiry_task(row)) for row in await self._find(_HOLDS)],
+            *[(row.tenant_id, expiry_task(row)) for row in await self._find(_EXPIRED_RESERVATIONS)],
             *[(row.tenant_id, check_task(row.id)) for row in await self._find(_PAYMENTS)],
             *[(row.tenant_id, clock_task(row)) for row in await self._find(_TICKETS)],
-            *[(row.tenant_id, timer_task(row.id)) for row in await self._find(_CLOCKS)],
+            *[
+                (row.tenant_id, timer_task(row.id))
+                for row in await self._find(_CONVERSATION_TIMERS)
+            ],
         ]
-        await self._make_due(found)
+        await self._enqueue_all(found)
         return len(found)
 
     async def look_after_jobs(self) -> int:
-        """Fail LLM jobs that no worker took before their deadline, and have those done whose work
-        was lost. Returns how many seemed to need it."""
+        """Fail overdue LLM jobs and requeue those that lost their task. Return the number found."""
         found = await self._find(_JOBS)
         for row in found:
             async with Transaction(self._database, TenantId(row.tenant_id)) as tx:
@@ -196,32 +203,39 @@ class SqlSweeper:
         return len(found)
 
     async def look_after_channels(self) -> int:
-        """Have every WAHA channel looked at: what our own outage missed is announced by nobody."""
+        """Enqueue a history backfill for every WAHA channel, to find missed messages."""
         found = [
             (row.tenant_id, repair_task(ChannelId(row.id))) for row in await self._find(_CHANNELS)
         ]
-        await self._make_due(found)
+        await self._enqueue_all(found)
         return len(found)
 
     async def tell_of_news(self) -> int:
-        """Have every endpoint told that something has happened since it was told last."""
-        found = [(row.tenant_id, dispatch_events_task(row.id)) for row in await self._find(_NEWS)]
-        await self._make_due(found)
+        """Enqueue an event dispatch for every webhook endpoint that has new events."""
+        found = [
+            (row.tenant_id, dispatch_events_task(row.id))
+            for row in await self._find(_ENDPOINTS_WITH_EVENTS)
+        ]
+        await self._enqueue_all(found)
         return len(found)
 
     async def reconcile_payments(self) -> int:
-        """Have each day's payments compared with their providers' books once it is over."""
-        found = [(row.tenant_id, reconcile_task(row.day)) for row in await self._find(_DAYS)]
-        await self._make_due(found)
+        """Enqueue a reconciliation for each completed day that has unreconciled payments."""
+        found = [
+            (row.tenant_id, reconcile_task(row.day)) for row in await self._find(_UNRECONCILED_DAYS)
+        ]
+        await self._enqueue_all(found)
         return len(found)
 
     async def _find(self, query: TextClause) -> Sequence[Row[Any]]:
         async with system_transaction(self._database, SystemRole.SWEEPER) as connection:
-            return (await connection.execute(query, {"most": _MOST})).all()
+            return (await connection.execute(query, {"most": _BATCH_SIZE})).all()
 
-    async def _make_due(self, found: Sequence[tuple[UUID, Task]]) -> None:
-        """Each in a transaction of its own: holding several queue rows at once could deadlock with
-        those who finish them."""
+    async def _enqueue_all(self, found: Sequence[tuple[UUID, Task]]) -> None:
+        """Enqueue each task in its own transaction.
+
+        Locking several queue rows at once could deadlock with the workers that finish them.
+        """
         for tenant_id, task in found:
             async with Transaction(self._database, TenantId(tenant_id)) as tx:
                 await tx.enqueue(task)

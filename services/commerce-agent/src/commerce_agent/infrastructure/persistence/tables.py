@@ -1,4 +1,4 @@
-"""The commerce context's tables: conversations, the catalogue, and callbacks of jobs."""
+"""Tables for customers, conversations, turns, the catalogue and outgoing webhooks."""
 
 from sqlalchemy import (
     BigInteger,
@@ -50,7 +50,7 @@ customers = Table(
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     Index("ix_customers_tenant_id_phone", "tenant_id", "phone"),
 )
-"""``total_orders`` and ``total_spent`` are the customer's paid orders, written with them."""
+"""Customers. ``total_orders`` and ``total_spent`` are updated together with their paid orders."""
 
 customer_aliases = Table(
     "customer_aliases",
@@ -67,7 +67,7 @@ customer_aliases = Table(
 """A customer's WhatsApp addresses: ``628…@c.us`` and ``…@lid``."""
 
 LAST_ACTIVITY_SQL = "coalesce(last_message_at, '1970-01-01 00:00:00+00'::timestamptz)"
-"""Where a conversation stands in the list; written like this, the index is used."""
+"""The sort key of the conversation list. Use exactly this expression, or the index is not used."""
 
 conversations = Table(
     "conversations",
@@ -125,9 +125,12 @@ conversations = Table(
     CheckConstraint("status in ('open', 'pending', 'snoozed', 'resolved')", name="status"),
     CheckConstraint("priority in ('none', 'low', 'medium', 'high', 'urgent')", name="priority"),
 )
-"""``lease_epoch`` fences workers, ``owner_epoch`` fences owners, ``inbound_seq`` counts what the
-customer said; ``version`` guards only what staff edit. ``trouble`` is the code of what keeps the AI
-from answering, for staff to see; ``handover`` the last hand-over's reason, summary and team."""
+"""Conversations. ``lease_epoch`` and ``owner_epoch`` are fencing tokens for workers and owners.
+
+``inbound_seq`` counts the customer's messages, and ``version`` guards only staff edits. ``trouble``
+is the code of the error that stops the AI from replying. ``handover`` holds the last hand-over's
+reason, summary and team.
+"""
 
 messages = Table(
     "messages",
@@ -185,7 +188,7 @@ messages = Table(
         name="answered_how",
     ),
 )
-"""What customers wrote, and what staff typed on the phone. ``answered_how`` null: still waiting."""
+"""Customer messages, and staff messages typed on the phone. Pending if ``answered_how`` is null."""
 
 message_anomalies = Table(
     "message_anomalies",
@@ -200,8 +203,10 @@ message_anomalies = Table(
     PrimaryKeyConstraint("tenant_id", "id"),
     UniqueConstraint("tenant_id", "inbox_id"),
 )
-"""The same WhatsApp id with another sender or other content: ids are chosen by senders, so a
-second one may be an attack; it is kept for people to see and changes nothing."""
+"""Messages that reuse a WhatsApp id with another sender or content.
+
+Senders choose ids, so this may be an attack. It is recorded for review and changes nothing.
+"""
 
 early_events = Table(
     "early_events",
@@ -215,7 +220,7 @@ early_events = Table(
     PrimaryKeyConstraint("tenant_id", "channel_id", "native_id", "kind"),
     CheckConstraint("kind in ('revoked', 'edited', 'ack', 'reaction')", name="kind"),
 )
-"""Events about a message that has not arrived yet; applied when it does."""
+"""Events about a message that has not arrived yet. They are applied when it arrives."""
 
 turns = Table(
     "turns",
@@ -268,7 +273,7 @@ turn_steps = Table(
     ForeignKeyConstraint(["tenant_id", "turn_id"], ["turns.tenant_id", "turns.id"]),
     CheckConstraint("kind in ('read', 'model', 'tool', 'check', 'discard')", name="kind"),
 )
-"""The journal of a turn. (turn, step, call) is the key of a tool's effect."""
+"""The journal of a turn. (turn, step, call) is the idempotency key of a tool's effect."""
 
 products = Table(
     "products",
@@ -284,7 +289,7 @@ products = Table(
         "search",
         TSVECTOR,
         Computed(
-            # signs become spaces first: PostgreSQL would read "Hot/Ice" as one word, a path
+            # replace punctuation first: PostgreSQL would parse "Hot/Ice" as one word, a path
             "setweight(to_tsvector('simple', translate(name, '/._&+-', '      ')), 'A') || "
             "setweight(to_tsvector('indonesian', "
             "translate(name || ' ' || category, '/._&+-', '      ')), 'B') || "
@@ -337,7 +342,7 @@ notice_templates = Table(
     PrimaryKeyConstraint("tenant_id", "occasion", "language"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
 )
-"""A shop's own words for what its customers are told of their orders."""
+"""A shop's custom texts for order notifications."""
 
 search_synonyms = Table(
     "search_synonyms",
@@ -348,7 +353,7 @@ search_synonyms = Table(
     PrimaryKeyConstraint("tenant_id", "word"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
 )
-"""A tenant's own words: what customers say and what the catalogue calls it."""
+"""A tenant's search synonyms, from the customers' words to the catalogue's."""
 
 webhook_secrets = Table(
     "webhook_secrets",
@@ -365,7 +370,7 @@ webhook_secrets = Table(
         name="previous_has_end",
     ),
 )
-"""What a tenant's webhooks are signed with; sealed for the row whose id is the tenant's."""
+"""The secret that signs a tenant's job callbacks, encrypted with the tenant id as the row id."""
 
 webhook_endpoints = Table(
     "webhook_endpoints",
@@ -398,9 +403,12 @@ webhook_endpoints = Table(
     CheckConstraint("(failures = 0) = (failing_since is null)", name="failing"),
     CheckConstraint("stopped_because is null or not active", name="stopped"),
 )
-"""Who wants to be told of a shop's events. ``seen_tx`` and ``seen_id`` are the last event of which
-its deliveries were made, ``asked_tx`` and ``asked_id`` the last one before it asked for these
-``events``; ``failures`` counts calls in a row that were not taken."""
+"""Webhook subscriptions to a shop's events.
+
+``seen_tx`` and ``seen_id`` are the cursor of the last dispatched event. ``asked_tx`` and
+``asked_id`` are the cursor when the current ``events`` filter took effect. ``failures`` counts
+consecutive failed calls.
+"""
 
 webhook_deliveries = Table(
     "webhook_deliveries",
@@ -442,9 +450,11 @@ webhook_deliveries = Table(
     ),
     CheckConstraint("round >= 1 and attempts >= 0 and failures >= 0", name="counts"),
 )
-"""What a job's ``callback_url`` or an endpoint is told; of the latter, without ``event_id`` it is a
-test. The id is the ``webhook-id`` of every attempt. ``round`` rises when somebody wants it sent
-again, ``failures`` counts within the round."""
+"""Outgoing webhooks, to a job's ``callback_url`` or to an endpoint.
+
+An endpoint delivery without ``event_id`` is a ping. The id is the ``webhook-id`` of every attempt.
+``round`` increases with each replay, and ``failures`` counts within a round.
+"""
 
 webhook_attempts = Table(
     "webhook_attempts",
@@ -463,5 +473,7 @@ webhook_attempts = Table(
         ondelete="CASCADE",
     ),
 )
-"""Every call of a ``callback_url``, kept before it is made: without ``milliseconds`` the worker
-stopped in the middle, and nobody knows whether it arrived."""
+"""One row per delivery attempt, written before the call.
+
+If ``milliseconds`` stays null, the worker stopped during the call and the outcome is unknown.
+"""

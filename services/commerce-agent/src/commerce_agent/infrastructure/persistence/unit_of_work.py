@@ -1,4 +1,4 @@
-"""The unit of work over PostgreSQL."""
+"""The commerce agent's unit of work on PostgreSQL."""
 
 from datetime import datetime
 from types import TracebackType
@@ -121,21 +121,24 @@ from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
 
-_FLUSHED = (
+_FLUSH_ORDER = (
     "tenants", "channels", "payment_accounts", "products", "customers", "orders", "conversations",
     "payments", "members", "notes", "labels", "quick_replies", "ticket_boards", "ticket_templates",
     "tickets",
 )  # fmt: skip
-"""The stores that keep aggregates, in the order in which those are written."""
-_ORDER_MOVES = (
+"""The repositories that hold aggregates, in the order in which they are flushed."""
+_ORDER_STATUS_EVENTS = (
     OrderConfirmed, OrderPaid, OrderShipped, OrderDelivered, OrderCancelled, OrderExpired,
 )  # fmt: skip
 """Events after which the state of the customer's conversations may be out of date."""
 
 
 class SqlUnitOfWork:
-    """Keeps the promises of `UnitOfWork`. Conversations that are not ``seen``, and what belongs to
-    them, do not exist in it."""
+    """SQL implementation of `UnitOfWork`.
+
+    Conversations that the filter ``seen`` hides are not found, nor is anything that belongs to
+    them.
+    """
 
     tenants: LazyStore[TenantRepository] = tenant_store(SqlTenantRepository)
     channels: LazyStore[ChannelRepository] = tenant_store(SqlChannelRepository)
@@ -184,21 +187,20 @@ class SqlUnitOfWork:
         self.stores: dict[str, Any] = {}
         self.replayed: str | None = None
         self._effect = effect.key if isinstance(effect, Effect) else effect
-        self._tells_more = isinstance(effect, Effect)
+        self._raises_on_replay = isinstance(effect, Effect)
 
     @classmethod
     def joining(cls, tx: Transaction) -> Self:
-        """The same repositories inside a transaction that somebody else opened and will commit;
-        `flush` before that."""
+        """Join a transaction that the caller opened. Call `flush` before the caller commits."""
         joined = cls.__new__(cls)
         joined.tx, joined.replayed, joined._effect = tx, None, None
-        joined._tells_more, joined.seen = False, EVERYTHING
+        joined._raises_on_replay, joined.seen = False, EVERYTHING
         joined.stores = {}
         return joined
 
     @property
     def _conversations(self) -> SqlConversationRepository:
-        """With what merging needs beyond the port."""
+        """The concrete repository, whose merge methods are not part of the port."""
         return cast(SqlConversationRepository, self.conversations)
 
     async def __aenter__(self) -> Self:
@@ -228,10 +230,10 @@ class SqlUnitOfWork:
             or conversation.owner_epoch != effect.owner_epoch
         ):
             raise Fenced
-        happened = await self.turns.find_result(effect.turn_id, step=effect.step, call=effect.call)
-        if happened is not None and self._tells_more:
-            raise EffectAlreadyApplied(happened)
-        self.replayed = happened.result if happened else None
+        previous = await self.turns.find_result(effect.turn_id, step=effect.step, call=effect.call)
+        if previous is not None and self._raises_on_replay:
+            raise EffectAlreadyApplied(previous)
+        self.replayed = previous.result if previous else None
 
     async def now(self) -> datetime:
         moment: datetime = await database_now(self.tx.connection)
@@ -240,12 +242,12 @@ class SqlUnitOfWork:
     async def merge_customers(self, kept: Customer, gone: Customer) -> None:
         await self.flush()
         both = await self._conversations.of_customers([kept.id, gone.id])
-        ours = {c.channel_id: c for c in both if c.customer_id == kept.id}
-        for theirs in (c for c in both if c.customer_id == gone.id):
-            if theirs.channel_id in ours:
-                await self._fold(ours[theirs.channel_id], theirs)
+        targets = {c.channel_id: c for c in both if c.customer_id == kept.id}
+        for source in (c for c in both if c.customer_id == gone.id):
+            if source.channel_id in targets:
+                await self._merge_conversations(targets[source.channel_id], source)
             else:
-                theirs.customer_id = kept.id
+                source.customer_id = kept.id
         await self._keep_older_basket(kept.id, gone.id)
         await self.orders.follow_customer(source=gone.id, target=kept.id)
         fill_missing_profile(kept, gone)
@@ -260,7 +262,7 @@ class SqlUnitOfWork:
         )
 
     async def forget_customer(self, customer: Customer) -> None:
-        theirs = await self._conversations.of_customers([customer.id])
+        conversations = await self._conversations.of_customers([customer.id])
         basket = await self.orders.find_draft(customer.id)
         at = await self.now()
         if basket is not None:
@@ -270,7 +272,7 @@ class SqlUnitOfWork:
             self.tx.connection,
             self.tx.tenant_id,
             customer.id,
-            conversations=[each.id for each in theirs],
+            conversations=[each.id for each in conversations],
             addresses=customer.addresses,
         )
         if files is None:
@@ -282,7 +284,7 @@ class SqlUnitOfWork:
         )
 
     async def _keep_older_basket(self, *customer_ids: CustomerId) -> None:
-        """A customer has one; the other is called off and written, before they are one."""
+        """Cancel all baskets but the oldest before a merge, since a customer may have only one."""
         found = [await self.orders.find_draft(each) for each in sorted(customer_ids)]
         baskets = sorted((each for each in found if each), key=lambda each: each.created_at)
         for newer in baskets[1:]:
@@ -291,7 +293,7 @@ class SqlUnitOfWork:
             )
         await self.flush()
 
-    async def _fold(self, kept: Conversation, gone: Conversation) -> None:
+    async def _merge_conversations(self, kept: Conversation, gone: Conversation) -> None:
         await merge_conversations(self.tx.connection, self.tx.tenant_id, kept, gone)
         if kept.owner is Owner.AI and kept.first_unanswered_at is not None:
             await self.tx.enqueue(turn_task(kept.id))
@@ -306,12 +308,14 @@ class SqlUnitOfWork:
         )
 
     async def flush(self) -> None:
-        used = (self.stores[name] for name in _FLUSHED if name in self.stores)
+        used = (self.stores[name] for name in _FLUSH_ORDER if name in self.stores)
         events = [event for each in used for event in await each.flush()]
         self.tx.record(*events)
         for task in (task for event in events for task in notification_tasks_for(event)):
             await self.tx.enqueue(task)
-        for customer_id in {each.customer_id for each in events if isinstance(each, _ORDER_MOVES)}:
+        for customer_id in {
+            each.customer_id for each in events if isinstance(each, _ORDER_STATUS_EVENTS)
+        }:
             for locked in await self.conversations.follow_orders(customer_id):
                 await self.tx.enqueue(follow_up_task(locked))
         await self.customers.count_orders(

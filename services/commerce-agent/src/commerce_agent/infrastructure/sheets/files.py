@@ -12,7 +12,7 @@ from commerce_agent.infrastructure.sheets.writing import write_csv, write_xlsx
 
 
 class SpreadsheetFiles:
-    """Keeps the promises of `SheetFiles`."""
+    """A `SheetFiles` for CSV files and Excel workbooks."""
 
     def __init__(self) -> None:
         self._parser = IsolatedParser()

@@ -27,7 +27,7 @@ class PlainSheet:
 
 
 def header(cells: Iterable[object]) -> tuple[str, ...]:
-    """The words that name the columns. Raises `UnreadableFile` when there are none."""
+    """Normalise the header row. Raises `UnreadableFile` if it is empty."""
     names = tuple(" ".join(str(cell or "").lower().split()) for cell in cells)
     if not any(names):
         raise UnreadableFile("the first row names no columns")
@@ -35,7 +35,7 @@ def header(cells: Iterable[object]) -> tuple[str, ...]:
 
 
 def named(columns: Sequence[str], cells: Iterable[Cell | None]) -> Mapping[str, Cell]:
-    """The cells that hold something, under their column's name; of two alike the first counts."""
+    """Map column names to non-empty cells. Of two columns with one name, the first wins."""
     found: dict[str, Cell] = {}
     for name, cell in zip(columns, cells, strict=False):
         if name and cell is not None and cell != "":

@@ -1,4 +1,4 @@
-"""Writing a list as CSV or as an Excel workbook, page after page. Nothing in it can be run."""
+"""Export rows as CSV or as an Excel workbook, in batches and safe from formula injection."""
 
 import asyncio
 import csv
@@ -19,18 +19,18 @@ _LIKE_AN_ESCAPE: Final = re.compile(r"_(?=x[0-9A-Fa-f]{4}_)")
 
 
 async def write_csv(columns: Sequence[str], pages: RowBatches) -> AsyncIterator[bytes]:
-    yield "\ufeff".encode() + _lines([columns])  # without the mark Excel reads no UTF-8
+    yield "\ufeff".encode() + _lines([columns])  # Excel needs the BOM to detect UTF-8
     async for page in pages:
         yield _lines(page)
 
 
 def _lines(rows: Sequence[Sequence[Value]]) -> bytes:
     text = io.StringIO(newline="")
-    csv.writer(text).writerows([_harmless(value) for value in row] for row in rows)
+    csv.writer(text).writerows([_escape_formula(value) for value in row] for row in rows)
     return text.getvalue().encode()
 
 
-def _harmless(value: Value) -> Value:
+def _escape_formula(value: Value) -> Value:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, str) and value.startswith(FORMULA_SIGNS):

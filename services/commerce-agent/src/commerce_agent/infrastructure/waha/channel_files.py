@@ -1,4 +1,4 @@
-"""Files of chats, from WAHA or from the simulator's memory, which stands where WhatsApp's is."""
+"""Download chat attachments from WAHA or from the simulator's storage."""
 
 import base64
 from dataclasses import dataclass
@@ -20,7 +20,7 @@ from shared.waha.json_fields import dig
 
 @dataclass(frozen=True, slots=True)
 class StoredChannelFiles:
-    """Keeps the promises of `ChannelFiles`."""
+    """A `ChannelFiles` for WAHA and simulator channels."""
 
     servers: WahaChannelServers
     database: Database
@@ -48,10 +48,10 @@ class StoredChannelFiles:
 
 
 async def _from_waha(client: WahaClient, wanted: FileReference) -> bytes:
-    """From where it lies, or once more from WhatsApp: WAHA forgets files after three minutes.
+    """Download a file from WAHA, which must fetch it again once it expires after three minutes.
 
     Raises:
-        WahaRefused: nobody has it.
+        WahaRefused: the file is no longer available.
     """
     if wanted.path is not None:
         try:

@@ -1,4 +1,4 @@
-"""WAHA as the commerce agent asks it: identities, history, state. Sending is the messenger's."""
+"""WAHA lookups for the commerce agent: identities, history and state. It never sends."""
 
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
@@ -23,7 +23,7 @@ _API_KEY_HEADER: Final = "X-Api-Key"
 
 
 class WahaChannelServer:
-    """Keeps the promises of `ChannelServer`."""
+    """Implements `ChannelServer`."""
 
     def __init__(self, client: WahaClient) -> None:
         self._client = client
@@ -36,7 +36,7 @@ class WahaChannelServer:
         try:
             return await self._client.phone_of_lid(lid)
         except WahaRefused:
-            return None  # this engine keeps no such directory
+            return None  # this engine cannot resolve LIDs
 
     async def chats_since(self, since: datetime) -> Sequence[str]:
         try:
@@ -53,12 +53,12 @@ class WahaChannelServer:
 
 @dataclass(frozen=True, slots=True)
 class WahaChannelServers:
-    """Keeps the promises of `ChannelServers`; connects only where operators allow it."""
+    """Opens WAHA clients as `ChannelServers`, with SSRF protection."""
 
     keys: KeyRing
     allow_hosts: Sequence[str]
     timeout: timedelta
-    """For each wait; a whole answer may take three times as long."""
+    """The timeout per read. A whole call may take three times as long."""
 
     @asynccontextmanager
     async def open(self, tenant: Tenant, channel: Channel) -> AsyncIterator[ChannelServer | None]:
@@ -70,7 +70,7 @@ class WahaChannelServers:
 
     @asynccontextmanager
     async def client(self, tenant: Tenant, channel: Channel) -> AsyncIterator[WahaClient]:
-        """The server of a channel that has one; it alone is ever given the channel's key."""
+        """Open a client for a WAHA channel. Its API key goes only to the channel's own server."""
         api_key = ChannelSecrets.of(tenant, self.keys).api_key(channel)
         async with open_client(
             self.allow_hosts,

@@ -1,4 +1,4 @@
-"""Callbacks over HTTP: to public addresses, without redirects, and not for long."""
+"""Send outgoing webhooks: public addresses only, no redirects, and a short timeout."""
 
 import asyncio
 import time
@@ -19,11 +19,11 @@ from shared.security.addresses import AddressRefused
 from shared.security.outbound import open_client
 
 TIMEOUT: Final = timedelta(seconds=15)
-"""For the whole attempt, however slowly the receiver speaks."""
+"""Covers the whole attempt, even if the receiver responds slowly."""
 
 
 class HttpCallbackSender:
-    """Keeps the promise of `CallbackSender`. ``allow_hosts`` is OUTBOUND_ALLOW_HOSTS."""
+    """HTTP implementation of `CallbackSender`. ``allow_hosts`` is OUTBOUND_ALLOW_HOSTS."""
 
     def __init__(
         self,
@@ -41,7 +41,7 @@ class HttpCallbackSender:
     @cached_property
     def _client(self) -> httpx2.AsyncClient:
         client = open_client(self._allow_hosts, timeout=self._timeout)
-        # receivers of different tenants may share a host: nobody's cookie goes to another
+        # all tenants share this client, so it must not store cookies
         client.cookies = CookieJar(DefaultCookiePolicy(allowed_domains=()))
         return client
 
@@ -50,15 +50,15 @@ class HttpCallbackSender:
             await self._client.aclose()
 
     async def send(self, url: str, headers: Mapping[str, str], body: bytes) -> CallbackResult:
-        began = self._monotonic()
+        started = self._monotonic()
         outcome = await self._outcome(url, headers, body)
-        return replace(outcome, milliseconds=round((self._monotonic() - began) * 1000))
+        return replace(outcome, milliseconds=round((self._monotonic() - started) * 1000))
 
     async def _outcome(self, url: str, headers: Mapping[str, str], body: bytes) -> CallbackResult:
         seconds = self._timeout.total_seconds()
         try:
             async with asyncio.timeout(seconds):
-                status, told = await self._post(url, headers, body)
+                status, retry_after = await self._post(url, headers, body)
         except (AddressRefused, httpx2.InvalidURL, httpx2.UnsupportedProtocol):
             return CallbackResult(error="The address is not public, or not https", final=True)
         except (TimeoutError, httpx2.TimeoutException):
@@ -71,7 +71,7 @@ class HttpCallbackSender:
             return CallbackResult(
                 status=status, error="The receiver wants no more (410)", final=True
             )
-        wait = read_retry_after(told, now=self._now(), longest=MAX_RETRY_DELAY)
+        wait = read_retry_after(retry_after, now=self._now(), longest=MAX_RETRY_DELAY)
         return CallbackResult(
             status=status, error=f"The receiver answered {status}", retry_after=wait
         )
@@ -79,6 +79,8 @@ class HttpCallbackSender:
     async def _post(
         self, url: str, headers: Mapping[str, str], body: bytes
     ) -> tuple[int, str | None]:
-        """Status and Retry-After; what else the receiver says is not read."""
-        async with self._client.stream("POST", url, headers=dict(headers), content=body) as answer:
-            return answer.status_code, answer.headers.get("retry-after")
+        """POST and return the status and Retry-After header. The body is not read."""
+        async with self._client.stream(
+            "POST", url, headers=dict(headers), content=body
+        ) as response:
+            return response.status_code, response.headers.get("retry-after")

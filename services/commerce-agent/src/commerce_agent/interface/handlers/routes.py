@@ -1,4 +1,4 @@
-"""Which kind of work goes where, and what follows when it is given up."""
+"""Task routing: the handler of each task kind, and its clean-up when the task is given up."""
 
 from collections.abc import Awaitable, Callable, Mapping
 from datetime import timedelta
@@ -35,12 +35,12 @@ from shared.persistence.unit_of_work import Transaction
 
 INBOX_TASK: Final = "inbox.waha"
 _TURN_DEADLINE: Final = timedelta(minutes=3)
-"""Longer than any turn: its own deadline comes first and defers, this one only ends a hang."""
+"""Longer than any turn. The turn's own deadline fires first, so this one only ends a hang."""
 _FILE_DEADLINE: Final = timedelta(minutes=2)
-"""Three calls of a server that takes its time."""
+"""Enough for three slow WAHA requests."""
 
 Join: TypeAlias = Callable[[Transaction], UnitOfWork]
-"""Opens the repositories inside a transaction that somebody else commits."""
+"""Opens a unit of work inside a transaction that the caller commits."""
 _GiveUp: TypeAlias = Callable[[UnitOfWork, Claim, str], Awaitable[None]]
 
 
@@ -62,7 +62,7 @@ def task_routes(
     join: Join,
     follow_up: OrderFollowUp | None = None,
 ) -> Mapping[str, Route]:
-    """The commerce agent's handlers, by kind of work."""
+    """Build the commerce agent's routes, by task kind."""
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
     return {
         INBOX_TASK: Route(handle=messages.handle, give_up=_joined(join, messages.give_up)),

@@ -1,4 +1,4 @@
-"""How strictly a model's arguments are read."""
+"""Base class and shared types of tool arguments."""
 
 from typing import Annotated
 

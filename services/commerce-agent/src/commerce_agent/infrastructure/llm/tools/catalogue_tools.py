@@ -1,4 +1,4 @@
-"""Tools that look into the catalogue. Their docstrings are prompt text."""
+"""Catalogue tools. Their docstrings are prompt text."""
 
 from collections.abc import Mapping
 from typing import Annotated
@@ -28,7 +28,7 @@ class OneProduct(ToolArguments):
 
 
 def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """The catalogue's tools, each bound to what carries it out."""
+    """Build the catalogue tools, bound to their executors."""
 
     @tool(args_schema=SearchProducts)
     async def search_products(

@@ -1,4 +1,4 @@
-"""Tools about the customer who writes. Their docstrings are prompt text."""
+"""Customer profile tools. Their docstrings are prompt text."""
 
 from collections.abc import Mapping
 from typing import Annotated, Literal
@@ -22,7 +22,7 @@ class UpdateCustomerProfile(ToolArguments):
 
 
 def customer_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """The customer's tools, each bound to what carries it out."""
+    """Build the customer tools, bound to their executors."""
 
     @tool(args_schema=NoArguments)
     async def get_customer_profile(context: AgentContext) -> ToolOutcome | None:

@@ -1,4 +1,4 @@
-"""The tool that ends the agent's part. Its docstring is prompt text."""
+"""The tool that hands a conversation over to staff. Its docstring is prompt text."""
 
 from collections.abc import Mapping
 from typing import Annotated
@@ -21,7 +21,7 @@ class HandOverToHuman(ToolArguments):
 
 
 def hand_over_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """The hand-over, bound to what carries it out."""
+    """Build the hand-over tool, bound to its executor."""
 
     @tool(args_schema=HandOverToHuman)
     async def hand_over_to_human(

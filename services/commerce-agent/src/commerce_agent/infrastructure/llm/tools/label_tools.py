@@ -1,4 +1,4 @@
-"""Tools that leave something for staff: labels and tickets. Their docstrings are prompt text."""
+"""Label and ticket tools. Their docstrings are prompt text."""
 
 from collections.abc import Mapping
 from typing import Annotated
@@ -33,7 +33,7 @@ class CreateTicket(ToolArguments):
 
 
 def label_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """Labels and tickets, each bound to what carries it out."""
+    """Build the label and ticket tools, bound to their executors."""
 
     @tool(args_schema=LabelConversation)
     async def label_conversation(

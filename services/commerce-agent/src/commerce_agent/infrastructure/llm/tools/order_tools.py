@@ -1,4 +1,4 @@
-"""Tools about what the customer buys. Their docstrings are prompt text."""
+"""Basket and order tools. Their docstrings are prompt text."""
 
 from collections.abc import Mapping
 from typing import Annotated, Literal
@@ -62,7 +62,7 @@ class OneOrder(ToolArguments):
 
 
 def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """The order's tools, each bound to what carries it out."""
+    """Build the order tools, bound to their executors."""
 
     @tool(args_schema=Nothing)
     async def create_order(context: AgentContext) -> ToolOutcome | None:

@@ -1,4 +1,4 @@
-"""Tools about paying. Their docstrings are prompt text."""
+"""Payment tools. Their docstrings are prompt text."""
 
 from collections.abc import Mapping
 
@@ -11,7 +11,7 @@ PAY = "initiate_payment"
 
 
 def payment_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """The payment's tools, each bound to what carries it out."""
+    """Build the payment tools, bound to their executors."""
 
     @tool(args_schema=OneOrder)
     async def initiate_payment(

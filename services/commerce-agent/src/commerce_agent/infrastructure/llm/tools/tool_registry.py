@@ -1,4 +1,4 @@
-"""Which tools the agent is offered: one table, conversation state → tool names."""
+"""The tools that the agent is offered in each conversation state."""
 
 from collections.abc import Iterable, Mapping
 from types import MappingProxyType
@@ -81,19 +81,18 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
         ),
     }
 )
-"""What a state has no use for costs its tokens in every call and invites mistakes."""
+"""Each state offers only the tools it needs: others cost tokens and invite mistakes."""
 
 _ONCE_ORDERED: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
     {ConversationState.BROWSING: (*_PAYMENT, "cancel_order")}
 )
-"""What is offered besides when this conversation has shown an order."""
+"""Extra tools that are offered once the conversation has shown an order."""
 
 
 def get_tools_for_conversation_state(
     state: ConversationState, tools: Mapping[str, BaseTool], *, ordered: bool = False
 ) -> list[BaseTool]:
-    """Of all ``tools``, by name, those that are offered in ``state``; ``ordered``: the conversation
-    has shown an order."""
+    """Select the tools offered in ``state``. ``ordered`` means that an order was shown."""
     return [tools[name] for name in _names(state, ordered)]
 
 
@@ -102,7 +101,7 @@ def _names(state: ConversationState, ordered: bool) -> tuple[str, ...]:
 
 
 class ToolRegistry:
-    """The shop's tools, made once per process, with the schemas that models are shown."""
+    """All tools and their JSON schemas, built once per process."""
 
     def __init__(self, executors: Mapping[str, ToolExecutor]) -> None:
         made = (
@@ -123,26 +122,28 @@ class ToolRegistry:
         }
 
     def find(self, name: str, state: ConversationState, ordered: bool = False) -> BaseTool | None:
-        """The tool of that name, if it is offered in that state."""
+        """Return the named tool if it is offered in this state."""
         return self._tools[name] if name in _names(state, ordered) else None
 
     def schemas(self, state: ConversationState, ordered: bool = False) -> list[dict[str, Any]]:
-        """What a model is shown in that state."""
+        """Return the tool schemas to send to the model in this state."""
         return self._schemas[state, ordered]
 
     def names(self, state: ConversationState, ordered: bool = False) -> tuple[str, ...]:
         return _names(state, ordered)
 
 
-_CHECKED_HERE = frozenset(
+_VALIDATION_KEYWORDS = frozenset(
     {"title", "default", "pattern", "minLength", "maxLength", "maximum", "minItems", "maxItems"}
 )
 
 
 def _schemas(tools: Iterable[BaseTool]) -> list[dict[str, Any]]:
-    """What a model has to know to call these tools, each thing once: an argument that several take
-    is explained at the first. What is checked when a call comes need not be read with every
-    prompt."""
+    """Build compact tool schemas, to save prompt tokens.
+
+    An argument that several tools share is described only at the first. Constraints that are
+    validated on each call are left out.
+    """
     schemas: list[dict[str, Any]] = []
     explained: set[tuple[str, str | None]] = set()
     for tool in tools:
@@ -150,20 +151,20 @@ def _schemas(tools: Iterable[BaseTool]) -> list[dict[str, Any]]:
         function["description"] = " ".join(function["description"].split())
         parameters = function["parameters"]
         for name, schema in parameters["properties"].items():
-            lean = parameters["properties"][name] = _lean(schema)
-            known = (name, lean.get("description"))
+            compact = parameters["properties"][name] = _compact(schema)
+            known = (name, compact.get("description"))
             if known in explained:
-                del lean["description"]
+                del compact["description"]
             elif known[1]:
                 explained.add(known)
         schemas.append({"type": "function", "function": function})
     return schemas
 
 
-def _lean(schema: dict[str, Any]) -> dict[str, Any]:
-    """Without what only we check; an argument that may be left out need not be null."""
+def _compact(schema: dict[str, Any]) -> dict[str, Any]:
+    """Remove validation-only keywords, and the null type of optional arguments."""
     either = [each for each in schema.get("anyOf", ()) if each != {"type": "null"}]
     if len(either) == 1:
         schema = either[0] | {key: value for key, value in schema.items() if key != "anyOf"}
-    kept = {key: value for key, value in schema.items() if key not in _CHECKED_HERE}
-    return kept | ({"items": _lean(kept["items"])} if "items" in kept else {})
+    trimmed = {key: value for key, value in schema.items() if key not in _VALIDATION_KEYWORDS}
+    return trimmed | ({"items": _compact(trimmed["items"])} if "items" in trimmed else {})

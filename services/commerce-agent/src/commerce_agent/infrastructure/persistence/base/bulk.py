@@ -1,5 +1,4 @@
-"""Statements that write any number of rows: PostgreSQL reads the rows from one JSON value, so the
-text is always the same and is planned once."""
+"""Bulk writes. The rows travel as one JSON value, so the SQL is constant and planned once."""
 
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
@@ -14,13 +13,13 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 async def insert_many(
     connection: AsyncConnection, table: Table, rows: Sequence[dict[str, Any]]
 ) -> None:
-    """Insert rows that name the same columns; the others get what the database gives them."""
+    """Insert rows that all have the same columns. Other columns get their defaults."""
     if rows:
         await connection.execute(_insertion(table, tuple(rows[0])), {"rows": rows})
 
 
 def recordset(table: Table, columns: Iterable[str], **others: str) -> str:
-    """``jsonb_to_recordset(:rows) AS r (…)`` with columns of a table, and ``others`` by type."""
+    """Build ``jsonb_to_recordset(:rows) AS r (…)`` from table columns and typed ``others``."""
     types = {name: table.c[name].type.compile(_DIALECT) for name in columns} | others
     typed = ", ".join(f"{name} {kind}" for name, kind in types.items())
     return f"jsonb_to_recordset(:rows) AS r ({typed})"

@@ -1,4 +1,4 @@
-"""What repositories share: remembering what they handed out, and writing only what changed."""
+"""Identity map and change tracking, so that repositories write only what changed."""
 
 from collections.abc import Callable, Iterator
 from typing import Any, Generic, Protocol, TypeAlias, TypeVar
@@ -31,9 +31,9 @@ A = TypeVar("A", bound=Versioned)
 
 
 class IdentityMap(Generic[A]):
-    """The aggregates of one unit of work, each with the row it was made from.
+    """Tracks the aggregates of one unit of work, each with the row it was loaded from.
 
-    One row is one object: asked twice, a repository hands out the same aggregate.
+    Loading the same row twice returns the same object.
     """
 
     def __init__(self, to_row: Callable[[A], Row]) -> None:
@@ -45,26 +45,26 @@ class IdentityMap(Generic[A]):
         return self._aggregates.get(aggregate_id)
 
     def load(self, aggregate: A) -> A:
-        """Remember what was read; the one handed out before wins."""
+        """Track a loaded aggregate. Return the already tracked instance if there is one."""
         known = self._aggregates.setdefault(aggregate.id, aggregate)
         self._rows.setdefault(aggregate.id, self._to_row(known))
         return known
 
     def add(self, aggregate: A) -> None:
-        """Remember what has no row yet."""
+        """Track a new aggregate that has no row yet."""
         self._aggregates[aggregate.id] = aggregate
         self._rows[aggregate.id] = None
 
     def forget(self, aggregate: A) -> None:
-        """It is gone, and what it recorded with it."""
+        """Stop tracking a deleted aggregate, discarding its events."""
         del self._aggregates[aggregate.id], self._rows[aggregate.id]
 
     def new(self) -> list[A]:
-        """Those without a row, in id order: writers that meet take their locks alike."""
+        """Return the unsaved aggregates in id order, so concurrent writers lock in one order."""
         return [a for a in self._sorted() if self._rows[a.id] is None]
 
     def changed(self) -> Iterator[tuple[A, Row, Row]]:
-        """Those whose row differs, in id order: aggregate, columns that differ, row as read."""
+        """Yield each modified aggregate, its changed columns and its loaded row, in id order."""
         for aggregate in self._sorted():
             before = self._rows[aggregate.id]
             if before is None:
@@ -75,7 +75,7 @@ class IdentityMap(Generic[A]):
                 yield aggregate, changes, before
 
     def settle(self) -> list[DomainEvent]:
-        """Take the present state for written, and hand over the events that led to it."""
+        """Mark all tracked aggregates as clean and return their pending domain events."""
         events: list[DomainEvent] = []
         for aggregate in self._sorted():
             self._rows[aggregate.id] = self._to_row(aggregate)
@@ -94,12 +94,12 @@ async def write_changes(
     aggregate: Versioned,
     changes: Row,
 ) -> None:
-    """Write the columns that differ, if the row is still the version that was read.
+    """Update the changed columns, with optimistic locking on ``version``.
 
-    Only those columns: what other statements keep in the same row is not undone.
+    Other columns are not written, so changes that other statements made to them are preserved.
 
     Raises:
-        VersionConflict: somebody else wrote it, or it is gone.
+        VersionConflict: the row was changed or deleted since it was read.
     """
     own = table.c.id == aggregate.id
     if "tenant_id" in table.c:
@@ -115,7 +115,7 @@ async def write_changes(
 
 
 def violated_constraint(error: IntegrityError) -> str | None:
-    """The name of the constraint that refused a statement."""
+    """Return the name of the constraint that a statement violated."""
     cause: BaseException | None = error.orig
     while cause is not None:
         name = getattr(cause, "constraint_name", None)

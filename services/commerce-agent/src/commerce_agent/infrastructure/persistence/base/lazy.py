@@ -1,5 +1,4 @@
-"""The stores of a unit of work, each made when it is first asked for: most units use one or two of
-nearly thirty, and a turn opens five units."""
+"""Lazily created repositories. A unit of work has about thirty and usually needs one or two."""
 
 from collections.abc import Callable
 from typing import Any, Generic, Protocol, TypeVar
@@ -17,11 +16,11 @@ class Unit(Protocol):
     tx: Transaction
     seen: VisibilityFilter
     stores: dict[str, Any]
-    """Those that were asked for in this transaction, by their names."""
+    """The stores created so far in this transaction, by attribute name."""
 
 
 class LazyStore(Generic[S]):
-    """An attribute of a unit's class."""
+    """A descriptor that creates a unit of work's store on first access."""
 
     def __init__(self, make: Callable[[Unit], S]) -> None:
         self._make = make
@@ -40,10 +39,10 @@ class LazyStore(Generic[S]):
 
 
 def tenant_store(kind: Callable[[AsyncConnection, TenantId], S]) -> LazyStore[S]:
-    """A store of all that the tenant has."""
+    """Declare a lazy store over all of the tenant's rows."""
     return LazyStore(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id))
 
 
 def viewer_store(kind: Callable[[AsyncConnection, TenantId, VisibilityFilter], S]) -> LazyStore[S]:
-    """A store of what the unit sees of it."""
+    """Declare a lazy store that applies the unit of work's visibility filter."""
     return LazyStore(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id, unit.seen))

@@ -1,4 +1,4 @@
-"""The repository of aggregates that are one row each, for all that need nothing special."""
+"""A generic repository for aggregates that are stored in a single row."""
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
@@ -26,78 +26,80 @@ A = TypeVar("A", bound=Versioned)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AggregateMapping(Generic[A]):
-    """How one kind of aggregate becomes a row and is read from one."""
+    """Maps one aggregate type to and from its table."""
 
     table: Table
     to_row: Callable[[A], Row]
     from_row: Callable[[RowMapping], A]
     missing: type[NotFound]
     refusals: Mapping[str, type[Conflict]] = field(default_factory=dict)
-    """What it means when a constraint of this name says no."""
+    """The error to raise for each violated constraint, by constraint name."""
 
 
 class OneRowRepository(Generic[A]):
-    """Such aggregates of one tenant, inside its transaction."""
+    """Base repository for one tenant's single-row aggregates, inside a transaction."""
 
     def __init__(
         self, connection: AsyncConnection, tenant_id: TenantId, how: AggregateMapping[A]
     ) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._how = how
-        self._kept: IdentityMap[A] = IdentityMap(how.to_row)
+        self._mapping = how
+        self._identity_map: IdentityMap[A] = IdentityMap(how.to_row)
 
     async def get(self, wanted: UUID) -> A:
-        """Raises the kind's own `NotFound`."""
-        found = self._kept.find(wanted) or await self._first(self._how.table.c.id == wanted)
+        """Return an aggregate by id, or raise the mapping's `NotFound` error."""
+        found = self._identity_map.find(wanted) or await self._first(
+            self._mapping.table.c.id == wanted
+        )
         if found is None:
-            raise self._how.missing
+            raise self._mapping.missing
         return found
 
     def add(self, new: A) -> None:
-        self._kept.add(new)
+        self._identity_map.add(new)
 
     async def remove(self, gone: A) -> None:
-        """Delete it at once. Raises what ``refusals`` says when something needs it."""
-        table = self._how.table
-        with self._explained():
+        """Delete an aggregate now. Raises an error from ``refusals`` if it is still in use."""
+        table = self._mapping.table
+        with self._map_constraint_errors():
             await self._connection.execute(
                 delete(table).where(table.c.tenant_id == self._tenant_id, table.c.id == gone.id)
             )
-        self._kept.forget(gone)
+        self._identity_map.forget(gone)
 
     async def flush(self) -> list[DomainEvent]:
-        with self._explained():
-            for new in self._kept.new():
-                row = self._how.to_row(new)
+        with self._map_constraint_errors():
+            for new in self._identity_map.new():
+                row = self._mapping.to_row(new)
                 values = {"tenant_id": self._tenant_id, "id": new.id, "version": new.version}
-                await self._connection.execute(insert(self._how.table).values(values | row))
-            for changed, changes, _ in self._kept.changed():
+                await self._connection.execute(insert(self._mapping.table).values(values | row))
+            for changed, changes, _ in self._identity_map.changed():
                 await write_changes(
                     self._connection,
-                    self._how.table,
+                    self._mapping.table,
                     tenant_id=self._tenant_id,
                     aggregate=changed,
                     changes=changes,
                 )
-        return self._kept.settle()
+        return self._identity_map.settle()
 
     async def _first(self, *which: Any) -> A | None:
         found = await self._all(*which)
         return found[0] if found else None
 
     async def _all(self, *which: Any) -> list[A]:
-        table = self._how.table
+        table = self._mapping.table
         query = select(table).where(table.c.tenant_id == self._tenant_id, *which).order_by("id")
         rows = (await self._connection.execute(query)).mappings()
-        return [self._kept.load(self._how.from_row(row)) for row in rows]
+        return [self._identity_map.load(self._mapping.from_row(row)) for row in rows]
 
     @contextmanager
-    def _explained(self) -> Iterator[None]:
+    def _map_constraint_errors(self) -> Iterator[None]:
         try:
             yield
         except IntegrityError as error:
-            refusal = self._how.refusals.get(violated_constraint(error) or "")
-            if refusal is None:
+            error_type = self._mapping.refusals.get(violated_constraint(error) or "")
+            if error_type is None:
                 raise
-            raise refusal from error
+            raise error_type from error

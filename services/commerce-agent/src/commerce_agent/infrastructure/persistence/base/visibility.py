@@ -1,5 +1,7 @@
-"""Which conversations somebody sees: the one place that says so. Repositories and queries put this
-condition into their statements, so that what is not seen does not exist for them."""
+"""The SQL condition that limits which conversations a staff member can see.
+
+Repositories and queries add it to their statements, so hidden conversations are not found.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -11,7 +13,7 @@ from sqlalchemy.types import Text
 
 from commerce_agent.domain.value_objects.role import Viewer, Visibility
 
-# What is asked of other tables is the same for every conversation, so it is asked once.
+# The subqueries are uncorrelated, so each runs once per statement.
 _OWN: Final = """
     conversations.assignee = :viewer
     OR conversations.id IN (SELECT p.conversation_id FROM participants p
@@ -34,24 +36,27 @@ _TYPES: Final[Mapping[str, Any]] = {
 
 @dataclass(frozen=True, slots=True)
 class VisibilityFilter:
-    """A condition on the table ``conversations``, with its values."""
+    """A SQL condition on the ``conversations`` table, with its parameter values."""
 
     condition: str = "true"
     values: Mapping[str, Any] = field(default_factory=dict)
 
     @classmethod
     def by(cls, viewer: Viewer | None) -> "VisibilityFilter":
-        """``None`` sees everything."""
+        """Build the filter for a viewer. ``None`` sees everything."""
         if viewer is None or viewer.sees is Visibility.ALL:
             return EVERYTHING
-        mine = {"viewer": viewer.id, "viewer_tenant": viewer.tenant_id}
+        values = {"viewer": viewer.id, "viewer_tenant": viewer.tenant_id}
         if viewer.sees is Visibility.OWN:
-            return cls(f"({_OWN})", mine)
-        return cls(f"({_TEAM})", mine | {"viewer_team": viewer.team})
+            return cls(f"({_OWN})", values)
+        return cls(f"({_TEAM})", values | {"viewer_team": viewer.team})
 
     def beside(self, table: str, conversation: str | None = None) -> str:
-        """The same for rows that belong to a conversation, or to none; ``conversation`` is where
-        they say to which."""
+        """Return the condition for a table whose rows may belong to a conversation.
+
+        Rows without a conversation are visible. ``conversation`` is the SQL expression for a row's
+        conversation id, ``conversation_id`` by default.
+        """
         if not self.values:
             return "true"
         named = conversation or f"{table}.conversation_id"
@@ -60,7 +65,7 @@ class VisibilityFilter:
             AND conversations.id = {named} AND {self.condition}))"""
 
     def text(self, statement: str) -> TextClause:
-        """A statement or condition that holds conditions of this one, with their values."""
+        """Bind this filter's values to SQL that contains its condition."""
         return text(statement).bindparams(
             *(bindparam(name, value, type_=_TYPES[name]) for name, value in self.values.items())
         )

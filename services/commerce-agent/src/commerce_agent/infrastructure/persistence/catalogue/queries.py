@@ -1,4 +1,4 @@
-"""The catalogue as screens see it, in SQL."""
+"""SQL read queries for products."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -27,7 +27,7 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlProductQueries:
-    """Answers `ProductQueries`, each in a transaction of its own."""
+    """SQL implementation of `ProductQueries`. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -76,8 +76,8 @@ class SqlProductQueries:
         )
         async with Transaction(self._database, tenant_id) as tx:
             rows = (await tx.connection.execute(query)).mappings().all()
-            sold_as = await variants_of(tx.connection, tenant_id, [row["id"] for row in rows])
-        return [to_product_row(row, sold_as[row["id"]]) for row in rows]
+            by_product = await variants_of(tx.connection, tenant_id, [row["id"] for row in rows])
+        return [to_product_row(row, by_product[row["id"]]) for row in rows]
 
 
 async def variants_of(
@@ -86,7 +86,7 @@ async def variants_of(
     product_ids: Sequence[UUID],
     *which: ColumnElement[bool],
 ) -> Mapping[UUID, Sequence[VariantRow]]:
-    """The variants of several products in their own order; a product without one has none."""
+    """Load the variants of several products, by product id and in display order."""
     found: defaultdict[UUID, list[VariantRow]] = defaultdict(list)
     if product_ids:
         query = (
@@ -102,7 +102,7 @@ async def variants_of(
 
 
 def to_product_row(row: Mapping[Any, Any], sold_as: Sequence[VariantRow]) -> ProductRow:
-    """One product as it is shown, from its columns and its variants."""
+    """Build a product's read model from its row and variants."""
     return ProductRow(
         id=ProductId(row["id"]),
         name=row["name"],
@@ -118,7 +118,7 @@ def to_product_row(row: Mapping[Any, Any], sold_as: Sequence[VariantRow]) -> Pro
 
 
 def to_variant_row(row: Mapping[Any, Any]) -> VariantRow:
-    """One variant as it is shown."""
+    """Build a variant's read model from its row."""
     return VariantRow(
         id=VariantId(row["id"]),
         sku=row["sku"],

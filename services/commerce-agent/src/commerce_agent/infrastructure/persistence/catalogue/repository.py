@@ -1,4 +1,4 @@
-"""Products and their variants in SQL."""
+"""SQL repository for products and their variants."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NoReturn
@@ -30,16 +30,18 @@ from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
 PRODUCT_COLUMNS = [column for column in products.c if column.name != "search"]
-"""A product's columns; the search vector is long and says nothing to people."""
+"""All product columns except the large search vector."""
 
 
-_PLAN_ANEW = text("SET LOCAL plan_cache_mode = force_custom_plan")
-_KEEP_PLANS = text("SET LOCAL plan_cache_mode = auto")
-"""A list is often taken into an empty catalogue. A plan that was made then and is kept reads all
-that has come in since, once for each few rows."""
-_OWN = ("name", "category", "description", "active", "images")
-_SOLD_AS = ("name", "price", "currency", "attributes", "active")
-_RAISE_VERSION, _DESCRIBE = (
+_DISABLE_PLAN_CACHE = text("SET LOCAL plan_cache_mode = force_custom_plan")
+_ENABLE_PLAN_CACHE = text("SET LOCAL plan_cache_mode = auto")
+"""Imports often start with an empty catalogue.
+
+A plan cached at that point would scan all the rows imported since, once for every few rows.
+"""
+_PRODUCT_FIELDS = ("name", "category", "description", "active", "images")
+_VARIANT_FIELDS = ("name", "price", "currency", "attributes", "active")
+_RAISE_VERSION, _UPDATE_PRODUCTS = (
     of_rows(
         f"""
         UPDATE products p SET {"".join(f"{name} = r.{name}, " for name in columns)}
@@ -48,14 +50,14 @@ _RAISE_VERSION, _DESCRIBE = (
         WHERE p.tenant_id = :tenant AND p.id = r.id AND p.version = r.version
         """  # noqa: S608 - our own columns
     )
-    for columns in ((), _OWN)
+    for columns in ((), _PRODUCT_FIELDS)
 )
-"""Texts that are written are read anew for the search, so they are written only if they changed."""
+"""Writing text columns rebuilds the search vector, so they are written only when changed."""
 _WRITE_VARIANTS = of_rows(
     f"""
-    UPDATE variants v SET {", ".join(f"{name} = r.{name}" for name in _SOLD_AS)},
+    UPDATE variants v SET {", ".join(f"{name} = r.{name}" for name in _VARIANT_FIELDS)},
         on_hand = v.on_hand + r.found
-    FROM {recordset(variants, ("id", *_SOLD_AS), counted="bigint", found="bigint")}
+    FROM {recordset(variants, ("id", *_VARIANT_FIELDS), counted="bigint", found="bigint")}
     WHERE v.tenant_id = :tenant AND v.id = r.id
       AND (r.found = 0 OR v.on_hand = r.counted AND v.reserved <= v.on_hand + r.found)
     RETURNING v.id
@@ -64,7 +66,7 @@ _WRITE_VARIANTS = of_rows(
 
 
 class SqlProductRepository:
-    """The catalogue of one tenant, inside its transaction.
+    """SQL repository for one tenant's catalogue, inside a transaction.
 
     ``variants.reserved`` is read here and written by orders alone.
     """
@@ -72,7 +74,7 @@ class SqlProductRepository:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: IdentityMap[Product] = IdentityMap(_to_row)
+        self._identity_map: IdentityMap[Product] = IdentityMap(_to_row)
 
     async def get(self, product_id: ProductId) -> Product:
         product = await self.find(product_id)
@@ -81,7 +83,7 @@ class SqlProductRepository:
         return product
 
     async def find(self, product_id: ProductId) -> Product | None:
-        known = self._kept.find(product_id)
+        known = self._identity_map.find(product_id)
         if known is not None:
             return known
         query = select(*PRODUCT_COLUMNS).where(
@@ -90,13 +92,13 @@ class SqlProductRepository:
         row = (await self._connection.execute(query)).mappings().one_or_none()
         if row is None:
             return None
-        sold_as = (
+        variant_query = (
             select(variants)
             .where(variants.c.tenant_id == self._tenant_id, variants.c.product_id == product_id)
             .order_by(variants.c.position, variants.c.id)
         )
-        rows = (await self._connection.execute(sold_as)).mappings().all()
-        return self._kept.load(_to_product(row, rows))
+        rows = (await self._connection.execute(variant_query)).mappings().all()
+        return self._identity_map.load(_to_product(row, rows))
 
     async def find_listed(
         self, *, skus: Iterable[str], names: Iterable[str], lock: bool
@@ -109,10 +111,10 @@ class SqlProductRepository:
                 products.c.tenant_id == self._tenant_id, products.c.name == func.any(list(names))
             ),
         )
-        await self._connection.execute(_PLAN_ANEW)
+        await self._connection.execute(_DISABLE_PLAN_CACHE)
         ids = (await self._connection.execute(wanted)).scalars().all()
         found = await self._load(ids, lock=lock) if ids else ()
-        await self._connection.execute(_KEEP_PLANS)
+        await self._connection.execute(_ENABLE_PLAN_CACHE)
         return found
 
     async def _load(self, ids: Sequence[UUID], *, lock: bool) -> tuple[Product, ...]:
@@ -121,19 +123,19 @@ class SqlProductRepository:
             .where(products.c.tenant_id == self._tenant_id, products.c.id == func.any(ids))
             .order_by(products.c.id)
         )
-        sold_as = (
+        variant_query = (
             select(variants)
             .where(variants.c.tenant_id == self._tenant_id, variants.c.product_id == func.any(ids))
-            .order_by(variants.c.sku)  # as orders lock them
+            .order_by(variants.c.sku)  # the lock order that orders use
         )
         if lock:
-            listed, sold_as = listed.with_for_update(), sold_as.with_for_update()
+            listed, variant_query = listed.with_for_update(), variant_query.with_for_update()
         rows = (await self._connection.execute(listed)).mappings().all()
         found: dict[ProductId, list[Mapping[Any, Any]]] = {row["id"]: [] for row in rows}
-        for variant in (await self._connection.execute(sold_as)).mappings():
+        for variant in (await self._connection.execute(variant_query)).mappings():
             found[variant["product_id"]].append(variant)
         return tuple(
-            self._kept.load(
+            self._identity_map.load(
                 _to_product(row, sorted(found[row["id"]], key=lambda v: (v["position"], v["id"])))
             )
             for row in rows
@@ -146,14 +148,18 @@ class SqlProductRepository:
         return frozenset((await self._connection.execute(query)).scalars())
 
     def add(self, product: Product) -> None:
-        self._kept.add(product)
+        self._identity_map.add(product)
 
     async def flush(self) -> list[DomainEvent]:
-        await self._insert(self._kept.new())
-        changed = list(self._kept.changed())
-        only_variants = [product for product, was, _ in changed if was.keys() == {"variants"}]
+        await self._insert(self._identity_map.new())
+        changed = list(self._identity_map.changed())
+        only_variants = [
+            product for product, changes, _ in changed if changes.keys() == {"variants"}
+        ]
         await self._write(_RAISE_VERSION, only_variants)
-        await self._write(_DESCRIBE, [p for p, was, _ in changed if was.keys() != {"variants"}])
+        await self._write(
+            _UPDATE_PRODUCTS, [p for p, changes, _ in changed if changes.keys() != {"variants"}]
+        )
         added, counted = [], []
         for product, _, before in changed:
             known = {variant.id: variant for variant in before["variants"]}
@@ -165,7 +171,7 @@ class SqlProductRepository:
                     counted.append((old, variant))
         await self._insert_variants(added)
         await self._write_variants(counted)
-        return self._kept.settle()
+        return self._identity_map.settle()
 
     async def _insert(self, new: Sequence[Product]) -> None:
         await insert_many(
@@ -204,7 +210,7 @@ class SqlProductRepository:
         await record_stock_adjustments(self._connection, self._tenant_id, found)
 
     async def _write_variants(self, changed: Sequence[tuple[Variant, Variant]]) -> None:
-        """Orders change stock without the product's version: a count taken before is refused."""
+        """Update variants. Orders change stock without a version bump, so reject stale counts."""
         if not changed:
             return
         found = {new.id: new.on_hand - old.on_hand for old, new in changed}
@@ -216,12 +222,12 @@ class SqlProductRepository:
         written = set((await self._connection.execute(_WRITE_VARIANTS, values)).scalars())
         for old, new in changed:
             if new.id not in written:
-                await self._refuse(old, new)
+                await self._raise_stock_conflict(old, new)
         await record_stock_adjustments(self._connection, self._tenant_id, found)
 
-    async def _refuse(self, old: Variant, new: Variant) -> NoReturn:
-        mine = (variants.c.tenant_id == self._tenant_id) & (variants.c.id == new.id)
-        on_hand = await self._connection.scalar(select(variants.c.on_hand).where(mine))
+    async def _raise_stock_conflict(self, old: Variant, new: Variant) -> NoReturn:
+        condition = (variants.c.tenant_id == self._tenant_id) & (variants.c.id == new.id)
+        on_hand = await self._connection.scalar(select(variants.c.on_hand).where(condition))
         if on_hand == old.on_hand:
             raise StockBelowReserved(sku=new.sku, wanted=new.on_hand)
         raise VersionConflict
@@ -266,7 +272,7 @@ def _to_row(product: Product) -> Row:
     }
 
 
-def _to_product(row: Mapping[Any, Any], sold_as: Sequence[Mapping[Any, Any]]) -> Product:
+def _to_product(row: Mapping[Any, Any], variant_rows: Sequence[Mapping[Any, Any]]) -> Product:
     return Product(
         id=ProductId(row["id"]),
         tenant_id=TenantId(row["tenant_id"]),
@@ -275,7 +281,7 @@ def _to_product(row: Mapping[Any, Any], sold_as: Sequence[Mapping[Any, Any]]) ->
         description=row["description"],
         active=row["active"],
         images=tuple(row["images"]),
-        variants=tuple(_to_variant(variant) for variant in sold_as),
+        variants=tuple(_to_variant(variant) for variant in variant_rows),
         version=row["version"],
     )
 

@@ -1,8 +1,7 @@
-"""Finding products by PostgreSQL's text search, in the words that customers use.
+"""Product search with PostgreSQL full-text search.
 
-The database finds and ranks; which words to look for is decided by `CatalogueVocabulary`. So prices
-and
-stock are always those of the moment, and only the list of a shop's words may be a little old.
+`CatalogueVocabulary` turns the customer's words into search terms, and the database matches and
+ranks. Prices and stock are always current; only the cached vocabulary may be slightly stale.
 """
 
 import time
@@ -35,7 +34,7 @@ from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
 
 MAX_RESULTS = 50
-_MOST_TENANTS = 256
+_MAX_CACHED_TENANTS = 256
 
 _NAMES = text(f"SELECT p.name FROM products p WHERE {FOR_SALE}")  # noqa: S608 - constants
 _VARIANT_NAMES = text(
@@ -48,10 +47,10 @@ _CATEGORIES = text(
 
 
 class SqlCatalogueSearch:
-    """Answers `CatalogueSearch`.
+    """SQL implementation of `CatalogueSearch`.
 
-    A shop's words are kept in this process for ``words_ttl``: for so long a new product is found by
-    its right name only, not by a misspelled one.
+    A shop's vocabulary is cached in this process for ``words_ttl``. Until it expires, a new product
+    is found only by its correct spelling.
     """
 
     def __init__(
@@ -102,7 +101,7 @@ class SqlCatalogueSearch:
         if known is not None and self._monotonic() < known[0]:
             return known[1]
         words = await _load_words(connection, tenant_id)
-        if len(self._words) >= _MOST_TENANTS:
+        if len(self._words) >= _MAX_CACHED_TENANTS:
             self._words.clear()
         self._words[tenant_id] = (self._monotonic() + self._words_ttl, words)
         return words
@@ -128,7 +127,7 @@ async def _categories(connection: AsyncConnection, tenant_id: TenantId) -> tuple
 async def _find(
     connection: AsyncConnection, terms: Sequence[Term], values: Mapping[str, Any]
 ) -> SearchResult:
-    """All words; else all words with their misspellings forgiven; else any of them."""
+    """Try all terms as written, then all with spelling corrections, then any of them."""
     as_said = [term.as_said() for term in terms]
     attempts = ((as_said, True), (terms, True), (terms, False))
     for meant, all_of_them in attempts:

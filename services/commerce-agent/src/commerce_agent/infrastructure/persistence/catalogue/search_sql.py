@@ -1,10 +1,8 @@
-"""The SQL of catalogue search: what fits, how closely, and the page of it that is shown.
+"""The SQL of catalogue search: matching, ranking and paging.
 
-Written as text and kept by shape (how many terms, which of them are denied somewhere): putting the
-same expressions together for every search costs more than the search. Words come from
-`CatalogueVocabulary` and hold letters and digits only; they are quoted all the same, so that no
-text of
-a customer is ever read as an operator of ``to_tsquery``.
+Statements are cached by query shape, because building them costs more than running them. Words from
+`CatalogueVocabulary` hold only letters and digits, but are quoted anyway so that customer text can
+never act as a ``to_tsquery`` operator.
 """
 
 from collections.abc import Callable, Sequence
@@ -34,19 +32,20 @@ _PAGE = """
 """
 _ORDER = """lower(p.name) = ANY(:whole_names) DESC, {occurs} DESC, {where} DESC, {in_stock} DESC,
     length(p.name), p.name, p.id"""
-"""The very name first, then how many terms occur and where: in the name, in name or category, in
-the description. At equal rank what is in stock, then the shorter name."""
+"""Ranking: an exact name match, the number of matching terms, where they match (name, name or
+category, description), products in stock, and finally the shorter name.
+"""
 
 QueryShape = tuple[bool, ...]
-"""Of every term, whether there are categories that deny it."""
+"""One flag per term: true if the term excludes some categories."""
 
 
 def match_statement(
     terms: Sequence[Term], *, all_of_them: bool, within_categories: bool
 ) -> tuple[Prepared, dict[str, Any]]:
-    """The statement that finds products in which all terms occur, or any, and its own values.
+    """Return the statement that matches all or any of the terms, and its term parameters.
 
-    Besides it takes ``tenant``, ``limit`` and, ``within_categories``, ``categories``.
+    The caller adds ``tenant``, ``limit`` and, with ``within_categories``, ``categories``.
     """
     shape = tuple(bool(term.denied_by) for term in terms)
     values: dict[str, Any] = {"whole_names": _whole_names(terms)}
@@ -68,7 +67,7 @@ def _matching(shape: QueryShape, all_of_them: bool, within_categories: bool) -> 
 
 @lru_cache(maxsize=2)
 def browse_statement(within_categories: bool) -> Prepared:
-    """Something of each category in turn, what is in stock first, in the shop's own order."""
+    """Return the statement that lists products round-robin by category, in-stock ones first."""
     turns = f"""
         SELECT p.*, row_number() OVER (
             PARTITION BY p.category ORDER BY {_IN_STOCK} DESC, p.id) AS turn
@@ -113,17 +112,17 @@ def _query(config: str, value: str) -> str:
 
 def _values(name: str, term: Term) -> dict[str, Any]:
     values = {
-        f"{name}_begins": _written(term.phrases, _begins_with()),
-        f"{name}_is": _written(term.phrases, _is),
-        f"{name}_said": _written([term.said], lambda word: _is(word, "A")),
-        f"{name}_named": _written(term.phrases, _begins_with("A")),
-        f"{name}_shelf": _written(term.phrases, _begins_with("AB")),
-        f"{name}_shelf_is": _written(term.phrases, lambda word: _is(word, "AB")),
+        f"{name}_begins": _tsquery_text(term.phrases, _begins_with()),
+        f"{name}_is": _tsquery_text(term.phrases, _is),
+        f"{name}_said": _tsquery_text([term.said], lambda word: _is(word, "A")),
+        f"{name}_named": _tsquery_text(term.phrases, _begins_with("A")),
+        f"{name}_shelf": _tsquery_text(term.phrases, _begins_with("AB")),
+        f"{name}_shelf_is": _tsquery_text(term.phrases, lambda word: _is(word, "AB")),
     }
     return values | ({f"{name}_denied": list(term.denied_by)} if term.denied_by else {})
 
 
-def _written(phrases: Sequence[Phrase], part: Callable[[str], str]) -> str:
+def _tsquery_text(phrases: Sequence[Phrase], part: Callable[[str], str]) -> str:
     return " | ".join("(" + " & ".join(map(part, phrase)) + ")" for phrase in phrases)
 
 

@@ -1,4 +1,4 @@
-"""Stock in SQL: one conditional UPDATE for each SKU, and a row for each change."""
+"""Stock in SQL: one conditional UPDATE per SKU, and a movement row for each change."""
 
 from collections import Counter
 from collections.abc import Mapping
@@ -15,25 +15,25 @@ from commerce_agent.infrastructure.persistence.orders.tables import stock_moveme
 from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.ids import TenantId, new_id
 
-_MINE = (
+_BY_ID = (
     variants.c.tenant_id == bindparam("tenant"),
     variants.c.id == bindparam("variant"),
 )
-_WANTED = bindparam("wanted", type_=variants.c.reserved.type)
+_QUANTITY = bindparam("wanted", type_=variants.c.reserved.type)
 _RESERVE = (
     update(variants)
-    .where(*_MINE, variants.c.on_hand - variants.c.reserved >= _WANTED)
-    .values(reserved=variants.c.reserved + _WANTED)
+    .where(*_BY_ID, variants.c.on_hand - variants.c.reserved >= _QUANTITY)
+    .values(reserved=variants.c.reserved + _QUANTITY)
 )
-_RELEASE = update(variants).where(*_MINE).values(reserved=variants.c.reserved - _WANTED)
-_CONSUME = _RELEASE.values(on_hand=variants.c.on_hand - _WANTED)
-_PUT_BACK = update(variants).where(*_MINE).values(on_hand=variants.c.on_hand + _WANTED)
+_RELEASE = update(variants).where(*_BY_ID).values(reserved=variants.c.reserved - _QUANTITY)
+_CONSUME = _RELEASE.values(on_hand=variants.c.on_hand - _QUANTITY)
+_PUT_BACK = update(variants).where(*_BY_ID).values(on_hand=variants.c.on_hand + _QUANTITY)
 _MOVEMENT = insert(stock_movements)
-_LEFT = select(variants.c.on_hand - variants.c.reserved).where(*_MINE)
+_AVAILABLE = select(variants.c.on_hand - variants.c.reserved).where(*_BY_ID)
 
 
 class SqlStock:
-    """Keeps the promises of `Stock`."""
+    """SQL implementation of `Stock`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -42,30 +42,34 @@ class SqlStock:
     async def reserve(self, order: Order) -> None:
         for (sku, variant_id), wanted in _sorted(order):
             if not await self._update(_RESERVE, variant_id, wanted):
-                left = await self._connection.scalar(_LEFT, self._key(variant_id))
+                left = await self._connection.scalar(_AVAILABLE, self._key(variant_id))
                 raise OutOfStock(sku=sku, wanted=wanted, available=left or 0)
-            await self._note(order, variant_id, "reserved", reserved=wanted)
+            await self._record_movement(order, variant_id, "reserved", reserved=wanted)
 
     async def release(self, order: Order) -> None:
         for (_, variant_id), wanted in _sorted(order):
             await self._update(_RELEASE, variant_id, wanted)
-            await self._note(order, variant_id, "released", reserved=-wanted)
+            await self._record_movement(order, variant_id, "released", reserved=-wanted)
 
     async def consume(self, order: Order) -> None:
         for (_, variant_id), wanted in _sorted(order):
             await self._update(_CONSUME, variant_id, wanted)
-            await self._note(order, variant_id, "consumed", reserved=-wanted, on_hand=-wanted)
+            await self._record_movement(
+                order, variant_id, "consumed", reserved=-wanted, on_hand=-wanted
+            )
 
     async def put_back(self, order: Order) -> None:
         for (_, variant_id), wanted in _sorted(order):
             await self._update(_PUT_BACK, variant_id, wanted)
-            await self._note(order, variant_id, "returned", on_hand=wanted)
+            await self._record_movement(order, variant_id, "returned", on_hand=wanted)
 
     async def _update(self, statement: Any, variant_id: VariantId, wanted: int) -> bool:
-        done = await self._connection.execute(statement, self._key(variant_id) | {"wanted": wanted})
-        return bool(done.rowcount)
+        result = await self._connection.execute(
+            statement, self._key(variant_id) | {"wanted": wanted}
+        )
+        return bool(result.rowcount)
 
-    async def _note(
+    async def _record_movement(
         self, order: Order, variant_id: VariantId, kind: str, *, reserved: int = 0, on_hand: int = 0
     ) -> None:
         await self._connection.execute(
@@ -86,7 +90,7 @@ class SqlStock:
 
 
 def _sorted(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
-    """How many of which variant, by SKU: everybody locks rows in this order."""
+    """Return the quantity per variant, sorted by SKU, which is the lock order for all writers."""
     wanted: Counter[tuple[str, VariantId]] = Counter()
     for line in order.lines:
         wanted[line.sku, line.variant_id] += line.quantity
@@ -96,7 +100,7 @@ def _sorted(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
 async def record_stock_adjustments(
     connection: AsyncConnection, tenant_id: TenantId, added: Mapping[VariantId, int]
 ) -> None:
-    """Say that so many more (or fewer) of these were found on the shelf than the rows said."""
+    """Record stock movements for manual changes to the quantity on hand."""
     rows = [
         {
             "tenant_id": tenant_id,

@@ -1,4 +1,4 @@
-"""A tenant's own synonyms in SQL."""
+"""SQL storage for a tenant's own synonyms."""
 
 from collections.abc import Mapping, Sequence
 
@@ -14,7 +14,7 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlSearchSynonyms:
-    """Answers `SearchSynonyms`, each in a transaction of its own."""
+    """SQL implementation of `SearchSynonyms`. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -46,7 +46,7 @@ class SqlSearchSynonyms:
 async def synonyms_of(
     connection: AsyncConnection, tenant_id: TenantId
 ) -> Mapping[str, Sequence[str]]:
-    """A tenant's synonyms, inside its transaction."""
+    """Load a tenant's synonyms inside an open transaction."""
     query = select(search_synonyms.c.word, search_synonyms.c.means).where(
         search_synonyms.c.tenant_id == tenant_id
     )

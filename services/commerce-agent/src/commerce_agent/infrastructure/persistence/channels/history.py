@@ -1,4 +1,4 @@
-"""What gap repair remembers of channels."""
+"""SQL storage for the state of each channel's history backfill."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -25,7 +25,7 @@ _UNKNOWN = text(
 )
 """Both directions are named because the index has the direction before the id. A message that was
 not decrypted counts as unknown: the history may hold its readable version."""
-_HIDDEN = text(
+_LID_ONLY_ADDRESSES = text(
     """
     SELECT a.address FROM customer_aliases a
     JOIN conversations c ON c.tenant_id = a.tenant_id AND c.customer_id = a.customer_id
@@ -38,7 +38,7 @@ _HIDDEN = text(
 
 
 class SqlChannelHistory:
-    """Keeps the promises of `ChannelHistory`."""
+    """SQL implementation of `ChannelHistory`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -46,7 +46,7 @@ class SqlChannelHistory:
 
     async def watermark(self, channel_id: ChannelId) -> datetime | None:
         found: datetime | None = await self._connection.scalar(
-            select(channels.c.history_watermark).where(*self._mine(channel_id))
+            select(channels.c.history_watermark).where(*self._by_id(channel_id))
         )
         return found
 
@@ -67,14 +67,14 @@ class SqlChannelHistory:
 
     async def hidden_addresses(self, channel_id: ChannelId, *, limit: int) -> list[str]:
         rows = await self._connection.execute(
-            _HIDDEN, {"tenant": self._tenant_id, "channel": channel_id, "limit": limit}
+            _LID_ONLY_ADDRESSES, {"tenant": self._tenant_id, "channel": channel_id, "limit": limit}
         )
         return list(rows.scalars())
 
     async def _change(self, channel_id: ChannelId, **values: Any) -> None:
         await self._connection.execute(
-            update(channels).where(*self._mine(channel_id)).values(**values)
+            update(channels).where(*self._by_id(channel_id)).values(**values)
         )
 
-    def _mine(self, channel_id: ChannelId) -> tuple[Any, Any]:
+    def _by_id(self, channel_id: ChannelId) -> tuple[Any, Any]:
         return channels.c.tenant_id == self._tenant_id, channels.c.id == channel_id

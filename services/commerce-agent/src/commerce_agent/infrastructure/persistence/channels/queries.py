@@ -1,4 +1,4 @@
-"""Channels as screens see them, in SQL."""
+"""SQL read queries for channels."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -22,7 +22,7 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlChannelQueries:
-    """Answers `ChannelQueries`, each in a transaction of its own."""
+    """SQL implementation of `ChannelQueries`. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database

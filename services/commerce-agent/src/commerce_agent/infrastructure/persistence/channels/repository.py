@@ -1,4 +1,4 @@
-"""Channels in SQL."""
+"""SQL storage for channels."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -27,12 +27,12 @@ from shared.persistence.tables import channels
 
 
 class SqlChannelRepository:
-    """The channels of one tenant, inside its transaction."""
+    """SQL repository for one tenant's channels, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: IdentityMap[Channel] = IdentityMap(_to_row)
+        self._identity_map: IdentityMap[Channel] = IdentityMap(_to_row)
 
     async def get(self, channel_id: ChannelId) -> Channel:
         channel = await self.find(channel_id)
@@ -41,28 +41,28 @@ class SqlChannelRepository:
         return channel
 
     async def find(self, channel_id: ChannelId) -> Channel | None:
-        known = self._kept.find(channel_id)
+        known = self._identity_map.find(channel_id)
         if known is not None:
             return known
         query = select(channels).where(
             channels.c.tenant_id == self._tenant_id, channels.c.id == channel_id
         )
         row = (await self._connection.execute(query)).mappings().one_or_none()
-        return None if row is None else self._kept.load(_to_channel(row))
+        return None if row is None else self._identity_map.load(_to_channel(row))
 
     async def all(self) -> Sequence[Channel]:
         query = (
             select(channels).where(channels.c.tenant_id == self._tenant_id).order_by(channels.c.id)
         )
         rows = (await self._connection.execute(query)).mappings()
-        return [self._kept.load(_to_channel(row)) for row in rows]
+        return [self._identity_map.load(_to_channel(row)) for row in rows]
 
     def add(self, channel: Channel) -> None:
-        self._kept.add(channel)
+        self._identity_map.add(channel)
 
     async def flush(self) -> list[DomainEvent]:
         try:
-            for channel in self._kept.new():
+            for channel in self._identity_map.new():
                 await self._connection.execute(
                     insert(channels).values(
                         tenant_id=self._tenant_id,
@@ -71,7 +71,7 @@ class SqlChannelRepository:
                         **_to_row(channel),
                     )
                 )
-            for channel, changes, _ in self._kept.changed():
+            for channel, changes, _ in self._identity_map.changed():
                 await write_changes(
                     self._connection,
                     channels,
@@ -83,7 +83,7 @@ class SqlChannelRepository:
             if violated_constraint(error) == "uq_channels_tenant_id_name":
                 raise ChannelNameTaken from error
             raise
-        return self._kept.settle()
+        return self._identity_map.settle()
 
 
 def _to_row(channel: Channel) -> Row:

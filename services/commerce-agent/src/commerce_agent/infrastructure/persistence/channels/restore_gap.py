@@ -1,4 +1,4 @@
-"""The gap that a restore leaves, in SQL."""
+"""Detect order changes that happened between a backup and its restore."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -18,7 +18,7 @@ _HOLD_ENDED = text(
         WHERE o.tenant_id = :tenant AND o.id = :order AND o.expires_at < c.restored_at)
     """
 )
-# A restore has the provider asked about each payment. What its first answer changes is old news.
+# After a restore every payment is checked with its provider. A change from that first check is old.
 _MONEY_MOVED = text(
     """
     SELECT EXISTS (

@@ -1,4 +1,4 @@
-"""The places that customers sent, out of their messages."""
+"""Find the latest location or map link in a customer's messages."""
 
 from typing import Any, Final
 
@@ -24,7 +24,7 @@ _LATEST: Final = text(
 
 
 class SqlLocationFinder:
-    """Keeps the promise of `Places`."""
+    """SQL implementation of `LocationFinder`."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -36,11 +36,11 @@ class SqlLocationFinder:
             rows = await tx.connection.execute(
                 _LATEST, {"tenant": tenant_id, "conversation": conversation_id}
             )
-            found = (_place(row.body or "", row.content) for row in rows)
-            return next((place for place in found if place is not None), None)
+            found = (_to_location(row.body or "", row.content) for row in rows)
+            return next((location for location in found if location is not None), None)
 
 
-def _place(body: str, content: Any) -> SharedLocation | None:
+def _to_location(body: str, content: Any) -> SharedLocation | None:
     if "latitude" not in content:
         link = find_map_link(body)
         return None if link is None else SharedLocation(link)

@@ -1,4 +1,4 @@
-"""Two conversations on one channel that turn out to be one person's become one."""
+"""Merge two conversations on one channel that belong to the same customer."""
 
 from sqlalchemy import delete, text, update
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -9,8 +9,8 @@ from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import TenantId
 from shared.persistence.tables import queue_messages
 
-# Bubbles of the conversation that goes follow those of the one that stays. Those that may still
-# leave are moved to the new owner's epoch only where they were allowed to leave before.
+# The source's outbound messages are appended after the target's. Only those that were valid under
+# the source's owner epoch move to the new epoch.
 _SENDS = text(
     """
     WITH moved AS (
@@ -47,7 +47,7 @@ _MESSAGES = text(
     SELECT count(*) FROM numbered
     """
 )
-# Both may be in the middle of a turn: the journals are read one after the other, no effect is lost.
+# Both may have an open turn: concatenate the journals so that no effect is lost.
 _STEPS = text(
     """
     UPDATE turn_steps s
@@ -74,7 +74,7 @@ _TICKETS = text(
     "UPDATE tickets SET conversation_id = :kept WHERE tenant_id = :tenant"
     " AND conversation_id = :gone"
 )
-# A label that stands on both stands once on what they become.
+# A label that both conversations have is applied only once after the merge.
 _SECOND_LABELS = text(
     """
     UPDATE conversation_labels g SET removed_at = platform_now(), removed_by = 'merged'
@@ -113,19 +113,19 @@ _DRAFTS = text(
     """
 )
 _FIRST = (_KEPT_SENDS, _STEPS, _CLOSE_SECOND, _TURNS)
-_STRENGTH = {Owner.AI: 0, Owner.PAUSED: 1, Owner.PERSON: 2}
+_OWNER_PRECEDENCE = {Owner.AI: 0, Owner.PAUSED: 1, Owner.PERSON: 2}
 
 
 async def merge_conversations(
     connection: AsyncConnection, tenant_id: TenantId, kept: Conversation, gone: Conversation
 ) -> None:
-    """Move everything of ``gone`` into ``kept`` and delete it. Both rows are locked.
+    """Move everything from ``gone`` into ``kept`` and delete ``gone``. Both must be locked.
 
-    Workers in either are fenced. Whoever is the stronger owner (a person, then a pause) stays.
+    Workers in either conversation are fenced. The stronger owner wins: staff, then paused, then AI.
     """
-    owner = max(kept, gone, key=lambda conversation: _STRENGTH[conversation.owner])
+    owner = max(kept, gone, key=lambda conversation: _OWNER_PRECEDENCE[conversation.owner])
     new_epoch = max(kept.owner_epoch, gone.owner_epoch) + 1
-    names = {
+    params = {
         "tenant": tenant_id,
         "kept": kept.id,
         "gone": gone.id,
@@ -137,9 +137,9 @@ async def merge_conversations(
         "inbound_seq": kept.inbound_seq,
     }
     for statement in (*_FIRST, _SECOND_LABELS, _LABELS, _TICKETS, _NOTES, _PARTICIPANTS, _DRAFTS):
-        await connection.execute(statement, names)
-    kept.out_seq += (await connection.execute(_SENDS, names)).scalar_one()
-    kept.inbound_seq += (await connection.execute(_MESSAGES, names)).scalar_one()
+        await connection.execute(statement, params)
+    kept.out_seq += (await connection.execute(_SENDS, params)).scalar_one()
+    kept.inbound_seq += (await connection.execute(_MESSAGES, params)).scalar_one()
     kept.owner, kept.owner_reason, kept.owner_epoch = owner.owner, owner.owner_reason, new_epoch
     kept.owner_since, kept.ai_returns_at = owner.owner_since, owner.ai_returns_at
     kept.unread += gone.unread

@@ -1,4 +1,4 @@
-"""Messages in PostgreSQL."""
+"""SQL storage for chat messages."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -31,12 +31,12 @@ from shared.persistence.driver.prepared import Prepared
 from shared.persistence.tables import sends
 
 _ORIGINAL = "original_body"
-"""Where an edited message keeps what it said first."""
+"""The ``content`` key that holds an edited message's original text."""
 _FILE: Final = "file"
-"""Where a message notes what became of the file that came with it."""
+"""The ``content`` key that holds the result of downloading the attachment."""
 
 _WAITING = and_(messages.c.direction == "in", messages.c.answered_how.is_(None))
-_TYPED = and_(
+_TYPED_ON_PHONE = and_(
     messages.c.direction == "out",
     ~messages.c.content.has_key(THROUGH_API),
     ~messages.c.content.has_key(AUTOMATIC),
@@ -65,8 +65,8 @@ _UNCLAIMED = and_(
         sends.c.claim_no > 0,
     ),
 )
-"""Answered by an AI reply of which no bubble has been claimed."""
-_ANSWER = Prepared(
+"""Messages answered by an AI reply of which no part has been claimed for sending."""
+_MARK_ANSWERED = Prepared(
     """
     WITH waiting AS MATERIALIZED (
         SELECT id, received_at FROM messages
@@ -81,11 +81,11 @@ _ANSWER = Prepared(
            (SELECT min(received_at) FROM waiting WHERE id <> ALL(:ids)) AS oldest
     """
 )
-"""Under the conversation's lock, which everybody takes who changes these messages."""
+"""Needs the conversation's lock, which every writer of these messages takes."""
 
 
 class SqlMessageStore:
-    """Keeps the promises of `MessageStore`."""
+    """SQL implementation of `MessageStore`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -106,7 +106,7 @@ class SqlMessageStore:
             .where(
                 messages.c.tenant_id == self._tenant_id,
                 messages.c.channel_id == channel_id,
-                messages.c.direction.in_(("in", "out")),  # in the index it stands before the id
+                messages.c.direction.in_(("in", "out")),  # lets the index be used
                 messages.c.kind == "message",
                 messages.c.native_id == native_id,
             )
@@ -186,7 +186,7 @@ class SqlMessageStore:
             "ids": list(ids),
             "reply": by,
         }
-        [row] = await _ANSWER.fetch(self._connection, values)
+        [row] = await _MARK_ANSWERED.fetch(self._connection, values)
         return ReplyRecord(row["answered"], row["oldest"])
 
     async def typed_since(
@@ -196,7 +196,7 @@ class SqlMessageStore:
             select(messages.c.id)
             .where(
                 *self._of(conversation_id),
-                _TYPED,
+                _TYPED_ON_PHONE,
                 messages.c.kind == "message",
                 messages.c.sent_at > sent_at,
             )
@@ -211,7 +211,7 @@ class SqlMessageStore:
         rows = await self._connection.execute(
             select(messages).where(
                 *self._of(conversation_id),
-                or_(messages.c.direction == "in", _TYPED),
+                or_(messages.c.direction == "in", _TYPED_ON_PHONE),
                 messages.c.kind == "message",
                 messages.c.received_at >= since,  # implied by the next line, but indexed
                 messages.c.sent_at >= since,
@@ -254,13 +254,13 @@ class SqlMessageStore:
         return moment
 
     async def edit(self, message_id: MessageId, body: str | None, *, at: datetime) -> None:
-        kept = messages.c.content.op("||")(
+        content = messages.c.content.op("||")(
             case(
                 (messages.c.content.has_key(_ORIGINAL), text("'{}'::jsonb")),
                 else_=func.jsonb_build_object(_ORIGINAL, messages.c.body),
             )
         )
-        await self._update(message_id, content=kept, body=body, edited_at=at)
+        await self._update(message_id, content=content, body=body, edited_at=at)
 
     async def revoke(self, message_id: MessageId, *, at: datetime) -> None:
         await self._update(

@@ -1,4 +1,4 @@
-"""Notes in SQL."""
+"""SQL storage for notes."""
 
 from sqlalchemy import RowMapping
 from sqlalchemy.ext.asyncio import AsyncConnection

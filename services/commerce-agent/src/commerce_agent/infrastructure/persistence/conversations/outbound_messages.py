@@ -1,4 +1,4 @@
-"""Bubbles that leave, as the commerce agent writes them; the messenger does the rest."""
+"""SQL storage for outbound messages. The commerce agent inserts them; the messenger sends them."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -35,8 +35,8 @@ _ADD = Prepared(
     bubbles=JSONB,
 )
 
-# Evidence is kept in any case. The state ends only when no call can be running any more: unknown
-# past the window of the last claim, or back in line to be repeated.
+# The echo's id is always stored. The state becomes 'sent' only if no send call can still be
+# running: the last claim's window has passed, or the message is queued for a resend.
 _ECHO = """
     UPDATE sends SET
         echoed_id = coalesce(echoed_id, :native),
@@ -48,7 +48,7 @@ _ECHO = """
     )
     RETURNING id, conversation_id
 """
-_OVER = """(
+_NO_CALL_RUNNING = """(
     (state IN ('sending', 'unknown') AND claimed_at < platform_now() - CAST(:window AS interval))
     OR (state = 'pending' AND resent)
 )"""
@@ -64,8 +64,8 @@ _BY_TEXT = r"""
             AND ended_at > platform_now() - CAST(:memory AS interval))
     )
 """
-_ECHO_BY_ID = text(_ECHO.format(over=_OVER, which=_BY_ID))
-_ECHO_BY_TEXT = text(_ECHO.format(over=_OVER, which=_BY_TEXT))
+_ECHO_BY_ID = text(_ECHO.format(over=_NO_CALL_RUNNING, which=_BY_ID))
+_ECHO_BY_TEXT = text(_ECHO.format(over=_NO_CALL_RUNNING, which=_BY_TEXT))
 _WITHDRAW = text(
     """
     UPDATE sends SET state = 'cancelled', error_code = :code, ended_at = platform_now()
@@ -95,7 +95,7 @@ _TAKE_BACK = text("SELECT take_back_reply(:tenant, :conversation, :reply)")
 
 
 class SqlSendStore:
-    """Keeps the promises of `SendStore`."""
+    """SQL implementation of `SendStore`."""
 
     def __init__(self, tx: Transaction) -> None:
         self._tx = tx
@@ -117,11 +117,11 @@ class SqlSendStore:
             {
                 "id": SendId(new_id()),
                 "seq": conversation.next_send(),
-                "body": bubble.body,
-                "media": bubble.media and dict(bubble.media),
+                "body": part.body,
+                "media": part.media and dict(part.media),
                 "reply_to": reply_to if number == 0 else None,
             }
-            for number, bubble in enumerate(bubbles)
+            for number, part in enumerate(bubbles)
         ]
         values = {
             "tenant": self._tenant_id,
@@ -140,10 +140,10 @@ class SqlSendStore:
         return [row["id"] for row in rows]
 
     async def has(self, reply_id: ReplyId) -> bool:
-        said = select(sends.c.id).where(
+        query = select(sends.c.id).where(
             sends.c.tenant_id == self._tenant_id, sends.c.reply_id == reply_id
         )
-        return (await self._connection.execute(said.limit(1))).first() is not None
+        return (await self._connection.execute(query.limit(1))).first() is not None
 
     async def unannounced_orders(self, conversation: Conversation) -> list[UnannouncedOrder]:
         values = {
@@ -241,7 +241,7 @@ class SqlSendStore:
 
 
 def send_task(send_id: SendId, conversation_id: ConversationId, seq: int) -> Task:
-    """The messenger's work for one bubble; of one conversation only the first is claimable."""
+    """Build the messenger's task for one message. A conversation's tasks are claimed in order."""
     return Task(
         queue=Queue.WA_MESSAGES,
         kind=SEND_TASK,

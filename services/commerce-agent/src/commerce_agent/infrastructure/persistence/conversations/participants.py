@@ -1,4 +1,4 @@
-"""Participants and their drafts in SQL."""
+"""SQL storage for participants and their drafts."""
 
 from collections.abc import Collection, Sequence
 
@@ -13,7 +13,7 @@ from shared.persistence.metadata import NOW
 
 
 class SqlParticipants:
-    """Keeps the promises of `Participants`."""
+    """SQL implementation of `Participants`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -33,21 +33,21 @@ class SqlParticipants:
         return [UserId(member) for member in joined.scalars()]
 
     async def leave(self, conversation_id: ConversationId, member_id: UserId) -> bool:
-        theirs = self._key(conversation_id, member_id)
-        gone = await self._connection.execute(delete(participants).filter_by(**theirs))
-        return gone.rowcount == 1
+        key = self._key(conversation_id, member_id)
+        result = await self._connection.execute(delete(participants).filter_by(**key))
+        return result.rowcount == 1
 
     async def keep_draft(
         self, conversation_id: ConversationId, member_id: UserId, text: str
     ) -> None:
-        theirs = self._key(conversation_id, member_id)
+        key = self._key(conversation_id, member_id)
         if not text:
-            await self._connection.execute(delete(drafts).filter_by(**theirs))
+            await self._connection.execute(delete(drafts).filter_by(**key))
             return
-        kept = insert(drafts).values(**theirs, body=text)
+        statement = insert(drafts).values(**key, body=text)
         await self._connection.execute(
-            kept.on_conflict_do_update(
-                index_elements=list(theirs), set_={"body": text, "updated_at": NOW}
+            statement.on_conflict_do_update(
+                index_elements=list(key), set_={"body": text, "updated_at": NOW}
             )
         )
 

@@ -1,4 +1,4 @@
-"""Conversations as screens see them, in SQL."""
+"""SQL read queries for conversations."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -54,8 +54,8 @@ from shared.persistence.database import Database
 from shared.persistence.tables import ACTIVITY
 from shared.persistence.unit_of_work import Transaction
 
-_NEVER = datetime(1970, 1, 1, tzinfo=UTC)
-_PREVIEW = 120
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+_PREVIEW_LENGTH = 120
 
 _FROM_CHAT = "CASE m.direction WHEN 'in' THEN 'customer' ELSE 'phone' END"
 _FROM_US = "CASE s.kind WHEN 'ai' THEN 'ai' WHEN 'staff' THEN 'staff' ELSE 'platform' END"
@@ -80,7 +80,7 @@ _THREAD = f"""
 
 
 def _thread(conversation: str) -> str:
-    """Both sides of one conversation; ``place`` orders them."""
+    """Build the SQL for a conversation's inbound and outbound messages, ordered by ``place``."""
     return _THREAD.format(conversation=conversation, place=MESSAGE_ORDER_SQL.format(m="m."))
 
 
@@ -90,7 +90,7 @@ _MESSAGES = text(
     WHERE (place, id) < (:at, :id) ORDER BY place DESC, id DESC LIMIT :limit
     """  # noqa: S608 - only our own column names are put in
 )
-# The page is cut before anything is joined to it: a preview is looked up for what is shown only.
+# Paging happens before the joins, so previews are loaded only for the returned rows.
 _CONVERSATIONS = f"""
     SELECT c.id, c.channel_id, c.customer_id, k.name AS customer_name, k.phone AS customer_phone,
            c.address, c.owner, c.owner_reason, c.state, c.trouble, c.handover,
@@ -132,8 +132,8 @@ _LATEST_FIRST = f"""
     {{which}}
     ORDER BY {LAST_ACTIVITY_SQL} DESC, id DESC LIMIT :limit
 """  # noqa: S608 - only our own conditions are put in
-# In a subquery of its own: the planner would otherwise search once itself, for its estimate.
-_FOUND = "id = ANY (CAST((SELECT conversations_found(:text, :words)) AS uuid[]))"
+# A separate subquery, or the planner would run the search once more for its estimate.
+_TEXT_SEARCH = "id = ANY (CAST((SELECT conversations_found(:text, :words)) AS uuid[]))"
 _LABELLED = """
     EXISTS (SELECT FROM conversation_labels l WHERE l.tenant_id = conversations.tenant_id
             AND l.conversation_id = conversations.id AND l.label_id = :label
@@ -146,7 +146,7 @@ _PARTICIPANTS = text(
     WHERE p.tenant_id = :tenant AND p.conversation_id = :conversation ORDER BY m.name, m.id
     """
 )
-_BETWEEN = text(
+_ACTIVITY = text(
     f"""
     SELECT id, name, body, occurred_at FROM domain_events
     WHERE tenant_id = :tenant AND conversation_key = :conversation
@@ -168,11 +168,11 @@ FIRST_PAGE = {"at": datetime(9999, 1, 1, tzinfo=UTC), "id": UUID(int=2**128 - 1)
 
 
 class SqlConversationQueries:
-    """Answers `ConversationQueries`; what is not ``seen`` is not there."""
+    """SQL implementation of `ConversationQueries`, limited by a visibility filter."""
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
-        self._seen = seen
+        self._visibility = seen
         self._one = seen.text(_CONVERSATIONS.format(page=_ONE.format(seen=seen.condition)))
         self._turn = seen.text(_TURN.format(beside=seen.beside("turns")))
 
@@ -200,14 +200,14 @@ class SqlConversationQueries:
         cursor: str | None = None,
     ) -> Page[ConversationRow]:
         limit = validate_limit(limit)
-        statement, wanted = page_statement(which, self._seen)
+        statement, wanted = page_statement(which, self._visibility)
         values = {"tenant": tenant_id, "limit": limit + 1, **wanted, **_position(cursor)}
         async with Transaction(self._database, tenant_id) as tx:
             rows = (await tx.connection.execute(statement, values)).mappings().all()
         return page_of(
             [_conversation(row) for row in rows],
             limit,
-            lambda row: encode_cursor(at=(row.last_message_at or _NEVER).isoformat(), id=row.id),
+            lambda row: encode_cursor(at=(row.last_message_at or _EPOCH).isoformat(), id=row.id),
         )
 
     async def messages(
@@ -242,7 +242,7 @@ class SqlConversationQueries:
         values = {"tenant": tenant_id, "conversation": str(conversation_id), "limit": limit + 1}
         await self.get(tenant_id, conversation_id)
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(_BETWEEN, values | {"id": before})).all()
+            rows = (await tx.connection.execute(_ACTIVITY, values | {"id": before})).all()
         found = [
             ActivityRow(id=row.id, name=row.name, body=row.body, at=row.occurred_at) for row in rows
         ]
@@ -272,9 +272,9 @@ class SqlConversationQueries:
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> Sequence[ParticipantRow]:
         await self.get(tenant_id, conversation_id)
-        names = {"tenant": tenant_id, "conversation": conversation_id}
+        params = {"tenant": tenant_id, "conversation": conversation_id}
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(_PARTICIPANTS, names)).all()
+            rows = (await tx.connection.execute(_PARTICIPANTS, params)).all()
         return [ParticipantRow(**row._mapping) for row in rows]
 
     async def draft(
@@ -308,7 +308,7 @@ class SqlConversationQueries:
 def page_statement(
     which: ConversationFilter, seen: VisibilityFilter = EVERYTHING
 ) -> tuple[TextClause, dict[str, Any]]:
-    """The list's SQL for what is asked, without a condition too many, and its values."""
+    """Build the list query and its parameters, with only the conditions that the filter needs."""
     same = {
         "owner": which.owner,
         "status": which.status,
@@ -317,50 +317,52 @@ def page_statement(
         "team": which.team,
     }
     values: dict[str, Any] = {name: value for name, value in same.items() if value is not None}
-    wanted = [f"{name} = :{name}" for name in values]
+    conditions = [f"{name} = :{name}" for name in values]
     if seen.values:
-        wanted.append(seen.condition)
+        conditions.append(seen.condition)
     if which.unread is not None:
-        wanted.append("unread > 0" if which.unread else "unread = 0")
+        conditions.append("unread > 0" if which.unread else "unread = 0")
     if which.label_id is not None:
-        wanted.append(_LABELLED)
+        conditions.append(_LABELLED)
         values["label"] = which.label_id
     if which.text:
-        wanted.append(_FOUND)
-        values |= {"text": f"%{_literal(which.text)}%", "words": _words(which.text)}
-    page = _LATEST_FIRST.format(which="".join(f" AND {each}" for each in wanted))
+        conditions.append(_TEXT_SEARCH)
+        values |= {"text": f"%{_escape_like(which.text)}%", "words": _prefix_query(which.text)}
+    page = _LATEST_FIRST.format(which="".join(f" AND {each}" for each in conditions))
     shown = _CONVERSATIONS.format(page=page)
     return seen.text(f"{shown} ORDER BY {LAST_ACTIVITY_SQL} DESC, c.id DESC"), values
 
 
-def _words(text: str) -> str | None:
-    """All of them, each as a beginning, as PostgreSQL asks for words."""
+def _prefix_query(text: str) -> str | None:
+    """Build a ``tsquery`` that matches all words as prefixes."""
     return " & ".join(f"{word}:*" for word in re.findall(r"[^\W_]+", text)) or None
 
 
-def _literal(text: str) -> str:
-    """With ILIKE's own signs meant as themselves."""
+def _escape_like(text: str) -> str:
+    """Escape the wildcards of ILIKE."""
     return re.sub(r"([\\%_])", r"\\\1", text)
 
 
 def _position(cursor: str | None) -> dict[str, Any]:
     if cursor is None:
         return FIRST_PAGE
-    return decode_cursor(cursor, at=_moment, id=UUID)
+    return decode_cursor(cursor, at=_parse_timestamp, id=UUID)
 
 
-def _moment(written: str) -> datetime:
-    """Raises ValueError, OverflowError: no moment, or one that no database has."""
+def _parse_timestamp(written: str) -> datetime:
+    """Parse a cursor's timestamp. Raises `ValueError` or `OverflowError` if it is invalid."""
     moment = datetime.fromisoformat(written)
     if moment.tzinfo is None:
-        raise ValueError("a moment has a zone")
+        raise ValueError("the timestamp has no time zone")
     return moment.astimezone(UTC)
 
 
 def _conversation(row: Mapping[Any, Any]) -> ConversationRow:
     preview = None
     if row["last_type"] is not None:
-        preview = describe(row["last_type"], row["last_body"], row["last_content"])[:_PREVIEW]
+        preview = describe(row["last_type"], row["last_body"], row["last_content"])[
+            :_PREVIEW_LENGTH
+        ]
     return ConversationRow(
         id=ConversationId(row["id"]),
         channel_id=ChannelId(row["channel_id"]),

@@ -1,4 +1,4 @@
-"""Conversations in PostgreSQL: the row's lock is what everything about one queues up for."""
+"""SQL repository for conversations. The row lock serializes all changes to a conversation."""
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import timedelta
@@ -48,18 +48,18 @@ from shared.persistence.driver.prepared import Prepared
 from shared.persistence.tables import channels
 
 _NOW = func.platform_now()
-_MINE = (
+_BY_ID = (
     conversations.c.tenant_id == bindparam("tenant"),
     conversations.c.id == bindparam("conversation"),
 )
-_HELD = (
-    *_MINE,
+_LEASE_IS_HELD = (
+    *_BY_ID,
     conversations.c.lease_epoch == bindparam("epoch"),
     conversations.c.lease_owner == bindparam("worker"),
 )
-_ONE = update(conversations).where(*_MINE)
-_LOCK = select(conversations).where(*_MINE).with_for_update(key_share=True)
-_LOCK_THEIRS = (
+_UPDATE_ONE = update(conversations).where(*_BY_ID)
+_LOCK = select(conversations).where(*_BY_ID).with_for_update(key_share=True)
+_LOCK_BY_CUSTOMER = (
     select(conversations)
     .where(
         conversations.c.tenant_id == bindparam("tenant"),
@@ -68,12 +68,14 @@ _LOCK_THEIRS = (
     )
     .with_for_update(key_share=True)
 )
-_FOR = bindparam("lease", type_=INTERVAL)
+_LEASE_DURATION = bindparam("lease", type_=INTERVAL)
 _TAKE_LEASE = Prepared(
-    _ONE.where(or_(conversations.c.lease_until.is_(None), conversations.c.lease_until <= _NOW))
+    _UPDATE_ONE.where(
+        or_(conversations.c.lease_until.is_(None), conversations.c.lease_until <= _NOW)
+    )
     .values(
         lease_owner=bindparam("worker"),
-        lease_until=_NOW + _FOR,
+        lease_until=_NOW + _LEASE_DURATION,
         lease_epoch=conversations.c.lease_epoch + 1,
     )
     .returning(*conversations.c)
@@ -96,13 +98,15 @@ _RENEW_LEASES = text(
     WHERE c.tenant_id = :tenant
     """
 ).bindparams(bindparam("lease", type_=INTERVAL))
-_RELEASE_LEASE = update(conversations).where(*_HELD).values(lease_owner=None, lease_until=None)
-_HEARD = bindparam("heard", type_=BigInteger)
+_RELEASE_LEASE = (
+    update(conversations).where(*_LEASE_IS_HELD).values(lease_owner=None, lease_until=None)
+)
+_EXPECTED_INBOUND_SEQ = bindparam("heard", type_=BigInteger)
 _BEGIN_COMMIT = Prepared(
     _RELEASE_LEASE.where(
         conversations.c.owner == bindparam("ai"),
         conversations.c.owner_epoch == bindparam("as_owner"),
-        or_(_HEARD.is_(None), conversations.c.inbound_seq == _HEARD),
+        or_(_EXPECTED_INBOUND_SEQ.is_(None), conversations.c.inbound_seq == _EXPECTED_INBOUND_SEQ),
     ).returning(
         *conversations.c,
         _NOW.label("now"),
@@ -136,20 +140,23 @@ _FOLLOW_ORDERS = text(
     """
 )
 """An unpaid order means ``payment``; else the latest order decides. A basket keeps its state."""
-_TRIES = 5
-"""A conversation can be merged away between two statements; its customer then has another."""
+_MAX_OPEN_ATTEMPTS = 5
+"""A conversation can be merged into another between two statements, so `open` retries."""
 
 
 class SqlConversationRepository:
-    """Keeps the promises of `ConversationRepository`; writes only the columns that changed. What is
-    not ``seen`` is not found; one that is opened belongs to whoever sees only some."""
+    """SQL implementation of `ConversationRepository`. Writes only changed columns.
+
+    Conversations hidden by the visibility filter are not found. One that a restricted viewer opens
+    is assigned to that viewer.
+    """
 
     def __init__(
         self, connection: AsyncConnection, tenant_id: TenantId, seen: VisibilityFilter = EVERYTHING
     ) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._seen = seen
+        self._visibility = seen
         self._loaded: dict[ConversationId, tuple[Conversation, dict[str, Any]]] = {}
 
     async def get(self, conversation_id: ConversationId) -> Conversation:
@@ -166,9 +173,9 @@ class SqlConversationRepository:
     async def open(
         self, channel_id: ChannelId, customer_id: CustomerId, *, address: str
     ) -> Conversation:
-        theirs = {"tenant": self._tenant_id, "channel": channel_id, "customer": customer_id}
-        for _ in range(_TRIES):
-            found = await self._first(self._visible(_LOCK_THEIRS), theirs)
+        params = {"tenant": self._tenant_id, "channel": channel_id, "customer": customer_id}
+        for _ in range(_MAX_OPEN_ATTEMPTS):
+            found = await self._first(self._visible(_LOCK_BY_CUSTOMER), params)
             if found is not None:
                 return found
             await self._connection.execute(
@@ -179,7 +186,7 @@ class SqlConversationRepository:
                     channel_id=channel_id,
                     customer_id=customer_id,
                     address=address,
-                    assignee=self._seen.values.get("viewer"),
+                    assignee=self._visibility.values.get("viewer"),
                 )
                 .on_conflict_do_nothing(index_elements=["tenant_id", "channel_id", "customer_id"])
             )
@@ -222,12 +229,12 @@ class SqlConversationRepository:
         return bool(await self._connection.scalar(query))
 
     async def of_customers(self, customer_ids: Sequence[CustomerId]) -> list[Conversation]:
-        """All conversations of these customers, locked in id order.
+        """Lock and return all conversations of these customers, in id order.
 
         Raises:
-            ConversationNotFound: one of them is not seen.
+            ConversationNotFound: one of them is hidden from the viewer.
         """
-        theirs = (
+        query = (
             select(conversations)
             .where(
                 conversations.c.tenant_id == self._tenant_id,
@@ -236,12 +243,12 @@ class SqlConversationRepository:
             .order_by(conversations.c.id)
             .with_for_update(key_share=True)
         )
-        rows = (await self._connection.execute(theirs)).mappings().all()
-        if self._seen.values:
-            visible = (await self._connection.execute(self._visible(theirs))).all()
+        rows = (await self._connection.execute(query)).mappings().all()
+        if self._visibility.values:
+            visible = (await self._connection.execute(self._visible(query))).all()
             if len(visible) < len(rows):
                 raise ConversationNotFound
-        return [self._known(row) for row in rows]
+        return [self._get_or_track(row) for row in rows]
 
     async def take_lease(
         self, conversation_id: ConversationId, *, worker: UUID, for_: timedelta
@@ -249,11 +256,11 @@ class SqlConversationRepository:
         values = {"worker": worker, "lease": for_, **self._key(conversation_id)}
         if leased := await _TAKE_LEASE.fetch(self._connection, values):
             [row] = leased
-            self._known(row)
+            self._get_or_track(row)
             return Lease(conversation_id=conversation_id, worker=worker, epoch=row["lease_epoch"])
         taken = (
             await self._connection.execute(
-                select(conversations.c.lease_until).where(*self._mine(conversation_id))
+                select(conversations.c.lease_until).where(*self._by_id(conversation_id))
             )
         ).one_or_none()
         return None if taken is None else LeaseTaken(taken.lease_until)
@@ -268,11 +275,11 @@ class SqlConversationRepository:
             "epochs": [lease.epoch for lease in leases],
             "lease": for_,
         }
-        ours = set((await self._connection.execute(_RENEW_LEASES, values)).scalars())
-        return {lease for lease in leases if lease.conversation_id in ours}
+        held = set((await self._connection.execute(_RENEW_LEASES, values)).scalars())
+        return {lease for lease in leases if lease.conversation_id in held}
 
     async def release_lease(self, lease: Lease) -> None:
-        await self._connection.execute(_RELEASE_LEASE, self._held(lease))
+        await self._connection.execute(_RELEASE_LEASE, self._lease_params(lease))
 
     async def begin_commit(
         self, lease: Lease, *, owner_epoch: int, inbound_seq: int | None
@@ -281,13 +288,13 @@ class SqlConversationRepository:
             "ai": Owner.AI.value,
             "as_owner": owner_epoch,
             "heard": inbound_seq,
-            **self._held(lease),
+            **self._lease_params(lease),
         }
         begun = await _BEGIN_COMMIT.fetch(self._connection, values)
         if not begun:
             return None
         [row] = begun
-        return ReplyCommitContext(self._remember(row), row["now"], inbox_is_behind=row["behind"])
+        return ReplyCommitContext(self._track(row), row["now"], inbox_is_behind=row["behind"])
 
     async def flush(self) -> list[DomainEvent]:
         events: list[DomainEvent] = []
@@ -304,30 +311,30 @@ class SqlConversationRepository:
         return events
 
     def forget(self, conversation_id: ConversationId) -> list[DomainEvent]:
-        """Drop a conversation that was merged away, and hand over its events."""
+        """Stop tracking a conversation that was merged into another, and return its events."""
         conversation, _ = self._loaded.pop(conversation_id)
         return conversation.pull_events()
 
     def _visible(self, statement: Select[Any]) -> Select[Any]:
-        if not self._seen.values:
+        if not self._visibility.values:
             return statement
-        return statement.where(self._seen.text(self._seen.condition))
+        return statement.where(self._visibility.text(self._visibility.condition))
 
     async def _first(self, statement: Any, values: dict[str, Any]) -> Conversation | None:
         row = (await self._connection.execute(statement, values)).mappings().one_or_none()
-        return None if row is None else self._known(row)
+        return None if row is None else self._get_or_track(row)
 
-    def _known(self, row: Mapping[Any, Any]) -> Conversation:
-        """One row is one object: asked twice, the same conversation comes back."""
+    def _get_or_track(self, row: Mapping[Any, Any]) -> Conversation:
+        """Return the tracked conversation for a row, so that one row is always one object."""
         known = self._loaded.get(row["id"])
-        return known[0] if known else self._remember(row)
+        return known[0] if known else self._track(row)
 
-    def _remember(self, row: Mapping[Any, Any]) -> Conversation:
+    def _track(self, row: Mapping[Any, Any]) -> Conversation:
         conversation = _conversation(row)
         self._loaded[conversation.id] = (conversation, _columns(conversation))
         return conversation
 
-    def _mine(self, conversation_id: ConversationId) -> tuple[Any, Any]:
+    def _by_id(self, conversation_id: ConversationId) -> tuple[Any, Any]:
         return (
             conversations.c.tenant_id == self._tenant_id,
             conversations.c.id == conversation_id,
@@ -336,15 +343,15 @@ class SqlConversationRepository:
     def _key(self, conversation_id: ConversationId) -> dict[str, Any]:
         return {"tenant": self._tenant_id, "conversation": conversation_id}
 
-    def _held(self, lease: Lease) -> dict[str, Any]:
+    def _lease_params(self, lease: Lease) -> dict[str, Any]:
         return {"epoch": lease.epoch, "worker": lease.worker, **self._key(lease.conversation_id)}
 
 
 @lru_cache(maxsize=128)
 def _change(names: tuple[str, ...]) -> Prepared:
-    """The statement that writes these columns of one conversation."""
+    """Build the statement that updates these columns of one conversation."""
     new = {name: bindparam(f"new_{name}", type_=conversations.c[name].type) for name in names}
-    return Prepared(_ONE.values(new))
+    return Prepared(_UPDATE_ONE.values(new))
 
 
 def _conversation(row: Mapping[Any, Any]) -> Conversation:
@@ -381,7 +388,7 @@ def _conversation(row: Mapping[Any, Any]) -> Conversation:
 
 
 def _columns(conversation: Conversation) -> dict[str, Any]:
-    """What verbs may change. The lease is not among it: only its own statements write it."""
+    """Return the columns that domain methods may change. The lease has its own statements."""
     handover = conversation.handover
     return {
         "customer_id": conversation.customer_id,

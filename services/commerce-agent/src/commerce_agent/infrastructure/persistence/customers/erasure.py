@@ -1,4 +1,4 @@
-"""A customer's rows go, and what the books need of them stays without a word of theirs."""
+"""Erase a customer's personal data, while anonymised orders remain for accounting."""
 
 from collections.abc import Sequence
 from typing import Final
@@ -31,15 +31,15 @@ _FILES: Final = text(
     ORDER BY path
     """
 )
-# What came in is known again by its hash, which stays.
-_RAW: Final = """
+# The hash is preserved, so a redelivered webhook is still recognised as a duplicate.
+_CLEAR_WEBHOOK_BODIES: Final = """
     UPDATE inbox_events SET body = '' WHERE tenant_id = :tenant AND state <> 'received'
       AND (id IN (SELECT inbox_id FROM messages WHERE tenant_id = :tenant
                   AND conversation_id = ANY(:conversations))
            OR EXISTS (SELECT FROM unnest(CAST(:numbers AS text[])) AS n
                       WHERE position(convert_to(n, 'UTF8') IN body) > 0))
 """
-_WORDS: Final = """
+_CLEAR_FREE_TEXT: Final = """
     WITH theirs AS (
         UPDATE tickets SET subject = 'Forgotten', description = '', checklist = '[]',
                            customer_id = NULL, conversation_id = NULL, version = version + 1
@@ -53,8 +53,8 @@ _WORDS: Final = """
     )
     SELECT forget_words(ARRAY(SELECT id FROM theirs), ARRAY(SELECT id FROM bought))
 """
-_THEIRS: Final = "conversation_id = ANY(:conversations)"
-_ROWS: Final = tuple(
+_IN_CONVERSATIONS: Final = "conversation_id = ANY(:conversations)"
+_DELETE_ROWS: Final = tuple(
     f"DELETE FROM {table} WHERE tenant_id = :tenant AND {which}"  # noqa: S608 - our own names
     for table, which in (
         (
@@ -62,13 +62,13 @@ _ROWS: Final = tuple(
             "turn_id IN (SELECT id FROM turns WHERE tenant_id = :tenant"
             " AND conversation_id = ANY(:conversations))",
         ),
-        ("turns", _THEIRS),
-        ("notes", _THEIRS),
-        ("drafts", _THEIRS),
-        ("participants", _THEIRS),
-        ("conversation_labels", _THEIRS),
-        ("messages", _THEIRS),
-        ("sends", _THEIRS),
+        ("turns", _IN_CONVERSATIONS),
+        ("notes", _IN_CONVERSATIONS),
+        ("drafts", _IN_CONVERSATIONS),
+        ("participants", _IN_CONVERSATIONS),
+        ("conversation_labels", _IN_CONVERSATIONS),
+        ("messages", _IN_CONVERSATIONS),
+        ("sends", _IN_CONVERSATIONS),
         ("queue_messages", "key = ANY(:keys)"),
         ("dead_letters", "key = ANY(:keys)"),
         ("conversations", "id = ANY(:conversations)"),
@@ -77,16 +77,25 @@ _ROWS: Final = tuple(
         ("customer_aliases", "customer_id = :customer"),
     )
 )
-_SHELL: Final = """
+_ANONYMISE_CUSTOMER: Final = """
     UPDATE customers SET name = NULL, phone = NULL, address = NULL, language = NULL, note = NULL,
                          version = version + 1
     WHERE tenant_id = :tenant AND id = :customer
 """
-_GONE: Final = """
+_DELETE_CUSTOMER: Final = """
     DELETE FROM customers WHERE tenant_id = :tenant AND id = :customer
       AND NOT EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer)
 """
-_FORGET: Final = [text(each) for each in (_RAW, _WORDS, *_ROWS, _SHELL, _GONE)]
+_ERASE_STATEMENTS: Final = [
+    text(each)
+    for each in (
+        _CLEAR_WEBHOOK_BODIES,
+        _CLEAR_FREE_TEXT,
+        *_DELETE_ROWS,
+        _ANONYMISE_CUSTOMER,
+        _DELETE_CUSTOMER,
+    )
+]
 
 
 async def erase_customer_data(
@@ -97,14 +106,14 @@ async def erase_customer_data(
     conversations: Sequence[ConversationId],
     addresses: Sequence[str],
 ) -> Sequence[str] | None:
-    """Delete what a customer and staff said to each other, and the customer too where no order
-    needs them. Their conversations are locked.
+    """Delete a customer's conversations, and the customer too unless orders refer to them.
+
+    The conversations must be locked.
 
     Returns:
-        Where the files of the conversations lie; ``None`` when something is under way, and nothing
-        has happened.
+        The paths of the chat attachments, or ``None`` if an open order or send blocked the erasure.
     """
-    names = {
+    params = {
         "tenant": tenant_id,
         "customer": customer_id,
         "conversations": list(conversations),
@@ -112,9 +121,9 @@ async def erase_customer_data(
         "addresses": list(addresses),
         "numbers": [address.partition("@")[0] for address in addresses],
     }
-    if (await connection.execute(_BUSY, names)).scalar_one():
+    if (await connection.execute(_BUSY, params)).scalar_one():
         return None
-    files = (await connection.execute(_FILES, names)).scalars().all()
-    for statement in _FORGET:
-        await connection.execute(statement, names)
+    files = (await connection.execute(_FILES, params)).scalars().all()
+    for statement in _ERASE_STATEMENTS:
+        await connection.execute(statement, params)
     return [path for path in files if is_private(path)]

@@ -1,4 +1,4 @@
-"""Customers as screens see them, in SQL."""
+"""SQL read queries for customers."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -29,7 +29,7 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlCustomerQueries:
-    """Answers `CustomerQueries`, each in a transaction of its own."""
+    """SQL implementation of `CustomerQueries`. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -75,7 +75,7 @@ class SqlCustomerQueries:
 
 def _contains(part: str) -> ColumnElement[bool]:
     matches = [customers.c.name.icontains(part, autoescape=True)]
-    # 0812-3456 and +62 812 3456 are kept as +628123456
+    # 0812-3456 and +62 812 3456 are both stored as +628123456
     digits = re.sub(r"\D", "", part).removeprefix("62").lstrip("0")
     if digits:
         matches.append(customers.c.phone.contains(digits))

@@ -1,4 +1,4 @@
-"""Customers and their WhatsApp addresses in SQL."""
+"""SQL storage for customers and their WhatsApp addresses."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
@@ -43,9 +43,9 @@ _ADDRESSES = (
     .label("addresses")
 )
 CUSTOMER_COLUMNS = (customers, _ADDRESSES)
-"""A customer's row with the addresses in it, oldest first."""
+"""A customer's columns and WhatsApp addresses, oldest address first."""
 
-# Sorted, so that two who ask for the same pair never wait for each other.
+# Locks are taken in sorted order to prevent deadlocks.
 _LOCK_ADDRESSES = text(
     "SELECT pg_advisory_xact_lock(hashtextextended(:tenant || ' ' || address, 0))"
     " FROM (SELECT unnest(:addresses) AS address ORDER BY 1) AS wanted"
@@ -69,12 +69,12 @@ _COUNT_ORDERS = text(
 
 
 class SqlCustomerRepository:
-    """The customers of one tenant, inside its transaction."""
+    """SQL repository for one tenant's customers, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: IdentityMap[Customer] = IdentityMap(_to_row)
+        self._identity_map: IdentityMap[Customer] = IdentityMap(_to_row)
 
     async def get(self, customer_id: CustomerId) -> Customer:
         customer = await self.find(customer_id)
@@ -83,7 +83,7 @@ class SqlCustomerRepository:
         return customer
 
     async def find(self, customer_id: CustomerId) -> Customer | None:
-        known = self._kept.find(customer_id)
+        known = self._identity_map.find(customer_id)
         if known is not None:
             return known
         found = await self._select(customers.c.id == customer_id)
@@ -118,16 +118,16 @@ class SqlCustomerRepository:
 
     async def count_orders(self, customer_ids: Iterable[CustomerId]) -> None:
         for customer_id in sorted(set(customer_ids)):
-            whose = {"tenant": self._tenant_id, "customer": customer_id}
-            # the lock first: an order that is paid beside this one must be seen by the later count
-            await self._connection.execute(_LOCK_CUSTOMER, whose)
-            await self._connection.execute(_COUNT_ORDERS, whose)
+            params = {"tenant": self._tenant_id, "customer": customer_id}
+            # lock first, so that the later count sees an order that is paid concurrently
+            await self._connection.execute(_LOCK_CUSTOMER, params)
+            await self._connection.execute(_COUNT_ORDERS, params)
 
     def add(self, customer: Customer) -> None:
-        self._kept.add(customer)
+        self._identity_map.add(customer)
 
     async def flush(self) -> list[DomainEvent]:
-        for customer in self._kept.new():
+        for customer in self._identity_map.new():
             await self._connection.execute(
                 insert(customers).values(
                     tenant_id=self._tenant_id,
@@ -136,8 +136,8 @@ class SqlCustomerRepository:
                     **_columns(_to_row(customer)),
                 )
             )
-            await self._learn(customer, known=())
-        for customer, changes, before in self._kept.changed():
+            await self._insert_addresses(customer, known=())
+        for customer, changes, before in self._identity_map.changed():
             await write_changes(
                 self._connection,
                 customers,
@@ -146,8 +146,8 @@ class SqlCustomerRepository:
                 changes=_columns(changes),
             )
             if "addresses" in changes:
-                await self._learn(customer, known=before["addresses"])
-        return self._kept.settle()
+                await self._insert_addresses(customer, known=before["addresses"])
+        return self._identity_map.settle()
 
     async def _select(self, which: Any) -> Sequence[Customer]:
         query = (
@@ -156,21 +156,21 @@ class SqlCustomerRepository:
             .order_by(customers.c.id)
         )
         rows = (await self._connection.execute(query)).mappings()
-        return [self._kept.load(_to_customer(row)) for row in rows]
+        return [self._identity_map.load(_to_customer(row)) for row in rows]
 
-    async def _learn(self, customer: Customer, *, known: Sequence[str]) -> None:
+    async def _insert_addresses(self, customer: Customer, *, known: Sequence[str]) -> None:
         for address in customer.addresses:
             if address in known:
                 continue
             claim = upsert(customer_aliases).values(
                 tenant_id=self._tenant_id, address=address, customer_id=customer.id
             )
-            ours = claim.on_conflict_do_update(
+            statement = claim.on_conflict_do_update(
                 constraint="pk_customer_aliases",
                 set_={"customer_id": claim.excluded.customer_id},
                 where=customer_aliases.c.customer_id == claim.excluded.customer_id,
             )
-            if (await self._connection.execute(ours)).rowcount != 1:
+            if (await self._connection.execute(statement)).rowcount != 1:
                 raise AddressTaken
 
 

@@ -1,4 +1,4 @@
-"""Labels in SQL."""
+"""SQL storage for labels."""
 
 from collections.abc import Collection, Sequence
 from uuid import UUID
@@ -24,7 +24,7 @@ from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING
 from commerce_agent.infrastructure.persistence.helpdesk.tables import labels
 from shared.kernel.ids import ConversationId, TenantId, new_ids
 
-# Sorted, so that two batches that meet take the index's entries in the same order.
+# Rows are inserted in sorted order, so that concurrent batches do not deadlock.
 _APPLY = """
     INSERT INTO conversation_labels (tenant_id, id, conversation_id, label_id, applied_by, actor,
                                      reason, confidence, batch_id)
@@ -39,7 +39,7 @@ _APPLY = """
     ON CONFLICT (tenant_id, conversation_id, label_id) WHERE removed_at IS NULL DO NOTHING
     RETURNING conversation_id, label_id
 """
-_TAKE_OFF = """
+_REMOVE = """
     UPDATE conversation_labels SET removed_by = :actor, removed_at = platform_now()
     WHERE tenant_id = :tenant AND conversation_id = :conversation AND label_id = :label
       AND removed_at IS NULL AND {beside}
@@ -57,7 +57,7 @@ class SqlLabelRepository(OneRowRepository[Label]):
         self, connection: AsyncConnection, tenant_id: TenantId, seen: VisibilityFilter = EVERYTHING
     ) -> None:
         super().__init__(connection, tenant_id, _LABELS)
-        self._seen = seen
+        self._visibility = seen
 
     async def usable(self) -> Sequence[Label]:
         found = await self._all(labels.c.active)
@@ -78,29 +78,33 @@ class SqlLabelRepository(OneRowRepository[Label]):
             }
             for row_id, label in zip(new_ids(len(labels)), labels, strict=True)
         ]
-        names = {"tenant": self._tenant_id, "batch": batch_id, "labels": rows}
-        statement = self._seen.text(_APPLY.format(seen=self._seen.condition))
+        params = {"tenant": self._tenant_id, "batch": batch_id, "labels": rows}
+        statement = self._visibility.text(_APPLY.format(seen=self._visibility.condition))
         put_on = statement.bindparams(bindparam("labels", type_=JSONB))
-        return [LabelAssignment(*row) for row in await self._connection.execute(put_on, names)]
+        return [LabelAssignment(*row) for row in await self._connection.execute(put_on, params)]
 
     async def take_off(
         self, conversation_id: ConversationId, label_id: LabelId, *, actor: str
     ) -> bool:
-        names = {
+        params = {
             "tenant": self._tenant_id,
             "conversation": conversation_id,
             "label": label_id,
             "actor": actor,
         }
-        return (await self._connection.execute(self._standing(_TAKE_OFF), names)).rowcount == 1
+        return (
+            await self._connection.execute(self._with_visibility(_REMOVE), params)
+        ).rowcount == 1
 
     async def undo(self, batch_id: UUID, *, actor: str) -> Sequence[LabelAssignment]:
-        names = {"tenant": self._tenant_id, "batch": batch_id, "actor": actor}
-        gone = await self._connection.execute(self._standing(_UNDO), names)
-        return [LabelAssignment(*row) for row in gone]
+        params = {"tenant": self._tenant_id, "batch": batch_id, "actor": actor}
+        removed = await self._connection.execute(self._with_visibility(_UNDO), params)
+        return [LabelAssignment(*row) for row in removed]
 
-    def _standing(self, statement: str) -> TextClause:
-        return self._seen.text(statement.format(beside=self._seen.beside("conversation_labels")))
+    def _with_visibility(self, statement: str) -> TextClause:
+        return self._visibility.text(
+            statement.format(beside=self._visibility.beside("conversation_labels"))
+        )
 
 
 def _to_row(label: Label) -> Row:

@@ -1,4 +1,4 @@
-"""Labels and quick replies as screens see them, in SQL."""
+"""SQL read queries for labels and quick replies."""
 
 import builtins
 
@@ -28,7 +28,7 @@ from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
-_STANDING = """
+_APPLIED_LABELS = """
     SELECT s.label_id, l.name, l.color, s.applied_by, s.actor,
            s.reason, s.confidence, s.applied_at
     FROM conversations
@@ -41,13 +41,11 @@ _STANDING = """
 
 
 class SqlHelpdeskQueries:
-    """Answers `HelpdeskQueries`, each in a transaction of its own; conversations that are not
-    ``seen``
-    are not there, and not counted."""
+    """SQL implementation of `HelpdeskQueries`. Hidden conversations are not found or counted."""
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
-        self._standing = seen.text(_STANDING.format(seen=seen.condition))
+        self._applied_labels = seen.text(_APPLIED_LABELS.format(seen=seen.condition))
         self._counted = seen.text(seen.beside("conversation_labels"))
 
     async def label(self, tenant_id: TenantId, label_id: LabelId) -> Label:
@@ -59,7 +57,7 @@ class SqlHelpdeskQueries:
         return to_label(row)
 
     async def labels(self, tenant_id: TenantId) -> builtins.list[tuple[Label, int]]:
-        standing = (
+        counts = (
             select(conversation_labels.c.label_id, func.count().label("count"))
             .where(
                 conversation_labels.c.tenant_id == tenant_id,
@@ -70,8 +68,8 @@ class SqlHelpdeskQueries:
             .subquery()
         )
         query = (
-            select(labels, func.coalesce(standing.c.count, 0).label("conversations"))
-            .outerjoin(standing, standing.c.label_id == labels.c.id)
+            select(labels, func.coalesce(counts.c.count, 0).label("conversations"))
+            .outerjoin(counts, counts.c.label_id == labels.c.id)
             .where(labels.c.tenant_id == tenant_id)
             .order_by(labels.c.name)
         )
@@ -82,9 +80,9 @@ class SqlHelpdeskQueries:
     async def labels_on(
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> builtins.list[AppliedLabelRow]:
-        names = {"tenant": tenant_id, "conversation": conversation_id}
+        params = {"tenant": tenant_id, "conversation": conversation_id}
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(self._standing, names)).all()
+            rows = (await tx.connection.execute(self._applied_labels, params)).all()
         if not rows:
             raise ConversationNotFound
         return [

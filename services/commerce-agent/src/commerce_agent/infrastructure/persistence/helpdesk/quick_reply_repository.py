@@ -1,4 +1,4 @@
-"""Quick replies in SQL."""
+"""SQL storage for quick replies."""
 
 from collections.abc import Sequence
 

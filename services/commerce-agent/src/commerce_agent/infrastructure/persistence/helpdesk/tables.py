@@ -1,4 +1,4 @@
-"""The commerce context's tables of what staff work with in conversations."""
+"""Helpdesk tables: labels, quick replies, notes, participants and drafts."""
 
 from sqlalchemy import (
     Boolean,
@@ -78,8 +78,7 @@ conversation_labels = Table(
     ),
     Index("ix_conversation_labels_batch", "tenant_id", "batch_id"),
 )
-"""Each time a label was put on. A row stays when it is taken off: who put it there, and why, is
-asked afterwards."""
+"""One row per application of a label. Removed labels keep their row as an audit trail."""
 
 quick_replies = Table(
     "quick_replies",
@@ -118,7 +117,7 @@ notes = Table(
     ),
     Index("ix_notes_conversation", "tenant_id", "conversation_id", "id"),
 )
-"""What staff write to each other; the customer never sees it."""
+"""Internal staff notes, never shown to the customer."""
 
 participants = Table(
     "participants",
@@ -135,7 +134,7 @@ participants = Table(
     ForeignKeyConstraint(["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"]),
     Index("ix_participants_member", "tenant_id", "member_id"),
 )
-"""Members who take part in a conversation without having it: they see it whatever else they see."""
+"""Members who follow a conversation without being its assignee. They can always see it."""
 
 drafts = Table(
     "drafts",
@@ -151,4 +150,4 @@ drafts = Table(
     ),
     ForeignKeyConstraint(["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"]),
 )
-"""What a member has begun to write and not sent; nobody else sees it."""
+"""A member's unsent reply, visible only to that member."""

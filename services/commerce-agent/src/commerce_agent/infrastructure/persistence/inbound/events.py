@@ -1,4 +1,4 @@
-"""The inbox in PostgreSQL, from the reading side."""
+"""SQL access to the webhook inbox, for the workers that process it."""
 
 import hashlib
 from collections.abc import Sequence
@@ -24,8 +24,11 @@ INBOX_IS_BEHIND = """
     (SELECT min(e.received_at) IS NOT NULL FROM inbox_events e
      WHERE e.tenant_id = {tenant} AND e.state = 'received')
 """
-"""Whether the tenant has unsettled events. A turn reads this within statements that it sends
-anyway, and searches the events only then. ``min`` makes the planner take the partial index."""
+"""True if the tenant has unprocessed events.
+
+A turn adds this to statements that it sends anyway, and searches the events only if it is true.
+``min`` makes the planner use the partial index.
+"""
 _UNSETTLED = Prepared(
     """
     SELECT body FROM (
@@ -42,7 +45,7 @@ _UNSETTLED = Prepared(
 
 
 class SqlInbox:
-    """Keeps the promises of `Inbox`."""
+    """SQL implementation of `Inbox`."""
 
     def __init__(self, tx: Transaction) -> None:
         self._tx = tx
@@ -107,5 +110,5 @@ class SqlInbox:
 
 
 def inbox_task(inbox_id: InboxId, source: str) -> Task:
-    """The work that an event waiting in the inbox is."""
+    """Build the task that processes an inbox event."""
     return Task(queue=Queue.CRM_TASKS, kind=f"inbox.{source}", key=str(inbox_id))

@@ -1,4 +1,4 @@
-"""Events that wait for their message, in PostgreSQL."""
+"""SQL storage for events that arrive before the message they refer to."""
 
 from datetime import timedelta
 
@@ -10,11 +10,11 @@ from commerce_agent.application.ports.out_of_order_events import OutOfOrderEvent
 from commerce_agent.infrastructure.persistence.tables import early_events
 from shared.kernel.ids import ChannelId, TenantId
 
-_ALONE = text("SELECT pg_advisory_xact_lock(hashtextextended(:name, 0))")
+_LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended(:name, 0))")
 
 
 class SqlOutOfOrderEventStore:
-    """Keeps the promises of `OutOfOrderEventStore`."""
+    """SQL implementation of `OutOfOrderEventStore`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -22,7 +22,7 @@ class SqlOutOfOrderEventStore:
 
     async def alone(self, channel_id: ChannelId, native_id: str) -> None:
         name = f"early {channel_id} {native_id}"
-        await self._connection.execute(_ALONE, {"name": name})
+        await self._connection.execute(_LOCK, {"name": name})
 
     async def keep(self, channel_id: ChannelId, native_id: str, event: OutOfOrderEvent) -> None:
         statement = insert(early_events).values(

@@ -1,4 +1,4 @@
-"""A shop's own notices in SQL."""
+"""SQL storage for a shop's custom notification templates."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -14,7 +14,7 @@ from shared.kernel.ids import TenantId
 
 
 class SqlNotificationTemplateStore:
-    """Keeps the promises of `NotificationTemplateStore`."""
+    """SQL implementation of `NotificationTemplateStore`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -37,12 +37,12 @@ class SqlNotificationTemplateStore:
         return [_to_template(row) for row in (await self._connection.execute(query)).mappings()]
 
     async def put(self, template: NotificationTemplate) -> None:
-        said = {"text": template.text, "is_sent": template.is_sent}
+        values = {"text": template.text, "is_sent": template.is_sent}
         key = {"occasion": template.occasion.value, "language": template.language}
         await self._connection.execute(
             upsert(notice_templates)
-            .values(tenant_id=self._tenant_id, **key, **said)
-            .on_conflict_do_update(index_elements=["tenant_id", *key], set_=said)
+            .values(tenant_id=self._tenant_id, **key, **values)
+            .on_conflict_do_update(index_elements=["tenant_id", *key], set_=values)
         )
 
     async def remove(self, occasion: NotificationKind, language: str) -> None:

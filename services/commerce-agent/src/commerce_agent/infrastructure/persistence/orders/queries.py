@@ -1,4 +1,4 @@
-"""Orders as screens see them, in SQL."""
+"""SQL read queries for orders."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -23,7 +23,7 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlOrderQueries:
-    """Answers `OrderQueries`, each in a transaction of its own."""
+    """SQL implementation of `OrderQueries`. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database

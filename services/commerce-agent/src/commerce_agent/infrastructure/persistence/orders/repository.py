@@ -1,4 +1,4 @@
-"""Orders and their lines in SQL."""
+"""SQL storage for orders and their lines."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -46,12 +46,12 @@ _LOCK_BASKET = text(
 
 
 class SqlOrderRepository:
-    """The orders of one tenant, inside its transaction."""
+    """SQL repository for one tenant's orders, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: IdentityMap[Order] = IdentityMap(_to_row)
+        self._identity_map: IdentityMap[Order] = IdentityMap(_to_row)
 
     async def get(self, order_id: OrderId) -> Order:
         order = await self.find(order_id)
@@ -60,7 +60,7 @@ class SqlOrderRepository:
         return order
 
     async def find(self, order_id: OrderId) -> Order | None:
-        return self._kept.find(order_id) or await self._first(orders.c.id == order_id)
+        return self._identity_map.find(order_id) or await self._first(orders.c.id == order_id)
 
     async def find_by_number(self, number: str) -> Order | None:
         return await self._first(orders.c.number == number)
@@ -101,10 +101,10 @@ class SqlOrderRepository:
         )
 
     def add(self, order: Order) -> None:
-        self._kept.add(order)
+        self._identity_map.add(order)
 
     async def flush(self) -> list[DomainEvent]:
-        for order in self._kept.new():
+        for order in self._identity_map.new():
             row = _to_row(order)
             lines = row.pop("lines")
             await self._connection.execute(
@@ -119,7 +119,7 @@ class SqlOrderRepository:
                 )
             )
             await self._write_lines(order, lines, before=())
-        for order, changes, before in self._kept.changed():
+        for order, changes, before in self._identity_map.changed():
             own = {name: value for name, value in changes.items() if name != "lines"}
             await write_changes(
                 self._connection,
@@ -130,17 +130,17 @@ class SqlOrderRepository:
             )
             if "lines" in changes:
                 await self._write_lines(order, changes["lines"], before=before["lines"])
-        return self._kept.settle()
+        return self._identity_map.settle()
 
     async def _first(self, which: Any) -> Order | None:
         query = select(orders).where(orders.c.tenant_id == self._tenant_id, which).with_for_update()
         found = await read_orders(self._connection, self._tenant_id, query)
-        return self._kept.load(found[0]) if found else None
+        return self._identity_map.load(found[0]) if found else None
 
     async def _write_lines(
         self, order: Order, lines: Sequence[OrderLine], *, before: Sequence[OrderLine]
     ) -> None:
-        """All of them anew: a basket is small, and its draft is the only time they change."""
+        """Replace all lines. A basket is small, and lines change only while it is a draft."""
         if before:
             await self._connection.execute(
                 delete(order_lines).where(
@@ -171,11 +171,11 @@ class SqlOrderRepository:
 async def read_orders(
     connection: AsyncConnection, tenant_id: TenantId, query: Select[Any]
 ) -> list[Order]:
-    """The orders of a query over `orders`, each with its lines, for one more statement in all."""
+    """Run a query on `orders` and load the orders' lines with one extra statement."""
     rows = (await connection.execute(query)).mappings().all()
     if not rows:
         return []
-    held = (
+    lines_query = (
         select(order_lines)
         .where(
             order_lines.c.tenant_id == tenant_id,
@@ -184,7 +184,7 @@ async def read_orders(
         .order_by(order_lines.c.position)
     )
     lines: dict[OrderId, list[Mapping[Any, Any]]] = {row["id"]: [] for row in rows}
-    for line in (await connection.execute(held)).mappings():
+    for line in (await connection.execute(lines_query)).mappings():
         lines[line["order_id"]].append(line)
     return [_to_order(row, lines[row["id"]]) for row in rows]
 
@@ -214,10 +214,10 @@ def _to_row(order: Order) -> Row:
     }
 
 
-def _called_off_row(wish: CancellationRequest | None) -> Row | None:
-    if wish is None:
+def _called_off_row(request: CancellationRequest | None) -> Row | None:
+    if request is None:
         return None
-    return {"actor": wish.actor, "reason": wish.reason, "at": wish.at.isoformat()}
+    return {"actor": request.actor, "reason": request.reason, "at": request.at.isoformat()}
 
 
 def _to_called_off(row: Mapping[str, Any] | None) -> CancellationRequest | None:
@@ -231,11 +231,11 @@ def _to_called_off(row: Mapping[str, Any] | None) -> CancellationRequest | None:
 def _delivery_row(delivery: Delivery | None) -> Row | None:
     if delivery is None:
         return None
-    place = delivery.location
+    location = delivery.location
     return {
         "method": delivery.method.value,
         "address": delivery.address,
-        "location": [place.latitude, place.longitude] if place else None,
+        "location": [location.latitude, location.longitude] if location else None,
     }
 
 

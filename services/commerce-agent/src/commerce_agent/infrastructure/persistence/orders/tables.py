@@ -1,4 +1,4 @@
-"""The commerce context's tables of orders and of the stock that they move."""
+"""Tables for orders and stock movements."""
 
 from sqlalchemy import (
     BigInteger,
@@ -71,9 +71,11 @@ orders = Table(
     ),
     Index("ix_orders_holds", "expires_at", postgresql_where=text("status = 'confirmed'")),
 )
-"""The trigger ``orders_follow_the_graph`` lets an order go only where `OrderStatus` leads, and
-``orders_add_up`` compares ``subtotal`` with the lines at the commit. ``asked_in`` is the reply that
-asks the customer to agree to what was shown."""
+"""Orders. The trigger ``orders_follow_the_graph`` enforces the `OrderStatus` transitions, and
+``orders_add_up`` checks ``subtotal`` against the lines at commit.
+
+``asked_in`` is the reply that asks the customer to confirm the recap.
+"""
 
 order_lines = Table(
     "order_lines",
@@ -94,7 +96,7 @@ order_lines = Table(
     CheckConstraint("quantity between 1 and 100000", name="quantity"),
     Index("ix_order_lines_variant", "tenant_id", "variant_id"),
 )
-"""Name and price as they were when the line was added."""
+"""Order lines, with the name and price at the time they were added."""
 
 order_numbers = Table(
     "order_numbers",
@@ -106,7 +108,7 @@ order_numbers = Table(
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     CheckConstraint("month ~ '^[0-9]{4}$'", name="month"),
 )
-"""The last number that a shop gave in a month (``yymm``, by the shop's clock)."""
+"""The last order number per shop and month (``yymm``, in the shop's time zone)."""
 
 stock_movements = Table(
     "stock_movements",
@@ -134,5 +136,4 @@ stock_movements = Table(
     Index("ix_stock_movements_variant", "tenant_id", "variant_id"),
     Index("ix_stock_movements_order", "tenant_id", "order_id"),
 )
-"""What each change added to a variant's columns of the same names. Rows are only added, and their
-sums are the columns."""
+"""The append-only stock ledger. Its ``on_hand`` and ``reserved`` sum to the variant's columns."""

@@ -1,4 +1,4 @@
-"""Payment accounts in SQL."""
+"""SQL storage for payment accounts."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -28,12 +28,12 @@ from shared.kernel.ids import TenantId
 
 
 class SqlPaymentAccountRepository:
-    """The payment accounts of one tenant, inside its transaction."""
+    """SQL repository for one tenant's payment accounts, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: IdentityMap[PaymentAccount] = IdentityMap(_to_row)
+        self._identity_map: IdentityMap[PaymentAccount] = IdentityMap(_to_row)
 
     async def get(self, account_id: PaymentAccountId) -> PaymentAccount:
         account = await self.find(account_id)
@@ -42,14 +42,14 @@ class SqlPaymentAccountRepository:
         return account
 
     async def find(self, account_id: PaymentAccountId) -> PaymentAccount | None:
-        known = self._kept.find(account_id)
+        known = self._identity_map.find(account_id)
         if known is not None:
             return known
         query = select(payment_accounts).where(
             payment_accounts.c.tenant_id == self._tenant_id, payment_accounts.c.id == account_id
         )
         row = (await self._connection.execute(query)).mappings().one_or_none()
-        return None if row is None else self._kept.load(_to_account(row))
+        return None if row is None else self._identity_map.load(_to_account(row))
 
     async def all(self) -> Sequence[PaymentAccount]:
         query = (
@@ -58,24 +58,26 @@ class SqlPaymentAccountRepository:
             .order_by(payment_accounts.c.id)
         )
         rows = (await self._connection.execute(query)).mappings()
-        return [self._kept.load(_to_account(row)) for row in rows]
+        return [self._identity_map.load(_to_account(row)) for row in rows]
 
     def add(self, account: PaymentAccount) -> None:
-        self._kept.add(account)
+        self._identity_map.add(account)
 
     async def remove(self, account: PaymentAccount) -> None:
-        gone = delete(payment_accounts).where(
+        statement = delete(payment_accounts).where(
             payment_accounts.c.tenant_id == self._tenant_id, payment_accounts.c.id == account.id
         )
         try:
-            await self._connection.execute(gone)
+            await self._connection.execute(statement)
         except IntegrityError as error:
             raise PaymentAccountInUse from error
 
     async def flush(self) -> list[DomainEvent]:
         try:
-            # whoever gives the default up goes first: there is never more than one
-            for account, changes, _ in sorted(self._kept.changed(), key=lambda c: c[0].is_default):
+            # clear the old default first: a unique index allows only one
+            for account, changes, _ in sorted(
+                self._identity_map.changed(), key=lambda c: c[0].is_default
+            ):
                 await write_changes(
                     self._connection,
                     payment_accounts,
@@ -83,7 +85,7 @@ class SqlPaymentAccountRepository:
                     aggregate=account,
                     changes=changes,
                 )
-            for account in self._kept.new():
+            for account in self._identity_map.new():
                 await self._connection.execute(
                     insert(payment_accounts).values(
                         tenant_id=self._tenant_id,
@@ -99,7 +101,7 @@ class SqlPaymentAccountRepository:
                 case "uq_payment_accounts_default":
                     raise VersionConflict from error
             raise
-        return self._kept.settle()
+        return self._identity_map.settle()
 
 
 def _to_row(account: PaymentAccount) -> Row:

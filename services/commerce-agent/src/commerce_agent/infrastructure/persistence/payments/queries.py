@@ -1,4 +1,4 @@
-"""Payments as screens see them, in SQL."""
+"""SQL read queries for payments."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -26,7 +26,7 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlPaymentQueries:
-    """Answers `PaymentQueries`, each in a transaction of its own."""
+    """SQL implementation of `PaymentQueries`. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database

@@ -1,4 +1,4 @@
-"""Days of payments that were compared with their providers' books, in SQL."""
+"""SQL storage for daily payment reconciliations."""
 
 from collections.abc import Mapping
 from dataclasses import asdict
@@ -31,7 +31,7 @@ _NEXT = text(
     ORDER BY p.id LIMIT 1
     """
 ).bindparams(bindparam("tenant", type_=PG_UUID), bindparam("day", type_=Date))
-_NOTE = text(
+_RECORD = text(
     """
     INSERT INTO reconciliations AS r (tenant_id, day, checked, differences, last_id)
     VALUES (:tenant, :day, 1, :found, :payment)
@@ -54,7 +54,7 @@ _CLOSE = text(
 
 
 class SqlReconciliations:
-    """Keeps the promises of `ReconciliationStore`."""
+    """SQL implementation of `ReconciliationStore`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -67,7 +67,7 @@ class SqlReconciliations:
     async def note(self, day: date, payment_id: PaymentId, difference: Difference | None) -> None:
         found = [] if difference is None else [_to_json(difference)]
         values = self._of(day) | {"payment": payment_id, "found": found}
-        await self._connection.execute(_NOTE, values)
+        await self._connection.execute(_RECORD, values)
 
     async def close(self, day: date) -> None:
         await self._connection.execute(_CLOSE, self._of(day))

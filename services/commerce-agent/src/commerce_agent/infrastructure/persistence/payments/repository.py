@@ -1,4 +1,4 @@
-"""Attempts to pay, their ledger, and what providers said of them, in SQL."""
+"""SQL storage for payments, their ledger entries and the audit log of provider responses."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -34,12 +34,12 @@ _LOCK_TRANSACTION = text(
 
 
 class SqlPaymentRepository:
-    """The payments of one tenant, inside its transaction."""
+    """SQL repository for one tenant's payments, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: IdentityMap[Payment] = IdentityMap(_to_row)
+        self._identity_map: IdentityMap[Payment] = IdentityMap(_to_row)
 
     async def get(self, payment_id: PaymentId) -> Payment:
         payment = await self.find(payment_id)
@@ -48,7 +48,7 @@ class SqlPaymentRepository:
         return payment
 
     async def find(self, payment_id: PaymentId) -> Payment | None:
-        known = self._kept.find(payment_id)
+        known = self._identity_map.find(payment_id)
         return known or next(iter(await self._select(payments.c.id == payment_id)), None)
 
     async def find_by_reference(
@@ -66,10 +66,10 @@ class SqlPaymentRepository:
         return await self._select(payments.c.order_id == order_id)
 
     def add(self, payment: Payment) -> None:
-        self._kept.add(payment)
+        self._identity_map.add(payment)
 
     async def flush(self) -> list[DomainEvent]:
-        for payment in self._kept.new():
+        for payment in self._identity_map.new():
             values = {
                 "tenant_id": self._tenant_id,
                 "id": payment.id,
@@ -85,7 +85,7 @@ class SqlPaymentRepository:
             }
             await self._connection.execute(insert(payments).values(values | _to_row(payment)))
             await self._post(payment, payment.pull_postings())
-        for payment, changes, _ in self._kept.changed():
+        for payment, changes, _ in self._identity_map.changed():
             await write_changes(
                 self._connection,
                 payments,
@@ -94,7 +94,7 @@ class SqlPaymentRepository:
                 changes=changes | {"updated_at": func.platform_now()},
             )
             await self._post(payment, payment.pull_postings())
-        return self._kept.settle()
+        return self._identity_map.settle()
 
     async def _select(self, which: Any) -> list[Payment]:
         query = (
@@ -103,7 +103,7 @@ class SqlPaymentRepository:
             .order_by(payments.c.id)
         )
         found = (await self._connection.execute(query)).mappings()
-        return [self._kept.load(to_payment(row)) for row in found]
+        return [self._identity_map.load(to_payment(row)) for row in found]
 
     async def _post(self, payment: Payment, postings: Sequence[Posting]) -> None:
         entries = [
@@ -127,7 +127,7 @@ class SqlPaymentRepository:
 
 
 class SqlPaymentAuditLog:
-    """Keeps the promises of `PaymentAuditLog`."""
+    """SQL implementation of `PaymentAuditLog`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -164,8 +164,8 @@ class SqlPaymentAuditLog:
     async def belongs_to_another(
         self, transaction_id: str, payment_id: PaymentId, *, only_inferred: bool = False
     ) -> bool:
-        names = {"tenant": str(self._tenant_id), "id": transaction_id}
-        await self._connection.execute(_LOCK_TRANSACTION, names)
+        params = {"tenant": str(self._tenant_id), "id": transaction_id}
+        await self._connection.execute(_LOCK_TRANSACTION, params)
         query = self._owner(transaction_id).where(payments.c.id != payment_id)
         if only_inferred:
             query = query.where(payment_events.c.is_reference_inferred)

@@ -1,4 +1,4 @@
-"""The sandbox's own tables: what a payment provider would know, never what the shop knows."""
+"""The sandbox payment provider's own table, separate from the shop's payment records."""
 
 from sqlalchemy import (
     BigInteger,
@@ -44,4 +44,4 @@ sandbox_payments = Table(
     CheckConstraint("state in ('open', 'failed', 'paid', 'cancelled', 'expired')", name="state"),
     CheckConstraint("(state = 'paid') = (paid is not null)", name="paid_has_amount"),
 )
-"""Pages on which somebody pretends to pay. ``refunds`` has the amount sent back under each key."""
+"""Simulated payment pages. ``refunds`` maps each idempotency key to the refunded amount."""

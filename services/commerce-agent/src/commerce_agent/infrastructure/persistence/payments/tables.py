@@ -1,4 +1,4 @@
-"""The commerce context's tables of payments."""
+"""Tables for payment accounts, payments, the ledger and reconciliations."""
 
 from sqlalchemy import (
     BigInteger,
@@ -48,7 +48,7 @@ payment_accounts = Table(
     CheckConstraint("active or not is_default", name="default_is_active"),
     CheckConstraint("provider <> 'sandbox' or not is_production", name="sandbox_has_no_money"),
 )
-"""Where a shop's money arrives. Secrets are sealed for their column and row."""
+"""A shop's accounts at payment providers. Secrets are encrypted per column and row."""
 
 payments = Table(
     "payments",
@@ -120,8 +120,11 @@ payments = Table(
     Index("ix_payments_checks", "check_at", postgresql_where=text("check_at is not null")),
     Index("ix_payments_created", "created_at"),
 )
-"""Attempts to pay, each a page at a provider. The trigger ``payments_follow_the_graph`` lets one go
-only where `PaymentStatus` leads, and counts money only that `payment_events` has evidence of."""
+"""Payment attempts, one per hosted page.
+
+The trigger ``payments_follow_the_graph`` enforces the `PaymentStatus` transitions and accepts only
+amounts that `payment_events` has evidence for.
+"""
 
 payment_events = Table(
     "payment_events",
@@ -146,7 +149,7 @@ payment_events = Table(
     Index("ix_payment_events_payment", "tenant_id", "payment_id"),
     Index("ix_payment_events_provider_id", "tenant_id", "provider_id"),
 )
-"""What providers answered when we asked. Rows are only added."""
+"""The append-only log of provider responses."""
 
 ledger_entries = Table(
     "ledger_entries",
@@ -168,9 +171,11 @@ ledger_entries = Table(
     Index("ix_ledger_entries_payment", "tenant_id", "payment_id"),
     Index("ix_ledger_entries_posting", "tenant_id", "posting_id"),
 )
-"""Double entry: what is debited is positive, what is credited negative. Rows are only added; at the
-commit each posting comes to zero, and each payment's columns are what its entries come to
-(``ledger_adds_up``)."""
+"""The append-only double-entry ledger.
+
+Debits are positive and credits negative. At commit, ``ledger_adds_up`` checks that each posting
+sums to zero and that each payment's balance matches its entries.
+"""
 
 reconciliations = Table(
     "reconciliations",
@@ -185,4 +190,4 @@ reconciliations = Table(
     PrimaryKeyConstraint("tenant_id", "day"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
 )
-"""A day's payments (by the shop's clock), compared with what their providers say afterwards."""
+"""The comparison of one day's payments (in the shop's time zone) with the providers' records."""

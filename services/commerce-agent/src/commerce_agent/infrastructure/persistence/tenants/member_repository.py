@@ -1,4 +1,4 @@
-"""The people of a shop in SQL."""
+"""SQL repository for a shop's staff members."""
 
 from collections.abc import Sequence
 
@@ -22,13 +22,13 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 from commerce_agent.infrastructure.persistence.tenants.tables import memberships
 from shared.kernel.ids import TenantId
 
-_ALONE = text(
+_LOCK_MEMBERS = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('members ' || :tenant, 0))"
 ).bindparams(bindparam("tenant", type_=Text))
 _OWNERS = text(
     "SELECT count(*) FROM memberships WHERE tenant_id = :tenant AND role = 'owner' AND active"
 )
-_IN_TURN = text(
+_NEXT_ROUND_ROBIN = text(
     """
     UPDATE memberships SET given_at = platform_now()
     WHERE tenant_id = :tenant AND id = (
@@ -59,14 +59,14 @@ class SqlMemberRepository(OneRowRepository[Member]):
         return await self._all()
 
     async def owners(self) -> int:
-        await self._connection.execute(_ALONE, {"tenant": str(self._tenant_id)})
+        await self._connection.execute(_LOCK_MEMBERS, {"tenant": str(self._tenant_id)})
         return int(await self._connection.scalar(_OWNERS, {"tenant": self._tenant_id}) or 0)
 
     async def next_in_turn(self, team: str | None = None) -> Member | None:
-        await self._connection.execute(_ALONE, {"tenant": str(self._tenant_id)})
-        names = {"tenant": self._tenant_id, "team": team, "online": ONLINE_WINDOW}
-        row = (await self._connection.execute(_IN_TURN, names)).mappings().one_or_none()
-        return None if row is None else self._kept.load(to_member(row))
+        await self._connection.execute(_LOCK_MEMBERS, {"tenant": str(self._tenant_id)})
+        params = {"tenant": self._tenant_id, "team": team, "online": ONLINE_WINDOW}
+        row = (await self._connection.execute(_NEXT_ROUND_ROBIN, params)).mappings().one_or_none()
+        return None if row is None else self._identity_map.load(to_member(row))
 
 
 def _to_row(member: Member) -> Row:

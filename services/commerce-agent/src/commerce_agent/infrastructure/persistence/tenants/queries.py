@@ -1,4 +1,4 @@
-"""Tenants as the operator sees them, in SQL."""
+"""SQL read queries for tenants, for the operator."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -22,7 +22,7 @@ from shared.persistence.tables import tenants
 
 
 class SqlTenantQueries:
-    """Answers `TenantQueries`, each in a short transaction of the operator's role."""
+    """SQL implementation of `TenantQueries`. Each call is a transaction as the operator role."""
 
     def __init__(self, database: Database) -> None:
         self._database = database

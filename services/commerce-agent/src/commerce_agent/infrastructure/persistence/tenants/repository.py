@@ -1,4 +1,4 @@
-"""Tenants in SQL: the one of a unit of work, and the registry that makes new ones."""
+"""SQL repository for the current tenant, and the registry that creates tenants."""
 
 from collections.abc import Mapping
 from dataclasses import asdict
@@ -41,22 +41,22 @@ class SqlTenantRepository:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._kept: IdentityMap[Tenant] = IdentityMap(_to_row)
+        self._identity_map: IdentityMap[Tenant] = IdentityMap(_to_row)
 
     async def get(self, tenant_id: TenantId) -> Tenant:
         if tenant_id != self._tenant_id:
             raise TenantNotFound
-        known = self._kept.find(tenant_id)
+        known = self._identity_map.find(tenant_id)
         if known is not None:
             return known
         query = select(tenants).where(tenants.c.id == tenant_id)
         row = (await self._connection.execute(query)).mappings().one_or_none()
         if row is None:
             raise TenantNotFound
-        return self._kept.load(to_tenant(row))
+        return self._identity_map.load(to_tenant(row))
 
     async def flush(self) -> list[DomainEvent]:
-        for tenant, changes, _ in self._kept.changed():
+        for tenant, changes, _ in self._identity_map.changed():
             await write_changes(
                 self._connection,
                 tenants,
@@ -64,12 +64,15 @@ class SqlTenantRepository:
                 aggregate=tenant,
                 changes=changes,
             )
-        return self._kept.settle()
+        return self._identity_map.settle()
 
 
 class SqlTenantRegistry:
-    """Writes the tenant's row as the operator, and what it tells of as the tenant: the row belongs
-    to nobody yet, the events already do."""
+    """Creates tenants.
+
+    The row is inserted as the operator role, because the tenant does not exist yet. Its events are
+    written as the tenant.
+    """
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -91,7 +94,7 @@ class SqlTenantRegistry:
 
 
 def to_profile(stored: Mapping[str, Any]) -> ShopProfile:
-    """Read a profile; unknown keys belong to a newer version and are passed over."""
+    """Parse a stored profile. Unknown keys come from a newer version and are ignored."""
     known = {name: stored[name] for name in _PROFILE if name in stored}
     for name in ("policies", "links"):
         if name in known:
@@ -143,7 +146,7 @@ def _selling_row(rules: SellingRules) -> Row:
 
 
 def to_selling(stored: Mapping[str, Any]) -> SellingRules:
-    """Read the rules; a shop that never said anything sells by the usual ones."""
+    """Parse stored selling rules. An empty value means the defaults."""
     if not stored:
         return SellingRules()
     shipping = stored["shipping"]
@@ -165,7 +168,7 @@ def to_selling(stored: Mapping[str, Any]) -> SellingRules:
 
 
 def _to_contact(stored: Mapping[str, Any]) -> dict[str, Any]:
-    """The rules that came later; a shop that has not said them since goes by the usual ones."""
+    """Parse the reminder, quiet hours and VIP rules, which older rows do not have."""
     if "vip" not in stored:
         return {}
     return {
@@ -180,7 +183,7 @@ def _plain(value: object) -> object:
 
 
 def to_tenant(row: Mapping[Any, Any]) -> Tenant:
-    """A tenant from its row."""
+    """Build a tenant from its row."""
     return Tenant(
         id=TenantId(row["id"]),
         slug=row["slug"],

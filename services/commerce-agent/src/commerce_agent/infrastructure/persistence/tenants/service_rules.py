@@ -1,4 +1,4 @@
-"""A shop's rules of service as its row keeps them."""
+"""Convert a shop's service rules to and from JSON."""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -10,12 +10,12 @@ from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 
 _MINUTE: Final = timedelta(minutes=1)
-_USUAL: Final = ServiceRules()
+_DEFAULTS: Final = ServiceRules()
 
 
 def service_row(rules: ServiceRules) -> Row:
-    """Nothing for a shop that never said anything, so that better defaults reach it."""
-    if rules == _USUAL:
+    """Serialize the rules. Defaults are stored as ``{}``, so the shop follows new defaults."""
+    if rules == _DEFAULTS:
         return {}
     return {
         "week": [[[shift.opens, shift.closes] for shift in day] for day in rules.week],
@@ -33,7 +33,7 @@ def service_row(rules: ServiceRules) -> Row:
 
 def to_service(stored: Mapping[str, Any]) -> ServiceRules:
     if not stored:
-        return _USUAL
+        return _DEFAULTS
     pause = stored["ai_returns_after"]
     return ServiceRules(
         week=tuple(tuple(Shift(*shift) for shift in day) for day in stored["week"]),

@@ -1,4 +1,4 @@
-"""Who works in a shop."""
+"""The table of shop memberships."""
 
 from sqlalchemy import (
     Boolean,
@@ -41,5 +41,8 @@ memberships = Table(
     CheckConstraint("sees in ('all', 'team', 'own')", name="sees"),
     Index("ix_memberships_id", "id"),
 )
-"""``id`` is the user's, who may work in several shops. ``given_at``: when they were last given a
-conversation in turn."""
+"""Staff memberships.
+
+``id`` is the user's id; a user may belong to several shops. ``given_at`` is the time of the
+member's last round-robin assignment.
+"""

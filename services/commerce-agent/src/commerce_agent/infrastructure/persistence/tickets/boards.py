@@ -1,4 +1,4 @@
-"""Boards and templates of tickets in SQL."""
+"""SQL repositories for ticket boards and templates."""
 
 from sqlalchemy import RowMapping, text
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -26,7 +26,7 @@ from commerce_agent.infrastructure.persistence.tickets.tables import ticket_boar
 from shared.kernel.ids import TenantId
 from shared.persistence.database import database_now
 
-_ALONE = text(
+_LOCK_COUNTER = text(
     "INSERT INTO ticket_numbers AS n (tenant_id, last) VALUES (:tenant, 0)"
     " ON CONFLICT (tenant_id) DO UPDATE SET last = n.last"
 )
@@ -40,8 +40,8 @@ class SqlTicketBoardRepository(OneRowRepository[TicketBoard]):
         found = self._new_default() or await self._first(ticket_boards.c.is_default)
         if found is not None:
             return found
-        await self._connection.execute(_ALONE, {"tenant": self._tenant_id})
-        found = await self._first(ticket_boards.c.is_default)  # somebody was quicker
+        await self._connection.execute(_LOCK_COUNTER, {"tenant": self._tenant_id})
+        found = await self._first(ticket_boards.c.is_default)  # may have been created concurrently
         if found is None:
             found = TicketBoard.create(
                 tenant_id=self._tenant_id,
@@ -53,7 +53,7 @@ class SqlTicketBoardRepository(OneRowRepository[TicketBoard]):
         return found
 
     def _new_default(self) -> TicketBoard | None:
-        return next((board for board in self._kept.new() if board.is_default), None)
+        return next((board for board in self._identity_map.new() if board.is_default), None)
 
 
 class SqlTicketTemplateRepository(OneRowRepository[TicketTemplate]):

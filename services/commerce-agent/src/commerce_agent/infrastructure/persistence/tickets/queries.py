@@ -1,4 +1,4 @@
-"""Tickets as screens see them, in SQL."""
+"""SQL read queries for tickets."""
 
 import builtins
 from decimal import Decimal
@@ -37,12 +37,11 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlTicketQueries:
-    """Answers `TicketQueries`, each in a transaction of its own; tickets of a conversation that is
-    not ``seen`` are not there."""
+    """SQL implementation of `TicketQueries`. Tickets of hidden conversations are not found."""
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
-        self._seen = seen.text(seen.beside("tickets"))
+        self._visibility = seen.text(seen.beside("tickets"))
 
     async def get(self, tenant_id: TenantId, ticket_id: TicketId) -> Ticket:
         found = await self._select(tenant_id, self._tickets(tenant_id, tickets.c.id == ticket_id))
@@ -59,7 +58,7 @@ class SqlTicketQueries:
         cursor: str | None = None,
     ) -> Page[Ticket]:
         limit = validate_limit(limit)
-        wanted = _wanted(which)
+        wanted = _conditions(which)
         if cursor is not None:
             wanted.append(tickets.c.id < decode_cursor(cursor, id=UUID)["id"])
         query = self._tickets(tenant_id, *wanted).order_by(tickets.c.id.desc()).limit(limit + 1)
@@ -104,7 +103,7 @@ class SqlTicketQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Comment]:
-        page = await self._told(tenant_id, ticket_comments, ticket_id, limit, cursor)
+        page = await self._page_for_ticket(tenant_id, ticket_comments, ticket_id, limit, cursor)
         return Page(tuple(_comment(row) for row in page.data), page.next_cursor)
 
     async def history(
@@ -115,7 +114,7 @@ class SqlTicketQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[TicketHistoryEntry]:
-        page = await self._told(tenant_id, ticket_events, ticket_id, limit, cursor)
+        page = await self._page_for_ticket(tenant_id, ticket_events, ticket_id, limit, cursor)
         return Page(tuple(_change(row) for row in page.data), page.next_cursor)
 
     async def board(self, tenant_id: TenantId, board_id: BoardId) -> TicketBoard:
@@ -152,10 +151,10 @@ class SqlTicketQueries:
         )
         return [to_template(row) for row in await self._select(tenant_id, query)]
 
-    async def _told(
+    async def _page_for_ticket(
         self, tenant_id: TenantId, table: Any, ticket_id: TicketId, limit: int, cursor: str | None
     ) -> Page[RowMapping]:
-        """What a table says of one ticket, in order."""
+        """Page through one ticket's rows in ``table``, oldest first."""
         limit = validate_limit(limit)
         query = select(table).where(table.c.tenant_id == tenant_id, table.c.ticket_id == ticket_id)
         if cursor is not None:
@@ -165,7 +164,7 @@ class SqlTicketQueries:
         return page_of(rows, limit, lambda row: encode_cursor(id=row["id"]))
 
     def _tickets(self, tenant_id: TenantId, *which: ColumnElement[bool]) -> Select[Any]:
-        return select(tickets).where(tickets.c.tenant_id == tenant_id, self._seen, *which)
+        return select(tickets).where(tickets.c.tenant_id == tenant_id, self._visibility, *which)
 
     async def _select(self, tenant_id: TenantId, query: Select[Any]) -> builtins.list[RowMapping]:
         async with Transaction(self._database, tenant_id) as tx:
@@ -176,7 +175,7 @@ async def _rows(connection: AsyncConnection, query: Select[Any]) -> list[RowMapp
     return list((await connection.execute(query)).mappings())
 
 
-def _wanted(which: TicketFilter) -> list[ColumnElement[bool]]:
+def _conditions(which: TicketFilter) -> list[ColumnElement[bool]]:
     same = {
         "status": which.status,
         "priority": which.priority,
@@ -198,21 +197,21 @@ def _wanted(which: TicketFilter) -> list[ColumnElement[bool]]:
         )
         wanted.append(late if which.breached else ~late)
     if which.text:
-        said = tickets.c.subject.icontains(which.text, autoescape=True)
+        in_subject = tickets.c.subject.icontains(which.text, autoescape=True)
         number = which.text.removeprefix("#")
         is_number = number.isascii() and number.isdecimal() and len(number) < 10
-        wanted.append(or_(said, tickets.c.number == int(number)) if is_number else said)
+        wanted.append(or_(in_subject, tickets.c.number == int(number)) if is_number else in_subject)
     return wanted
 
 
 def _rank(written: str) -> Decimal:
-    """Raises ValueError: no number, or one that no board has."""
+    """Parse a cursor's rank. Raises `ValueError` if it is invalid or out of range."""
     try:
         rank = Decimal(written)
     except ArithmeticError as error:
-        raise ValueError("no number") from error
+        raise ValueError("the rank is not a number") from error
     if not rank.is_finite() or abs(rank.adjusted()) > 1000:
-        raise ValueError("no place")
+        raise ValueError("the rank is out of range")
     return rank
 
 

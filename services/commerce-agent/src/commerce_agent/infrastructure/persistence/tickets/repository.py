@@ -1,4 +1,4 @@
-"""Tickets in SQL."""
+"""SQL storage for tickets."""
 
 from typing import Any
 
@@ -41,7 +41,7 @@ from shared.persistence.unit_of_work import Transaction
 _LOCK_SOURCE = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('ticket ' || :tenant || ' ' || :source, 0))"
 ).bindparams(bindparam("tenant", type_=Text), bindparam("source", type_=Text))
-_LAST = (
+_LAST_RANK = (
     "(SELECT coalesce(floor(max(rank)), 0) + 1 FROM tickets"
     " WHERE tenant_id = :tenant AND board_id = :board)"
 )
@@ -52,7 +52,8 @@ _PLACE_FIRST = text(
     WHERE tenant_id = :tenant AND id = :ticket
     """
 )
-# Halfway to the next of the whole board, so that no two ever share a place. Halves are exact.
+# The new rank is halfway to the next ticket of the whole board, so ranks never collide. Halving a
+# numeric is exact.
 _PLACE_AFTER = text(
     """
     UPDATE tickets SET updated_at = platform_now(), rank = trim_scale((before.rank + coalesce((
@@ -64,22 +65,21 @@ _PLACE_AFTER = text(
     WHERE tenant_id = :tenant AND id = :ticket
     """
 )
-_SHOWN = 5
-"""So many of a customer's tickets are told in a chat."""
+_MAX_TICKETS_IN_CHAT = 5
+"""The maximum number of a customer's tickets that are listed in a chat."""
 _CLOCKS = ("first_reply", "resolution")
 _CLOCK_FIELDS = ("target", "due_at", "left", "warned_at", "breached_at")
 
 
 class SqlTicketRepository:
-    """The tickets of one tenant, inside its transaction; those of a conversation that is not
-    ``seen`` are not found."""
+    """SQL repository for one tenant's tickets. Tickets of hidden conversations are not found."""
 
     def __init__(self, tx: Transaction, seen: VisibilityFilter = EVERYTHING) -> None:
         self._tx = tx
         self._connection = tx.connection
         self._tenant_id = tx.tenant_id
-        self._seen = seen
-        self._kept: IdentityMap[Ticket] = IdentityMap(_to_row)
+        self._visibility = seen
+        self._identity_map: IdentityMap[Ticket] = IdentityMap(_to_row)
 
     async def get(self, ticket_id: TicketId) -> Ticket:
         ticket = await self.find(ticket_id)
@@ -88,7 +88,7 @@ class SqlTicketRepository:
         return ticket
 
     async def find(self, ticket_id: TicketId) -> Ticket | None:
-        return self._kept.find(ticket_id) or await self._first(tickets.c.id == ticket_id)
+        return self._identity_map.find(ticket_id) or await self._first(tickets.c.id == ticket_id)
 
     async def conversation_of(self, ticket_id: TicketId) -> ConversationId | None:
         query = select(tickets.c.conversation_id).where(
@@ -121,25 +121,27 @@ class SqlTicketRepository:
         )
         if number is not None:
             query = query.where(tickets.c.number == number)
-        query = query.order_by(tickets.c.id.desc()).limit(_SHOWN)
+        query = query.order_by(tickets.c.id.desc()).limit(_MAX_TICKETS_IN_CHAT)
         return [to_ticket(row) for row in (await self._connection.execute(query)).mappings()]
 
     async def find_by_source(self, source_key: str) -> Ticket | None:
-        names = {"tenant": str(self._tenant_id), "source": source_key}
-        await self._connection.execute(_LOCK_SOURCE, names)
-        new = next((each for each in self._kept.new() if each.source_key == source_key), None)
+        params = {"tenant": str(self._tenant_id), "source": source_key}
+        await self._connection.execute(_LOCK_SOURCE, params)
+        new = next(
+            (each for each in self._identity_map.new() if each.source_key == source_key), None
+        )
         return new or await self._first(tickets.c.source_key == source_key)
 
     async def next_number(self) -> int:
-        return await self._hold(step=1)
+        return await self._lock_counter(step=1)
 
     async def place(self, ticket: Ticket, *, after: TicketId | None) -> None:
-        await self._hold(step=0)
+        await self._lock_counter(step=0)
         statement = _PLACE_FIRST if after is None else _PLACE_AFTER
-        names = {"tenant": self._tenant_id, "board": ticket.board_id, "ticket": ticket.id}
+        params = {"tenant": self._tenant_id, "board": ticket.board_id, "ticket": ticket.id}
         if after is not None:
-            names["after"] = after
-        if (await self._connection.execute(statement, names)).rowcount != 1:
+            params["after"] = after
+        if (await self._connection.execute(statement, params)).rowcount != 1:
             raise TicketNotFound("that ticket is not on this board")
 
     async def comment(self, ticket: Ticket, comment: Comment) -> None:
@@ -163,10 +165,10 @@ class SqlTicketRepository:
         )
 
     def add(self, ticket: Ticket) -> None:
-        self._kept.add(ticket)
+        self._identity_map.add(ticket)
 
     async def flush(self) -> list[DomainEvent]:
-        for ticket in self._kept.new():
+        for ticket in self._identity_map.new():
             await self._connection.execute(
                 insert(tickets).values(
                     tenant_id=self._tenant_id,
@@ -176,17 +178,17 @@ class SqlTicketRepository:
                     source_key=ticket.source_key,
                     created_at=ticket.created_at,
                     version=ticket.version,
-                    rank=self._last_place(ticket.board_id),
+                    rank=self._last_rank(ticket.board_id),
                     **_to_row(ticket),
                 )
             )
-            await self._remind(ticket)
-        for ticket, changes, _ in self._kept.changed():
+            await self._schedule_timer(ticket)
+        for ticket, changes, _ in self._identity_map.changed():
             if "board_id" in changes:
-                await self._hold(step=0)
-                changes["rank"] = self._last_place(ticket.board_id)
+                await self._lock_counter(step=0)
+                changes["rank"] = self._last_rank(ticket.board_id)
             if "next_at" in changes:
-                await self._remind(ticket)
+                await self._schedule_timer(ticket)
             await write_changes(
                 self._connection,
                 tickets,
@@ -194,12 +196,12 @@ class SqlTicketRepository:
                 aggregate=ticket,
                 changes=changes | {"updated_at": func.platform_now()},
             )
-        events = self._kept.settle()
-        await self._keep_history(events)
+        events = self._identity_map.settle()
+        await self._write_history(events)
         return events
 
-    async def _hold(self, *, step: int) -> int:
-        """Queue up for the shop's numbers and places, and count on."""
+    async def _lock_counter(self, *, step: int) -> int:
+        """Lock the shop's ticket counter, which also guards ranks, and advance it by ``step``."""
         claim = (
             upsert(ticket_numbers)
             .values(tenant_id=self._tenant_id, last=step)
@@ -210,16 +212,16 @@ class SqlTicketRepository:
         )
         return int((await self._connection.execute(claim)).scalar_one())
 
-    def _last_place(self, board_id: BoardId) -> Any:
-        return text(_LAST).bindparams(tenant=self._tenant_id, board=board_id)
+    def _last_rank(self, board_id: BoardId) -> Any:
+        return text(_LAST_RANK).bindparams(tenant=self._tenant_id, board=board_id)
 
-    async def _remind(self, ticket: Ticket) -> None:
+    async def _schedule_timer(self, ticket: Ticket) -> None:
         if ticket.next_at is not None:
             await self._tx.enqueue(clock_task(ticket))
 
-    async def _keep_history(self, events: list[DomainEvent]) -> None:
-        told = [event for event in events if isinstance(event, TicketEvent)]
-        if told:
+    async def _write_history(self, events: list[DomainEvent]) -> None:
+        history = [event for event in events if isinstance(event, TicketEvent)]
+        if history:
             rows = [
                 {
                     "tenant_id": self._tenant_id,
@@ -227,15 +229,19 @@ class SqlTicketRepository:
                     "ticket_id": event.ticket_id,
                     "name": event.name,
                     "actor": event.actor,
-                    "body": _said(event),
+                    "body": _event_body(event),
                     "occurred_at": event.occurred_at,
                 }
-                for event_id, event in zip(new_ids(len(told)), told, strict=True)
+                for event_id, event in zip(new_ids(len(history)), history, strict=True)
             ]
             await self._connection.execute(insert(ticket_events), rows)
 
     def _visible(self) -> list[TextClause]:
-        return [self._seen.text(self._seen.beside("tickets"))] if self._seen.values else []
+        return (
+            [self._visibility.text(self._visibility.beside("tickets"))]
+            if self._visibility.values
+            else []
+        )
 
     async def _first(self, which: Any) -> Ticket | None:
         found = await self._all(which)
@@ -249,10 +255,10 @@ class SqlTicketRepository:
             .with_for_update(key_share=True)
         )
         rows = (await self._connection.execute(query)).mappings()
-        return [self._kept.load(to_ticket(row)) for row in rows]
+        return [self._identity_map.load(to_ticket(row)) for row in rows]
 
 
-def _said(event: TicketEvent) -> dict[str, Any]:
+def _event_body(event: TicketEvent) -> dict[str, Any]:
     return {k: v for k, v in event.body().items() if k not in ("ticket_id", "actor")}
 
 

@@ -1,4 +1,4 @@
-"""The commerce context's tables of tickets."""
+"""Tables for tickets, boards and templates."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 
 def _clock(name: str) -> tuple[Any, ...]:
-    """An `SlaClock`: with a target it either runs or stands."""
+    """Build the columns of an `SlaClock`. A clock with a target is either running or paused."""
     return (
         Column(f"{name}_target", INTERVAL),
         timestamp_column(f"{name}_due_at"),
@@ -111,8 +111,10 @@ tickets = Table(
     Index("ix_tickets_order", "tenant_id", "order_id"),
     Index("ix_tickets_next", "next_at", postgresql_where=text("next_at is not null")),
 )
-"""The trigger ``tickets_follow_the_graph`` lets a ticket go only where `TicketStatus` leads.
-``rank`` orders a board: between any two there is room for another, so a move writes one row."""
+"""Tickets. The trigger ``tickets_follow_the_graph`` enforces the `TicketStatus` transitions.
+
+``rank`` orders a board; it is fractional, so a move updates only one row.
+"""
 
 ticket_numbers = Table(
     "ticket_numbers",
@@ -122,7 +124,7 @@ ticket_numbers = Table(
     PrimaryKeyConstraint("tenant_id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
 )
-"""The last number that a shop gave a ticket. Whoever gives numbers or places holds this row."""
+"""The last ticket number per shop. This row is locked to assign numbers and ranks."""
 
 ticket_events = Table(
     "ticket_events",
@@ -138,7 +140,7 @@ ticket_events = Table(
     ForeignKeyConstraint(["tenant_id", "ticket_id"], ["tickets.tenant_id", "tickets.id"]),
     Index("ix_ticket_events_ticket", "tenant_id", "ticket_id", "id"),
 )
-"""A ticket's history: its events, for as long as the ticket stays."""
+"""A ticket's event history, retained as long as the ticket exists."""
 
 ticket_comments = Table(
     "ticket_comments",

@@ -1,4 +1,4 @@
-"""Journal steps as JSON and back, without loss."""
+"""Lossless conversion of journal steps to and from JSON."""
 
 from datetime import datetime
 from typing import Any
@@ -34,12 +34,12 @@ _KINDS: dict[type[JournalStep], str] = {
 
 
 def kind_of(step: JournalStep) -> str:
-    """The value of ``turn_steps.kind``."""
+    """Return the step's value for ``turn_steps.kind``."""
     return _KINDS[type(step)]
 
 
 def to_json(step: JournalStep) -> dict[str, Any]:
-    """Everything the step holds, as plain values."""
+    """Serialize a step to JSON values."""
     if isinstance(step, CustomerMessageStep):
         return {
             "message_id": str(step.message_id),
@@ -61,7 +61,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "milliseconds": step.milliseconds,
             "failures": list(step.failures),
             "is_cut_off": step.is_cut_off,
-            # only where there is any: the version before this one refuses unknown keys
+            # omitted when empty: the previous version rejects unknown keys
             **({"provider_data": step.provider_data} if step.provider_data else {}),
         }
     if isinstance(step, ToolResultStep):
@@ -80,10 +80,10 @@ def to_json(step: JournalStep) -> dict[str, Any]:
 
 
 def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
-    """The step that `to_json` wrote.
+    """Parse a step that `to_json` serialized.
 
     Raises:
-        ValueError: no step is of this kind.
+        ValueError: the kind is unknown.
     """
     if kind == "read":
         return CustomerMessageStep(

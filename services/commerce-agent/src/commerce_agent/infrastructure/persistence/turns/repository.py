@@ -1,4 +1,4 @@
-"""Turns and their journals in PostgreSQL."""
+"""SQL storage for turns and their journals."""
 
 from collections.abc import Sequence
 from typing import Any, Final
@@ -29,7 +29,7 @@ from shared.kernel.ids import ConversationId, TenantId, new_id
 from shared.persistence.driver.prepared import Prepared, Record
 
 MAX_HANDLES: Final = 200
-"""What was shown longer ago is no longer meant by "the second one"."""
+"""Product and order codes stored per conversation. Older ones can no longer be referred to."""
 
 _STEPS = """
     INSERT INTO turn_steps (tenant_id, turn_id, step, call, kind, name, body, result, lease_epoch,
@@ -39,7 +39,7 @@ _STEPS = """
         step integer, call integer, kind text, name text, body jsonb, result text,
         milliseconds integer)
 """
-_SHOWN = """(
+_MERGED_HANDLES = """(
     SELECT coalesce(jsonb_agg(each ORDER BY place), '[]') FROM (
         SELECT each, place
         FROM jsonb_array_elements(handles || :shown) WITH ORDINALITY AS every (each, place)
@@ -47,25 +47,25 @@ _SHOWN = """(
            OR NOT handles @> jsonb_build_array(jsonb_build_object('code', each -> 'code'))
         ORDER BY place DESC LIMIT :most) AS kept
 )"""
-_LOCKED = """
+_LOCK_CONVERSATION = """
     SELECT id FROM conversations
     WHERE tenant_id = :tenant AND id = :conversation AND lease_epoch = :epoch FOR NO KEY UPDATE
 """
-_MOVED = f"""
-    UPDATE conversations SET state = coalesce(:state, state), handles = {_SHOWN}
+_UPDATE_CONVERSATION = f"""
+    UPDATE conversations SET state = coalesce(:state, state), handles = {_MERGED_HANDLES}
     WHERE tenant_id = :tenant AND id = :conversation AND lease_epoch = :epoch RETURNING id
 """  # noqa: S608 - constants
-_COUNTED = """
+_ADD_TURN_USAGE = """
     UPDATE turns SET model = coalesce(nullif(:model, ''), model),
                      tokens_in = tokens_in + :tokens_in, tokens_out = tokens_out + :tokens_out
     FROM held WHERE turns.tenant_id = :tenant AND turns.id = :turn
 """
-_USED = add_usage_sql(
+_ADD_DAILY_USAGE = add_usage_sql(
     "SELECT CAST(:tenant AS uuid) AS tenant_id, :tokens_in + :tokens_out AS tokens,"
     " :cost_nanos AS cost_nanos, 1 AS calls FROM held WHERE :model <> ''"
 )
-"""What code said in the model's place was no call."""
-_BEGUN = """
+"""Synthetic steps have no model and do not count as calls."""
+_INSERT_TURN = """
     INSERT INTO turns (tenant_id, id, conversation_id, llm_config_name)
     VALUES (:tenant, :turn, :conversation, :llm_config_name)
 """
@@ -85,22 +85,23 @@ _TYPES: Final[dict[str, Any]] = {
 
 
 def _statement(sql: str) -> Prepared:
-    """SQL with the types of those values that their places do not tell."""
+    """Prepare SQL with explicit types for the parameters that PostgreSQL cannot infer."""
     return Prepared(sql, **{name: kind for name, kind in _TYPES.items() if f":{name}" in sql})
 
 
-_BEGIN = _statement(f"WITH begun AS ({_BEGUN}) {_STEPS.format(held='')}")
+_BEGIN = _statement(f"WITH begun AS ({_INSERT_TURN}) {_STEPS.format(held='')}")
 _APPEND = _statement(_STEPS.format(held=""))
-# The lock and the comparison are the first part of the very statement that writes: what it writes
-# comes from the locked row, and a row that changed while we waited is compared as it is now.
+# Fencing: the statement that writes also locks the conversation and checks the lease epoch. It
+# writes only if that row matches, and a row that changed during the wait is checked again.
 _HELD_STEPS = _STEPS.format(held="held, ") + " RETURNING step"
-_KEEP = _statement(f"WITH held AS ({_LOCKED}) {_HELD_STEPS}")
-_KEEP_ANSWER = _statement(
-    f"WITH held AS ({_LOCKED}), turn AS ({_COUNTED}), day AS ({_USED}) {_HELD_STEPS}"
+_STORE_STEP = _statement(f"WITH held AS ({_LOCK_CONVERSATION}) {_HELD_STEPS}")
+_STORE_MODEL_STEP = _statement(
+    f"WITH held AS ({_LOCK_CONVERSATION}), turn AS ({_ADD_TURN_USAGE}),"
+    f" day AS ({_ADD_DAILY_USAGE}) {_HELD_STEPS}"
 )
-_KEEP_RESULT = _statement(f"WITH held AS ({_MOVED}) {_HELD_STEPS}")
-_SHOW = _statement(
-    f"UPDATE conversations SET handles = {_SHOWN}"  # noqa: S608 - constants
+_STORE_TOOL_STEP = _statement(f"WITH held AS ({_UPDATE_CONVERSATION}) {_HELD_STEPS}")
+_ADD_HANDLES = _statement(
+    f"UPDATE conversations SET handles = {_MERGED_HANDLES}"  # noqa: S608 - constants
     " WHERE tenant_id = :tenant AND id = :conversation"
 )
 _END = Prepared(
@@ -119,7 +120,7 @@ _END_OPEN = Prepared(
 
 
 class SqlTurnStore:
-    """Keeps the promises of `TurnStore`."""
+    """SQL implementation of `TurnStore`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -162,8 +163,8 @@ class SqlTurnStore:
         await self._execute(_APPEND, turn=turn_id, steps=steps, epoch=lease_epoch)
 
     async def keep(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
-        statement, more = _kept_with(entry)
-        kept = await self._execute(
+        statement, more = _statement_for(entry)
+        stored = await self._execute(
             statement,
             conversation=lease.conversation_id,
             turn=turn_id,
@@ -171,7 +172,7 @@ class SqlTurnStore:
             steps=[_step(entry)],
             **more,
         )
-        return bool(kept)
+        return bool(stored)
 
     async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolResultStep | None:
         found = await self._connection.execute(
@@ -214,25 +215,27 @@ class SqlTurnStore:
 
     async def show(self, conversation_id: ConversationId, handles: Sequence[AnyHandle]) -> None:
         if handles:
-            await self._execute(_SHOW, conversation=conversation_id, **_shown(handles))
+            await self._execute(
+                _ADD_HANDLES, conversation=conversation_id, **_handle_params(handles)
+            )
 
     async def _execute(self, statement: Prepared, **values: Any) -> Sequence[Record]:
         return await statement.fetch(self._connection, {"tenant": self._tenant_id, **values})
 
 
-def _kept_with(entry: JournalEntry) -> tuple[Prepared, dict[str, Any]]:
-    """The statement that keeps a step with what follows from it, and that one's values."""
+def _statement_for(entry: JournalEntry) -> tuple[Prepared, dict[str, Any]]:
+    """Choose the statement that stores a step with its side effects, and its extra parameters."""
     step = entry.body
     if isinstance(step, ModelResponseStep):
         used = ("model", "tokens_in", "tokens_out", "cost_nanos")
-        return _KEEP_ANSWER, {name: getattr(step, name) for name in used}
+        return _STORE_MODEL_STEP, {name: getattr(step, name) for name in used}
     if isinstance(step, ToolResultStep) and (step.state or step.handles):
         state = step.state.value if step.state else None
-        return _KEEP_RESULT, {"state": state, **_shown(step.handles)}
-    return _KEEP, {}
+        return _STORE_TOOL_STEP, {"state": state, **_handle_params(step.handles)}
+    return _STORE_STEP, {}
 
 
-def _shown(handles: Sequence[AnyHandle]) -> dict[str, Any]:
+def _handle_params(handles: Sequence[AnyHandle]) -> dict[str, Any]:
     return {"shown": [handle_to_json(handle) for handle in handles], "most": MAX_HANDLES}
 
 

@@ -1,4 +1,4 @@
-"""Scenes in one statement: a turn pays for round trips before anything else."""
+"""Load everything that a turn needs in one statement, because round trips are its main cost."""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
@@ -38,8 +38,10 @@ from shared.persistence.tables import ACTIVITY
 _TURNS_WITHIN: Final = timedelta(hours=1)
 
 MESSAGE_ORDER_SQL = "least({m}sent_at + interval '999 ms', greatest({m}sent_at, {m}received_at))"
-"""When a customer's message was said, among our own: WhatsApp tells whole seconds, so within that
-second the moment of arrival decides."""
+"""The time by which a message is ordered among outbound messages.
+
+WhatsApp timestamps have whole seconds, so the arrival time decides within that second.
+"""
 
 _HISTORY = f"""
     SELECT jsonb_agg(jsonb_build_array(by, content_type, body, content, at) ORDER BY at, tie)
@@ -95,21 +97,24 @@ _FOLLOWED_AT = f"""
          WHERE m.tenant_id = c.tenant_id AND m.conversation_id = c.id AND m.direction = 'out'
            AND m.kind = 'message' AND m.received_at > recap.at))
 """  # noqa: S608 - only our own column names are put in
-"""When the shop next spoke after the recap, through us or on the phone. An AI reply counts from the
-recap on: it answers something that the customer wrote in between."""
-_SHOWN = f"""
+"""The time of the shop's first message after the recap, from the platform or the phone.
+
+An AI reply counts from the recap itself, because it answers something that the customer wrote in
+between.
+"""
+_RECAP_MESSAGES = f"""
     SELECT jsonb_agg(jsonb_build_array(native_id, body, reply_id = o.asked_in) ORDER BY seq)
     FROM (SELECT * FROM sends s
           WHERE s.tenant_id = c.tenant_id AND s.conversation_id = c.id AND s.seq <= recap.seq
           ORDER BY s.seq DESC LIMIT :limit) AS s
     WHERE reply_id = o.asked_in OR (kind = 'ai' AND strpos(body, '{RECAP_SIGN}') > 0)
 """  # noqa: S608 - constants
-"""The bubbles of the recap's reply, and earlier recaps: the same one may have been shown twice."""
-_ASKED = f"""
+"""The messages of the recap's reply and earlier recaps, since one recap may be shown twice."""
+_PENDING_RECAP = f"""
     SELECT jsonb_build_object(
         'order', o.id, 'digest', o.shown_digest, 'reply', o.asked_in, 'note', o.note,
         'delivery', o.delivery->>'method', 'address', o.delivery->>'address',
-        'at', recap.at, 'followed_at', {_FOLLOWED_AT}, 'bubbles', ({_SHOWN}))
+        'at', recap.at, 'followed_at', {_FOLLOWED_AT}, 'bubbles', ({_RECAP_MESSAGES}))
     FROM orders o, LATERAL (
         SELECT max(s.ended_at) AS at, max(s.seq) AS seq FROM sends s
         WHERE s.tenant_id = o.tenant_id AND s.reply_id = o.asked_in AND s.conversation_id = c.id
@@ -128,13 +133,13 @@ _RECENT_TURNS = """
     FROM conversations theirs
     WHERE theirs.tenant_id = :tenant AND theirs.customer_id = c.customer_id
 """
-"""No join: planned for young tables, that reads all conversations for each of the shop's turns."""
+"""Not a join: with a plan made for small tables, a join scans all conversations for each turn."""
 _IS_OVER_BUDGET = f"""
     SELECT FROM llm_budgets b LEFT JOIN llm_usage u ON u.tenant_id = b.tenant_id
         AND u.day = CAST(moment.now AT TIME ZONE shop.timezone AS date)
     WHERE b.tenant_id = c.tenant_id AND {BUDGET_SPENT_SQL}
 """
-_SCENE = Prepared(
+_SNAPSHOT = Prepared(
     f"""
     WITH moment AS MATERIALIZED (SELECT platform_now() AS now),
     stamp (value) AS MATERIALIZED ({_STAMP})
@@ -142,7 +147,7 @@ _SCENE = Prepared(
            t.id AS turn_id, t.discards,
            customer.name AS customer_name, customer.language AS customer_language,
            coalesce(customer.address, '') <> '' AS has_address, customer.note,
-           ({_WAITING}) AS waiting, ({_ASKED}) AS asked,
+           ({_WAITING}) AS waiting, ({_PENDING_RECAP}) AS asked,
            CASE WHEN stamp.value IS DISTINCT FROM CAST(:known AS text) THEN ({_HISTORY}) END
                AS history,
            ({_RECENT_REPLIES}) AS recent_replies, ({_RECENT_TURNS}) AS recent_turns,
@@ -157,14 +162,14 @@ _SCENE = Prepared(
     WHERE c.tenant_id = :tenant AND c.id = :conversation
     """  # noqa: S608 - constants
 )
-_SEES = text(
+_SEES_IMAGES = text(
     "SELECT sees_images FROM llm_configs WHERE name = :name AND active"
     " ORDER BY tenant_id IS NULL, version DESC LIMIT 1"
 )
 
 
 class SqlTurnSnapshotReader:
-    """Keeps the promises of `Scenes`."""
+    """SQL implementation of `TurnSnapshotReader`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -181,7 +186,7 @@ class SqlTurnSnapshotReader:
             "replies_within": REPLY_LIMIT_WINDOW,
             "turns_within": _TURNS_WITHIN,
         }
-        found = await _SCENE.fetch(self._connection, values)
+        found = await _SNAPSHOT.fetch(self._connection, values)
         if not found:
             raise ConversationNotFound(conversation=str(conversation.id))
         [row] = found
@@ -199,7 +204,7 @@ class SqlTurnSnapshotReader:
             stamp=row["stamp"],
             history=None if row["stamp"] == known_stamp else _history(row["history"] or ()),
             handles=tuple(handle_from_json(handle) for handle in row["handles"]),
-            asked=_asked(row["asked"]) if row["asked"] else None,
+            asked=_pending_recap(row["asked"]) if row["asked"] else None,
             recent_replies=row["recent_replies"],
             recent_turns=row["recent_turns"],
             is_over_budget=row["is_over_budget"],
@@ -207,7 +212,7 @@ class SqlTurnSnapshotReader:
         )
 
     async def sees_pictures(self, llm_config_name: str) -> bool:
-        return bool(await self._connection.scalar(_SEES, {"name": llm_config_name}))
+        return bool(await self._connection.scalar(_SEES_IMAGES, {"name": llm_config_name}))
 
 
 def _open_turn(row: Record) -> OpenTurn | None:
@@ -216,7 +221,7 @@ def _open_turn(row: Record) -> OpenTurn | None:
     return OpenTurn(id=TurnId(row["turn_id"]), discards=row["discards"])
 
 
-def _asked(row: Mapping[str, Any]) -> PendingRecap:
+def _pending_recap(row: Mapping[str, Any]) -> PendingRecap:
     recap, at = Recap(row["digest"]), datetime.fromisoformat(row["at"])
     reply = "\n".join(body for _, body, is_current in row["bubbles"] if is_current)
     superseded_at = row["followed_at"] and datetime.fromisoformat(row["followed_at"])
@@ -239,7 +244,7 @@ def _asked(row: Mapping[str, Any]) -> PendingRecap:
 
 
 def _shows_only_recap(body: str, recap: Recap, *, is_current: bool) -> bool:
-    """Check whether a yes that quotes this bubble can only mean the recap."""
+    """Check whether a yes that quotes this message can only mean the recap."""
     if (rest := after_recap(body, recap.code)) is not None:
         return not asks_something_else(rest)
     return is_current and (RECAP_SIGN in body or (bool(body) and not asks_something_else(body)))
@@ -258,6 +263,6 @@ def _waiting(
     )
 
 
-def _history(said: Any) -> tuple[HistoryMessage, ...]:
-    told = ((by, describe(*what), datetime.fromisoformat(at)) for by, *what, at in said)
-    return tuple(HistoryMessage(by=by, text=text, at=at) for by, text, at in told if text)
+def _history(rows: Any) -> tuple[HistoryMessage, ...]:
+    messages = ((by, describe(*what), datetime.fromisoformat(at)) for by, *what, at in rows)
+    return tuple(HistoryMessage(by=by, text=text, at=at) for by, text, at in messages if text)

@@ -1,5 +1,7 @@
-"""What jobs' callbacks and endpoints are told, in SQL: an attempt is kept before it is made, and
-its end with the claim's."""
+"""SQL storage for outgoing webhook deliveries.
+
+An attempt is recorded before the call. Its result is committed together with the task's claim.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -39,10 +41,10 @@ _IDS = (
     bindparam("tenant", type_=PG_UUID),
     bindparam("job", type_=PG_UUID),
 )
-_EITHER = (*_IDS, bindparam("delivery", type_=PG_UUID))
+_JOB_OR_DELIVERY = (*_IDS, bindparam("delivery", type_=PG_UUID))
 _DELIVERY = (bindparam("tenant", type_=PG_UUID), bindparam("id", type_=PG_UUID))
 
-_MAKE = text(
+_INSERT_JOB_DELIVERY = text(
     """
     INSERT INTO webhook_deliveries (tenant_id, id, job_id, type, url)
     SELECT j.tenant_id, :id, j.id, 'job.' || lower(j.status), j.callback_url FROM jobs j
@@ -51,8 +53,8 @@ _MAKE = text(
     ON CONFLICT (tenant_id, job_id) DO NOTHING
     """
 ).bindparams(*_IDS, bindparam("id", type_=PG_UUID))
-# Work for a delivery that has failed is a dead letter that somebody put back: it begins anew. An
-# endpoint's address may be another one by now.
+# A task for a failed delivery is a redriven dead letter and starts a new round. The endpoint's URL
+# may have changed since.
 _BEGIN = text(
     """
     UPDATE webhook_deliveries
@@ -65,22 +67,22 @@ _BEGIN = text(
     WHERE tenant_id = :tenant AND (job_id = :job OR id = :delivery) AND state <> 'delivered'
     RETURNING id, job_id, endpoint_id, event_id, type, url, attempts, round, failures, created_at
     """
-).bindparams(*_EITHER)
-_KEEP = text(
+).bindparams(*_JOB_OR_DELIVERY)
+_INSERT_ATTEMPT = text(
     """
     INSERT INTO webhook_attempts (tenant_id, delivery_id, number) VALUES (:tenant, :id, :number)
     RETURNING started_at
     """
 ).bindparams(*_DELIVERY)
 _JOB = text("SELECT * FROM jobs WHERE tenant_id = :tenant AND id = :job").bindparams(*_IDS)
-_ENDED = text(
+_FINISH_ATTEMPT = text(
     """
     UPDATE webhook_attempts SET milliseconds = :milliseconds, status = :status, error = :error
     WHERE tenant_id = :tenant AND delivery_id = :id AND number = :number
     """
 ).bindparams(*_DELIVERY, bindparam("status", type_=Integer), bindparam("error", type_=Text))
-# A worker that slept past its lease may settle while the next one calls: whoever finishes the claim
-# says how the delivery stands.
+# A worker whose lease expired may finish while its successor is calling. Only the worker that
+# finishes the claim sets the delivery's state.
 _SETTLE = text(
     """
     UPDATE webhook_deliveries
@@ -102,7 +104,7 @@ _GIVE_UP = text(
     SET state = 'failed', next_at = NULL, finished_at = platform_now(), last_error = :error
     WHERE tenant_id = :tenant AND (job_id = :job OR id = :delivery) AND state = 'pending'
     """
-).bindparams(*_EITHER)
+).bindparams(*_JOB_OR_DELIVERY)
 _ENDPOINT = text(
     """
     SELECT p.id, p.active, p.rests_until - platform_now() AS rest,
@@ -116,13 +118,13 @@ _ENDPOINT = text(
 _EVENT = text(
     "SELECT body, occurred_at FROM domain_events WHERE tenant_id = :tenant AND id = :event"
 ).bindparams(bindparam("tenant", type_=PG_UUID), bindparam("event", type_=PG_UUID))
-_TOOK_IT = text(
+_RESET_FAILURES = text(
     """
     UPDATE webhook_endpoints SET failures = 0, failing_since = NULL, rests_until = NULL
     WHERE tenant_id = :tenant AND id = :endpoint AND failures > 0
     """
 ).bindparams(bindparam("tenant", type_=PG_UUID), bindparam("endpoint", type_=PG_UUID))
-_DID_NOT = text(
+_COUNT_FAILURE = text(
     """
     UPDATE webhook_endpoints
     SET failures = failures + 1, failing_since = coalesce(failing_since, platform_now())
@@ -130,13 +132,13 @@ _DID_NOT = text(
     RETURNING url, failures, platform_now() - failing_since AS failing
     """
 ).bindparams(bindparam("tenant", type_=PG_UUID), bindparam("endpoint", type_=PG_UUID))
-_REST = text(
+_START_COOLDOWN = text(
     """
     UPDATE webhook_endpoints SET rests_until = platform_now() + :rest
     WHERE tenant_id = :tenant AND id = :endpoint
     """
 ).bindparams(bindparam("tenant", type_=PG_UUID), bindparam("endpoint", type_=PG_UUID))
-_STOP = text(
+_DISABLE_ENDPOINT = text(
     """
     UPDATE webhook_endpoints SET active = false, stopped_because = :reason, version = version + 1
     WHERE tenant_id = :tenant AND id = :endpoint
@@ -146,32 +148,32 @@ _STOP = text(
 
 @dataclass(frozen=True, slots=True)
 class SqlDeliveryRepository:
-    """Keeps the promises of `DeliveryRepository`."""
+    """SQL implementation of `DeliveryRepository`."""
 
     database: Database
     keys: KeyRing
 
     async def begin(self, claim: Claim, told: CallbackSubject) -> Callback | None:
-        about = {"tenant": claim.tenant_id, "job": told.job_id, "delivery": told.delivery_id}
+        params = {"tenant": claim.tenant_id, "job": told.job_id, "delivery": told.delivery_id}
         async with Transaction(self.database, claim.tenant_id) as tx:
             if told.job_id is not None:
                 made = {"tenant": claim.tenant_id, "job": told.job_id, "id": new_id()}
-                await tx.connection.execute(_MAKE, made)
+                await tx.connection.execute(_INSERT_JOB_DELIVERY, made)
             endpoint = await _endpoint(tx, told)
             if endpoint is not None and not endpoint.active:
-                await tx.connection.execute(_GIVE_UP, about | {"error": "It is switched off"})
+                await tx.connection.execute(_GIVE_UP, params | {"error": "It is switched off"})
                 await _finish(tx, claim)
                 return None
-            begun = (await tx.connection.execute(_BEGIN, about)).one_or_none()
-            if begun is None:  # it was delivered, or the job wants nobody told
+            delivery = (await tx.connection.execute(_BEGIN, params)).one_or_none()
+            if delivery is None:  # already delivered, or the job has no callback
                 await _finish(tx, claim)
                 return None
-            attempt = {"tenant": claim.tenant_id, "id": begun.id, "number": begun.attempts}
-            started: datetime = (await tx.connection.execute(_KEEP, attempt)).scalar_one()
+            attempt = {"tenant": claim.tenant_id, "id": delivery.id, "number": delivery.attempts}
+            started: datetime = (await tx.connection.execute(_INSERT_ATTEMPT, attempt)).scalar_one()
             secrets = await self._secrets(tx, endpoint)
-            body = await _body(tx, begun)
+            body = await _body(tx, delivery)
             await tx.commit()
-        return _callback(begun, body, started, secrets)
+        return _callback(delivery, body, started, secrets)
 
     async def _secrets(self, tx: Transaction, endpoint: Row[Any] | None) -> list[str]:
         if endpoint is None:
@@ -182,13 +184,14 @@ class SqlDeliveryRepository:
     async def settle(
         self, claim: Claim, callback: Callback, answered: CallbackResult, *, again: timedelta | None
     ) -> None:
-        about = {"tenant": claim.tenant_id, "id": callback.id, "number": callback.number}
-        seen = {"status": answered.status, "error": answered.error}
+        params = {"tenant": claim.tenant_id, "id": callback.id, "number": callback.number}
+        outcome = {"status": answered.status, "error": answered.error}
         async with Transaction(self.database, claim.tenant_id) as tx:
-            if callback.endpoint_id is not None:  # first, as whoever removes it locks it first
-                await _judge(tx, callback.endpoint_id, answered)
+            # lock order: the endpoint first, as in its deletion
+            if callback.endpoint_id is not None:
+                await _update_endpoint_health(tx, callback.endpoint_id, answered)
             await tx.connection.execute(
-                _ENDED, about | seen | {"milliseconds": answered.milliseconds}
+                _FINISH_ATTEMPT, params | outcome | {"milliseconds": answered.milliseconds}
             )
             state = "pending" if again else "failed" if answered.error else "delivered"
             changes = {
@@ -197,9 +200,9 @@ class SqlDeliveryRepository:
                 "round": callback.round,
                 "again": again or timedelta(0),
             }
-            settled = await tx.connection.execute(_SETTLE, about | seen | changes)
+            settled = await tx.connection.execute(_SETTLE, params | outcome | changes)
             if again is not None and settled.rowcount:
-                # the same row again: its generation rises, so that finishing leaves it planned
+                # enqueuing raises the row's generation, so finishing the claim leaves it scheduled
                 await tx.enqueue(webhook_delivery_task(callback.job_id, callback.id, delay=again))
             tx.finish_with_commit(claim)
             await tx.commit()
@@ -207,11 +210,11 @@ class SqlDeliveryRepository:
     @staticmethod
     async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
         try:
-            told = CallbackSubject.by(claim)
+            subject = CallbackSubject.by(claim)
         except UnreadableCallbackTask:
-            return  # it names nothing, so nothing waits for it
-        about = {"tenant": claim.tenant_id, "job": told.job_id, "delivery": told.delivery_id}
-        await tx.connection.execute(_GIVE_UP, about | {"error": f"It was given up ({code})"})
+            return  # the task names no delivery, so there is nothing to fail
+        params = {"tenant": claim.tenant_id, "job": subject.job_id, "delivery": subject.delivery_id}
+        await tx.connection.execute(_GIVE_UP, params | {"error": f"It was given up ({code})"})
 
 
 async def _finish(tx: Transaction, claim: Claim) -> None:
@@ -220,44 +223,47 @@ async def _finish(tx: Transaction, claim: Claim) -> None:
     await tx.commit()
 
 
-async def _endpoint(tx: Transaction, told: CallbackSubject) -> Row[Any] | None:
-    """Whom this delivery is for, if not for a job's address. Raises `Postpone` while it rests."""
-    if told.delivery_id is None:
+async def _endpoint(tx: Transaction, subject: CallbackSubject) -> Row[Any] | None:
+    """Load the delivery's endpoint, if it has one. Raises `Postpone` during its cooldown."""
+    if subject.delivery_id is None:
         return None
-    names = {"tenant": tx.tenant_id, "delivery": told.delivery_id}
-    endpoint = (await tx.connection.execute(_ENDPOINT, names)).one_or_none()
+    params = {"tenant": tx.tenant_id, "delivery": subject.delivery_id}
+    endpoint = (await tx.connection.execute(_ENDPOINT, params)).one_or_none()
     if endpoint is not None and endpoint.active and endpoint.rests:
         raise Postpone(endpoint.rest)
     return endpoint
 
 
-async def _body(tx: Transaction, begun: Row[Any]) -> bytes:
-    if begun.job_id is not None:
-        names = {"tenant": tx.tenant_id, "job": begun.job_id}
-        job = (await tx.connection.execute(_JOB, names)).one()
-        return callback_body(begun.type, job._asdict())
-    if begun.event_id is None:
-        return event_body(begun.type, begun.created_at, {"endpoint_id": str(begun.endpoint_id)})
-    names = {"tenant": tx.tenant_id, "event": begun.event_id}
-    event = (await tx.connection.execute(_EVENT, names)).one()
-    return event_body(begun.type, event.occurred_at, event.body)
+async def _body(tx: Transaction, delivery: Row[Any]) -> bytes:
+    if delivery.job_id is not None:
+        params = {"tenant": tx.tenant_id, "job": delivery.job_id}
+        job = (await tx.connection.execute(_JOB, params)).one()
+        return callback_body(delivery.type, job._asdict())
+    if delivery.event_id is None:
+        return event_body(
+            delivery.type, delivery.created_at, {"endpoint_id": str(delivery.endpoint_id)}
+        )
+    params = {"tenant": tx.tenant_id, "event": delivery.event_id}
+    event = (await tx.connection.execute(_EVENT, params)).one()
+    return event_body(delivery.type, event.occurred_at, event.body)
 
 
-async def _judge(tx: Transaction, endpoint_id: UUID, answered: CallbackResult) -> None:
-    """What an answer means for the endpoint: it is well, is left alone for a while, or has been
-    silent for so long that staff are told."""
-    about = {"tenant": tx.tenant_id, "endpoint": endpoint_id}
-    if answered.error is None:
-        await tx.connection.execute(_TOOK_IT, about)
+async def _update_endpoint_health(
+    tx: Transaction, endpoint_id: UUID, result: CallbackResult
+) -> None:
+    """Update an endpoint's health: reset it, start a cooldown, or disable it and alert staff."""
+    params = {"tenant": tx.tenant_id, "endpoint": endpoint_id}
+    if result.error is None:
+        await tx.connection.execute(_RESET_FAILURES, params)
         return
-    endpoint = (await tx.connection.execute(_DID_NOT, about)).one_or_none()
+    endpoint = (await tx.connection.execute(_COUNT_FAILURE, params)).one_or_none()
     if endpoint is None:
         return
-    if answered.status == GONE or endpoint.failing >= DISABLE_AFTER:
-        await tx.connection.execute(_STOP, about | {"reason": answered.error})
-        await _alert(tx, endpoint_id, endpoint.url, answered.error)
-    elif rest := cooldown_after(endpoint.failures):
-        await tx.connection.execute(_REST, about | {"rest": rest})
+    if result.status == GONE or endpoint.failing >= DISABLE_AFTER:
+        await tx.connection.execute(_DISABLE_ENDPOINT, params | {"reason": result.error})
+        await _alert(tx, endpoint_id, endpoint.url, result.error)
+    elif cooldown := cooldown_after(endpoint.failures):
+        await tx.connection.execute(_START_COOLDOWN, params | {"rest": cooldown})
 
 
 async def _alert(tx: Transaction, endpoint_id: UUID, url: str, reason: str) -> None:
@@ -283,21 +289,21 @@ async def _alert(tx: Transaction, endpoint_id: UUID, url: str, reason: str) -> N
 def webhook_delivery_task(
     job_id: UUID | None, delivery_id: UUID, *, delay: timedelta = timedelta(0)
 ) -> Task:
-    """The work of a delivery, whoever it is for."""
+    """Build the task that sends a delivery, for a job callback or an endpoint."""
     if job_id is not None:
         return callback_task(job_id, delay=delay)
     return delivery_task(delivery_id, delay=delay)
 
 
-def _callback(begun: Row[Any], body: bytes, started: datetime, secrets: list[str]) -> Callback:
+def _callback(delivery: Row[Any], body: bytes, started: datetime, secrets: list[str]) -> Callback:
     return Callback(
-        id=UUID(str(begun.id)),
-        job_id=begun.job_id and UUID(str(begun.job_id)),
-        endpoint_id=begun.endpoint_id and UUID(str(begun.endpoint_id)),
-        url=begun.url,
-        number=begun.attempts,
-        round=begun.round,
-        failures=begun.failures,
+        id=UUID(str(delivery.id)),
+        job_id=delivery.job_id and UUID(str(delivery.job_id)),
+        endpoint_id=delivery.endpoint_id and UUID(str(delivery.endpoint_id)),
+        url=delivery.url,
+        number=delivery.attempts,
+        round=delivery.round,
+        failures=delivery.failures,
         timestamp=int(started.timestamp()),
         body=body,
         secrets=secrets,

@@ -1,4 +1,4 @@
-"""Endpoints in SQL, and the work of telling them what has happened."""
+"""SQL storage for webhook endpoints, and the fan-out of events into deliveries."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, fields
@@ -37,16 +37,15 @@ from shared.security.signatures import new_standard_secret
 TABLE: Final = "webhook_endpoints"
 SECRET: Final = "secret_ciphertext"  # noqa: S105 - a column's name
 PREVIOUS: Final = "previous_secret_ciphertext"
-_MOST: Final = 20
-"""Endpoints of a shop."""
-_MOST_AT_ONCE: Final = 500
-"""Events that are read in one transaction."""
-_MOST_REPLAYED: Final = 1000
-_LONGEST_URL: Final = 2000
-_SHOWN = [webhook_endpoints.c[each.name] for each in fields(EndpointRow)]
-_DELIVERY = [webhook_deliveries.c[each.name] for each in fields(DeliveryRow)]
+_MAX_ENDPOINTS: Final = 20
+_EVENT_BATCH_SIZE: Final = 500
+"""Events read per transaction."""
+_MAX_REPLAYED: Final = 1000
+_MAX_URL_LENGTH: Final = 2000
+_ENDPOINT_COLUMNS = [webhook_endpoints.c[each.name] for each in fields(EndpointRow)]
+_DELIVERY_COLUMNS = [webhook_deliveries.c[each.name] for each in fields(DeliveryRow)]
 
-# Nothing can appear any more below the oldest transaction that still runs: up to there it is read.
+# No new event can appear below the oldest running transaction, so events are read up to there.
 _HORIZON = "pg_snapshot_xmin(pg_current_snapshot())"
 _CREATE = text(
     f"""
@@ -56,7 +55,7 @@ _CREATE = text(
            {_HORIZON}, :nothing
     """
 ).bindparams(bindparam("id", type_=PG_UUID), bindparam("nothing", type_=PG_UUID))
-_FROM_NOW_ON = text(
+_RESET_CURSOR = text(
     f"""
     UPDATE webhook_endpoints
     SET seen_tx = {_HORIZON}, seen_id = :nothing, failures = 0, failing_since = NULL,
@@ -64,7 +63,7 @@ _FROM_NOW_ON = text(
     WHERE tenant_id = :tenant AND id = :id
     """  # noqa: S608 - only our own expression is put in
 ).bindparams(bindparam("id", type_=PG_UUID), bindparam("nothing", type_=PG_UUID))
-_NEWS = text(
+_NEW_EVENTS = text(
     f"""
     SELECT e.id, CAST(e.tx AS text) AS tx, e.name,
            ARRAY['*', e.name, split_part(e.name, '.', 1) || '.*'] && p.events AS wanted
@@ -85,7 +84,7 @@ _MISSED = text(
     ORDER BY e.tx, e.id LIMIT :most
     """
 ).bindparams(bindparam("id", type_=PG_UUID), bindparam("first", type_=PG_UUID))
-_SEEN = text(
+_ADVANCE_CURSOR = text(
     """
     UPDATE webhook_endpoints SET seen_tx = CAST(CAST(:tx AS text) AS xid8), seen_id = :event
     WHERE tenant_id = :tenant AND id = :id
@@ -95,16 +94,16 @@ _SEEN = text(
 
 @dataclass(frozen=True, slots=True)
 class SqlWebhookEndpoints:
-    """Keeps the promises of `WebhookEndpoints`."""
+    """SQL implementation of `WebhookEndpoints`."""
 
     database: Database
     keys: KeyRing
     hosts: AllowedHosts | None = None
-    """With it, a URL that can never be called is refused at once."""
+    """If set, a URL that can never be called is rejected when it is saved."""
 
     async def list(self, tenant_id: TenantId) -> Sequence[EndpointRow]:
         query = (
-            select(*_SHOWN)
+            select(*_ENDPOINT_COLUMNS)
             .where(webhook_endpoints.c.tenant_id == tenant_id)
             .order_by(webhook_endpoints.c.id)
         )
@@ -122,7 +121,7 @@ class SqlWebhookEndpoints:
         values = {
             "tenant": tenant_id,
             "id": endpoint_id,
-            "url": _https(url, self.hosts),
+            "url": _validate_url(url, self.hosts),
             "description": description,
             "events": parse_event_filter([*events]),
             "nothing": UUID(int=0),
@@ -130,10 +129,10 @@ class SqlWebhookEndpoints:
         async with Transaction(self.database, tenant_id) as tx:
             cipher = await cipher_of(tx.connection, tenant_id, self.keys)
             others = select(webhook_endpoints.c.id).filter_by(tenant_id=tenant_id)
-            if len((await tx.connection.execute(others)).all()) >= _MOST:
+            if len((await tx.connection.execute(others)).all()) >= _MAX_ENDPOINTS:
                 raise TooManyEndpoints
-            sealed = cipher.seal(secret, table=TABLE, column=SECRET, row=endpoint_id)
-            await tx.connection.execute(_CREATE, values | {"secret": sealed})
+            ciphertext = cipher.seal(secret, table=TABLE, column=SECRET, row=endpoint_id)
+            await tx.connection.execute(_CREATE, values | {"secret": ciphertext})
             endpoint = await _read(tx, endpoint_id)
             await tx.commit()
         return secret, endpoint
@@ -147,7 +146,7 @@ class SqlWebhookEndpoints:
         expected_version: int | None = None,
     ) -> EndpointRow:
         wanted = {
-            "url": None if changes.url is None else _https(changes.url, self.hosts),
+            "url": None if changes.url is None else _validate_url(changes.url, self.hosts),
             "description": changes.description,
             "events": None if changes.events is None else parse_event_filter([*changes.events]),
             "active": changes.active,
@@ -156,14 +155,16 @@ class SqlWebhookEndpoints:
             before = await _read(tx, endpoint_id, lock=True)
             expect_version(before.version, expected_version)
             if changes.active and not before.active:
-                about = {"tenant": tenant_id, "id": endpoint_id, "nothing": UUID(int=0)}
-                await tx.connection.execute(_FROM_NOW_ON, about)
+                params = {"tenant": tenant_id, "id": endpoint_id, "nothing": UUID(int=0)}
+                await tx.connection.execute(_RESET_CURSOR, params)
             given: dict[str, Any] = {n: value for n, value in wanted.items() if value is not None}
             if given.keys() & {"events", "active"}:
                 given["asked_tx"] = webhook_endpoints.c.seen_tx
                 given["asked_id"] = webhook_endpoints.c.seen_id
             await tx.connection.execute(
-                _one(tx, endpoint_id).values(**given, version=webhook_endpoints.c.version + 1)
+                _update_endpoint(tx, endpoint_id).values(
+                    **given, version=webhook_endpoints.c.version + 1
+                )
             )
             endpoint = await _read(tx, endpoint_id)
             await tx.commit()
@@ -187,15 +188,15 @@ class SqlWebhookEndpoints:
             known = select(webhook_endpoints.c.secret_ciphertext).filter_by(
                 tenant_id=tenant_id, id=endpoint_id
             )
-            sealed = (await tx.connection.execute(known)).scalar_one()
-            present = cipher.open(sealed, table=TABLE, column=SECRET, row=endpoint_id)
+            ciphertext = (await tx.connection.execute(known)).scalar_one()
+            current = cipher.open(ciphertext, table=TABLE, column=SECRET, row=endpoint_id)
             await tx.connection.execute(
-                _one(tx, endpoint_id).values(
+                _update_endpoint(tx, endpoint_id).values(
                     secret_ciphertext=cipher.seal(
                         secret, table=TABLE, column=SECRET, row=endpoint_id
                     ),
                     previous_secret_ciphertext=cipher.seal(
-                        present, table=TABLE, column=PREVIOUS, row=endpoint_id
+                        current, table=TABLE, column=PREVIOUS, row=endpoint_id
                     ),
                     previous_valid_until=func.platform_now() + ROTATION_OVERLAP,
                 )
@@ -207,7 +208,7 @@ class SqlWebhookEndpoints:
     async def ping(self, tenant_id: TenantId, endpoint_id: UUID) -> DeliveryRow:
         async with Transaction(self.database, tenant_id) as tx:
             endpoint = await _read(tx, endpoint_id)
-            made = await tx.connection.execute(
+            inserted = await tx.connection.execute(
                 insert(webhook_deliveries)
                 .values(
                     tenant_id=tenant_id,
@@ -216,9 +217,9 @@ class SqlWebhookEndpoints:
                     type="webhook.ping",
                     url=endpoint.url,
                 )
-                .returning(*_DELIVERY)
+                .returning(*_DELIVERY_COLUMNS)
             )
-            delivery = DeliveryRow(**made.one()._mapping)
+            delivery = DeliveryRow(**inserted.one()._mapping)
             await tx.enqueue(delivery_task(delivery.id))
             await tx.commit()
         return delivery
@@ -231,7 +232,7 @@ class SqlWebhookEndpoints:
             .filter_by(tenant_id=tenant_id, endpoint_id=endpoint_id, state="failed")
             .where(webhook_deliveries.c.id >= _first_id(since))
             .order_by(webhook_deliveries.c.id)
-            .limit(_MOST_REPLAYED)
+            .limit(_MAX_REPLAYED)
         )
         again = (
             update(webhook_deliveries)
@@ -250,24 +251,26 @@ class SqlWebhookEndpoints:
             due = (await tx.connection.execute(again)).scalars().all()
             for delivery_id in sorted(due):
                 await tx.enqueue(delivery_task(delivery_id))
-            about = {"tenant": tenant_id, "id": endpoint_id, "most": _MOST_REPLAYED}
-            missed = await tx.connection.execute(_MISSED, about | {"first": _first_id(since)})
-            untold = missed.all()
-            await _tell(tx, endpoint_id, endpoint.url, untold)
+            params = {"tenant": tenant_id, "id": endpoint_id, "most": _MAX_REPLAYED}
+            missed = await tx.connection.execute(_MISSED, params | {"first": _first_id(since)})
+            missed_events = missed.all()
+            await _create_deliveries(tx, endpoint_id, endpoint.url, missed_events)
             await tx.commit()
-        return len(due) + len(untold)
+        return len(due) + len(missed_events)
 
 
 @dataclass(frozen=True, slots=True)
 class SqlEventFanOut:
-    """Work of the kind ``webhook.news``: the deliveries are made in the transaction that notes how
-    far the events were read."""
+    """Handles ``webhook.news`` tasks: turns an endpoint's new events into deliveries.
+
+    The deliveries and the endpoint's cursor are written in one transaction.
+    """
 
     database: Database
 
     async def handle(self, claim: Claim) -> None:
         endpoint_id = UUID(claim.key)
-        about = {"tenant": claim.tenant_id, "id": endpoint_id}
+        params = {"tenant": claim.tenant_id, "id": endpoint_id}
         async with Transaction(self.database, claim.tenant_id) as tx:
             endpoint = (
                 await tx.connection.execute(
@@ -277,19 +280,25 @@ class SqlEventFanOut:
                 )
             ).one_or_none()
             if endpoint is not None:
-                news = (await tx.connection.execute(_NEWS, about | {"most": _MOST_AT_ONCE})).all()
-                await _tell(tx, endpoint_id, endpoint.url, [e for e in news if e.wanted])
-                if news:
-                    place = {"tx": news[-1].tx, "event": news[-1].id}
-                    await tx.connection.execute(_SEEN, about | place)
-                if len(news) == _MOST_AT_ONCE:
+                events = (
+                    await tx.connection.execute(_NEW_EVENTS, params | {"most": _EVENT_BATCH_SIZE})
+                ).all()
+                await _create_deliveries(
+                    tx, endpoint_id, endpoint.url, [e for e in events if e.wanted]
+                )
+                if events:
+                    cursor = {"tx": events[-1].tx, "event": events[-1].id}
+                    await tx.connection.execute(_ADVANCE_CURSOR, params | cursor)
+                if len(events) == _EVENT_BATCH_SIZE:
                     await tx.enqueue(dispatch_events_task(endpoint_id))
             tx.finish_with_commit(claim)
             await tx.commit()
 
 
-async def _tell(tx: Transaction, endpoint_id: UUID, url: str, events: Sequence[Row[Any]]) -> None:
-    """Make a delivery of each event, with its work."""
+async def _create_deliveries(
+    tx: Transaction, endpoint_id: UUID, url: str, events: Sequence[Row[Any]]
+) -> None:
+    """Create a delivery and its task for each event."""
     if not events:
         return
     deliveries = [
@@ -309,28 +318,28 @@ async def _tell(tx: Transaction, endpoint_id: UUID, url: str, events: Sequence[R
 
 
 def _first_id(at: datetime) -> UUID:
-    """What was made since then has a greater id: ids begin with their milliseconds."""
+    """Return the smallest UUIDv7 for a time, since ids start with their millisecond timestamp."""
     return UUID(int=max(0, int(at.timestamp() * 1000)) << 80)
 
 
 def endpoint_secrets(cipher: TenantCipher, row: Row[Any]) -> list[str]:
-    """What its deliveries are signed with now, the present secret first."""
+    """Return the secrets that currently sign an endpoint's deliveries, newest first."""
     found = [cipher.open(row.secret_ciphertext, table=TABLE, column=SECRET, row=row.id)]
     if row.overlaps:
-        sealed = row.previous_secret_ciphertext
-        found.append(cipher.open(sealed, table=TABLE, column=PREVIOUS, row=row.id))
+        ciphertext = row.previous_secret_ciphertext
+        found.append(cipher.open(ciphertext, table=TABLE, column=PREVIOUS, row=row.id))
     return found
 
 
 async def _read(tx: Transaction, endpoint_id: UUID, *, lock: bool = False) -> EndpointRow:
-    query = select(*_SHOWN).filter_by(tenant_id=tx.tenant_id, id=endpoint_id)
+    query = select(*_ENDPOINT_COLUMNS).filter_by(tenant_id=tx.tenant_id, id=endpoint_id)
     row = (await tx.connection.execute(query.with_for_update() if lock else query)).one_or_none()
     if row is None:
         raise WebhookEndpointNotFound
     return _endpoint(row)
 
 
-def _one(tx: Transaction, endpoint_id: UUID) -> Any:
+def _update_endpoint(tx: Transaction, endpoint_id: UUID) -> Any:
     return update(webhook_endpoints).filter_by(tenant_id=tx.tenant_id, id=endpoint_id)
 
 
@@ -338,9 +347,9 @@ def _endpoint(row: Row[Any]) -> EndpointRow:
     return EndpointRow(**row._mapping)
 
 
-def _https(url: str, hosts: AllowedHosts | None) -> str:
-    """Whether it is public is judged when it is called: names change where they lead."""
-    if len(url) > _LONGEST_URL or not url.isascii() or not url.isprintable() or " " in url:
+def _validate_url(url: str, hosts: AllowedHosts | None) -> str:
+    """Validate a webhook URL. Host names are checked on each call, because DNS can change."""
+    if len(url) > _MAX_URL_LENGTH or not url.isascii() or not url.isprintable() or " " in url:
         raise BadWebhookUrl
     try:
         parts = urlsplit(url)

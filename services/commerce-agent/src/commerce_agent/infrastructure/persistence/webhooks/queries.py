@@ -1,4 +1,4 @@
-"""Deliveries as REST shows them, in SQL."""
+"""SQL queries to list and replay webhook deliveries."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -25,13 +25,13 @@ from shared.persistence.database import Database
 from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction
 
-_MOST_ATTEMPTS = 100
-_SHOWN = [webhook_deliveries.c[name] for name in DeliveryRow.__dataclass_fields__]
-_SHOWN_OF_ATTEMPTS = [webhook_attempts.c[name] for name in DeliveryAttemptRow.__dataclass_fields__]
+_MAX_ATTEMPTS = 100
+_DELIVERY_COLUMNS = [webhook_deliveries.c[name] for name in DeliveryRow.__dataclass_fields__]
+_ATTEMPT_COLUMNS = [webhook_attempts.c[name] for name in DeliveryAttemptRow.__dataclass_fields__]
 
 
 class SqlWebhookDeliveries:
-    """Keeps the promises of `WebhookDeliveries`, each in a transaction of its own."""
+    """SQL implementation of `WebhookDeliveries`. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -57,7 +57,10 @@ class SqlWebhookDeliveries:
         if cursor is not None:
             which.append(webhook_deliveries.c.id < decode_cursor(cursor, id=UUID)["id"])
         query = (
-            select(*_SHOWN).where(*which).order_by(webhook_deliveries.c.id.desc()).limit(limit + 1)
+            select(*_DELIVERY_COLUMNS)
+            .where(*which)
+            .order_by(webhook_deliveries.c.id.desc())
+            .limit(limit + 1)
         )
         async with Transaction(self._database, tenant_id) as tx:
             rows = [_delivery(row) for row in await tx.connection.execute(query)]
@@ -67,29 +70,29 @@ class SqlWebhookDeliveries:
         self, tenant_id: TenantId, delivery_id: UUID
     ) -> tuple[DeliveryRow, Sequence[DeliveryAttemptRow]]:
         attempts = (
-            select(*_SHOWN_OF_ATTEMPTS)
+            select(*_ATTEMPT_COLUMNS)
             .where(
                 webhook_attempts.c.tenant_id == tenant_id,
                 webhook_attempts.c.delivery_id == delivery_id,
             )
             .order_by(webhook_attempts.c.number.desc())
-            .limit(_MOST_ATTEMPTS)
+            .limit(_MAX_ATTEMPTS)
         )
         async with Transaction(self._database, tenant_id) as tx:
-            query = select(*_SHOWN).where(*_mine(tenant_id, delivery_id))
+            query = select(*_DELIVERY_COLUMNS).where(*_by_id(tenant_id, delivery_id))
             row = (await tx.connection.execute(query)).one_or_none()
             if row is None:
                 raise WebhookDeliveryNotFound
-            made = [
+            attempt_rows = [
                 DeliveryAttemptRow(**each._mapping)
                 for each in await tx.connection.execute(attempts)
             ]
-        return _delivery(row), made
+        return _delivery(row), attempt_rows
 
     async def replay(self, tenant_id: TenantId, delivery_id: UUID) -> DeliveryRow:
         again = (
             update(webhook_deliveries)
-            .where(*_mine(tenant_id, delivery_id))
+            .where(*_by_id(tenant_id, delivery_id))
             .values(
                 state="pending",
                 round=webhook_deliveries.c.round + 1,
@@ -97,7 +100,7 @@ class SqlWebhookDeliveries:
                 next_at=NOW,
                 finished_at=None,
             )
-            .returning(*_SHOWN)
+            .returning(*_DELIVERY_COLUMNS)
         )
         async with Transaction(self._database, tenant_id) as tx:
             row = (await tx.connection.execute(again)).one_or_none()
@@ -108,7 +111,7 @@ class SqlWebhookDeliveries:
         return _delivery(row)
 
 
-def _mine(tenant_id: TenantId, delivery_id: UUID) -> tuple[ColumnElement[bool], ...]:
+def _by_id(tenant_id: TenantId, delivery_id: UUID) -> tuple[ColumnElement[bool], ...]:
     return (
         webhook_deliveries.c.tenant_id == tenant_id,
         webhook_deliveries.c.id == delivery_id,

@@ -1,4 +1,4 @@
-"""Secrets of webhooks in SQL, sealed to their row and column."""
+"""SQL storage for webhook signing secrets, encrypted per row and column."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -29,7 +29,7 @@ _READ = text(
     """
 ).bindparams(_TENANT)
 _READ_LOCKED = text(f"{_READ.text} FOR UPDATE").bindparams(_TENANT)
-_MAKE = text(
+_INSERT = text(
     """
     INSERT INTO webhook_secrets (tenant_id, secret_ciphertext) VALUES (:tenant, :secret)
     ON CONFLICT (tenant_id) DO NOTHING
@@ -47,7 +47,7 @@ _ROTATE = text(
 
 @dataclass(frozen=True, slots=True)
 class SqlWebhookSecrets:
-    """Keeps the promises of `WebhookSecrets`."""
+    """SQL implementation of `WebhookSecrets`."""
 
     database: Database
     keys: KeyRing
@@ -57,19 +57,19 @@ class SqlWebhookSecrets:
             return await _status(tx.connection, tenant_id)
 
     async def rotate(self, tenant_id: TenantId) -> tuple[str, WebhookSecretStatus]:
-        secret, about = new_standard_secret(), {"tenant": tenant_id}
+        secret, params = new_standard_secret(), {"tenant": tenant_id}
         async with Transaction(self.database, tenant_id) as tx:
             cipher = await cipher_of(tx.connection, tenant_id, self.keys)
-            sealed = cipher.seal(secret, table=_TABLE, column=_SECRET, row=tenant_id)
-            made = await tx.connection.execute(_MAKE, about | {"secret": sealed})
-            if not made.rowcount:
-                row = (await tx.connection.execute(_READ_LOCKED, about)).one()
-                present = cipher.open(
+            ciphertext = cipher.seal(secret, table=_TABLE, column=_SECRET, row=tenant_id)
+            inserted = await tx.connection.execute(_INSERT, params | {"secret": ciphertext})
+            if not inserted.rowcount:
+                row = (await tx.connection.execute(_READ_LOCKED, params)).one()
+                current = cipher.open(
                     row.secret_ciphertext, table=_TABLE, column=_SECRET, row=tenant_id
                 )
-                previous = cipher.seal(present, table=_TABLE, column=_PREVIOUS, row=tenant_id)
-                changes = {"secret": sealed, "previous": previous, "overlap": ROTATION_OVERLAP}
-                await tx.connection.execute(_ROTATE, about | changes)
+                previous = cipher.seal(current, table=_TABLE, column=_PREVIOUS, row=tenant_id)
+                changes = {"secret": ciphertext, "previous": previous, "overlap": ROTATION_OVERLAP}
+                await tx.connection.execute(_ROTATE, params | changes)
             status = await _status(tx.connection, tenant_id)
             await tx.commit()
         return secret, status
@@ -78,19 +78,18 @@ class SqlWebhookSecrets:
 async def signing_secrets(
     connection: AsyncConnection, tenant_id: TenantId, keys: KeyRing
 ) -> list[str]:
-    """What is signed with now, the present secret first; made when there is none, as nobody was
-    shown it yet."""
+    """Return the tenant's current signing secrets, newest first. Create one if there is none."""
     cipher = await cipher_of(connection, tenant_id, keys)
-    about = {"tenant": tenant_id}
-    row = (await connection.execute(_READ, about)).one_or_none()
+    params = {"tenant": tenant_id}
+    row = (await connection.execute(_READ, params)).one_or_none()
     if row is None:
-        made = cipher.seal(new_standard_secret(), table=_TABLE, column=_SECRET, row=tenant_id)
-        await connection.execute(_MAKE, about | {"secret": made})
-        row = (await connection.execute(_READ, about)).one()
+        encrypted = cipher.seal(new_standard_secret(), table=_TABLE, column=_SECRET, row=tenant_id)
+        await connection.execute(_INSERT, params | {"secret": encrypted})
+        row = (await connection.execute(_READ, params)).one()
     found = [cipher.open(row.secret_ciphertext, table=_TABLE, column=_SECRET, row=tenant_id)]
     if row.overlaps:
-        sealed = row.previous_secret_ciphertext
-        found.append(cipher.open(sealed, table=_TABLE, column=_PREVIOUS, row=tenant_id))
+        ciphertext = row.previous_secret_ciphertext
+        found.append(cipher.open(ciphertext, table=_TABLE, column=_PREVIOUS, row=tenant_id))
     return found
 
 
