@@ -1,4 +1,4 @@
-"""Questions that the shop asks a customer, and how an answer finds them again in the chat.
+"""Formatting and parsing of the questions that the shop asks.
 
 The model remembers nothing: what it asked stands in its own last message, and is read from there.
 So each kind of question has one form, written and read here.
@@ -31,7 +31,7 @@ _MARKS: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Which:
-    """Of this thing there are several: which one?"""
+    """A question about which of several products or variants is meant."""
 
     subject: str
     quantity: int
@@ -42,7 +42,7 @@ class Which:
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """The questions that the shop's last message ends with."""
+    """The questions at the end of the shop's last message."""
 
     which: tuple[Which, ...] = ()
     fewer: Mapping[str, int] | None = None

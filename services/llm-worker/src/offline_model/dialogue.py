@@ -1,4 +1,4 @@
-"""A list of chat messages as the offline model sees it: who said what, and which tools answered."""
+"""Parsing of chat messages into a dialogue: customer texts, replies and tool results."""
 
 import json
 import re
@@ -65,7 +65,7 @@ _MEMORY = 12
 
 @dataclass(frozen=True, slots=True)
 class Shop:
-    """What the system prompt tells of the shop, as far as it is written there."""
+    """The shop facts found in the system prompt."""
 
     name: str = ""
     language: str = ""
@@ -82,7 +82,7 @@ class Shop:
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """A tool call of this turn and what came back."""
+    """A tool call of this turn and its result."""
 
     name: str
     args: Mapping[str, Any]
@@ -112,7 +112,7 @@ class Result:
 
 @dataclass(frozen=True, slots=True)
 class Exchange:
-    """What the customer said before an answer, and the products that the answer names."""
+    """An earlier exchange: the customer's messages and the products named in the reply."""
 
     heard: tuple[Understood, ...]
     names: tuple[str, ...]
@@ -122,7 +122,7 @@ class Exchange:
 
 @dataclass(frozen=True, slots=True)
 class Dialogue:
-    """One turn to answer, with what came before it."""
+    """The current turn and its history."""
 
     shop: Shop
     language: str
@@ -158,7 +158,7 @@ class Dialogue:
 
 @dataclass(slots=True)
 class _Reading:
-    """Where the walk through the messages stands."""
+    """The parser's state while it iterates over the messages."""
 
     heard: list[str] = field(default_factory=list)
     earlier: list[str] = field(default_factory=list)

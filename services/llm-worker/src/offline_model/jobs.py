@@ -1,4 +1,4 @@
-"""What the offline model says to a job: that it is none of the models that do jobs."""
+"""The offline model's reply to LLM jobs: a notice that it is only a demo."""
 
 from collections.abc import Mapping, Sequence
 

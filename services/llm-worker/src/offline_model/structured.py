@@ -1,4 +1,4 @@
-"""Arguments for a tool the offline model does not know, such as a schema asked for as an answer."""
+"""Generated arguments for unknown tools, such as a structured output schema."""
 
 from collections.abc import Mapping
 from typing import Any

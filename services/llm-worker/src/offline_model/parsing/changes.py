@@ -1,7 +1,7 @@
-"""What a customer wants to be different in their basket: put in, take out, more, less, instead.
+"""Parsing of basket changes: add, remove, increase, decrease and replace.
 
-A clause turns on one word ("ganti", "jadi", "hapus" …). What stands before it and behind it are
-things by the same reading as everywhere, so talk around them does no harm.
+Each clause is split at a keyword ("ganti", "jadi", "hapus" …). Both sides are parsed as items, so
+surrounding small talk is ignored.
 """
 
 import re

@@ -1,4 +1,4 @@
-"""The things customers write about."""
+"""The intents that the offline model recognises."""
 
 from enum import StrEnum
 

@@ -1,4 +1,4 @@
-"""The things that a customer names to buy them: which, what kind, how many."""
+"""Parsing of the items that a customer wants to buy: product, variant and quantity."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -70,7 +70,7 @@ _NEVER_NAMES = (
 
 @dataclass(frozen=True, slots=True)
 class Item:
-    """One thing, by the words that name it. Without any it is what was spoken of before."""
+    """An item in the customer's words. Without words it refers to the previous topic."""
 
     words: tuple[str, ...] = ()
     sizes: tuple[str, ...] = ()

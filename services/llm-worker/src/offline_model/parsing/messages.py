@@ -1,4 +1,4 @@
-"""What a customer wants, read from one message."""
+"""Intent detection for one customer message."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -42,7 +42,7 @@ from offline_model.parsing.words import (
 
 @dataclass(frozen=True, slots=True)
 class Wish:
-    """One thing a message asks for."""
+    """One request in a message: an intent and its parameters."""
 
     intent: Intent
     queries: tuple[str, ...] = ()

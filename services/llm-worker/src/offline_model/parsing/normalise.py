@@ -1,4 +1,4 @@
-"""From what was typed to words that can be looked up."""
+"""Normalisation of typed text into dictionary words, and language detection."""
 
 import re
 import unicodedata
@@ -117,7 +117,7 @@ LONGEST = 1000
 
 @dataclass(frozen=True, slots=True)
 class Utterance:
-    """One message: as typed, and as words without slang, typing errors and signs."""
+    """A message as typed, and as words without slang, typos or punctuation."""
 
     original: str
     words: tuple[str, ...]

@@ -1,4 +1,4 @@
-"""A wish for an order: what stands on the cake, how sweet the tea is."""
+"""Parsing of order notes, such as a cake inscription or a sugar level."""
 
 import re
 from typing import Final

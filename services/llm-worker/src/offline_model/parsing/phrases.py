@@ -1,4 +1,4 @@
-"""What gives each intent away: courtesies, and all other phrases in the order of looking."""
+"""The phrase patterns of each intent, in matching order."""
 
 import re
 from typing import Final

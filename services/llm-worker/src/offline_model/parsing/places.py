@@ -1,4 +1,4 @@
-"""How an order should reach its customer, taken out of what they write."""
+"""Parsing of the delivery method and address from a customer's message."""
 
 import re
 from dataclasses import dataclass, replace
@@ -138,7 +138,7 @@ _LONGEST: Final = 300
 
 @dataclass(frozen=True, slots=True)
 class Destination:
-    """By which way, and where to if that was said."""
+    """A delivery method and, if given, an address."""
 
     method: str
     """``shipping`` or ``pick_up``, as tools call it."""

@@ -1,4 +1,4 @@
-"""Phrases by which customers ask for products, in the words that `normalise` made."""
+"""Patterns of product questions, matched against the output of `normalise`."""
 
 from typing import Final
 

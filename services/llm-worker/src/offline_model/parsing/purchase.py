@@ -1,4 +1,4 @@
-"""All that one message says about buying, and what is left of it for other questions."""
+"""Parsing of a message into its purchase details and the remaining text."""
 
 import re
 from dataclasses import dataclass, replace
@@ -113,7 +113,7 @@ def read_purchase(message: str) -> tuple[Purchase, str]:
 
 
 class _Reading:
-    """What the sentences of one message have said so far."""
+    """The purchase details collected so far from a message's sentences."""
 
     def __init__(self) -> None:
         self.changes: list[Change] = []

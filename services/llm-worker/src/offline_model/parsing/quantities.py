@@ -1,4 +1,4 @@
-"""Numbers as customers write them: how many of a thing, and how big it is."""
+"""Parsing of quantities, sizes and ordinals."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -93,7 +93,7 @@ _IN_NAMES: Final = frozenset({"isi", "size", "ukuran", "uk", "level"})
 
 @dataclass(frozen=True, slots=True)
 class Count:
-    """How many."""
+    """A quantity."""
 
     number: int
     counter: str = ""
@@ -104,28 +104,28 @@ class Count:
 
 @dataclass(frozen=True, slots=True)
 class Size:
-    """How big, heavy or long: ``200g``, ``isi5``, ``42``."""
+    """A size, weight or length: ``200g``, ``isi5``, ``42``."""
 
     text: str
 
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """Which of a list: "nomor 2"."""
+    """A position in a list: "nomor 2"."""
 
     number: int
 
 
 @dataclass(frozen=True, slots=True)
 class All:
-    """So many of what was spoken of: "keduanya", "both"."""
+    """A reference to all items of the previous topic: "keduanya", "both"."""
 
     number: int
 
 
 @dataclass(frozen=True, slots=True)
 class Beside:
-    """A word that names nothing by itself."""
+    """A word that does not name an item by itself."""
 
     word: str
 

@@ -1,4 +1,4 @@
-"""A message cut into its sentences, as people who type without full stops mean them."""
+"""Sentence splitting for messages typed without punctuation."""
 
 import re
 from collections.abc import Iterator

@@ -1,6 +1,6 @@
-"""Phrases by which customers speak of the shop, its people and an order that there is.
+"""Patterns of messages about the shop, its staff and existing orders.
 
-They are matched against the words that `normalise` made: lower case, without slang and signs.
+They are matched against the output of `normalise`: lower case, without slang or punctuation.
 """
 
 from typing import Final

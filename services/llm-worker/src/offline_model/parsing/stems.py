@@ -1,4 +1,4 @@
-"""Indonesian words without what stands before and behind their root: "dicicil" and "cicilan"."""
+"""Indonesian stemming: "dicicil" and "cicilan" have the same root."""
 
 import re
 from typing import Final

@@ -1,4 +1,4 @@
-"""What a customer wants to do with an order as a whole."""
+"""Parsing of actions on a whole order, such as checkout, payment and cancellation."""
 
 import re
 from enum import StrEnum
@@ -8,7 +8,7 @@ from offline_model.parsing.items import read_items
 
 
 class Step(StrEnum):
-    """What a customer wants to do with an order as a whole."""
+    """An action on a whole order."""
 
     CANCEL = "cancel"
     REORDER = "reorder"

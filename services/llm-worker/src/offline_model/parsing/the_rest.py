@@ -1,4 +1,4 @@
-"""What stays in a basket when all else goes: "maskaranya aja yang jadi", "yang lain batal"."""
+"""Parsing of "keep only these" requests: "maskaranya aja yang jadi", "yang lain batal"."""
 
 from typing import Final
 

@@ -1,4 +1,4 @@
-"""Facts that customers tell about themselves and their budget, taken out of a message."""
+"""Extraction of a customer's profile details and budget from a message."""
 
 import re
 

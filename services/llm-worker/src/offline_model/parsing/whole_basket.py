@@ -1,4 +1,4 @@
-"""What is said of everything in a basket at once: "jadi 30 semua", "setengahnya aja"."""
+"""Parsing of changes to every basket line: "jadi 30 semua", "setengahnya aja"."""
 
 import re
 from typing import Final

@@ -1,4 +1,4 @@
-"""What the offline model knows of Indonesian and English as people type them in a chat."""
+"""The offline model's vocabulary of Indonesian and English chat language."""
 
 import re
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""More of something: what was named, asked about, or in the basket already."""
+"""Handling of requests for more of an item that was named, discussed or is in the basket."""
 
 from dataclasses import replace
 
@@ -20,7 +20,7 @@ from offline_model.policy.taking import Taking
 
 
 class Additions:
-    """Finds out whether something comes on top, or is said of what there is."""
+    """Decides whether a request adds units or refers to existing ones."""
 
     def __init__(
         self,

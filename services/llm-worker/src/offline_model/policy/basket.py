@@ -1,4 +1,4 @@
-"""The basket as the tools of this turn show it, before and after what they changed."""
+"""The basket according to this turn's tool results, before and after its changes."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

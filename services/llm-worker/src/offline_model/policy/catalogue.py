@@ -1,4 +1,4 @@
-"""What the shop sells, as its search tells."""
+"""Catalogue look-ups through the search tools."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -26,7 +26,7 @@ _MOST_SEARCHES: Final = 6
 
 
 class Catalogue:
-    """Answers from the tools of this turn. Whatever is missing for it raises `Missing`."""
+    """Answers from this turn's tool results. Raises `Missing` if a call is still needed."""
 
     def __init__(self, tools: Tools) -> None:
         self._tools = tools

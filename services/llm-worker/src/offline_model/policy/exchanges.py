@@ -1,4 +1,4 @@
-"""One thing instead of another, or another kind of it: "ganti donat", "yang merah aja"."""
+"""Replacement of a basket item or its variant: "ganti donat", "yang merah aja"."""
 
 from dataclasses import replace
 
@@ -15,7 +15,7 @@ from offline_model.policy.topic import joined
 
 
 class Exchanges:
-    """Takes out what was there as far as something else comes in."""
+    """Removes an item to the extent that its replacement is added."""
 
     def __init__(
         self, basket: PlannedBasket, meaning: Meaning, questions: OpenQuestions, taking: Taking

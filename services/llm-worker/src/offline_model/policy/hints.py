@@ -1,4 +1,4 @@
-"""Kinds that are told by a number beside their name: "yang 100 ribuan", "anakku 7 bulan"."""
+"""Variant selection by a price or an age: "yang 100 ribuan", "anakku 7 bulan"."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,4 +1,4 @@
-"""Which kind of one product is meant: its size, colour, flavour, or how many are in it."""
+"""Variant selection by size, colour, flavour or pack size."""
 
 import re
 from collections.abc import Iterator, Sequence

@@ -1,4 +1,4 @@
-"""Which tools the offline model calls next. It looks things up before it says anything of them."""
+"""Selection of the look-up tools to call before replying."""
 
 import re
 from collections.abc import Collection, Iterator

@@ -1,8 +1,7 @@
-"""What a customer's words mean in this shop and at this point of the conversation.
+"""Resolution of a customer's words to products and variants, in context.
 
-Words are not sorted into names, colours and sizes by lists: what they mean is tried out, on the
-question that is open, on what was spoken of, and on the catalogue. "Rendang" is a kind of the boxed
-lunch that was shown a moment ago, and a dish of its own elsewhere.
+Words are not classified by fixed lists. They are tried against the open question, the recent topics
+and the catalogue: "rendang" may be a variant of the boxed lunch just shown, or a dish.
 """
 
 from collections.abc import Iterable, Iterator
@@ -49,7 +48,7 @@ _DEAR: Final = frozenset(("bagus", "mahal", "premium", "expensive", "better", "n
 
 
 class Meaning:
-    """Finds what is meant. Whatever is missing for it raises `Missing`."""
+    """Resolves references to products. Raises `Missing` if a tool call is still needed."""
 
     def __init__(self, dialogue: Dialogue, catalogue: Catalogue) -> None:
         self._dialogue = dialogue

@@ -1,4 +1,4 @@
-"""How customers' words and the names of a shop compare."""
+"""Matching of customers' words against product and variant names."""
 
 import re
 from collections.abc import Iterable, Sequence

@@ -1,4 +1,4 @@
-"""Questions that the shop has asked, and what customers choose by their words."""
+"""Matching of a customer's reply to the options of the shop's open questions."""
 
 from dataclasses import replace
 
@@ -19,7 +19,7 @@ from offline_model.policy.shelf import Meant, one_of_kinds, says_name
 
 
 class OpenQuestions:
-    """Those that the last answer ended with."""
+    """The questions at the end of the shop's last reply."""
 
     def __init__(self, asked: Asked, catalogue: Catalogue) -> None:
         self.asked = asked

@@ -1,4 +1,4 @@
-"""Placed orders: the yes that code has taken, payment, where they are, calling them off."""
+"""Handling of placed orders: confirmation, payment, status and cancellation."""
 
 import re
 from collections.abc import Iterator, Set
@@ -33,7 +33,7 @@ _ORDER_DETAIL: Final = re.compile(
 
 
 class Placed:
-    """Says into ``bill`` what tools tell of orders. What is missing for it raises `Missing`."""
+    """Writes order results into ``bill``. Raises `Missing` if a tool call is still needed."""
 
     def __init__(self, dialogue: Dialogue, tools: Tools, bill: Bill) -> None:
         self._dialogue = dialogue

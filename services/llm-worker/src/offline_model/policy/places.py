@@ -1,4 +1,4 @@
-"""Where an order goes, from pieces that a customer has sent over several messages."""
+"""Assembly of a delivery address from parts sent in several messages."""
 
 import re
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""What the basket should become: everything a customer said of it, one after the other."""
+"""Planning of the target basket, by applying a customer's changes in order."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -25,7 +25,7 @@ from offline_model.policy.whole_names import whole_names
 
 
 class Planner:
-    """Reads the changes of one turn against the catalogue and the basket."""
+    """Resolves one turn's changes against the catalogue and the basket."""
 
     def __init__(self, meaning: Meaning, questions: OpenQuestions, before: Basket) -> None:
         self._meaning = meaning

@@ -1,4 +1,4 @@
-"""What a turn makes of the basket, as `plan` works it out and `saying` tells it."""
+"""The data types of a basket plan, which `plan` builds and `replies` describes."""
 
 from dataclasses import dataclass, field
 
@@ -8,7 +8,7 @@ from offline_model.policy.shelf import Chosen, WhichProduct, WhichVariant
 
 @dataclass(frozen=True, slots=True)
 class Open:
-    """Something that was asked for and cannot be put in as it was said."""
+    """A requested item that cannot be added as it was described."""
 
     item: Item
     meant: WhichProduct | WhichVariant | None
@@ -28,7 +28,7 @@ class Open:
 
 @dataclass(frozen=True, slots=True)
 class Short:
-    """There are not so many of it."""
+    """An item with insufficient stock."""
 
     chosen: Chosen
     wanted: int
@@ -36,7 +36,7 @@ class Short:
 
 @dataclass(slots=True)
 class Plan:
-    """How many of each there should be, by code, and what stands in the way."""
+    """Target quantities by product code, and the requests that could not be met."""
 
     targets: dict[str, int] = field(default_factory=dict)
     names: dict[str, str] = field(default_factory=dict)

@@ -1,4 +1,4 @@
-"""The basket as a turn would have it: what there was, with everything that was said so far."""
+"""The basket with this turn's planned changes applied."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -35,7 +35,7 @@ def _begins(line: Line, item: Item) -> bool:
 
 
 class PlannedBasket:
-    """Finds lines by what customers call them, and takes down how many there should be."""
+    """Finds lines by the customer's words and records their target quantities."""
 
     def __init__(self, plan: Plan, meaning: Meaning, before: Basket) -> None:
         self._plan = plan

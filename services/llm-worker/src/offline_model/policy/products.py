@@ -1,4 +1,4 @@
-"""Products and their variants as tools show them."""
+"""Accessors for the products and variants in tool results."""
 
 import re
 from collections.abc import Mapping

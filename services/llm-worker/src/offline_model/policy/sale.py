@@ -1,7 +1,7 @@
-"""Selling: from what a customer wants of their order to the tools that do it.
+"""The sales policy: from a customer's order requests to tool calls.
 
-Code that stands outside this model takes the customer's yes, works out every amount and words every
-bill. What is decided here is only what to do next, and what to ask.
+The platform, not this model, records confirmations, computes amounts and formats bills. This module
+decides only the next action and the next question.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -40,7 +40,7 @@ _HAS_BASKET: Final = frozenset({"ordering", "checkout"})
 
 
 class Sale:
-    """The part of one turn that is about buying. ``bill`` takes down what there is to say."""
+    """The purchase part of one turn. ``bill`` collects the text of the reply."""
 
     def __init__(self, dialogue: Dialogue, tools: Tools, bill: Bill) -> None:
         self._dialogue = dialogue

@@ -1,4 +1,4 @@
-"""Finding what a customer means among the products that the catalogue has found."""
+"""Selection of the intended product and variant among search results."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -21,7 +21,7 @@ _FEW_WORDS: Final = 2
 
 @dataclass(frozen=True, slots=True)
 class Chosen:
-    """One variant of one product, and nothing else it could be."""
+    """An unambiguously selected product variant."""
 
     product: Product
     variant: Variant

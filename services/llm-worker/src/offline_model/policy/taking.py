@@ -1,4 +1,4 @@
-"""Putting into the plan what was found, and keeping open what is not clear."""
+"""Adding resolved items to the plan, and recording ambiguous ones as open."""
 
 from dataclasses import replace
 
@@ -22,7 +22,7 @@ from offline_model.policy.shelf import (
 
 
 class Taking:
-    """What is taken in this turn, one thing after the other."""
+    """The items added in this turn, in order."""
 
     def __init__(
         self, plan: Plan, basket: PlannedBasket, meaning: Meaning, questions: OpenQuestions

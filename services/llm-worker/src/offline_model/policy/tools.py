@@ -1,8 +1,8 @@
-"""The tools of a turn as straight-line code sees them: ask, and go on with the answer.
+"""A turn's tool calls, presented to the policy as ordinary function calls.
 
-The model is asked anew after every round of tools. Each time the same code runs from the start, is
-given what is known, and stops where something is missing. So it needs no memory, and another worker
-can go on with a turn.
+The model is called again after each round of tools. The policy reruns from the start with the known
+results and stops at the first missing one, so it needs no memory and any worker can continue a
+turn.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -19,14 +19,14 @@ class Call:
 
 
 class Missing(Exception):
-    """These have to be called before it can go on."""
+    """Raised with the tool calls that are needed before the policy can continue."""
 
     def __init__(self, calls: Sequence[Call]) -> None:
         self.calls = calls
 
 
 class Tools:
-    """What has been called in this turn, and what may be."""
+    """This turn's tool results and the available tools."""
 
     def __init__(self, results: Sequence[Result], offered: Collection[str]) -> None:
         self.results = results

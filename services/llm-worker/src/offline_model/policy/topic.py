@@ -1,4 +1,4 @@
-"""What a conversation was about, newest first: what "it", "both" and "the blue one" speak of."""
+"""A conversation's recent topics, used to resolve "it", "both" and "the blue one"."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -1,4 +1,4 @@
-"""Names that hold an "and" or a number, which else divide and count things."""
+"""Recognition of product names that contain "and" or a number, so that they are not split."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,5 +1,4 @@
-"""What the messages of one turn want to change in the basket, as far as that depends on what the
-shop has asked and shown."""
+"""A turn's basket changes, interpreted in the light of what the shop has asked and shown."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -43,7 +42,7 @@ _CHEAP: Final = 20_000
 
 
 class Wishes:
-    """Reads the unanswered messages of a dialogue. What it has to look up raises `Missing`."""
+    """Reads a dialogue's unanswered messages. Raises `Missing` if a look-up is still needed."""
 
     def __init__(
         self, dialogue: Dialogue, meaning: Meaning, questions: OpenQuestions, *, has_basket: bool

@@ -1,4 +1,4 @@
-"""The offline model's answer: one part for each thing the customer wanted, then one question."""
+"""Composition of a reply: one part for each request, then one question."""
 
 import re
 from collections.abc import Collection

@@ -1,4 +1,4 @@
-"""What there is to say of an order: blocks that code has written, and a few words around them."""
+"""The order part of a reply: the platform's blocks and short sentences around them."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -30,7 +30,7 @@ _REFUSALS: Final = frozenset(
 
 @dataclass(slots=True)
 class Bill:
-    """Writes into ``reply``. Amounts and states stand in the blocks alone."""
+    """Writes into ``reply``. Amounts and statuses appear only in the blocks."""
 
     reply: Reply
     closes: bool = False

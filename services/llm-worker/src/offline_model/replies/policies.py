@@ -1,4 +1,4 @@
-"""Questions that the shop's own rules answer: "bisa tukar ukuran?", "masih beku sampai Bogor?"."""
+"""Replies from the shop's policies: "bisa tukar ukuran?", "masih beku sampai Bogor?"."""
 
 import re
 from collections.abc import Iterable, Iterator

@@ -39,7 +39,7 @@ _FEW = 3
 
 
 class ProductAnswers:
-    """Writes into ``reply`` what this turn's tools said of the products that were asked for."""
+    """Writes this turn's tool results about the requested products into ``reply``."""
 
     def __init__(self, dialogue: Dialogue, reply: Reply) -> None:
         self._dialogue = dialogue

@@ -1,4 +1,4 @@
-"""A reply in the making: its parts, and the one question it ends with."""
+"""The reply builder: text parts and one closing question."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -6,7 +6,7 @@ _SENTENCE_ENDS = (".", "!", "?", "🙏", "😊", "👋")
 
 
 class Reply:
-    """Sentences by their names in `phrases`. Of several questions the last one asked stays."""
+    """Collects sentences by their keys in `phrases`. Only the last question is used."""
 
     def __init__(self, words: Mapping[str, str]) -> None:
         self.words = words

@@ -1,4 +1,4 @@
-"""What is said while somebody buys. Amounts, addresses and states are in the blocks around it."""
+"""The sentences used during a purchase. Amounts, addresses and statuses come from blocks."""
 
 from collections.abc import Mapping
 from typing import Final

@@ -1,4 +1,4 @@
-"""Products as a customer reads them, made of what the tools said and of nothing else."""
+"""Formatting of products for customers, using only tool results."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
