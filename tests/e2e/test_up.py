@@ -71,7 +71,7 @@ def _pid(data_dir: Path, module: str) -> int:
 def _assert_audited(data_dir: Path) -> None:
     told = ai_platform("audit", "--data-dir", str(data_dir))
     assert told.returncode == 0, told.stdout + told.stderr
-    assert "Every promise is kept" in told.stdout
+    assert "No violations found" in told.stdout
 
 
 def _wait_for_ready(url: str, *, patience: float = 60.0) -> None:

@@ -1,4 +1,4 @@
-"""What went wrong, said to the person at the terminal."""
+"""Errors that the CLI prints as a message instead of a traceback."""
 
 
 class CommandFailed(Exception):
@@ -10,8 +10,7 @@ class EmbeddedServerError(CommandFailed):
 
 
 def root_cause(error: BaseException) -> str:
-    """The kind of failure underneath, and no more: what drivers say may repeat an address with
-    its password."""
+    """Return the class name of the innermost cause. Driver messages may contain passwords."""
     while error.__cause__ is not None:
         error = error.__cause__
     return type(error).__name__

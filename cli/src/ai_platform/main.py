@@ -1,5 +1,8 @@
-"""The ``ai-platform`` command. What a subcommand needs is imported when it runs, so that help is
-quick and a gateway's image does without the embedded servers."""
+"""The ``ai-platform`` command.
+
+Subcommands import their dependencies when they run, so that help is fast and the gateway's image
+does not need the embedded servers.
+"""
 
 import sys
 from typing import Annotated, NoReturn
@@ -31,7 +34,7 @@ from shared.version import VERSION
 
 cli = typer.Typer(
     name="ai-platform",
-    help="A self-hosted WhatsApp-commerce platform: everything in one command, and its parts.",
+    help="Run and manage a self-hosted WhatsApp-commerce platform.",
     no_args_is_help=True,
     pretty_exceptions_enable=False,
     rich_markup_mode=None,

@@ -1,4 +1,4 @@
-"""Which installation a command works on: the environment's, or the one that ``up`` runs here."""
+"""Selection of a command's installation: the one in the environment, or the local ``up``."""
 
 import os
 from collections.abc import AsyncIterator
@@ -29,7 +29,7 @@ class Target:
     master_key: str | None
     pepper: str | None
     demo_login: bool
-    """Whether the demo shop may have an API key here."""
+    """True if the demo shop may have an API key."""
 
     def key_ring(self) -> KeyRing:
         """Raises `CommandFailed` when MASTER_KEY is not known."""
@@ -41,7 +41,7 @@ class Target:
 
     @asynccontextmanager
     async def open(self) -> AsyncIterator["Database"]:
-        """The database as the runtime role."""
+        """Open the database as the runtime role."""
         from shared.persistence.database import open_database  # most commands open none
 
         settings = DatabaseSettings(database_url=SecretStr(self.database_url))
@@ -50,15 +50,15 @@ class Target:
 
 
 def data_dir_at(path: Path | None) -> DataDir:
-    """The data directory that was named, or the usual one."""
+    """Return the given data directory, or the default one."""
     return DataDir((path or default_data_dir()).expanduser().absolute())
 
 
 def running_server(data_dir: DataDir) -> RunningServer:
-    """The server that runs on the data directory.
+    """Return the server running on the data directory.
 
     Raises:
-        CommandFailed: none does.
+        CommandFailed: no server is running.
     """
     server = data_dir.running()
     if server is None:
@@ -70,7 +70,7 @@ def running_server(data_dir: DataDir) -> RunningServer:
 
 
 def base_url(data_dir: DataDir) -> str:
-    """How to reach the server: the one that runs on the data directory, else the environment's.
+    """Return the URL of the server on the data directory, or else from the environment.
 
     Raises:
         CommandFailed: nothing runs here and the environment names no platform.
@@ -82,10 +82,10 @@ def base_url(data_dir: DataDir) -> str:
 
 
 def find_target(path: Path | None) -> Target:
-    """The installation that DATABASE_URL names, else the one that runs on the data directory.
+    """Return the installation that DATABASE_URL names, or else the one on the data directory.
 
     Raises:
-        CommandFailed: neither is there.
+        CommandFailed: neither exists.
     """
     data_dir = data_dir_at(path)
     known = stored.load(data_dir)

@@ -1,4 +1,4 @@
-"""Every rule over a database, on one snapshot of it."""
+"""Runs every audit rule against one snapshot of the database."""
 
 from collections.abc import Collection, Mapping
 from uuid import UUID
@@ -36,7 +36,7 @@ _TENANTS = """
     UNION SELECT tenant_id FROM queue_messages
     UNION SELECT tenant_id FROM inbox_events WHERE state = 'received'
     """
-"""Also those that are gone: neither the inbox nor the queue has a foreign key."""
+"""Includes deleted tenants, since the inbox and the queue have no foreign key."""
 
 
 async def audit_database(
@@ -46,18 +46,18 @@ async def audit_database(
     settled: bool = False,
     bounds: Bounds | None = None,
 ) -> list[Violation]:
-    """What breaks a promise, of these tenants or of all. The connection must see every tenant.
+    """Return the violations of the given tenants, or of all. The connection must see every tenant.
 
-    ``settled`` says that everything ought to be done: then nothing may be left open either. All
-    rules see one snapshot; in a transaction of the caller's they see what it sees.
+    With ``settled``, unfinished work is a violation too. All rules read one snapshot, or run in the
+    caller's transaction if one is open.
     """
     if not connection.is_in_transaction():
         async with connection.transaction(isolation="repeatable_read", readonly=True):
             return await audit_database(connection, tenants=tenants, settled=settled, bounds=bounds)
     # fresh tables have no statistics, and the planner would then join them row by row
     await connection.execute("SET LOCAL enable_nestloop = off")
-    # where there is no other way it joins like that all the same, and takes the query for so dear
-    # that it compiles it first, for longer than any rule runs
+    # an unavoidable nested loop then gets a huge cost estimate, which triggers JIT compilation that
+    # takes longer than the rule itself
     await connection.execute("SET LOCAL jit = off")
     bounds = bounds or Bounds()
     if tenants is None:
@@ -68,10 +68,12 @@ async def audit_database(
         "late": bounds.late,
         "since": bounds.faults_until,
     }
-    return [violation for rule in RULES for violation in await _broken(connection, rule, values)]
+    return [
+        violation for rule in RULES for violation in await _violations(connection, rule, values)
+    ]
 
 
-async def _broken(
+async def _violations(
     connection: asyncpg.Connection, rule: Rule, values: Mapping[str, object]
 ) -> list[Violation]:
     query, arguments = rule.bind(values)

@@ -1,19 +1,18 @@
-"""Whoever asked to be told of a job's end is told: of that end alone, and what is written down of
-it is what happened. Whoever asked for a shop's events is told of each."""
+"""Audit rules for job callbacks and webhook deliveries."""
 
 from ai_platform.audit.rules import Rule
 
-_TOLD = "('COMPLETED', 'FAILED', 'CANCELLED')"
-_WORK = """
+_FINAL = "('COMPLETED', 'FAILED', 'CANCELLED')"
+_JOIN_TASK = """
     LEFT JOIN queue_messages q ON q.tenant_id = {of}.tenant_id AND q.queue = 'crm_tasks'
          AND q.kind = 'webhook.deliver' AND q.key = {key}
 """
-_UNSEEN = "interval '30 seconds'"
-"""For so long the sweep leaves alone what has no work."""
-_LONGEST_WAIT = "interval '9 hours'"
-"""The last rung of the schedule is eight hours, spread by a tenth."""
-_MOST_FAILURES = 8
-"""In a round, after which it is tried once more."""
+_SWEEP_GRACE = "interval '30 seconds'"
+"""The sweep waits this long before it restores a missing task."""
+_MAX_RETRY_DELAY = "interval '9 hours'"
+"""The longest retry delay is eight hours, plus 10% jitter."""
+_MAX_FAILURES = 8
+"""Failures per round, after which one last attempt is made."""
 
 RULES = (
     Rule(
@@ -27,16 +26,16 @@ RULES = (
                 FROM webhook_deliveries WHERE tenant_id = ANY(:tenants) GROUP BY 1, 2
             )
             SELECT j.tenant_id, ARRAY['job:' || j.id] || d.ids AS ids,
-                   CASE WHEN d.count IS NULL THEN j.status || ' and nobody is told'
+                   CASE WHEN d.count IS NULL THEN j.status || ' without a delivery'
                         ELSE 'has ' || d.count || ' deliveries' END AS detail
             FROM jobs j
             LEFT JOIN made d ON d.tenant_id = j.tenant_id AND d.job_id = j.id
-            {_WORK.format(of="j", key="'job:' || j.id")}
+            {_JOIN_TASK.format(of="j", key="'job:' || j.id")}
             LEFT JOIN dead_letters l ON l.tenant_id = j.tenant_id AND l.queue = 'crm_tasks'
                  AND l.kind = 'webhook.deliver' AND l.key = 'job:' || j.id
                  AND l.redriven_at IS NULL
             WHERE j.tenant_id = ANY(:tenants) AND j.callback_url IS NOT NULL
-              AND j.status IN {_TOLD}
+              AND j.status IN {_FINAL}
               AND (d.count > 1 OR d.count IS NULL AND q.id IS NULL AND l.id IS NULL)
             """,  # noqa: S608 - constants
     ),
@@ -50,7 +49,8 @@ RULES = (
                 FROM webhook_attempts WHERE tenant_id = ANY(:tenants) GROUP BY 1, 2
             )
             SELECT d.tenant_id, ARRAY['delivery:' || d.id, 'job:' || j.id] AS ids,
-                   CASE WHEN j.status NOT IN {_TOLD} THEN d.type || ' of a job that is ' || j.status
+                   CASE WHEN j.status NOT IN {_FINAL}
+                        THEN d.type || ' of a job that is ' || j.status
                         WHEN d.type <> 'job.' || lower(j.status)
                         THEN d.type || ' of a job that has ' || j.status
                         WHEN d.url IS DISTINCT FROM j.callback_url
@@ -60,7 +60,7 @@ RULES = (
             JOIN jobs j ON j.tenant_id = d.tenant_id AND j.id = d.job_id
             LEFT JOIN begun b ON b.tenant_id = d.tenant_id AND b.delivery_id = d.id
             WHERE d.tenant_id = ANY(:tenants)
-              AND (j.status NOT IN {_TOLD} OR d.type <> 'job.' || lower(j.status)
+              AND (j.status NOT IN {_FINAL} OR d.type <> 'job.' || lower(j.status)
                    OR d.url IS DISTINCT FROM j.callback_url
                    OR least(d.created_at, b.at) < j.finished_at)
             """,  # noqa: S608 - constants
@@ -71,19 +71,19 @@ RULES = (
         " is over.",
         query=f"""
             SELECT d.tenant_id, ARRAY['delivery:' || d.id] AS ids,
-                   CASE WHEN d.next_at > platform_now() + {_LONGEST_WAIT}
+                   CASE WHEN d.next_at > platform_now() + {_MAX_RETRY_DELAY}
                         THEN 'waits longer than its schedule ever does'
-                        WHEN d.failures > {_MOST_FAILURES}
+                        WHEN d.failures > {_MAX_FAILURES}
                         THEN 'pending after ' || d.failures || ' failures'
-                        WHEN q.id IS NULL THEN 'pending and nobody has work for it'
+                        WHEN q.id IS NULL THEN 'pending without a queue task'
                         ELSE 'pending' END AS detail
             FROM webhook_deliveries d
-            {_WORK.format(of="d", key="coalesce('job:' || d.job_id, 'delivery:' || d.id)")}
+            {_JOIN_TASK.format(of="d", key="coalesce('job:' || d.job_id, 'delivery:' || d.id)")}
             WHERE d.tenant_id = ANY(:tenants) AND d.state = 'pending'
-              AND (:settled OR d.failures > {_MOST_FAILURES}
-                   OR d.next_at > platform_now() + {_LONGEST_WAIT}
+              AND (:settled OR d.failures > {_MAX_FAILURES}
+                   OR d.next_at > platform_now() + {_MAX_RETRY_DELAY}
                    OR q.id IS NULL
-                      AND greatest(d.next_at + {_UNSEEN}, :since) + :late < platform_now())
+                      AND greatest(d.next_at + {_SWEEP_GRACE}, :since) + :late < platform_now())
             """,  # noqa: S608 - constants
     ),
     Rule(
@@ -111,11 +111,11 @@ RULES = (
             WHERE d.tenant_id = ANY(:tenants)
               AND ((coalesce(a.count, 0), coalesce(a.last, 0), coalesce(a.numbers, 0))
                       <> (d.attempts, d.attempts, d.attempts)
-                   -- a round ends with the first answer that took it; an attempt that was under way
-                   -- when somebody replayed the delivery belongs to the round before
+                   -- a round ends with the first 2xx response; an attempt that was in flight
+                   -- when the delivery was replayed belongs to the previous round
                    OR a.taken > d.round
                    OR a.taken = d.round AND d.state <> 'delivered'
-                   -- of what began before that answer came, nobody may know the end
+                   -- attempts that began before that response may have no recorded outcome
                    OR d.state = 'delivered'
                       AND (a.last_taken IS NULL OR a.last_taken < a.last_known
                            OR a.last_begun > d.finished_at
@@ -130,7 +130,7 @@ RULES = (
         query="""
             SELECT p.tenant_id, ARRAY['endpoint:' || p.id, 'event:' || e.id] AS ids,
                    e.name || CASE WHEN (e.tx, e.id) <= (p.seen_tx, p.seen_id) THEN ' was left out'
-                                  ELSE ' is told to nobody' END AS detail
+                                  ELSE ' has no delivery' END AS detail
             FROM webhook_endpoints p
             JOIN domain_events e ON e.tenant_id = p.tenant_id
                  AND (e.tx, e.id) > (p.asked_tx, p.asked_id)
@@ -140,7 +140,7 @@ RULES = (
             LEFT JOIN queue_messages q ON q.tenant_id = p.tenant_id AND q.queue = 'crm_tasks'
                  AND q.kind = 'webhook.news' AND q.key = p.id::text
             WHERE p.tenant_id = ANY(:tenants) AND p.active AND d.id IS NULL
-              -- beyond its place it is found as soon as no older transaction runs
+              -- an event past the cursor is found once no older transaction runs
               AND ((e.tx, e.id) <= (p.seen_tx, p.seen_id)
                    OR q.id IS NULL AND e.tx < pg_snapshot_xmin(pg_current_snapshot())
                       AND greatest(e.occurred_at, :since) + :late < platform_now())

@@ -1,4 +1,4 @@
-"""Tickets stand where their history says, their clocks too; owners and labels are told."""
+"""Audit rules for tickets, SLA timers, conversation owners and labels."""
 
 from ai_platform.audit.rules import Rule
 from commerce_agent.domain.value_objects.ticket_status import TRANSITIONS
@@ -10,7 +10,7 @@ _OWNERS = (
     "('conversation.taken_over', 'conversation.paused', 'conversation.returned',"
     " 'conversation.handed_over')"
 )
-# What came with another conversation was told of that one, and its epochs were its own.
+# A merged conversation inherits rows whose events and epochs belong to the other conversation.
 _MERGED = """
                 SELECT DISTINCT tenant_id, body->>'conversation_id' AS conversation
                 FROM domain_events
@@ -107,7 +107,7 @@ RULES = (
             SELECT tenant_id, ARRAY['ticket:' || id] AS ids,
                    CASE WHEN runs AND due_at IS NULL THEN promise || ' stands still'
                         WHEN NOT runs THEN promise || ' runs on'
-                        ELSE promise || ' is over and nobody was told' END AS detail
+                        ELSE promise || ' is overdue without a breach event' END AS detail
             FROM clocks
             WHERE runs <> (due_at IS NOT NULL)
                OR (breached_at IS NULL AND greatest(due_at, :since) + :late < platform_now())
@@ -129,7 +129,7 @@ RULES = (
             ), merged AS ({_MERGED})
             SELECT c.tenant_id, ARRAY['conversation:' || c.id] AS ids,
                    'belongs to ' || c.owner || ' in epoch ' || c.owner_epoch || '; '
-                   || coalesce(l.owner || ' was told in ' || l.epoch, 'nobody was told') AS detail
+                   || coalesce(l.owner || ' by the event of ' || l.epoch, 'no event') AS detail
             FROM conversations c
             LEFT JOIN last l ON l.tenant_id = c.tenant_id AND l.conversation = c.id::text
             LEFT JOIN merged m ON m.tenant_id = c.tenant_id AND m.conversation = c.id::text
@@ -153,7 +153,7 @@ RULES = (
                 WHERE tenant_id = ANY(:tenants) AND name = 'conversation.labelled'
             ), merged AS ({_MERGED})
             SELECT s.tenant_id, ARRAY['label:' || s.label_id, 'conversation:' || s.conversation_id]
-                   AS ids, 'nobody told that ' || s.applied_by || ' put it there' AS detail
+                   AS ids, 'no event says that ' || s.applied_by || ' applied it' AS detail
             FROM conversation_labels s
             WHERE s.tenant_id = ANY(:tenants) AND NOT EXISTS (
                 SELECT FROM told t

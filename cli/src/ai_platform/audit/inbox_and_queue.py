@@ -1,4 +1,4 @@
-"""What came in is kept once and comes to an end, and so does every piece of work."""
+"""Audit rules for the inbox, the queue and domain events: no duplicates, nothing stuck."""
 
 from ai_platform.audit.rules import Rule
 
@@ -19,7 +19,7 @@ RULES = (
         " is planned is not late.",
         query="""
             SELECT i.tenant_id, ARRAY['inbox:' || i.id] AS ids,
-                   CASE WHEN q.id IS NULL THEN 'received and nobody has work for it'
+                   CASE WHEN q.id IS NULL THEN 'received without a queue task'
                         ELSE 'received and not settled' END AS detail
             FROM inbox_events i
             LEFT JOIN queue_messages q ON q.tenant_id = i.tenant_id AND q.queue = 'crm_tasks'
@@ -76,7 +76,7 @@ RULES = (
                 FROM domain_events WHERE tenant_id = ANY(:tenants)
             )
             SELECT tenant_id, array_agg('event:' || id ORDER BY id) AS ids,
-                   min(name) || ' was told ' || count(*) || ' times' AS detail
+                   min(name) || ' was emitted ' || count(*) || ' times' AS detail
             FROM told WHERE identity IS NOT NULL
             GROUP BY tenant_id, identity,
                      CASE WHEN name IN ('send.sent', 'send.failed', 'send.cancelled') THEN 'ended'

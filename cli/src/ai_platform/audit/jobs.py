@@ -1,4 +1,4 @@
-"""Every LLM job comes to one end, is told as it happened, and costs what its calls cost."""
+"""Audit rules for LLM jobs: one final state, matching events and correct usage totals."""
 
 from ai_platform.audit.rules import Rule
 
@@ -12,7 +12,7 @@ RULES = (
         " its bound after its deadline.",
         query=f"""
             SELECT j.tenant_id, ARRAY['job:' || j.id] AS ids,
-                   j.status || CASE WHEN q.id IS NULL THEN ' and nobody has work for it'
+                   j.status || CASE WHEN q.id IS NULL THEN ' without a queue task'
                                     WHEN j.deadline_at <= platform_now() THEN ' past its deadline'
                                     ELSE ' and not ended' END AS detail
             FROM jobs j
@@ -51,7 +51,7 @@ RULES = (
                 GROUP BY d.tenant_id, d.body->>'job_id'
             )
             SELECT j.tenant_id, ARRAY['job:' || j.id] AS ids,
-                   j.status || ' with ' || j.retry_count || ' retries, and told: created '
+                   j.status || ' with ' || j.retry_count || ' retries; events: created '
                    || coalesce(t.created, 0) || ', retrying ' || coalesce(t.retrying, 0)
                    || ', ' || coalesce(t.ended, 'no end') AS detail
             FROM jobs j

@@ -1,4 +1,4 @@
-"""Every customer's message is one message, and somebody answers for it."""
+"""Audit rules for customer messages: each is stored once and answered once."""
 
 from ai_platform.audit.rules import Rule
 
@@ -62,12 +62,12 @@ RULES = (
         " counted.",
         query="""
             SELECT tenant_id, array_agg('message:' || id ORDER BY id) AS ids,
-                   count(*) || ' messages at place ' || seq AS detail
+                   count(*) || ' messages at position ' || seq AS detail
             FROM messages WHERE tenant_id = ANY(:tenants) AND seq IS NOT NULL
             GROUP BY tenant_id, conversation_id, seq HAVING count(*) > 1
             UNION ALL
             SELECT m.tenant_id, ARRAY['message:' || m.id, 'conversation:' || c.id],
-                   'at place ' || m.seq || ' of ' || c.inbound_seq
+                   'at position ' || m.seq || ' of ' || c.inbound_seq
             FROM messages m
             JOIN conversations c ON c.tenant_id = m.tenant_id AND c.id = m.conversation_id
             WHERE m.tenant_id = ANY(:tenants) AND m.seq > c.inbound_seq

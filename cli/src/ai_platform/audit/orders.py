@@ -1,4 +1,4 @@
-"""Orders add up, stock is what its movements say, and what is held is held for somebody."""
+"""Audit rules for order totals, stock levels and reservations."""
 
 from ai_platform.audit.rules import Rule
 
@@ -45,7 +45,7 @@ RULES = (
         " by its time.",
         query="""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
-                   CASE WHEN q.id IS NULL THEN 'holds stock and nobody has work for its end'
+                   CASE WHEN q.id IS NULL THEN 'holds stock without an expiry task'
                         ELSE 'holds stock past its time' END AS detail
             FROM orders o
             LEFT JOIN queue_messages q ON q.tenant_id = o.tenant_id AND q.queue = 'crm_tasks'

@@ -1,4 +1,4 @@
-"""Money is counted once, by the provider's word, and all of it is somebody's."""
+"""Audit rules for payments: a balanced ledger, provider evidence and no double counting."""
 
 from ai_platform.audit.rules import Rule
 
@@ -115,7 +115,7 @@ RULES = (
         promise="Whatever a provider may still have to say about a payment, it is asked in time.",
         query="""
             SELECT p.tenant_id, ARRAY['payment:' || p.id] AS ids,
-                   'should have been asked about, and nobody has work for it' AS detail
+                   'overdue for a status check, without a queue task' AS detail
             FROM payments p
             WHERE p.tenant_id = ANY(:tenants) AND p.check_at IS NOT NULL
               AND greatest(p.check_at + interval '30 seconds', :since) + :late < platform_now()

@@ -1,4 +1,4 @@
-"""One audit of one database, for people and for programs."""
+"""The audit report, as a table or as JSON."""
 
 from collections import Counter
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from ai_platform.audit.rules import Violation
 from ai_platform.errors import CommandFailed, root_cause
 from shared.persistence.connect import connect
 
-_MOST_SHOWN = 100
+_MAX_SHOWN = 100
 _SEES_ALL = """
     SELECT pg_has_role(current_user, relowner, 'USAGE')
         OR (SELECT rolsuper OR rolbypassrls FROM pg_roles WHERE rolname = current_user)
@@ -25,10 +25,10 @@ _PROMISES = {rule.name: rule.promise for rule in RULES}
 
 @dataclass(frozen=True, kw_only=True)
 class Report:
-    """What was looked at and what was found."""
+    """The audited tenants and the violations found."""
 
     tenants: dict[UUID, str]
-    """The audited, id and slug."""
+    """Slugs by tenant id."""
     violations: list[Violation]
 
     def as_json(self) -> dict[str, Any]:
@@ -51,19 +51,19 @@ class Report:
 
     def print(self) -> None:
         console = Console(highlight=False)
-        looked_at = f"{len(RULES)} rules, {_counted(len(self.tenants), 'tenant')}"
+        scope = f"{len(RULES)} rules, {_counted(len(self.tenants), 'tenant')}"
         if not self.violations:
-            console.print(f"[green]Every promise is kept[/] ({looked_at}).")
+            console.print(f"[green]No violations found[/] ({scope}).")
             return
         table = Table("Rule", "Tenant", "What", "Rows", show_lines=True)
-        for each in self.violations[:_MOST_SHOWN]:
+        for each in self.violations[:_MAX_SHOWN]:
             table.add_row(each.rule, self._slug(each), each.detail, "\n".join(each.ids))
         console.print(table)
-        if (more := len(self.violations) - _MOST_SHOWN) > 0:
+        if (more := len(self.violations) - _MAX_SHOWN) > 0:
             console.print(f"… and {more} more; --json shows all.")
         for rule, count in Counter(each.rule for each in self.violations).items():
             console.print(f"[red]{count}[/] × [bold]{rule}[/]: {_PROMISES[rule]}")
-        console.print(f"({looked_at}; what to do stands in docs/audit.md)")
+        console.print(f"({scope}; see docs/audit.md for what to do)")
 
     def _slug(self, violation: Violation) -> str:
         if violation.tenant_id is None:
@@ -72,15 +72,15 @@ class Report:
 
 
 async def run_audit(owner_url: str, tenant: str | None) -> Report:
-    """Audit as the database's owner, who sees every tenant.
+    """Run the audit as the database owner, who sees every tenant.
 
     Raises:
-        CommandFailed: this is not the owner, the tenant is not known, or the database is away.
+        CommandFailed: the role is not the owner, the tenant is unknown, or the connection fails.
     """
     try:
         connection = await connect(owner_url, timeout=10)
         try:
-            return await _look(connection, tenant)
+            return await _audit(connection, tenant)
         finally:
             await connection.close()
     except (asyncpg.UndefinedColumnError, asyncpg.UndefinedTableError) as error:
@@ -91,7 +91,7 @@ async def run_audit(owner_url: str, tenant: str | None) -> Report:
         ) from error
 
 
-async def _look(connection: asyncpg.Connection, tenant: str | None) -> Report:
+async def _audit(connection: asyncpg.Connection, tenant: str | None) -> Report:
     if not await connection.fetchval(_SEES_ALL):
         raise CommandFailed(
             "DATABASE_MIGRATION_URL is not the database's owner and would see no tenant's rows"

@@ -1,4 +1,4 @@
-"""What a rule of the audit is, and what it reports."""
+"""The audit's rule and violation types."""
 
 import re
 from collections.abc import Mapping
@@ -9,7 +9,7 @@ from uuid import UUID
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Violation:
-    """A broken promise: where, and which rows say so. Never what a customer wrote."""
+    """A violated rule and the rows involved. It never contains customer text."""
 
     rule: str
     """The rule's stable name, such as ``send-overtaken``."""
@@ -24,14 +24,14 @@ class Violation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Bounds:
-    """How long work may take to come to its end when everybody who held it is dead."""
+    """The time allowed for work to finish after the worker that held it has died."""
 
     lease: timedelta = timedelta(seconds=30)
-    """Until somebody else may take what a dead worker held."""
+    """Time until a dead worker's lease expires."""
     sweep: timedelta = timedelta(seconds=10)
-    """Until somebody looks for it."""
+    """Time until a sweep finds the work."""
     work: timedelta = timedelta(seconds=15)
-    """For doing it."""
+    """Time to do the work."""
     faults_until: datetime | None = None
     """Time before the last injected fault does not count."""
 
@@ -42,11 +42,11 @@ class Bounds:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Rule:
-    """One promise and the query that finds what breaks it.
+    """An invariant (``promise``) and the query that finds its violations.
 
-    The query gives ``tenant_id``, ``ids`` (a text array) and ``detail`` per violation, and may use
-    ``:tenants`` (the audited), ``:settled`` (nothing may be left open), ``:late`` (the bound) and
-    ``:since`` (time before it does not count).
+    The query returns ``tenant_id``, ``ids`` (a text array) and ``detail`` per violation. It may use
+    ``:tenants`` (the audited ids), ``:settled`` (unfinished work is a violation), ``:late``
+    (`Bounds.late`) and ``:since`` (earlier time does not count).
     """
 
     name: str
@@ -54,7 +54,7 @@ class Rule:
     query: str
 
     def bind(self, values: Mapping[str, object]) -> tuple[str, list[object]]:
-        """The query as PostgreSQL numbers its parameters, and their values."""
+        """Return the query with numbered parameters, and their values."""
         names: list[str] = []
 
         def number(found: re.Match[str]) -> str:

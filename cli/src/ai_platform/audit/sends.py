@@ -1,4 +1,4 @@
-"""Bubbles leave in the order in which they were committed, one at a time, while they may."""
+"""Audit rules for outgoing messages: in order, one at a time, and only while allowed."""
 
 from ai_platform.audit.rules import Rule
 
@@ -8,7 +8,7 @@ RULES = (
         promise="Each bubble of a conversation has a place of its own.",
         query="""
             SELECT tenant_id, array_agg('send:' || id ORDER BY id) AS ids,
-                   count(*) || ' bubbles at place ' || seq AS detail
+                   count(*) || ' messages at position ' || seq AS detail
             FROM sends WHERE tenant_id = ANY(:tenants)
             GROUP BY tenant_id, conversation_id, seq HAVING count(*) > 1
             """,
@@ -18,7 +18,7 @@ RULES = (
         promise="No bubble that was committed is gone: there are as many as were counted.",
         query="""
             SELECT c.tenant_id, ARRAY['conversation:' || c.id] AS ids,
-                   count(s.id) || ' bubbles of ' || c.out_seq AS detail
+                   count(s.id) || ' messages of ' || c.out_seq AS detail
             FROM conversations c
             LEFT JOIN sends s ON s.tenant_id = c.tenant_id AND s.conversation_id = c.id
             WHERE c.tenant_id = ANY(:tenants)
@@ -31,7 +31,7 @@ RULES = (
         " ended.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
-                   s.state || CASE WHEN q.id IS NULL THEN ' and nobody has work for it' ELSE '' END
+                   s.state || CASE WHEN q.id IS NULL THEN ' without a queue task' ELSE '' END
                    AS detail
             FROM sends s
             LEFT JOIN queue_messages q ON q.tenant_id = s.tenant_id AND q.queue = 'wa_messages'
@@ -46,7 +46,7 @@ RULES = (
         promise="A bubble is claimed only after every earlier one of its conversation has ended.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || e.id, 'send:' || s.id] AS ids,
-                   'place ' || s.seq || ' was claimed before place ' || e.seq || ' ended' AS detail
+                   'message ' || s.seq || ' was claimed before ' || e.seq || ' ended' AS detail
             FROM sends s
             JOIN sends e ON e.tenant_id = s.tenant_id AND e.conversation_id = s.conversation_id
                  AND e.seq < s.seq AND (e.ended_at IS NULL OR e.ended_at > s.claimed_at)
@@ -99,7 +99,7 @@ RULES = (
         promise="Only a notice is repeated when nobody knows whether it left.",
         query="""
             SELECT tenant_id, ARRAY['send:' || id] AS ids,
-                   'a bubble of kind ' || kind || ' was repeated' AS detail
+                   'a message of kind ' || kind || ' was repeated' AS detail
             FROM sends WHERE tenant_id = ANY(:tenants) AND resent AND kind <> 'notice'
             """,
     ),

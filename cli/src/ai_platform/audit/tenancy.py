@@ -1,4 +1,4 @@
-"""Nothing of one tenant stands at another's, and the database itself would not let it."""
+"""Audit rules for tenant isolation and row-level security."""
 
 from ai_platform.audit.rules import Rule
 
@@ -13,12 +13,12 @@ RULES = (
             WHERE m.tenant_id = ANY(:tenants) AND i.tenant_id <> m.tenant_id
             UNION ALL
             SELECT s.tenant_id, ARRAY['send:' || s.id, 'turn:' || t.id],
-                   'a bubble was written by another tenant''s turn'
+                   'a send was written by another tenant''s turn'
             FROM sends s JOIN turns t ON t.id = s.turn_id
             WHERE s.tenant_id = ANY(:tenants) AND t.tenant_id <> s.tenant_id
             UNION ALL
             SELECT m.tenant_id, ARRAY['message:' || m.id, 'send:' || s.id],
-                   'a message was answered by another tenant''s bubble'
+                   'a message was answered by another tenant''s send'
             FROM messages m JOIN sends s ON s.reply_id = m.answered_by
             WHERE m.tenant_id = ANY(:tenants) AND s.tenant_id <> m.tenant_id
             UNION ALL
@@ -34,7 +34,7 @@ RULES = (
               AND i.tenant_id <> q.tenant_id
             UNION ALL
             SELECT q.tenant_id, ARRAY['queue:' || q.id, 'send:' || s.id],
-                   'work for another tenant''s bubble'
+                   'work for another tenant''s send'
             FROM queue_messages q JOIN sends s ON s.id::text = q.key
             WHERE q.tenant_id = ANY(:tenants) AND q.kind = 'send' AND s.tenant_id <> q.tenant_id
             UNION ALL
@@ -51,7 +51,7 @@ RULES = (
               AND j.tenant_id <> q.tenant_id
             UNION ALL
             SELECT q.tenant_id, ARRAY['queue:' || q.id, 'job:' || j.id],
-                   'work to tell of another tenant''s job'
+                   'a callback task for another tenant''s job'
             FROM queue_messages q JOIN jobs j ON 'job:' || j.id = q.key
             WHERE q.tenant_id = ANY(:tenants) AND q.kind = 'webhook.deliver'
               AND j.tenant_id <> q.tenant_id

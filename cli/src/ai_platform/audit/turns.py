@@ -1,4 +1,4 @@
-"""One live turn per conversation, only its present worker writes, and every effect happens once."""
+"""Audit rules for turns: one open per conversation, fenced writes, each tool effect once."""
 
 from ai_platform.audit.rules import Rule
 
@@ -35,7 +35,7 @@ RULES = (
         promise="A turn that ended with a reply has that reply.",
         query="""
             SELECT t.tenant_id, ARRAY['turn:' || t.id] AS ids,
-                   'ended as replied, and there is no bubble' AS detail
+                   'ended as replied, and there is no outgoing message' AS detail
             FROM turns t
             WHERE t.tenant_id = ANY(:tenants) AND t.outcome = 'replied'
               AND NOT EXISTS (SELECT FROM sends s WHERE s.tenant_id = t.tenant_id

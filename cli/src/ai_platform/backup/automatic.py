@@ -1,4 +1,4 @@
-"""The backups that the embedded profile takes by itself: daily, and before each migration."""
+"""Automatic backups of the embedded profile: daily, and before each migration."""
 
 import asyncio
 import os

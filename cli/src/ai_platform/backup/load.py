@@ -44,13 +44,16 @@ _GUARDS: Final = """
     WHERE connamespace = 'public'::regnamespace AND (contype = 'f' OR NOT convalidated)
     ORDER BY step, remove
     """
-"""What would refuse rows that are loaded in bulk, and how to put it back. COPY cannot write under
-row-level security, triggers accept new rows only in their first state, and foreign keys depend on
-the order. An owner can lift all three; ``session_replication_role`` would need a superuser."""
+"""Statements that remove and restore the obstacles to a bulk load.
+
+COPY cannot write under row-level security, triggers accept new rows only in their first state, and
+foreign keys depend on the order. An owner can lift all three; ``session_replication_role`` would
+need a superuser.
+"""
 
 
 class DatabaseLoader:
-    """An open transaction in an empty database. Nobody sees anything of it before it commits."""
+    """An open transaction in an empty database. Nothing is visible before it commits."""
 
     def __init__(self, connection: AsyncConnection, driver: asyncpg.Connection) -> None:
         self._connection = connection

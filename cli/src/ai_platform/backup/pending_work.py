@@ -1,7 +1,7 @@
-"""Settling the work that was pending in a backup, before the restored platform starts.
+"""Resolution of the work that was pending in a backup, before the restored platform starts.
 
-The old installation went on after the backup and has probably done that work. Whatever would reach
-a customer or an integrator again is ended here; whatever only asks a provider is made due.
+The old installation has probably done that work since. Tasks that would reach a customer or an
+integrator again are ended; tasks that only query a provider are made due.
 """
 
 from dataclasses import dataclass
@@ -19,7 +19,7 @@ REASON: Final = "restored"
 """The error code of sends and dead letters that a restore has ended."""
 
 _OUTGOING_TASKS: Final = ["send", TURN_TASK, FOLLOW_UP_TASK, CALLBACK, DISPATCH_EVENTS]
-"""The kinds of queued work that end in a message or a webhook, apart from notices."""
+"""The task kinds that send a message or a webhook, apart from notifications."""
 _FAIL_SENDS: Final = """
     UPDATE sends
     SET state = 'failed', error_code = $1, ended_at = platform_now(),
@@ -58,7 +58,7 @@ _PARK_CALLBACKS: Final = """
         SELECT FROM webhook_deliveries d
         WHERE d.tenant_id = q.tenant_id AND 'job:' || d.job_id = q.key)
     """
-_DROP_NOTICES: Final = """
+_DROP_NOTIFICATIONS: Final = """
     DELETE FROM queue_messages WHERE kind = $1 AND available_at <= platform_now()
     """
 # Events are read in the order of transaction ids, which another server counts by itself. Those of
@@ -87,7 +87,7 @@ _CHECK_PAYMENTS: Final = """
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PendingWork:
-    """How much of each kind was found."""
+    """Counts of the pending work found, by kind."""
 
     sends: int
     conversations: int
@@ -109,7 +109,7 @@ async def settle_pending_work(connection: asyncpg.Connection) -> PendingWork:
     work = PendingWork(
         sends=await count(_FAIL_SENDS, REASON),
         conversations=await count(_END_TURNS),
-        notices=await count(_DROP_NOTICES, NOTIFICATION_TASK),
+        notices=await count(_DROP_NOTIFICATIONS, NOTIFICATION_TASK),
         webhooks=await count(_FAIL_DELIVERIES) + await count(_PARK_CALLBACKS, CALLBACK, REASON),
         payments=await connection.fetchval(_CHECK_PAYMENTS, Queue.CRM_TASKS.value, CHECK_TASK),
     )

@@ -1,4 +1,4 @@
-"""What ``backup`` and ``restore`` tell the user."""
+"""The summaries that ``backup`` and ``restore`` print."""
 
 import shlex
 

@@ -1,4 +1,4 @@
-"""How far an import is, and what came of it, on a terminal."""
+"""Terminal display of an import's progress and report."""
 
 import sys
 from collections.abc import Sequence
@@ -15,14 +15,14 @@ from rich.text import Text
 from commerce_agent.application.services.imports.report import FileWarning, NotRead
 from commerce_agent.application.services.imports.runner import ImportReport
 
-_SHOWN: Final = 20
-"""Faults that are printed; the file itself says the rest."""
+_MAX_FAULTS_SHOWN: Final = 20
+"""The maximum number of row errors printed."""
 _ROWS_SHOWN: Final = 5
-"""Row numbers that are printed with a warning."""
+"""The maximum number of row numbers printed with a warning."""
 
 
 class ImportProgress:
-    """A bar that moves; where nobody looks, nothing."""
+    """A progress bar, hidden if standard error is not a terminal."""
 
     def __init__(self) -> None:
         self._progress = Progress(
@@ -77,11 +77,11 @@ def print_report(report: ImportReport, console: Console) -> None:
     table.add_column("row", justify="right")
     table.add_column("column")
     table.add_column("what is wrong")
-    for fault in report.faults[:_SHOWN]:
+    for fault in report.faults[:_MAX_FAULTS_SHOWN]:
         table.add_row(str(fault.row), Text(fault.column), Text(fault.detail))
     console.print()
     console.print(table)
-    if len(report.faults) > _SHOWN:
+    if len(report.faults) > _MAX_FAULTS_SHOWN:
         console.print(f"[dim]… and more, {report.failed:,} rows in all; --json lists them[/]")
 
 

@@ -1,4 +1,4 @@
-"""The simulator's routes, as a phone in the terminal uses them."""
+"""An HTTP client for the WhatsApp simulator, used by ``ai-platform chat``."""
 
 import json
 from collections.abc import AsyncIterator, Sequence
@@ -18,7 +18,7 @@ class Shop:
     slug: str
     name: str
     is_offline: bool
-    """The offline demo model answers, and we say so."""
+    """True if the shop uses the offline demo model."""
     model_label: str
 
 
@@ -31,7 +31,7 @@ class ChatMessage:
 
 @dataclass(frozen=True, kw_only=True)
 class Reply:
-    """What has become of a message. ``complete``: nothing more will come of it."""
+    """The shop's reply to a message. ``complete`` means that no more of it will arrive."""
 
     state: str
     complete: bool
@@ -39,12 +39,12 @@ class Reply:
 
 
 class SimulatorClient:
-    """Talks to one server, whose refusals become sentences (`CommandFailed`)."""
+    """A client for one server's simulator. Error responses are raised as `CommandFailed`."""
 
     def __init__(self, base_url: str, key: str | None) -> None:
         headers = {"Authorization": f"Bearer {key}"} if key else {}
         self._base_url = base_url.rstrip("/")
-        # no proxy: the server is this machine, or one the person named
+        # no proxy: the server is local, or one that the user named
         self._http = httpx2.AsyncClient(
             base_url=self._base_url, headers=headers, timeout=_TIMEOUT, trust_env=False
         )
@@ -56,10 +56,10 @@ class SimulatorClient:
         await self._http.aclose()
 
     async def shop(self, wanted: str | None) -> Shop:
-        """The shop of this slug or id; without one the first that we may write to.
+        """Return the shop with this slug or id, or by default the first available one.
 
         Raises:
-            CommandFailed: there is none.
+            CommandFailed: no such shop exists.
         """
         shops = (await self._get("/simulator/api/info"))["tenants"]
         for shop in shops:
@@ -76,44 +76,44 @@ class SimulatorClient:
         raise CommandFailed(f"There is no shop {wanted} with a simulated number (known: {known})")
 
     async def join(self, shop: Shop) -> "Phone":
-        """Become a new customer of the shop."""
+        """Create a new simulated customer of the shop."""
         path = f"/simulator/api/tenants/{quote(shop.slug)}/customers"
         customer = await self._post(path, {})
         return Phone(self, f"{path}/{quote(customer['address'])}", customer["name"])
 
     async def _get(self, path: str) -> Any:
-        return await self._ask("GET", path)
+        return await self._request("GET", path)
 
     async def _post(self, path: str, body: Any) -> Any:
-        return await self._ask("POST", path, json=body)
+        return await self._request("POST", path, json=body)
 
-    async def _ask(self, method: str, path: str, **content: Any) -> Any:
+    async def _request(self, method: str, path: str, **content: Any) -> Any:
         try:
-            answer = await self._http.request(method, path, **content)
+            response = await self._http.request(method, path, **content)
         except (httpx2.HTTPError, httpx2.InvalidURL) as error:
             raise CommandFailed(
                 f"No server answers at {self._base_url}; start one with: ai-platform up"
             ) from error
-        if not answer.is_success:
-            raise CommandFailed(self._refusal(answer))
-        return answer.json()
+        if not response.is_success:
+            raise CommandFailed(self._error_message(response))
+        return response.json()
 
-    def _refusal(self, answer: httpx2.Response) -> str:
-        if answer.status_code == 401:
+    def _error_message(self, response: httpx2.Response) -> str:
+        if response.status_code == 401:
             return f"{self._base_url} asks for a key: give one with --key"
-        if answer.status_code == 403:
+        if response.status_code == 403:
             return "This key may not use the simulator; it needs the scope simulator"
-        if answer.status_code == 404:
+        if response.status_code == 404:
             return f"There is no simulator at {self._base_url}"
-        return f"{self._base_url} answered {answer.status_code}{_detail(answer)}"
+        return f"{self._base_url} answered {response.status_code}{_detail(response)}"
 
     async def stream(self, path: str) -> AsyncIterator[tuple[str, Any]]:
-        """Server-sent events as (name, data), until the stream ends or breaks."""
+        """Yield server-sent events as (name, data), until the stream ends or breaks."""
         timeout = httpx2.Timeout(_TIMEOUT.connect, read=None)
         try:
-            async with self._http.stream("GET", path, timeout=timeout) as answer:
+            async with self._http.stream("GET", path, timeout=timeout) as response:
                 name = ""
-                async for line in answer.aiter_lines():
+                async for line in response.aiter_lines():
                     field, _, value = line.partition(":")
                     if field == "event":
                         name = value.strip()
@@ -137,29 +137,29 @@ class Phone:
         return str(sent["native_id"])
 
     async def reply(self, message_id: str) -> Reply:
-        """What has become of the message so far."""
-        answer = await self._client._get(f"{self._path}/messages/{quote(message_id)}/answer")
+        """Return the reply to a message so far."""
+        response = await self._client._get(f"{self._path}/messages/{quote(message_id)}/answer")
         return Reply(
-            state=answer["state"],
-            complete=answer["complete"],
+            state=response["state"],
+            complete=response["complete"],
             bubbles=[
-                ChatMessage(id=bubble["id"], text=bubble["text"], state=bubble["state"])
-                for bubble in answer["bubbles"]
+                ChatMessage(id=part["id"], text=part["text"], state=part["state"])
+                for part in response["bubbles"]
             ],
         )
 
     async def is_with_a_person(self) -> bool:
-        """Whether somebody of the shop, and not the AI, answers now."""
+        """Return whether the conversation is with staff rather than the AI."""
         chat = await self._client._get(f"{self._path}/messages")
         return chat["owner"] not in (None, "ai")
 
     def events(self) -> AsyncIterator[tuple[str, Any]]:
-        """What happens in the chat: ``typing`` and ``changed``."""
+        """Stream the chat's ``typing`` and ``changed`` events."""
         return self._client.stream(f"{self._path}/events")
 
 
-def _detail(answer: httpx2.Response) -> str:
+def _detail(response: httpx2.Response) -> str:
     try:
-        return f": {answer.json()['detail']}"
+        return f": {response.json()['detail']}"
     except (ValueError, KeyError, TypeError):
         return ""

@@ -1,4 +1,4 @@
-"""A conversation with the shop: line by line for programs, with bubbles for people."""
+"""Sending chat messages and waiting for the shop's replies."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Sequence
@@ -10,7 +10,7 @@ from ai_platform.errors import CommandFailed
 REPLY_TIMEOUT_SECONDS = 60.0
 _POLL_SECONDS = 0.25
 
-_SILENT_ENDS = {
+_NO_REPLY_REASONS = {
     "handed_over": "A person takes over this conversation.",
     "refused": "This message is not answered.",
     "nothing_to_answer": "This message needs no answer.",
@@ -19,26 +19,26 @@ _SILENT_ENDS = {
 
 @dataclass(frozen=True)
 class Waiting:
-    """How to wait for an answer; tests bring their own time."""
+    """Polls for replies. The clock and sleep function can be replaced in tests."""
 
     monotonic: Callable[[], float]
     sleep: Callable[[float], Awaitable[None]] = asyncio.sleep
     patience_seconds: float = REPLY_TIMEOUT_SECONDS
 
     async def for_reply(self, phone: Phone, message_id: str) -> Reply:
-        """Return when the turn that answers the message is over and all its bubbles are out.
+        """Wait until the turn has ended and its whole reply is sent.
 
         Raises:
-            CommandFailed: nothing came in time.
+            CommandFailed: the reply timed out.
         """
         deadline = self.monotonic() + self.patience_seconds
         while not (reply := await phone.reply(message_id)).complete:
             if self.monotonic() > deadline:
-                raise CommandFailed(await self._why_nothing_came(phone))
+                raise CommandFailed(await self._timeout_message(phone))
             await self.sleep(_POLL_SECONDS)
         return reply
 
-    async def _why_nothing_came(self, phone: Phone) -> str:
+    async def _timeout_message(self, phone: Phone) -> str:
         late = f"No answer came within {self.patience_seconds:g} seconds"
         if await phone.is_with_a_person():
             return f"{late}: this conversation is with a person of the shop now, not with the AI"
@@ -46,31 +46,33 @@ class Waiting:
 
 
 def delivered_messages(reply: Reply) -> Sequence[ChatMessage]:
-    """The bubbles that reached the phone."""
-    return [bubble for bubble in reply.bubbles if bubble.state == "sent"]
+    """Return the messages of a reply that reached the phone."""
+    return [message for message in reply.bubbles if message.state == "sent"]
 
 
 def no_reply_reason(reply: Reply) -> str | None:
-    """What to say of a turn that ended without a bubble."""
+    """Explain why a turn sent nothing, or return ``None`` if it sent a reply."""
     return (
-        None if delivered_messages(reply) else _SILENT_ENDS.get(reply.state, "There was no answer.")
+        None
+        if delivered_messages(reply)
+        else _NO_REPLY_REASONS.get(reply.state, "There was no answer.")
     )
 
 
 async def answer_lines(
     phone: Phone, lines: Iterable[str], *, waiting: Waiting, write: Callable[[str], None]
 ) -> None:
-    """Send each line and write all bubbles of its answer; empty lines are passed over.
+    """Send each non-empty line and write the messages of its reply.
 
     Raises:
-        CommandFailed: the server is gone, or an answer does not come.
+        CommandFailed: the server is unreachable, or a reply timed out.
     """
     for line in lines:
         if not line.strip():
             continue
         reply = await waiting.for_reply(phone, await phone.say(line.strip()))
-        for bubble in delivered_messages(reply):
-            write(bubble.text)
-        told = no_reply_reason(reply)
-        if told is not None:
-            write(told)
+        for message in delivered_messages(reply):
+            write(message.text)
+        reason = no_reply_reason(reply)
+        if reason is not None:
+            write(reason)

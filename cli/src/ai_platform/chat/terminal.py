@@ -1,4 +1,4 @@
-"""The conversation on a terminal: bubbles, and a sign while the shop is typing."""
+"""The interactive terminal chat, with message panels and a typing indicator."""
 
 import asyncio
 from collections.abc import Iterator
@@ -14,11 +14,11 @@ from rich.text import Text
 from ai_platform.chat.client import Phone, Shop
 from ai_platform.chat.conversation import Waiting, delivered_messages, no_reply_reason
 
-_WIDEST = 72
+_MAX_WIDTH = 72
 
 
 class Terminal:
-    """Reads what the person types and shows what the shop says, until end of input."""
+    """Reads the user's messages and shows the shop's replies, until end of input."""
 
     def __init__(self, console: Console, shop: Shop, phone: Phone, waiting: Waiting) -> None:
         self._console = console
@@ -43,17 +43,17 @@ class Terminal:
         message_id = await self._phone.say(line)
         with self._console.status("") as status, self._typing(status):
             reply = await self._waiting.for_reply(self._phone, message_id)
-        for bubble in delivered_messages(reply):
-            width = min(_WIDEST, max(len(part) for part in bubble.text.splitlines()) + 4)
-            panel = Panel(Text(bubble.text), border_style="green", width=width)
+        for message in delivered_messages(reply):
+            width = min(_MAX_WIDTH, max(len(part) for part in message.text.splitlines()) + 4)
+            panel = Panel(Text(message.text), border_style="green", width=width)
             self._console.print(Align.left(panel))
-        told = no_reply_reason(reply)
-        if told is not None:
-            self._console.print(f"[dim]{escape(told)}[/]")
+        reason = no_reply_reason(reply)
+        if reason is not None:
+            self._console.print(f"[dim]{escape(reason)}[/]")
 
     @contextmanager
     def _typing(self, status: Status) -> Iterator[None]:
-        """Show that the shop types while it says so."""
+        """Show the shop's typing indicator while the block runs."""
         listening = asyncio.create_task(self._listen(status))
         try:
             yield

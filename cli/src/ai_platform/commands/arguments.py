@@ -17,31 +17,33 @@ DataDirOption = Annotated[
         "--data-dir",
         envvar="AI_PLATFORM_DATA_DIR",
         show_default="the user's data folder",
-        help="Where the data lies.",
+        help="The data directory.",
     ),
 ]
 
 
 def run(work: Coroutine[Any, Any, T]) -> T:
-    """Run a command's work; what the platform refuses becomes the sentence that is printed.
+    """Run a command's coroutine, converting expected errors into messages for the user.
 
     Raises:
-        CommandFailed: the platform said no, or something it needs is away.
+        CommandFailed: the request was rejected, or a dependency is unavailable.
     """
     try:
         return asyncio.run(work)
     except CommandFailed:
-        raise  # a sentence already
+        raise  # already a message for the user
     except Exception as error:
-        said = _refusal(error)
-        if said is None:
+        message = _error_message(error)
+        if message is None:
             raise
-        raise CommandFailed(said) from error
+        raise CommandFailed(message) from error
 
 
-def _refusal(error: Exception) -> str | None:
-    """What to say of an error that is no fault of ours. Only a failure loads what it may come from:
-    a command that speaks HTTP alone would wait for SQLAlchemy longer than for its answer."""
+def _error_message(error: Exception) -> str | None:
+    """Return the message for an expected error, or ``None`` for a bug.
+
+    The imports are deferred so that HTTP-only commands do not wait for SQLAlchemy to load.
+    """
     import asyncpg
     from pydantic import ValidationError
     from sqlalchemy.exc import ArgumentError, SQLAlchemyError
@@ -57,7 +59,9 @@ def _refusal(error: Exception) -> str | None:
         case UnsafeRole() | WeakKey() | UnusableDatabaseUrl():
             return str(error)
         case ArgumentError():
-            return "DATABASE_URL or DATABASE_MIGRATION_URL is no address such as postgresql://user@host/db"
+            return (
+                "DATABASE_URL or DATABASE_MIGRATION_URL is not a URL like postgresql://user@host/db"
+            )
         case SQLAlchemyError() | asyncpg.PostgresError():
             return f"The database refused ({root_cause(error)})"
         case ValidationError():
@@ -67,7 +71,7 @@ def _refusal(error: Exception) -> str | None:
 
 
 def settings_problem(error: Any) -> str:
-    """Which settings are wrong, without their values."""
+    """Describe the invalid settings, without their values."""
     problems = (
         f"{'_'.join(str(part) for part in problem['loc']).upper()}: {problem['msg']}"
         for problem in error.errors(include_input=False, include_url=False)

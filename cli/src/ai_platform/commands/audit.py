@@ -17,14 +17,14 @@ def register(cli: typer.Typer) -> None:
 
 
 def audit(
-    tenant: Annotated[str | None, typer.Option(help="Slug or id of the only tenant.")] = None,
-    as_json: Annotated[bool, typer.Option("--json", help="For programs.")] = False,
+    tenant: Annotated[str | None, typer.Option(help="Audit only this tenant (slug or id).")] = None,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Look for broken promises in the database: nothing lost, nothing twice, in order.
+    """Check the database for lost, duplicated or out-of-order work.
 
-    Reads only, and may run at any time. Ends with 0 when every rule holds, with 1 when one is
-    broken, and with 2 when it could not look.
+    The audit is read-only and safe to run at any time. Exits with 0 if every rule holds, 1 if a
+    rule is violated, and 2 if it could not run.
     """
     try:
         is_clean = run(_audit(tenant, data_dir, as_json=as_json))

@@ -22,7 +22,7 @@ _catalog = typer.Typer(no_args_is_help=True, help="Import and export a shop's pr
 _customers = typer.Typer(no_args_is_help=True, help="Import and export a shop's customers.")
 
 TenantOption = Annotated[
-    str | None, typer.Option(help="Slug or id of the shop; not needed where there is one only.")
+    str | None, typer.Option(help="Slug or id of the shop; optional if there is only one.")
 ]
 
 
@@ -42,10 +42,10 @@ def import_file(
     ],
     tenant: TenantOption = None,
     dry_run: Annotated[
-        bool, typer.Option("--dry-run", help="Say what would happen, and change nothing.")
+        bool, typer.Option("--dry-run", help="Report what would happen and change nothing.")
     ] = False,
     all_or_nothing: Annotated[
-        bool, typer.Option("--all-or-nothing", help="One bad row keeps all others out.")
+        bool, typer.Option("--all-or-nothing", help="Import nothing if any row is invalid.")
     ] = False,
     data_dir: DataDirOption = None,
     column: Annotated[
@@ -64,7 +64,8 @@ def import_file(
         typer.Option(help="1,234.50 or 1.234,50; by default inferred for each column."),
     ] = None,
     encoding: Annotated[
-        str | None, typer.Option(help="Of a text file, such as cp1251; by default detected.")
+        str | None,
+        typer.Option(help=("Encoding of a text file, such as cp1251; by default detected.")),
     ] = None,
     as_json: Annotated[bool, typer.Option("--json", help="Print the report as JSON.")] = False,
     context: typer.Context = None,  # type: ignore[assignment]
@@ -106,23 +107,23 @@ def import_file(
 @_catalog.command("export")
 @_customers.command("export")
 def export_file(
-    file: Annotated[Path, typer.Argument(dir_okay=False, help="Ends with .csv or .xlsx.")],
+    file: Annotated[Path, typer.Argument(dir_okay=False, help="The output file, .csv or .xlsx.")],
     tenant: TenantOption = None,
     data_dir: DataDirOption = None,
     context: typer.Context = None,  # type: ignore[assignment]
 ) -> None:
-    """Write all of them to a file that `import` reads."""
+    """Export all records to a file that `import` can read."""
     from commerce_agent.application.ports.sheets import SheetFormat
 
-    ending = file.suffix.lower().removeprefix(".")
-    if ending not in set(SheetFormat):
-        raise typer.BadParameter("the file's name ends with .csv or .xlsx")
+    extension = file.suffix.lower().removeprefix(".")
+    if extension not in set(SheetFormat):
+        raise typer.BadParameter("the file name must end with .csv or .xlsx")
     customers = _is_customers(context)
 
     async def work() -> None:
         async with _shop(data_dir, tenant, customers=customers) as (sheets, shop):
             with file.open("wb") as opened:
-                async for part in sheets.give_out(shop, SheetFormat(ending)):
+                async for part in sheets.give_out(shop, SheetFormat(extension)):
                     opened.write(part)
 
     run(work())

@@ -17,13 +17,13 @@ def register(cli: typer.Typer) -> None:
 
 def chat(
     url: Annotated[
-        str | None, typer.Option(help="Server to talk to; without it the one that runs here.")
+        str | None, typer.Option(help="Server URL; by default the local server.")
     ] = None,
     tenant: Annotated[str | None, typer.Option(help="Slug or id of the shop.")] = None,
-    key: Annotated[str | None, typer.Option(help="API key, where the server asks for one.")] = None,
+    key: Annotated[str | None, typer.Option(help="API key, if the server requires one.")] = None,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Write to a shop as a customer. Input that is no terminal is sent line by line."""
+    """Chat with a shop as a customer. Piped input is sent line by line."""
     run(_chat(url or _running_url(data_dir), tenant, key))
 
 

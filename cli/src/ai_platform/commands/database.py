@@ -8,7 +8,7 @@ import typer
 from ai_platform.commands.arguments import run
 from ai_platform.errors import CommandFailed
 
-_database = typer.Typer(no_args_is_help=True, help="A PostgreSQL server of your own.")
+_database = typer.Typer(no_args_is_help=True, help="Set up an external PostgreSQL server.")
 
 
 def register(cli: typer.Typer) -> None:

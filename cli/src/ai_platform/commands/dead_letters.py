@@ -14,14 +14,16 @@ from ai_platform.errors import CommandFailed
 if TYPE_CHECKING:
     from shared.messaging.dead_letters import DeadLetter
 
-_letters = typer.Typer(no_args_is_help=True, help="Work that was given up, of all tenants.")
+_letters = typer.Typer(
+    no_args_is_help=True, help=("Inspect and redrive failed queue tasks of all tenants.")
+)
 
 QueueOption = Annotated[
-    str | None, typer.Option(help="Only of this queue: ai_tasks, crm_tasks or wa_messages.")
+    str | None, typer.Option(help="Filter by queue: ai_tasks, crm_tasks or wa_messages.")
 ]
-KindOption = Annotated[str | None, typer.Option(help="Only of this kind, e.g. job.run.")]
-JsonOption = Annotated[bool, typer.Option("--json", help="For programs.")]
-_MOST = 10_000
+KindOption = Annotated[str | None, typer.Option(help="Filter by task kind, e.g. job.run.")]
+JsonOption = Annotated[bool, typer.Option("--json", help="Print JSON.")]
+_MAX_LETTERS = 10_000
 
 
 def register(cli: typer.Typer) -> None:
@@ -33,16 +35,16 @@ def list_letters(
     queue: QueueOption = None,
     kind: KindOption = None,
     everything: Annotated[
-        bool, typer.Option("--all", help="Those that were put back, too.")
+        bool, typer.Option("--all", help="Include dead letters that were redriven.")
     ] = False,
-    limit: Annotated[int, typer.Option(min=1, max=_MOST)] = 50,
+    limit: Annotated[int, typer.Option(min=1, max=_MAX_LETTERS)] = 50,
     as_json: JsonOption = False,
     data_dir: DataDirOption = None,
 ) -> None:
-    """The newest first, and why each was given up."""
-    found = run(_found(data_dir, queue, kind, everything=everything))[:limit]
+    """List dead letters and their errors, newest first."""
+    found = run(_load_letters(data_dir, queue, kind, everything=everything))[:limit]
     if as_json:
-        typer.echo(json.dumps([_plain(letter) for letter in found]))
+        typer.echo(json.dumps([_as_json(letter) for letter in found]))
     elif not found:
         typer.echo("There are no dead letters.")
     else:
@@ -55,7 +57,7 @@ def show(
     as_json: JsonOption = False,
     data_dir: DataDirOption = None,
 ) -> None:
-    """One, with all that is known of it."""
+    """Show all fields of one dead letter."""
 
     async def find(path: Path | None) -> "DeadLetter":
         from ai_platform.targets import find_target
@@ -64,7 +66,7 @@ def show(
         async with find_target(path).open() as database:
             return await find_dead_letter(database, letter)
 
-    facts = _plain(run(find(data_dir)))
+    facts = _as_json(run(find(data_dir)))
     if as_json:
         typer.echo(json.dumps(facts))
         return
@@ -77,14 +79,13 @@ def show(
 def redrive(
     letters: Annotated[list[UUID] | None, typer.Argument(metavar="[ID]...")] = None,
     everything: Annotated[
-        bool, typer.Option("--all", help="Every one, or every one of --queue and --kind.")
+        bool, typer.Option("--all", help="Redrive all that match --queue and --kind.")
     ] = False,
     queue: QueueOption = None,
     kind: KindOption = None,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Put the work back into its queue, due now. A job has failed with its work: it is done again
-    as a new one, as `jobs retry` does."""
+    """Requeue dead letters. A failed job is resubmitted as a new job, as by `jobs retry`."""
     if bool(letters) is everything:
         raise typer.BadParameter("give ids, or --all")
     if letters and (queue or kind):
@@ -99,26 +100,26 @@ async def _redrive(
     from ai_platform.targets import find_target
     from gateway.infrastructure.persistence.job_unit_of_work import REDRIVE_HANDLERS
     from shared.messaging.dead_letters import AlreadyRedriven, find_dead_letter
-    from shared.messaging.dead_letters import redrive as put_back
+    from shared.messaging.dead_letters import redrive as redrive_letter
 
     count = 0
     async with find_target(path).open() as database:
         if ids:
             chosen = [await find_dead_letter(database, each) for each in ids]
             for letter in chosen:
-                await put_back(database, letter.tenant_id, letter.id, anew=REDRIVE_HANDLERS)
+                await redrive_letter(database, letter.tenant_id, letter.id, anew=REDRIVE_HANDLERS)
             return len(chosen)
-    for letter in await _found(path, queue, kind, everything=False):
+    for letter in await _load_letters(path, queue, kind, everything=False):
         async with find_target(path).open() as database:
             try:
-                await put_back(database, letter.tenant_id, letter.id, anew=REDRIVE_HANDLERS)
-            except AlreadyRedriven:  # somebody else was quicker
+                await redrive_letter(database, letter.tenant_id, letter.id, anew=REDRIVE_HANDLERS)
+            except AlreadyRedriven:  # redriven concurrently
                 continue
         count += 1
     return count
 
 
-async def _found(
+async def _load_letters(
     path: Path | None, queue: str | None, kind: str | None, *, everything: bool
 ) -> "list[DeadLetter]":
     from ai_platform.targets import find_target
@@ -127,7 +128,7 @@ async def _found(
     found: list[DeadLetter] = []
     before: UUID | None = None
     async with find_target(path).open() as database:
-        while len(found) < _MOST:
+        while len(found) < _MAX_LETTERS:
             page = await list_dead_letters(database, queue=_queue(queue), before=before, limit=500)
             found += [
                 letter
@@ -151,7 +152,7 @@ def _queue(name: str | None) -> Any:
         raise CommandFailed(f"There is no queue {name}; there are {', '.join(Queue)}") from error
 
 
-def _plain(letter: "DeadLetter") -> dict[str, Any]:
+def _as_json(letter: "DeadLetter") -> dict[str, Any]:
     return {
         "id": str(letter.id),
         "tenant_id": str(letter.tenant_id),

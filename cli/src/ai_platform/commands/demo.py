@@ -9,7 +9,7 @@ import typer
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
 
-_demo = typer.Typer(no_args_is_help=True, help="The demo shop.")
+_demo = typer.Typer(no_args_is_help=True, help="Load, inspect and simulate the demo shop.")
 
 
 def register(cli: typer.Typer) -> None:
@@ -18,9 +18,9 @@ def register(cli: typer.Typer) -> None:
 
 @_demo.command("load")
 def load(data_dir: DataDirOption = None) -> None:
-    """Lay out the demo shop; again, it adds what is missing. `up` does it by itself."""
+    """Create the demo shop, or add its missing data. `up` does this automatically."""
     run(_load(data_dir))
-    typer.echo("The demo shop is laid out; see: ai-platform demo info")
+    typer.echo("The demo shop is loaded; see: ai-platform demo info")
 
 
 @_demo.command("info")
@@ -28,7 +28,7 @@ def info(
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON for programs.")] = False,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Print how to reach the running demo shop, its secrets included."""
+    """Print the running demo shop's addresses and credentials."""
     facts = _facts(data_dir)
     if as_json:
         typer.echo(json.dumps(facts))
@@ -39,23 +39,23 @@ def info(
 
 @_demo.command("simulate")
 def simulate(
-    customers: Annotated[int, typer.Option(min=1, max=500, help="How many come by.")] = 50,
+    customers: Annotated[int, typer.Option(min=1, max=500, help="Number of customers.")] = 50,
     speed: Annotated[
-        float, typer.Option(min=0.1, max=100, help="How many times as fast as people they live.")
+        float, typer.Option(min=0.1, max=100, help="Speed relative to real customers.")
     ] = 10,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Let simulated customers shop in the running demo shop, and watch them."""
+    """Simulate customers in the running demo shop, with a live view."""
     from rich.console import Console
 
     from ai_platform.demo.simulation import simulate
     from ai_platform.embedded import credentials
     from ai_platform.targets import base_url, data_dir_at
 
-    where = data_dir_at(data_dir)
-    known = credentials.load_demo(where)
+    directory = data_dir_at(data_dir)
+    known = credentials.load_demo(directory)
     key = known.api_key if known else None
-    run(simulate(base_url(where), key, customers=customers, speed=speed, console=Console()))
+    run(simulate(base_url(directory), key, customers=customers, speed=speed, console=Console()))
 
 
 def _facts(path: Path | None) -> dict[str, str]:
@@ -66,7 +66,7 @@ def _facts(path: Path | None) -> dict[str, str]:
     server = base_url(data_dir)
     demo = credentials.load_demo(data_dir)
     if demo is None:
-        raise CommandFailed("This server has no demo shop; lay it out with: ai-platform demo load")
+        raise CommandFailed("This server has no demo shop; create it with: ai-platform demo load")
     if demo.api_key is None or demo.password is None:
         raise CommandFailed(
             "Others can reach this server, so it has no demo login; make a key with: "

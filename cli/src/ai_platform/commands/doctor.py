@@ -17,7 +17,7 @@ def doctor(
     port: Annotated[int, typer.Option(help="Port that `up` would listen on.")] = 8000,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Check everything that the platform needs, and say what to do."""
+    """Check the installation and its dependencies, and suggest fixes."""
     if not run(_examine(data_dir, host, port)):
         raise typer.Exit(1)
 

@@ -13,26 +13,28 @@ from ai_platform.errors import CommandFailed
 if TYPE_CHECKING:
     from ai_platform.jobs.client import JobsClient
 
-_jobs = typer.Typer(no_args_is_help=True, help="LLM jobs: prompts for models, over REST.")
+_jobs = typer.Typer(no_args_is_help=True, help="Submit and manage LLM jobs through the REST API.")
 
 UrlOption = Annotated[
     str | None,
-    typer.Option(envvar="AI_PLATFORM_URL", help="Server; without it the one that runs here."),
+    typer.Option(envvar="AI_PLATFORM_URL", help="Server URL; by default the local server."),
 ]
 KeyOption = Annotated[
     str | None,
     typer.Option(
         envvar="AI_PLATFORM_API_KEY",
         show_envvar=True,
-        help="API key; without it the demo shop's, on the server that runs here.",
+        help="API key; by default the local demo shop's.",
     ),
 ]
-JsonOption = Annotated[bool, typer.Option("--json", help="For programs.")]
+JsonOption = Annotated[bool, typer.Option("--json", help="Print JSON.")]
 JobArgument = Annotated[str, typer.Argument(metavar="JOB", help="The job's id.")]
 ConfigOption = Annotated[
     str | None, typer.Option("--config", help="The model, e.g. default-smart or offline.")
 ]
-TemplateOption = Annotated[str | None, typer.Option("--template", help="The system prompt.")]
+TemplateOption = Annotated[
+    str | None, typer.Option("--template", help="The system prompt template.")
+]
 
 
 def register(cli: typer.Typer) -> None:
@@ -41,37 +43,40 @@ def register(cli: typer.Typer) -> None:
 
 @_jobs.command("submit")
 def submit(
-    prompt: Annotated[str, typer.Argument(help="What is asked; - reads standard input.")],
+    prompt: Annotated[str, typer.Argument(help="The prompt; - reads standard input.")],
     config: ConfigOption = None,
     template: TemplateOption = None,
     var: Annotated[
         list[str] | None, typer.Option(help="NAME=VALUE for the template, repeatable.")
     ] = None,
-    multi: Annotated[
-        bool, typer.Option("--multi", help="Moderation, router and agents, not one model alone.")
-    ] = False,
+    multi: Annotated[bool, typer.Option("--multi", help="Use the multi-agent pipeline.")] = False,
     moderation: Annotated[
-        bool, typer.Option("--moderation/--no-moderation", help="With --multi: look first.")
+        bool,
+        typer.Option("--moderation/--no-moderation", help="With --multi: moderate the prompt."),
     ] = True,
     metadata: Annotated[
-        list[str] | None, typer.Option(help="NAME=VALUE of your own, repeatable.")
+        list[str] | None, typer.Option(help="Custom NAME=VALUE metadata, repeatable.")
     ] = None,
     priority: Annotated[int | None, typer.Option(min=-10, max=10)] = None,
     deadline: Annotated[float | None, typer.Option(help="Seconds after which it fails.")] = None,
-    callback_url: Annotated[str | None, typer.Option(help="Is told when it has ended.")] = None,
+    callback_url: Annotated[
+        str | None, typer.Option(help="URL to notify when the job ends.")
+    ] = None,
     idempotency_key: Annotated[
-        str | None, typer.Option(help="The same key again is the same job.")
+        str | None, typer.Option(help="Resubmitting with the same key returns the same job.")
     ] = None,
     watch: Annotated[
-        bool, typer.Option("--watch", "-w", help="Show the answer while it is written.")
+        bool, typer.Option("--watch", "-w", help="Stream the result as it is generated.")
     ] = False,
     as_json: JsonOption = False,
     url: UrlOption = None,
     key: KeyOption = None,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Submit a prompt and print the job's id. With --watch wait for the answer; ends with 1 when
-    there is none."""
+    """Submit a prompt and print the job's id.
+
+    With --watch, wait for the result and exit with 1 if the job does not complete.
+    """
     job: dict[str, Any] = {
         "prompt": _standard_input() if prompt == "-" else prompt,
         "config_name": config,
@@ -85,10 +90,10 @@ def submit(
         "callback_url": callback_url,
         "stream": watch or None,
     }
-    asked = {name: value for name, value in job.items() if value is not None}
+    body = {name: value for name, value in job.items() if value is not None}
 
     async def work(client: "JobsClient") -> None:
-        accepted = await client.submit(asked, key=idempotency_key)
+        accepted = await client.submit(body, key=idempotency_key)
         if watch:
             await _watch(client, accepted["job_id"], as_json=as_json)
         else:
@@ -105,7 +110,7 @@ def watch(
     key: KeyOption = None,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Show a job until it has ended; ends with 1 when there is no answer."""
+    """Follow a job until it ends. Exits with 1 if it does not complete."""
 
     async def work(client: "JobsClient") -> None:
         await client.get(job)
@@ -116,14 +121,14 @@ def watch(
 
 @_jobs.command("list")
 def list_jobs(
-    status: Annotated[str | None, typer.Option(help="Only jobs that stand so.")] = None,
+    status: Annotated[str | None, typer.Option(help="Filter by status.")] = None,
     limit: Annotated[int, typer.Option(min=1, max=10_000)] = 20,
     as_json: JsonOption = False,
     url: UrlOption = None,
     key: KeyOption = None,
     data_dir: DataDirOption = None,
 ) -> None:
-    """The newest jobs."""
+    """List the most recent jobs."""
 
     async def work(client: "JobsClient") -> None:
         from ai_platform.jobs.display import jobs_table, screen
@@ -147,7 +152,7 @@ def cancel(
     key: KeyOption = None,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Stop a job that has not ended, also one that a model is answering."""
+    """Cancel a queued or running job."""
 
     async def work(client: "JobsClient") -> None:
         await client.cancel(job)
@@ -160,20 +165,20 @@ def cancel(
 def retry(
     job: JobArgument,
     watch: Annotated[
-        bool, typer.Option("--watch", "-w", help="Show the answer while it is written.")
+        bool, typer.Option("--watch", "-w", help="Stream the result as it is generated.")
     ] = False,
     url: UrlOption = None,
     key: KeyOption = None,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Do a job that has ended again, as a new job, and print its id."""
+    """Resubmit a finished job as a new job, and print its id."""
 
     async def work(client: "JobsClient") -> None:
-        again = await client.retry(job)
+        new_job = await client.retry(job)
         if watch:
-            await _watch(client, again["job_id"], as_json=False)
+            await _watch(client, new_job["job_id"], as_json=False)
         else:
-            typer.echo(again["job_id"])
+            typer.echo(new_job["job_id"])
 
     _with_client(work, url, key, data_dir)
 
@@ -186,23 +191,25 @@ def batch(
             metavar="FILE.jsonl",
             exists=True,
             dir_okay=False,
-            help="A job a line: the body of POST /v1/jobs, or a text alone.",
+            help="One job per line: a POST /v1/jobs body or a JSON string.",
         ),
     ],
     out: Annotated[
-        Path, typer.Option("--out", dir_okay=False, help="Where the results go, a line each.")
+        Path, typer.Option("--out", dir_okay=False, help="The output file, one result per line.")
     ],
     config: ConfigOption = None,
     template: TemplateOption = None,
-    at_once: Annotated[int, typer.Option(min=1, max=500, help="Jobs under way at a time.")] = 32,
+    at_once: Annotated[int, typer.Option(min=1, max=500, help="Maximum concurrent jobs.")] = 32,
     url: UrlOption = None,
     key: KeyOption = None,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Do every job of a file. Stopped in the middle, the same command goes on where it was and
-    submits nothing twice. Results come in the order in which jobs end, with the `line` they belong
-    to; jobs carry `batch_line` in their metadata. Ends with 0 when every job completed, else with
-    1."""
+    """Run every job in a JSONL file.
+
+    If interrupted, the same command resumes without submitting a job twice. Results are written in
+    the order in which jobs finish, each with its input `line`; jobs carry `batch_line` in their
+    metadata. Exits with 0 if every job completed, otherwise with 1.
+    """
     from contextlib import ExitStack
 
     from ai_platform.jobs.batch import BatchCounts, BatchFiles, read_lines, run_batch
@@ -225,7 +232,9 @@ def batch(
     try:
         _with_client(work, url, key, data_dir, connections=at_once + 1)
     except KeyboardInterrupt as error:
-        raise CommandFailed(f"Stopped; the same command goes on: results are in {out}") from error
+        raise CommandFailed(
+            f"Stopped; run the same command to resume. Results are in {out}"
+        ) from error
     typer.echo(f"{tally.completed} completed, {tally.failed} failed; results: {out}", err=True)
     if tally.failed:
         raise typer.Exit(1)
@@ -250,7 +259,7 @@ def _with_client(
 
 
 def _access(url: str | None, key: str | None, path: Path | None) -> tuple[str, str]:
-    """The server and the key for it. The demo shop's key goes to its own server only."""
+    """Return the server URL and API key. The demo key is sent only to its own server."""
     from ai_platform.embedded import credentials
     from ai_platform.targets import base_url, data_dir_at
 
@@ -259,11 +268,11 @@ def _access(url: str | None, key: str | None, path: Path | None) -> tuple[str, s
         return url or base_url(data_dir), key
     server = data_dir.running()
     demo = credentials.load_demo(data_dir)
-    mine = server is not None and url in (None, server.base_url)
-    if server is not None and mine and demo is not None and demo.api_key is not None:
+    is_local = server is not None and url in (None, server.base_url)
+    if server is not None and is_local and demo is not None and demo.api_key is not None:
         return server.base_url, demo.api_key
     if url is None:
-        base_url(data_dir)  # when nothing runs here, that is what has to be said
+        base_url(data_dir)  # raises if no local server runs, which is the more useful error
     raise CommandFailed(
         "Jobs need an API key: set AI_PLATFORM_API_KEY, or make one with: ai-platform keys create "
         "--tenant SLUG --name NAME --scope jobs:write"
@@ -285,7 +294,7 @@ async def _watch(client: "JobsClient", job_id: str, *, as_json: bool) -> None:
 
 
 def _pairs(given: list[str] | None, option: str) -> dict[str, Any] | None:
-    """VALUE is JSON where it reads as JSON, else a text."""
+    """Parse NAME=VALUE options. VALUE is parsed as JSON if possible, otherwise it is a string."""
     if not given:
         return None
     pairs: dict[str, Any] = {}

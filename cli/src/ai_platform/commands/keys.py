@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 TenantFilter = Annotated[str | None, typer.Option(help="Only keys of this tenant (slug or id).")]
 PlatformFilter = Annotated[bool, typer.Option("--platform", help="Only operators' keys.")]
 
-_keys = typer.Typer(no_args_is_help=True, help="API keys.")
+_keys = typer.Typer(no_args_is_help=True, help="Create, list and revoke API keys.")
 
 
 def register(cli: typer.Typer) -> None:
@@ -31,14 +31,14 @@ def create(
     name: Annotated[str, typer.Option(help="What the key is for.")],
     tenant: Annotated[str | None, typer.Option(help="Slug or id of the key's tenant.")] = None,
     scope: Annotated[
-        list[str] | None, typer.Option(help="What it may do, repeatable; * is everything.")
+        list[str] | None, typer.Option(help="A scope to grant, repeatable; * grants all.")
     ] = None,
     platform: Annotated[
-        bool, typer.Option("--platform", help="An operator's key, of no tenant.")
+        bool, typer.Option("--platform", help="Create an operator's key, which has no tenant.")
     ] = False,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Make a key and print it. It is shown this once."""
+    """Create an API key and print it. It is shown only once."""
     if platform is (tenant is not None):
         raise typer.BadParameter("give --tenant, or --platform for an operator's key")
     if platform and scope:

@@ -13,7 +13,7 @@ def register(cli: typer.Typer) -> None:
 
 
 def migrate(data_dir: DataDirOption = None) -> None:
-    """Bring the database to the newest schema (DATABASE_MIGRATION_URL, or a running `up`)."""
+    """Migrate the database (DATABASE_MIGRATION_URL, or a running `up`) to the newest schema."""
     from ai_platform.backup.automatic import AutomaticBackups
     from ai_platform.targets import find_target
     from shared.persistence import migrate as migrations

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from shared.cache.port import Cache
     from shared.messaging.status import QueueStatus
 
-_queues = typer.Typer(no_args_is_help=True, help="Work that waits, and what holds it up.")
+_queues = typer.Typer(no_args_is_help=True, help="Inspect queues and circuit breakers.")
 
 
 def register(cli: typer.Typer) -> None:
@@ -27,13 +27,13 @@ def register(cli: typer.Typer) -> None:
 
 @_queues.command("status")
 def status(
-    as_json: Annotated[bool, typer.Option("--json", help="For programs.")] = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
     data_dir: DataDirOption = None,
 ) -> None:
-    """How much work waits, of which kind, and how the circuit breakers stand."""
+    """Show queue depths by task kind, and circuit breaker states."""
     queues, workers = run(_status(data_dir))
     if as_json:
-        typer.echo(json.dumps(_plain(queues, workers)))
+        typer.echo(json.dumps(_as_json(queues, workers)))
     else:
         _print(queues, workers)
 
@@ -41,21 +41,21 @@ def status(
 @_queues.command("reset-breaker")
 def reset_breaker(
     name: Annotated[
-        str | None, typer.Argument(help="As `queues status` writes it: provider:model:key.")
+        str | None, typer.Argument(help="A name from `queues status`: provider:model:key.")
     ] = None,
     everything: Annotated[bool, typer.Option("--all", help="Every breaker.")] = False,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Have every worker close a circuit breaker now, instead of when its time has come."""
+    """Close a circuit breaker in every worker, without waiting for its timeout."""
     if (name is not None) is everything:
         raise typer.BadParameter("give a breaker's name, or --all")
-    answers = run(_reset(data_dir, name))
-    if not answers:
+    responses = run(_reset(data_dir, name))
+    if not responses:
         raise CommandFailed("No worker answered; do they run, and with the same REDIS_URL?")
-    count = sum(answers.values())
+    count = sum(responses.values())
     if name is not None and not count:
         raise CommandFailed(f"No worker has a breaker {name}; see: ai-platform queues status")
-    typer.echo(f"{count} reset in {len(answers)} worker{'s' if len(answers) > 1 else ''}")
+    typer.echo(f"{count} reset in {len(responses)} worker{'s' if len(responses) > 1 else ''}")
 
 
 async def _status(
@@ -76,13 +76,13 @@ async def _reset(path: Path | None, name: str | None) -> dict[str, int]:
 
     async with _cache(path) as cache:
         if cache is None:
-            raise CommandFailed("REDIS_URL is not set, and no worker hears us without it")
+            raise CommandFailed("REDIS_URL is not set, and it is needed to reach the workers")
         return await request_reset(cache, name)
 
 
 @asynccontextmanager
 async def _cache(path: Path | None) -> "AsyncIterator[Cache | None]":
-    """The cache of the same installation as the database's; ``None`` when nobody knows it."""
+    """Open the installation's cache, or yield ``None`` if its URL is unknown."""
     from pydantic import SecretStr
 
     from ai_platform.targets import data_dir_at
@@ -100,7 +100,7 @@ async def _cache(path: Path | None) -> "AsyncIterator[Cache | None]":
         yield cache
 
 
-def _plain(
+def _as_json(
     queues: "Sequence[QueueStatus]", workers: "Sequence[WorkerSnapshot] | None"
 ) -> dict[str, Any]:
     return {
@@ -130,7 +130,7 @@ def _print(queues: "Sequence[QueueStatus]", workers: "Sequence[WorkerSnapshot] |
         console.print("No work waits, and there are no dead letters.")
     console.print()
     if not workers:
-        console.print("Circuit breakers: [yellow]unknown[/] [dim](no worker tells of them)[/]")
+        console.print("Circuit breakers: [yellow]unknown[/] [dim](no worker reports them)[/]")
     elif not any(worker.breakers for worker in workers):
         names = ", ".join(worker.worker for worker in workers)
         console.print(f"Circuit breakers: none yet [dim]({names} called no model)[/]")

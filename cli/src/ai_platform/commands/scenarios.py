@@ -7,9 +7,7 @@ import typer
 
 from ai_platform.commands.arguments import run
 
-_scenarios = typer.Typer(
-    no_args_is_help=True, help="Conversations with an expected end, played against a model."
-)
+_scenarios = typer.Typer(no_args_is_help=True, help="Test a model with scripted conversations.")
 
 
 def register(cli: typer.Typer) -> None:
@@ -19,10 +17,8 @@ def register(cli: typer.Typer) -> None:
 @_scenarios.command("run")
 def play(
     folder: Annotated[Path, typer.Argument(help="A folder of scenarios, or one file.")],
-    config: Annotated[
-        str, typer.Option(help="Name of the model configuration that answers.")
-    ] = "offline",
-    repeat: Annotated[int, typer.Option(min=1, help="Play each so many times.")] = 1,
+    config: Annotated[str, typer.Option(help="The model configuration to test.")] = "offline",
+    repeat: Annotated[int, typer.Option(min=1, help="Runs per scenario.")] = 1,
     only: Annotated[
         str, typer.Option(help="Only scenarios with this in their title or file name.")
     ] = "",
@@ -30,9 +26,9 @@ def play(
         bool, typer.Option("--verbose", "-v", help="Show every conversation, not only failed ones.")
     ] = False,
 ) -> None:
-    """Play every scenario of a folder on a database of its own, and print which ones pass.
+    """Run the scenarios in a folder on a temporary database, and print the results.
 
-    Ends with 0 when all do, else with 1. The format is described in docs/scenarios.md.
+    Exits with 0 if all pass, otherwise with 1. The format is described in docs/scenarios.md.
     """
     if not run(_play(folder, config, repeat, only, verbose=verbose)):
         raise typer.Exit(1)
@@ -49,13 +45,15 @@ async def _play(folder: Path, config: str, repeat: int, only: str, *, verbose: b
     from shared.observability import logging
 
     logging.configure("scenarios", ObservabilitySettings(log_level="ERROR"))
-    filed = [each for each in read_folder(folder) if only.lower() in each.label.lower()]
-    if not filed:
+    scenarios = [each for each in read_folder(folder) if only.lower() in each.label.lower()]
+    if not scenarios:
         raise CommandFailed(f"No scenario in {folder} is called {only}")
     report = Report(Console(highlight=False, soft_wrap=True), repeat, verbose)
-    async with open_scratch_environment() as stage:
-        for number, each in enumerate(filed):
+    async with open_scratch_environment() as environment:
+        for number, each in enumerate(scenarios):
             slugs = [f"scenario-{number}-{time}" for time in range(repeat)]
-            report.add([await run_scenario(stage, each, config=config, slug=s) for s in slugs])
+            report.add(
+                [await run_scenario(environment, each, config=config, slug=s) for s in slugs]
+            )
     report.end()
     return not report.failed

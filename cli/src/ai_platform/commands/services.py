@@ -1,4 +1,4 @@
-"""One command per service: each runs as this process, with the settings of the environment."""
+"""Commands that run one service in this process, configured by the environment."""
 
 import importlib
 from collections.abc import Callable
@@ -6,10 +6,10 @@ from collections.abc import Callable
 import typer
 
 _SERVICES = {
-    "gateway": ("gateway.main", "All HTTP: webhooks, REST, simulator."),
-    "llm-worker": ("llm_worker.worker", "Works on LLM jobs."),
-    "commerce-agent": ("commerce_agent.worker", "Answers conversations."),
-    "messenger": ("messenger.worker", "Sends messages."),
+    "gateway": ("gateway.main", "Run the HTTP gateway: webhooks, REST API and simulator."),
+    "llm-worker": ("llm_worker.worker", "Run the worker for LLM jobs."),
+    "commerce-agent": ("commerce_agent.worker", "Run the agent that replies to customers."),
+    "messenger": ("messenger.worker", "Run the worker that sends WhatsApp messages."),
 }
 
 

@@ -1,4 +1,4 @@
-"""``ai-platform up``: everything in one command."""
+"""``ai-platform up``: run the whole platform with one command."""
 
 import os
 import sys
@@ -50,7 +50,7 @@ def up(
     from ai_platform.embedded.supervisor import Supervisor
     from ai_platform.targets import data_dir_at
 
-    if follow_parent:  # `make run`: who kills make means us too
+    if follow_parent:  # for `make run`: stop when make is killed
         child.follow_parent(signal.SIGTERM)
     options = UpOptions(
         data_dir=data_dir_at(data_dir),

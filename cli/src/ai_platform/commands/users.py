@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from shared.kernel.ids import TenantId
     from shared.persistence.database import Database
 
-_users = typer.Typer(no_args_is_help=True, help="Who works in a shop and signs in to the console.")
+_users = typer.Typer(no_args_is_help=True, help="Manage a shop's staff and their console logins.")
 
 TenantOption = Annotated[str, typer.Option(help="Slug or id of the shop.")]
 
@@ -27,13 +27,13 @@ def register(cli: typer.Typer) -> None:
 
 @_users.command("add")
 def add(
-    email: Annotated[str, typer.Argument(help="What they sign in with.")],
+    email: Annotated[str, typer.Argument(help="The e-mail address to sign in with.")],
     tenant: TenantOption,
-    name: Annotated[str, typer.Option(help="What customers' threads and colleagues call them.")],
+    name: Annotated[str, typer.Option(help="The name shown in conversations and to colleagues.")],
     role: Annotated[str, typer.Option(help="owner, admin or agent.")] = "agent",
     data_dir: DataDirOption = None,
 ) -> None:
-    """Let somebody in. The password is asked for, or read from a pipe."""
+    """Add a staff member. The password is prompted for, or read from a pipe."""
     password = _new_password()
     run(_add(tenant, email, name, role, password, data_dir))
     typer.echo(f"{email} can sign in")
@@ -41,20 +41,20 @@ def add(
 
 @_users.command("list")
 def show(tenant: TenantOption, data_dir: DataDirOption = None) -> None:
-    """Print who works in a shop."""
+    """List a shop's staff."""
     for line in run(_list(tenant, data_dir)):
         typer.echo(line)
 
 
 @_users.command("set-password")
 def set_password(
-    email: Annotated[str, typer.Argument(help="Whose password.")],
+    email: Annotated[str, typer.Argument(help="The staff member's e-mail address.")],
     data_dir: DataDirOption = None,
     tenant: Annotated[
         str | None, typer.Option(help="Slug or id of one shop; by default all of their shops.")
     ] = None,
 ) -> None:
-    """Give somebody a new password; wherever they are signed in, they are not any more."""
+    """Set a staff member's password and end all of their sessions."""
     password = _new_password()
     shops = run(_set_password(email, password, tenant, data_dir))
     typer.echo(f"{email} has a new password" + (f" in {shops} shops" if shops > 1 else ""))
@@ -73,7 +73,7 @@ async def _add(
     from commerce_agent.domain.value_objects.role import Role
 
     if role not in set(Role):
-        raise typer.BadParameter(f"there are {', '.join(Role)}", param_hint="--role")
+        raise typer.BadParameter(f"choose one of {', '.join(Role)}", param_hint="--role")
     async with _staff(tenant, data_dir) as (staff, tenant_id):
         await staff.add(tenant_id, email=email, name=name, password=password, role=Role(role))
 

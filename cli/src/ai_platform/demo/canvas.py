@@ -1,4 +1,4 @@
-"""A square of 100 by 100 units to draw on, whatever its size in pixels."""
+"""A drawing surface of 100 by 100 units, independent of its size in pixels."""
 
 from PIL import Image, ImageDraw
 

@@ -1,6 +1,6 @@
-"""Flat illustrations of products, drawn and not shipped: the same product, the same bytes.
+"""Deterministically generated product illustrations for the demo shop.
 
-A picture is drawn at three times its size and each pixel is the mean of nine, which smooths edges.
+Images are drawn at three times their size and scaled down, which smooths edges.
 """
 
 import io
@@ -21,10 +21,10 @@ _CREAM = "#f6ead8"
 
 
 def draw(picture: Illustration) -> bytes:
-    """The illustration as JPEG.
+    """Return the illustration as a JPEG.
 
     Raises:
-        KeyError: nobody knows how to draw this motif.
+        KeyError: the motif is unknown.
     """
     motif = MOTIFS[picture.motif]
     image = Image.new("RGB", (SIDE * _SCALE, SIDE * _SCALE), mix(picture.colour, _CREAM, 0.8))
@@ -38,7 +38,7 @@ def draw(picture: Illustration) -> bytes:
 
 
 def draw_missing(products: tuple[DemoProduct, ...], folder: Path) -> None:
-    """Draw the pictures that ``folder`` does not hold yet."""
+    """Draw the images that are missing from ``folder``."""
     folder.mkdir(parents=True, exist_ok=True)
     for product in products:
         path = folder / file_name(product)

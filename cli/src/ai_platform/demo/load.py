@@ -1,4 +1,4 @@
-"""Laying out the demo shop with the services that HTTP uses; again adds only what is missing."""
+"""Idempotent creation of the demo shop, through the same services as the HTTP API."""
 
 import asyncio
 import secrets
@@ -48,14 +48,14 @@ from shared.waha.addresses import of_phone
 CHANNEL_NAME = "Simulator"
 SESSION = "simulator"
 IMAGE_FOLDER = "demo"
-"""Folder of the demo's pictures below the media store."""
+"""The folder of the demo's images within the media store."""
 
 _KEY_NAME = "demo"
 
 
 @dataclass(frozen=True)
 class DemoLoader:
-    """Everything is done as an operator would do it; nothing of a real shop is touched."""
+    """Creates the demo shop's data without touching any other shop."""
 
     tenant_queries: TenantQueries
     tenants: TenantService
@@ -73,7 +73,7 @@ class DemoLoader:
     def over(
         cls, database: Database, keys: KeyRing, pepper: SecretStr, media: Path
     ) -> "DemoLoader":
-        """A loader that works on this database."""
+        """Build a loader for this database."""
         uow = partial(SqlUnitOfWork, database)
         key_store = SqlApiKeyStore(database)
         return cls(
@@ -93,11 +93,13 @@ class DemoLoader:
     async def load(
         self, shop: DemoShop, *, known: DemoCredentials | None, login: bool
     ) -> DemoCredentials:
-        """Lay out the shop. With ``login`` there are an API key and an owner afterwards, without
-        it those of ``known`` open nothing any more.
+        """Create the shop and whatever data it lacks.
+
+        With ``login`` it gets an API key and an owner. Without it, the credentials in ``known`` are
+        invalidated.
 
         Raises:
-            Undecipherable: the shop was made under another MASTER_KEY.
+            DecryptionFailed: the shop was created under another MASTER_KEY.
         """
         drawing = asyncio.create_task(
             asyncio.to_thread(draw_missing, shop.products, self.media / IMAGE_FOLDER)
@@ -131,25 +133,25 @@ class DemoLoader:
             profile = ShopProfile(
                 about=shop.about, address=shop.address, hours=shop.hours, policies=shop.policies
             )
-            made = await self.tenants.create(slug=shop.slug, name=shop.name, profile=profile)
-            return made.id
+            created = await self.tenants.create(slug=shop.slug, name=shop.name, profile=profile)
+            return created.id
 
     async def _channel(self, tenant_id: TenantId) -> Channel:
         for channel in await self.channels.list(tenant_id):
             if channel.kind is ChannelKind.SIMULATOR:
                 return channel
-        made, _ = await self.channels.create(
+        created, _ = await self.channels.create(
             tenant_id, kind=ChannelKind.SIMULATOR, name=CHANNEL_NAME, session=SESSION
         )
-        return made
+        return created
 
     async def _customers(self, shop: DemoShop) -> None:
-        where = await self.phones.find_shop(shop.slug)
-        assert where is not None, "its simulated number was just connected"
+        simulated_shop = await self.phones.find_shop(shop.slug)
+        assert simulated_shop is not None, "its simulated number was just connected"
         for customer in shop.customers:
             address = of_phone(customer.phone)
             assert address is not None, customer.phone
-            await self.phones.add_customer(where, address, customer.name)
+            await self.phones.add_customer(simulated_shop, address, customer.name)
 
     async def _api_key(self, tenant_id: TenantId, known: str | None, *, login: bool) -> str | None:
         prefix = api_keys.split(known) if known else None
@@ -163,12 +165,12 @@ class DemoLoader:
     async def _owner(
         self, tenant_id: TenantId, email: str, known: str | None, *, login: bool
     ) -> str | None:
-        """The password of the demo shop's owner; without ``login`` nobody knows it."""
-        is_there = any(member.email == email for member in await self.staff.list(tenant_id))
-        if login and is_there and known is not None:
+        """Return the owner's password. Without ``login``, replace it with a discarded one."""
+        exists = any(member.email == email for member in await self.staff.list(tenant_id))
+        if login and exists and known is not None:
             return known
         password = secrets.token_urlsafe(9)
-        if is_there:
+        if exists:
             await self.staff.set_password(email, password, tenant_id)
         elif login:
             await self.staff.add(

@@ -1,4 +1,4 @@
-"""The demo shop of one installation: laying it out when it is missing, knowing how to enter it."""
+"""Setup of an installation's demo shop and its stored credentials."""
 
 import secrets
 from contextlib import suppress
@@ -28,17 +28,17 @@ _IS_REVOKED = text("SELECT revoked_at IS NOT NULL FROM api_keys WHERE prefix = :
 async def open_shop(
     data_dir: DataDir, database: Database, keys: KeyRing, pepper: SecretStr, *, login: bool
 ) -> DemoCredentials:
-    """Lay out the demo shop where it is missing; keep its credentials in the data directory.
+    """Create the demo shop if it is missing, and store its credentials in the data directory.
 
-    With ``login`` there are an API key and a console login afterwards, without it neither works.
+    With ``login`` it has a working API key and console login; without it, neither works.
 
     Raises:
-        Undecipherable: the shop was made under another MASTER_KEY.
+        DecryptionFailed: the shop was created under another MASTER_KEY.
     """
     known = stored.load_demo(data_dir)
     if known is not None and await _is_complete(known, database, data_dir.media, login=login):
         return known
-    # a warm start does without the seconds that importing the services takes
+    # imported late, so that a warm start skips these slow imports
     from ai_platform.demo.load import DemoLoader
 
     loader = DemoLoader.over(database, keys, pepper, data_dir.media)
@@ -52,7 +52,7 @@ async def close_demo_login(data_dir: DataDir, database: Database) -> bool:
     demo = stored.load_demo(data_dir)
     if demo is None or (demo.api_key is None and demo.password is None):
         return False
-    # most starts do without the time that these imports take
+    # imported late, because most starts do not need these slow imports
     from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
     from gateway.application.services.auth.passwords import Passwords
     from gateway.application.services.auth.staff import StaffService

@@ -1,4 +1,4 @@
-"""The demo shop as data: who it is, what it sells, who its simulated customers are."""
+"""The demo shop's data: profile, products and simulated customers."""
 
 import hashlib
 import json
@@ -19,7 +19,7 @@ class DemoVariant:
 
 @dataclass(frozen=True, kw_only=True)
 class Illustration:
-    """What `pictures.draw` draws: a motif in two colours."""
+    """The input of `images.draw`: a motif in two colours."""
 
     motif: str
     colour: str
@@ -29,7 +29,7 @@ class Illustration:
 @dataclass(frozen=True, kw_only=True)
 class DemoProduct:
     code: str
-    """Names the picture's file."""
+    """The base name of the image file."""
     name: str
     category: str
     description: str
@@ -54,14 +54,14 @@ class DemoShop:
     products: tuple[DemoProduct, ...]
     customers: tuple[DemoCustomer, ...]
     synonyms: Mapping[str, tuple[str, ...]]
-    """What customers say and what the catalogue calls it."""
+    """Customers' search terms, mapped to the catalogue's words."""
     fingerprint: str
     """Changes when the data does."""
 
 
 @cache
 def kopi_braga() -> DemoShop:
-    """A coffee and bakery shop in Bandung."""
+    """Return the demo shop, a coffee and bakery shop in Bandung."""
     text = resources.files("ai_platform.demo").joinpath("data/kopi_braga.json").read_text("utf-8")
     data = json.loads(text)
     policies = tuple(data["shop"].pop("policies"))

@@ -1,4 +1,4 @@
-"""Customers who come by and buy: they answer what the shop asks, and nothing is agreed with it."""
+"""Simulated customers who react to the shop's replies until they have paid or given up."""
 
 import asyncio
 import random
@@ -11,13 +11,13 @@ from typing import Final, Protocol
 from ai_platform.chat.client import Reply
 from ai_platform.demo.shop import DemoProduct
 
-_PATIENCE: Final = 90.0
-"""Seconds that somebody waits for an answer, however fast they live."""
-_MOST_MESSAGES: Final = 12
+_REPLY_TIMEOUT_SECONDS: Final = 90.0
+"""Seconds that a customer waits for a reply, regardless of the simulation speed."""
+_MAX_MESSAGES: Final = 12
 
 
 class ShopperState(StrEnum):
-    """Where a customer is; the value is how it is shown."""
+    """A customer's stage in the purchase. The value is its display symbol."""
 
     COMING = "·"
     CHOOSING = "👀"
@@ -30,7 +30,7 @@ class ShopperState(StrEnum):
 
 
 class ShopperPhone(Protocol):
-    """As much of a simulated phone as a passer-by needs."""
+    """The part of a simulated phone that a shopper uses."""
 
     name: str
 
@@ -41,7 +41,7 @@ class ShopperPhone(Protocol):
 
 @dataclass
 class Shopper:
-    """One customer and what became of them."""
+    """A simulated customer and their progress."""
 
     phone: ShopperPhone
     wants: str
@@ -50,9 +50,9 @@ class Shopper:
     mood: ShopperState = ShopperState.COMING
     said: list[str] = field(default_factory=list)
     heard: str = ""
-    """The shop's last bubble."""
+    """The shop's last message."""
     waits: list[float] = field(default_factory=list)
-    """Seconds from each message to the end of its answer."""
+    """Seconds from each message to the end of its reply."""
 
     @property
     def name(self) -> str:
@@ -65,20 +65,20 @@ class Shopper:
 
 @dataclass(frozen=True, slots=True)
 class ShopperSimulation:
-    """How everybody behaves. ``pay`` presses the button of a payment page."""
+    """The shoppers' behaviour. ``pay`` submits a payment page."""
 
     pay: Callable[[str], Awaitable[bool]]
     speed: float
     chance: random.Random
     look: float = 0.7
-    """Seconds between two looks at the phone."""
+    """Seconds between polls for a reply."""
 
     async def visit(self, who: Shopper) -> None:
-        """Come in, buy and leave; or leave when nobody answers."""
+        """Run one shopper's conversation until they pay, leave or time out."""
         words = _ENGLISH if who.is_english else _INDONESIAN
         text: str | None = self.chance.choice(words.hello).format(wants=who.wants)
         who.mood = ShopperState.CHOOSING
-        while text is not None and len(who.said) < _MOST_MESSAGES:
+        while text is not None and len(who.said) < _MAX_MESSAGES:
             answer = await self._ask(who, text)
             if answer is None:
                 who.mood = ShopperState.WAITED
@@ -87,27 +87,27 @@ class ShopperSimulation:
                 link = next((word for word in answer.split() if word.startswith("http")), "")
                 who.mood = ShopperState.PAID if await self.pay(link) else ShopperState.LEFT
                 return
-            text = _next_words(who, answer, words)
+            text = _next_message(who, answer, words)
         who.mood = ShopperState.LEFT
 
     async def _ask(self, who: Shopper, text: str) -> str | None:
-        """Think, type, send, and read the whole answer; ``None``: there came none."""
+        """Pause, send a message and return the whole reply, or ``None`` if there was none."""
         await asyncio.sleep(self.chance.uniform(2, 9) / self.speed)
         who.said.append(text)
         began = monotonic()
         message = await who.phone.say(text)
-        while monotonic() - began < _PATIENCE:
+        while monotonic() - began < _REPLY_TIMEOUT_SECONDS:
             await asyncio.sleep(self.look)
             reply = await who.phone.reply(message)
             if reply.complete:
                 who.waits.append(monotonic() - began)
                 who.heard = next((b.text for b in reversed(reply.bubbles)), who.heard)
-                return "\n".join(bubble.text for bubble in reply.bubbles) or None
+                return "\n".join(part.text for part in reply.bubbles) or None
         return None
 
 
-def _next_words(who: Shopper, answer: str, words: "ShopperPhrases") -> str | None:
-    """By the signs that the shop's own texts carry; ``None``: there is nothing left to say."""
+def _next_message(who: Shopper, answer: str, words: "ShopperPhrases") -> str | None:
+    """Choose the next message by the emoji in the shop's reply; ``None`` if none is left."""
     for sign, mood, text in (
         ("✅", ShopperState.ORDERED, words.pay),
         ("🧾", ShopperState.READING, words.yes),
@@ -146,7 +146,7 @@ _ENGLISH: Final = ShopperPhrases(
 
 
 def random_request(products: Sequence[DemoProduct], chance: random.Random) -> str:
-    """One to three of something that the shop sells, as people write it."""
+    """Return a request for one to three units of a random product, in a customer's words."""
     product = chance.choice(products)
     variant = chance.choice(product.variants)
     return f"{chance.choice((1, 1, 2, 3))} {product.name} {variant.name}".strip().lower()

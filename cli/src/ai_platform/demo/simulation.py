@@ -1,4 +1,4 @@
-"""Letting customers into the running shop."""
+"""The customer simulation behind ``ai-platform demo simulate``."""
 
 import asyncio
 import random
@@ -16,18 +16,18 @@ from ai_platform.demo.simulated_customers import Shopper, ShopperSimulation, ran
 from ai_platform.demo.simulation_view import summary, view
 
 _FRAMES: Final = 4
-"""A second."""
-_NEWS_SECONDS: Final = 5
-"""Until the shop has asked the provider about the last payment."""
+"""Frames per second."""
+_SETTLE_SECONDS: Final = 5
+"""Time for the shop to confirm the last payment with the provider."""
 
 
 async def simulate(
     base_url: str, key: str | None, *, customers: int, speed: float, console: Console
 ) -> None:
-    """So many come by, one after the other, and shop as people do, ``speed`` times as fast.
+    """Run ``customers`` shoppers with staggered starts, at ``speed`` times human speed.
 
     Raises:
-        CommandFailed: there is no shop to come to.
+        CommandFailed: the demo shop is not reachable.
     """
     chance, began = random.Random(), monotonic()
     async with (
@@ -44,45 +44,47 @@ async def simulate(
             )
             for _ in range(customers)
         ]
-        street = ShopperSimulation(pay=partial(_pay, http), speed=speed, chance=chance)
+        simulation = ShopperSimulation(pay=partial(_pay, http), speed=speed, chance=chance)
 
-        async def come(who: Shopper, place: int) -> None:
-            await asyncio.sleep(place * chance.uniform(1, 5) / speed)
-            await street.visit(who)
+        async def come(shopper: Shopper, position: int) -> None:
+            await asyncio.sleep(position * chance.uniform(1, 5) / speed)
+            await simulation.visit(shopper)
 
         before = await _orders(http, shop.slug, key)
-        visits = asyncio.gather(*(come(who, place) for place, who in enumerate(people)))
+        visits = asyncio.gather(
+            *(come(shopper, position) for position, shopper in enumerate(people))
+        )
         with Live(console=console, refresh_per_second=_FRAMES) as live:
             while not visits.done():
                 live.update(view(shop.name, people, seconds=monotonic() - began))
                 await asyncio.wait([visits], timeout=1 / _FRAMES)
             live.update(view(shop.name, people, seconds=monotonic() - began))
         await visits
-        await asyncio.sleep(_NEWS_SECONDS)
+        await asyncio.sleep(_SETTLE_SECONDS)
         placed = await _orders(http, shop.slug, key)
     new = [order for number, order in placed.items() if number not in before]
     console.print(summary(people, new, seconds=monotonic() - began))
 
 
 async def _pay(http: httpx2.AsyncClient, link: str) -> bool:
-    """Press the button of the sandbox's payment page."""
-    answer = await http.post(link, data={"do": "pay"}, follow_redirects=True)
-    return answer.is_success
+    """Submit the sandbox payment page."""
+    response = await http.post(link, data={"do": "pay"}, follow_redirects=True)
+    return response.is_success
 
 
 async def _orders(
     http: httpx2.AsyncClient, shop: str, key: str | None
 ) -> dict[str, tuple[str, int]]:
-    """Status and total by number, of all that have one."""
+    """Return the status and total of every numbered order, by order number."""
     found: dict[str, tuple[str, int]] = {}
     cursor: str | None = ""
     while key is not None and cursor is not None:
-        answer = await http.get(
+        response = await http.get(
             f"/v1/crm/tenants/{shop}/orders",
             params={"limit": 200} | ({"cursor": cursor} if cursor else {}),
             headers={"authorization": f"Bearer {key}"},
         )
-        page = answer.raise_for_status().json()
+        page = response.raise_for_status().json()
         for order in page["data"]:
             if order["number"]:
                 found[order["number"]] = order["status"], order["total"]["amount"]

@@ -1,4 +1,4 @@
-"""The street in front of the shop, live in a terminal, and what the day came to."""
+"""The live terminal view and final summary of the customer simulation."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -26,12 +26,12 @@ _COLOURS: Final = {
     ShopperState.WAITED: "red",
 }
 _CHATS: Final = 6
-"""Conversations of which the last words are shown."""
+"""The number of conversations whose last messages are shown."""
 
 
 def view(shop: str, people: Sequence[Shopper], *, seconds: float) -> RenderableType:
-    """How it stands now."""
-    gone = sum(who.is_gone for who in people)
+    """Render the current state of the simulation."""
+    gone = sum(shopper.is_gone for shopper in people)
     bar = Table.grid(expand=True, padding=(0, 1))
     bar.add_column(ratio=1)
     bar.add_column(justify="right")
@@ -40,7 +40,10 @@ def view(shop: str, people: Sequence[Shopper], *, seconds: float) -> RenderableT
         f"{gone}/{len(people)}  {int(seconds) // 60}:{int(seconds) % 60:02}",
     )
     faces = Columns(
-        [Text(f"{who.mood} {who.name.split()[0]}", _COLOURS[who.mood]) for who in people],
+        [
+            Text(f"{shopper.mood} {shopper.name.split()[0]}", _COLOURS[shopper.mood])
+            for shopper in people
+        ],
         equal=True,
         expand=True,
     )
@@ -55,8 +58,8 @@ def view(shop: str, people: Sequence[Shopper], *, seconds: float) -> RenderableT
 def summary(
     people: Sequence[Shopper], orders: Sequence[tuple[str, int]], *, seconds: float
 ) -> Table:
-    """What came of it; ``orders`` are status and total of those that the shop has written down."""
-    waits = sorted(wait for who in people for wait in who.waits)
+    """Render the final summary. ``orders`` holds the status and total of each new order."""
+    waits = sorted(wait for shopper in people for wait in shopper.waits)
     paid = [
         total for status, total in orders if status not in ("confirmed", "cancelled", "expired")
     ]
@@ -67,12 +70,10 @@ def summary(
     table.add_row(str(len(waits)), "messages answered")
     if len(waits) > 1:
         slow = quantiles(waits, n=20)[-1]
-        table.add_row(
-            f"{median(waits):.1f} s", f"to a whole answer, usually; {slow:.1f} s at worst"
-        )
+        table.add_row(f"{median(waits):.1f} s", f"median time to a full reply; p95 {slow:.1f} s")
     table.add_row(str(len(orders)), "orders placed")
     table.add_row(str(len(paid)), f"of them paid: Rp{sum(paid):,}".replace(",", "."))
-    if silent := sum(who.mood is ShopperState.WAITED for who in people):
+    if silent := sum(shopper.mood is ShopperState.WAITED for shopper in people):
         table.add_row(str(silent), "left because nobody answered", style="red")
     return table
 
@@ -82,18 +83,18 @@ def _chats(people: Sequence[Shopper]) -> Table:
     chats.add_column(no_wrap=True, style="cyan")
     chats.add_column(no_wrap=True, ratio=2, overflow="ellipsis")
     chats.add_column(no_wrap=True, ratio=3, overflow="ellipsis", style="dim")
-    talking = [who for who in people if who.said and not who.is_gone]
-    for who in talking[-_CHATS:]:
-        heard = " ".join(who.heard.replace("*", "").split())
-        chats.add_row(who.name.split()[0], Text(who.said[-1]), Text(heard))
+    talking = [shopper for shopper in people if shopper.said and not shopper.is_gone]
+    for shopper in talking[-_CHATS:]:
+        last_reply = " ".join(shopper.heard.replace("*", "").split())
+        chats.add_row(shopper.name.split()[0], Text(shopper.said[-1]), Text(last_reply))
     for _ in range(_CHATS - len(talking)):
         chats.add_row("", "", "")
     return chats
 
 
 def _counts(people: Sequence[Shopper]) -> Text:
-    counted = Counter(who.mood for who in people)
-    told = (
+    counted = Counter(shopper.mood for shopper in people)
+    labels = (
         (ShopperState.CHOOSING, "looking"),
         (ShopperState.FILLING, "filling a basket"),
         (ShopperState.READING, "reading the bill"),
@@ -101,6 +102,6 @@ def _counts(people: Sequence[Shopper]) -> Text:
         (ShopperState.PAID, "paid"),
     )
     text = Text("\n")
-    for mood, words in told:
+    for mood, words in labels:
         text.append(f"{mood} {counted[mood]} {words}   ", _COLOURS[mood])
     return text

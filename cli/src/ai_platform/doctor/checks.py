@@ -1,4 +1,4 @@
-"""Every check that fits the installation, in the order in which one would repair it."""
+"""The sequence of ``doctor`` checks, in the order in which problems should be fixed."""
 
 import os
 from collections.abc import AsyncIterator
@@ -16,7 +16,7 @@ from shared.config.settings import PlatformSettings
 
 
 async def run_checks(data_dir: DataDir, host: str, port: int) -> AsyncIterator[Finding]:
-    """Look at the machine, then at the profile that the environment chooses."""
+    """Check the machine, then the embedded or distributed profile that the environment selects."""
     yield machine.check_python()
     yield machine.check_uv()
     uses_data_dir = not os.environ.get("DATABASE_URL") or data_dir.running() is not None

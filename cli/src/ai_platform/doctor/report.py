@@ -1,4 +1,4 @@
-"""What a check found, and what to do about it."""
+"""The result types of ``doctor`` checks."""
 
 from dataclasses import dataclass
 from enum import StrEnum
@@ -17,7 +17,7 @@ class Finding:
     subject: str
     state: State
     told: str
-    """What was found; for a failure also what to do."""
+    """The message. For a failure it includes the fix."""
 
 
 def ok(subject: str, told: str) -> Finding:

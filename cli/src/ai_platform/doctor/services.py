@@ -1,4 +1,4 @@
-"""Checks of what the settings name: PostgreSQL, Redis, RabbitMQ, WAHA, keys."""
+"""Checks of the configured services and keys: PostgreSQL, Redis, RabbitMQ and WAHA."""
 
 import asyncio
 from collections.abc import Sequence
@@ -22,9 +22,9 @@ from shared.persistence.roles import RUNTIME, SYSTEM_ROLES
 from shared.security.crypto import WeakKey, read_secret_key
 from shared.security.outbound import open_client
 
-_PATIENCE = timedelta(seconds=5)
-_REFUSALS = (OSError, TimeoutError, asyncpg.PostgresError, ArgumentError, ValueError)
-_LACKS = """
+_TIMEOUT = timedelta(seconds=5)
+_CONNECT_ERRORS = (OSError, TimeoutError, asyncpg.PostgresError, ArgumentError, ValueError)
+_MISSING_ROLES = """
     SELECT coalesce(string_agg(wanted, ', '), '') FROM unnest($1::text[]) AS wanted
     WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = wanted)
        OR NOT pg_has_role(current_user, wanted, 'MEMBER')
@@ -32,20 +32,20 @@ _LACKS = """
 
 
 async def check_database(url: str) -> Finding:
-    """Connect as the services do, and look at the roles."""
+    """Connect as the services do, and check the role memberships."""
     try:
         async with open_database(DatabaseSettings(database_url=SecretStr(url))):
             pass
-        lacks = await _ask(url, _LACKS, list(SYSTEM_ROLES))
+        missing = await _fetch_value(url, _MISSING_ROLES, list(SYSTEM_ROLES))
     except UnsafeRole as error:
         return failed("Database", str(error))
     except UnusableDatabaseUrl as error:
         return failed("Database", f"DATABASE_URL does not connect. {error}")
-    except (DomainError, *_REFUSALS) as error:
+    except (DomainError, *_CONNECT_ERRORS) as error:
         return failed("Database", f"DATABASE_URL does not connect ({root_cause(error)})")
-    if lacks:
+    if missing:
         return failed(
-            "Database", f"{RUNTIME} is not a member of {lacks}: run ai-platform database setup"
+            "Database", f"{RUNTIME} is not a member of {missing}: run ai-platform database setup"
         )
     return ok("Database", "connects, with the roles that it needs")
 
@@ -56,12 +56,12 @@ async def check_schema(migration_url: str | None) -> Finding:
         return note("Schema", "DATABASE_MIGRATION_URL is not set, so its revision is not known")
     newest = ScriptDirectory.from_config(alembic_config()).get_current_head()
     try:
-        present = await _ask(migration_url, "SELECT version_num FROM alembic_version")
+        present = await _fetch_value(migration_url, "SELECT version_num FROM alembic_version")
     except asyncpg.UndefinedTableError:
         present = None
     except UnusableDatabaseUrl as error:
         return failed("Schema", f"DATABASE_MIGRATION_URL does not connect. {error}")
-    except _REFUSALS as error:
+    except _CONNECT_ERRORS as error:
         return failed("Schema", f"DATABASE_MIGRATION_URL does not connect ({root_cause(error)})")
     if present != newest:
         return failed(
@@ -71,7 +71,7 @@ async def check_schema(migration_url: str | None) -> Finding:
 
 
 async def check_redis(url: str | None) -> Finding:
-    """Redis is a cache: away, everything is slower and nothing is wrong."""
+    """Ping Redis. It is only a cache, so an outage is a note rather than a failure."""
     from redis.asyncio import Redis
     from redis.exceptions import RedisError
 
@@ -92,7 +92,7 @@ async def check_rabbitmq(url: str | None) -> Finding:
     if url is None:
         return ok("RabbitMQ", "not used: PostgreSQL carries the queues")
     try:
-        connection = await aio_pika.connect(url, timeout=_PATIENCE.total_seconds())
+        connection = await aio_pika.connect(url, timeout=_TIMEOUT.total_seconds())
         await connection.close()
     except (AMQPError, OSError, TimeoutError, ValueError) as error:
         return failed("RabbitMQ", f"RABBITMQ_URL does not connect ({root_cause(error)})")
@@ -103,7 +103,7 @@ async def check_gateway(http: HttpSettings) -> Finding:
     """Ask the gateway at HTTP_HOST and HTTP_PORT whether it is ready."""
     url = local_url(http.http_host, http.http_port)
     try:
-        async with httpx2.AsyncClient(timeout=_PATIENCE.total_seconds(), trust_env=False) as client:
+        async with httpx2.AsyncClient(timeout=_TIMEOUT.total_seconds(), trust_env=False) as client:
             response = await client.get(f"{url}/ready")
     except httpx2.HTTPError:
         return note("Gateway", f"does not answer on {url}; start it with: ai-platform gateway")
@@ -119,17 +119,17 @@ async def check_waha(waha: WahaSettings, allow_hosts: Sequence[str]) -> Finding:
     try:
         async with open_client(
             allow_hosts,
-            timeout=_PATIENCE,
+            timeout=_TIMEOUT,
             base_url=waha.waha_server_url,
             headers={"X-Api-Key": key},
         ) as client:
-            answer = await client.get("/api/server/version")
+            response = await client.get("/api/server/version")
     except (httpx2.HTTPError, OSError, ValueError) as error:
         return failed("WAHA", f"WAHA_SERVER_URL does not answer ({root_cause(error)})")
-    if answer.status_code in (401, 403):
+    if response.status_code in (401, 403):
         return failed("WAHA", "refuses the key: set WAHA_API_KEY to the server's own")
-    if not answer.is_success:
-        return failed("WAHA", f"answers {answer.status_code} where WAHA tells its version")
+    if not response.is_success:
+        return failed("WAHA", f"answers {response.status_code} to a request for its version")
     return ok("WAHA", "answers")
 
 
@@ -144,8 +144,8 @@ def check_keys(master_key: str | None, pepper: str | None) -> Finding:
     return ok("Keys", "MASTER_KEY and API_KEY_PEPPER are 32 bytes each")
 
 
-async def _ask(url: str, sql: str, *arguments: object) -> object:
-    async with asyncio.timeout(_PATIENCE.total_seconds()):
+async def _fetch_value(url: str, sql: str, *arguments: object) -> object:
+    async with asyncio.timeout(_TIMEOUT.total_seconds()):
         connection = await connect(url)
         try:
             return await connection.fetchval(sql, *arguments)

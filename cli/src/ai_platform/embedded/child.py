@@ -1,4 +1,4 @@
-"""Starting servers that never outlive us."""
+"""Child processes that end when their parent dies."""
 
 import ctypes
 import os
@@ -40,20 +40,20 @@ def spawn(
 
 
 def _before_exec(death_signal: signal.Signals, parent: int) -> None:
-    os.setsid()  # a terminal's Ctrl-C reaches the supervisor alone, which stops things in order
+    os.setsid()  # so that Ctrl-C reaches only the supervisor, which stops children in order
     follow_parent(death_signal)
     if os.getppid() != parent:
-        os._exit(1)  # it died before the kernel knew that we care
+        os._exit(1)  # the parent died before the death signal was set
 
 
 def follow_parent(death_signal: signal.Signals) -> None:
-    """Receive ``death_signal`` when the parent dies. Only Linux can promise that."""
+    """Request ``death_signal`` when the parent dies. Works only on Linux."""
     if _libc is not None:
         _libc.prctl(_PR_SET_PDEATHSIG, death_signal.value)
 
 
 def stop(child: subprocess.Popen[bytes], signum: signal.Signals, *, patience: float) -> None:
-    """Ask the child to end; after ``patience`` seconds end it."""
+    """Signal the child, and kill it if it still runs after ``patience`` seconds."""
     if child.poll() is not None:
         return
     child.send_signal(signum)

@@ -1,4 +1,4 @@
-"""The secrets of one installation, made on its first start and readable by its user alone."""
+"""An installation's secrets, generated on first start and readable only by its OS user."""
 
 import json
 import os
@@ -19,7 +19,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, kw_only=True)
 class Credentials:
-    """The keys that open the installation's data; 32 random bytes in base64 each."""
+    """The installation's master key and API key pepper, each 32 random bytes in base64."""
 
     master_key: str
     api_key_pepper: str
@@ -31,35 +31,35 @@ class Credentials:
 
 @dataclass(frozen=True, kw_only=True)
 class DemoCredentials:
-    """How a person or a script enters the demo shop."""
+    """The demo shop's ids and credentials."""
 
     tenant_id: str
     tenant_slug: str
     channel_id: str
     webhook_secret: str
     api_key: str | None = None
-    """``None`` while there is none: a server that others can reach has no demo login."""
+    """``None`` on a publicly reachable server, which has no demo login."""
     email: str = ""
     password: str | None = None
-    """For the console; there is one wherever there is an API key."""
+    """The console password, set whenever ``api_key`` is."""
     catalogue: str = ""
     """Fingerprint of the demo data that was loaded last."""
 
 
 def load(data_dir: DataDir) -> Credentials | None:
-    """The installation's keys; ``None`` when it has none.
+    """Return the installation's keys, or ``None`` if it has none.
 
     Raises:
-        CommandFailed: the file is there and cannot be understood.
+        CommandFailed: the file is invalid.
     """
     return _read(data_dir.credentials, Credentials)
 
 
 def load_or_generate(data_dir: DataDir) -> Credentials:
-    """The installation's keys, made now if this is its first start.
+    """Return the installation's keys, generating them on first start.
 
     Raises:
-        CommandFailed: there is data, but the keys that open it are gone.
+        CommandFailed: the directory has data but its keys are missing.
     """
     known = load(data_dir)
     if known is not None:
@@ -75,9 +75,11 @@ def load_or_generate(data_dir: DataDir) -> Credentials:
     given = _env_file_keys()
     for name, value in given.items():
         read_secret_key(SecretStr(value), name)
-    made = replace(Credentials.generate(), **{name.lower(): key for name, key in given.items()})
-    _write(data_dir.credentials, made)
-    return made
+    generated = replace(
+        Credentials.generate(), **{name.lower(): key for name, key in given.items()}
+    )
+    _write(data_dir.credentials, generated)
+    return generated
 
 
 def save(data_dir: DataDir, credentials: Credentials) -> None:
@@ -112,16 +114,16 @@ def _env_file_keys() -> dict[str, str]:
 
 
 def load_demo(data_dir: DataDir) -> DemoCredentials | None:
-    """How to enter the demo shop; ``None`` while there is none.
+    """Return the demo shop's credentials, or ``None`` if there is no demo shop.
 
     Raises:
-        CommandFailed: the file is there and cannot be understood.
+        CommandFailed: the file is invalid.
     """
     return _read(data_dir.demo, DemoCredentials)
 
 
 def save_demo(data_dir: DataDir, demo: DemoCredentials) -> None:
-    """Keep how to enter the demo shop."""
+    """Store the demo shop's credentials."""
     _write(data_dir.demo, demo)
 
 
@@ -136,5 +138,5 @@ def _read(path: Path, kind: type[T]) -> T | None:
         ) from error
 
 
-def _write(path: Path, what: Credentials | DemoCredentials) -> None:
-    write_private(path, json.dumps(asdict(what), indent=2) + "\n")
+def _write(path: Path, credentials: Credentials | DemoCredentials) -> None:
+    write_private(path, json.dumps(asdict(credentials), indent=2) + "\n")

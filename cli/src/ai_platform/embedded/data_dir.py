@@ -1,4 +1,4 @@
-"""The folder of one installation: where it is, what lies where in it, who is running on it."""
+"""An installation's data directory: its location, layout and lock."""
 
 import hashlib
 import json
@@ -20,7 +20,7 @@ _LONGEST_SOCKET_NAME = ".s.PGSQL.5432.lock"
 
 
 def default_data_dir() -> Path:
-    """Where data goes when nobody says: the user's data folder of this platform."""
+    """Return the default data directory, in the operating system's user data folder."""
     if sys.platform == "darwin":
         return Path.home() / "Library" / "Application Support" / "ai-platform"
     base = os.environ.get("XDG_DATA_HOME", "")
@@ -29,12 +29,12 @@ def default_data_dir() -> Path:
 
 
 class AlreadyRunning(CommandFailed):
-    """Two supervisors on one data directory would tear each other's data."""
+    """Another supervisor holds the data directory. Two would corrupt its data."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class RunningServer:
-    """What a running server tells other commands, in ``run.json``. It holds no secret."""
+    """A running server's addresses, published in ``run.json``. It holds no secret."""
 
     pid: int
     base_url: str
@@ -43,7 +43,7 @@ class RunningServer:
     """``None``: the server uses the database that the environment names."""
     redis_url: str | None
     demo_login: bool
-    """Whether the demo shop may have an API key: only where nobody else reaches the server."""
+    """True if the demo shop may have an API key, which requires a local-only server."""
 
     def to_json(self) -> str:
         return json.dumps(asdict(self), indent=2) + "\n"
@@ -65,7 +65,7 @@ class DataDir:
 
     @property
     def demo(self) -> Path:
-        """How to enter the demo shop."""
+        """The file with the demo shop's credentials."""
         return self.path / "demo.json"
 
     @property
@@ -94,7 +94,7 @@ class DataDir:
         return self.path / "up.lock"
 
     def make(self) -> None:
-        """Make the folder, for this user alone.
+        """Create the directory with mode 0700.
 
         Raises:
             CommandFailed: it cannot be made or written.
@@ -111,14 +111,14 @@ class DataDir:
 
     @contextmanager
     def claimed(self) -> Iterator[None]:
-        """Be the only supervisor here while the block runs.
+        """Hold the directory's exclusive lock while the block runs.
 
         Raises:
-            AlreadyRunning: another one is.
+            AlreadyRunning: another supervisor holds it.
         """
         self.make()
         with self._lock_file.open("w") as lock:
-            if not _lock(lock, patience=0.5):
+            if not _lock(lock, timeout=0.5):
                 raise AlreadyRunning(
                     f"AI Platform already runs on {self.path}; stop it, or choose another "
                     "--data-dir"
@@ -130,11 +130,11 @@ class DataDir:
                 self._run_file.unlink(missing_ok=True)
 
     def announce(self, server: RunningServer) -> None:
-        """Tell other commands that the server answers now."""
+        """Write ``run.json``, which shows other commands that the server is ready."""
         write_private(self._run_file, server.to_json())
 
     def running(self) -> RunningServer | None:
-        """The server that answers here, if any. A file left by a killed one is not believed."""
+        """Return the server running on this directory, if any. A stale ``run.json`` is ignored."""
         if sys.platform == "win32":
             return None  # no embedded server runs there
         try:
@@ -146,11 +146,11 @@ class DataDir:
             return None
 
 
-def _lock(file: IO[str], *, patience: float = 0.0) -> bool:
-    """Take the lock. `running` holds it for an instant, so a supervisor is patient for a moment."""
+def _lock(file: IO[str], *, timeout: float = 0.0) -> bool:
+    """Try to take the lock for ``timeout`` seconds, since `running` may hold it briefly."""
     import fcntl  # Windows has none, and commands that need no lock run there
 
-    deadline = time.monotonic() + patience
+    deadline = time.monotonic() + timeout
     while True:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -163,7 +163,7 @@ def _lock(file: IO[str], *, patience: float = 0.0) -> bool:
 
 
 def write_private(path: Path, text: str) -> None:
-    """Replace the file in one step; only this user can read it at any moment."""
+    """Write a file atomically, with mode 0600 from the start."""
     draft = path.with_suffix(f".{os.getpid()}.tmp")
     draft.unlink(missing_ok=True)
     descriptor = os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
@@ -175,10 +175,10 @@ def write_private(path: Path, text: str) -> None:
 
 
 def runtime_dir(data_dir: Path) -> Path:
-    """A short private folder for sockets: their paths end at 103 bytes, data directories do not.
+    """Return a private folder for sockets, short enough for the 103-byte socket path limit.
 
     Raises:
-        CommandFailed: somebody else owns the folder of that name.
+        CommandFailed: another user owns the folder.
     """
     digest = hashlib.sha256(str(data_dir.resolve()).encode()).hexdigest()[:12]
     base = Path(os.environ.get("XDG_RUNTIME_DIR") or tempfile.gettempdir())
@@ -194,7 +194,7 @@ def runtime_dir(data_dir: Path) -> Path:
 
 
 def _trusted_owners() -> set[int]:
-    """Ourselves, and for root also the user under which it may have to run PostgreSQL."""
+    """Return the current uid and, for root, the uid that may run PostgreSQL."""
     import pwd  # Windows has none
 
     owners = {os.geteuid()}

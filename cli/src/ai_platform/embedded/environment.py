@@ -13,14 +13,14 @@ from shared.persistence.roles import OWNER, RUNTIME
 
 DATABASE = "ai_platform"
 SERVICES = ("commerce-agent", "llm-worker", "messenger")
-"""Those whose heartbeat makes `/ready` true."""
+"""The services whose heartbeats `/ready` requires."""
 _TRUE = ("1", "true", "t", "yes", "y", "on")
 _SEEDING = ("WAHA_SERVER_URL", "MIDTRANS_SERVER_KEY", "XENDIT_SECRET_KEY")
 
 
 @dataclass(frozen=True, kw_only=True)
 class Addresses:
-    """Where the services find PostgreSQL and Redis: ours, or those that the environment names."""
+    """The PostgreSQL and Redis URLs, of the embedded servers or from the environment."""
 
     database: str
     migration: str | None
@@ -48,10 +48,10 @@ def service_environment(
     credentials: Credentials,
     run_dir: Path,
 ) -> dict[str, str]:
-    """What the web and the worker process are started with.
+    """Return the environment of the web and worker processes.
 
-    What the operator set stays (models' keys, WAHA, pacing, their own master key); what follows
-    from the command line and from the servers we started is set by us.
+    The operator's variables (model keys, WAHA, pacing, master key) are preserved. Those that follow
+    from the command line and the started servers are overridden.
     """
     defaults = {
         "MASTER_KEY": credentials.master_key,
@@ -59,7 +59,7 @@ def service_environment(
         "PUBLIC_BASE_URL": options.base_url,
         "LANGSMITH_TRACING": "false",  # conversations leave this machine only when asked to
     }
-    ours = {
+    overrides = {
         "DATABASE_URL": addresses.database,
         "REDIS_URL": addresses.redis,
         "HTTP_HOST": options.host,
@@ -74,7 +74,7 @@ def service_environment(
         PATH_VARIABLE: "",  # `.env` is already part of what is inherited
     }
     if options.demo and any(map(inherited.get, _SEEDING)):
-        # the one shop there is gets the number and the accounts, unless the operator names another
+        # seed the WhatsApp number and payment accounts into the demo shop by default
         defaults["DEFAULT_TENANT"] = kopi_braga().slug
     set_by_operator = {name: value for name, value in inherited.items() if value}
-    return {**defaults, **set_by_operator, **ours}
+    return {**defaults, **set_by_operator, **overrides}

@@ -21,7 +21,7 @@ class UnixFakeServer(TcpFakeServer):
     def __init__(self, path: str) -> None:
         self._numbers = count(1)
         super().__init__(path, server_type="valkey")  # type: ignore[arg-type] # an AF_UNIX address
-        self.daemon_threads = True  # the base sets it to False; a waiting client must not hold us
+        self.daemon_threads = True  # the base sets False; a blocked client must not delay exit
 
     def get_request(self) -> tuple[Any, Any]:
         connection, _ = super().get_request()

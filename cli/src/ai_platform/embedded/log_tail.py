@@ -6,27 +6,27 @@ from pathlib import Path
 from typing import Any
 
 _ROTATE_BYTES = 10_000_000
-_LONGEST = 300
-_LOUD = frozenset({"warning", "error", "critical"})
+_MAX_LINE_LENGTH = 300
+_SHOWN_LEVELS = frozenset({"warning", "error", "critical"})
 _HIDDEN = frozenset({"event", "level", "timestamp", "service", "trace"})
 
 
 @dataclass
 class LogTail:
-    """New lines of one file since the last look."""
+    """A reader of the lines appended to a file."""
 
     path: Path
     _offset: int = field(init=False)
     _rest: bytes = field(init=False, default=b"")
 
     def __post_init__(self) -> None:
-        """Begin at the end; a file that has grown large is set aside first."""
+        """Start at the end of the file, rotating it first if it is large."""
         if self.path.exists() and self.path.stat().st_size > _ROTATE_BYTES:
             self.path.replace(self.path.with_suffix(self.path.suffix + ".1"))
         self._offset = self.path.stat().st_size if self.path.exists() else 0
 
     def lines(self) -> list[str]:
-        """The whole lines that were added."""
+        """Return the complete lines added since the last call."""
         try:
             with self.path.open("rb") as file:
                 file.seek(self._offset)
@@ -39,10 +39,9 @@ class LogTail:
 
 
 def readable(line: str, *, verbose: bool) -> str | None:
-    """A log line for the screen: warnings and worse, with ``verbose`` every line.
+    """Format a log line for display, or return ``None`` to hide it.
 
-    What is not JSON was written by the interpreter or a library; it is shown only when asked for,
-    and stays in the file.
+    Without ``verbose``, only JSON lines of level warning and above are shown.
     """
     try:
         event = json.loads(line)
@@ -51,12 +50,12 @@ def readable(line: str, *, verbose: bool) -> str | None:
     if not isinstance(event, dict):
         return line if verbose and line.strip() else None
     level = str(event.get("level", "info"))
-    if not verbose and level not in _LOUD:
+    if not verbose and level not in _SHOWN_LEVELS:
         return None
     return _one_line(level, event)
 
 
 def _one_line(level: str, event: dict[str, Any]) -> str:
-    told = (f"{key}={value}" for key, value in event.items() if key not in _HIDDEN)
-    line = f"{event.get('service', '')} {level}: {event.get('event', '')} {' '.join(told)}"
-    return " ".join(line.split())[:_LONGEST]
+    fields = (f"{key}={value}" for key, value in event.items() if key not in _HIDDEN)
+    line = f"{event.get('service', '')} {level}: {event.get('event', '')} {' '.join(fields)}"
+    return " ".join(line.split())[:_MAX_LINE_LENGTH]

@@ -1,4 +1,4 @@
-"""What ``ai-platform up`` was asked to do."""
+"""The options of ``ai-platform up``."""
 
 import socket
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ _WILDCARDS = {"0.0.0.0": "127.0.0.1", "::": "::1", "": "127.0.0.1"}  # noqa: S10
 
 @dataclass(frozen=True, kw_only=True)
 class UpOptions:
-    """``port`` 0 takes a free one."""
+    """The options of one run. ``port`` 0 selects a free port."""
 
     data_dir: DataDir
     host: str = "127.0.0.1"
@@ -26,7 +26,7 @@ class UpOptions:
 
     @property
     def is_private(self) -> bool:
-        """Whether only this machine reaches the server. If not there is no demo login."""
+        """True if only this machine can reach the server, which the demo login requires."""
         if is_public_url(self.public_base_url):
             return False
         if self.host == "localhost":
@@ -38,7 +38,7 @@ class UpOptions:
 
     @property
     def base_url(self) -> str:
-        """How this machine reaches the server."""
+        """The server's URL from this machine."""
         return local_url(self.host, self.port)
 
 
@@ -49,10 +49,10 @@ def local_url(host: str, port: int) -> str:
 
 
 def free_port(host: str, port: int) -> int:
-    """The port to listen on: ``port``, or any free one for 0.
+    """Return ``port`` if it is available, or any free port for 0.
 
     Raises:
-        CommandFailed: it cannot be had; the message says how to get another.
+        CommandFailed: the port is unavailable.
     """
     try:
         family, kind, protocol, _, address = socket.getaddrinfo(

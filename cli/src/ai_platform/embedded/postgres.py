@@ -1,6 +1,6 @@
-"""A real PostgreSQL of our own: one data directory, one unix socket, no port, no orphan.
+"""The embedded PostgreSQL server, reachable only through a Unix socket.
 
-The server is a direct child in a session of its own; the kernel tells it to shut down when we die.
+It runs as a direct child in its own session, and the kernel shuts it down if this process dies.
 """
 
 import functools
@@ -21,15 +21,15 @@ from ai_platform.embedded.unprivileged import Unprivileged
 from ai_platform.errors import EmbeddedServerError
 
 SUPERUSER = "postgres"
-_START_PATIENCE = 60.0
-_STOP_PATIENCE = 20.0
+_START_TIMEOUT_SECONDS = 60.0
+_STOP_TIMEOUT_SECONDS = 20.0
 
 
 class EmbeddedPostgres:
-    """One server on ``data_dir``. `start` makes the cluster when there is none.
+    """A PostgreSQL server on ``data_dir``. `start` creates the cluster if necessary.
 
-    Only this OS user reaches it: the socket lies in a directory of mode 0700 and every role is
-    trusted there. It stops by itself when we die.
+    Only this OS user can connect: the socket's directory has mode 0700, and all roles use trust
+    authentication.
     """
 
     name = "PostgreSQL"
@@ -47,7 +47,7 @@ class EmbeddedPostgres:
         self.socket_dir = runtime_dir(data_dir)
 
     def url(self, role: str, database: str) -> str:
-        """The address as SQLAlchemy takes it."""
+        """Return the SQLAlchemy URL for a role and database."""
         return f"postgresql+asyncpg://{role}@/{database}?host={quote(str(self.socket_dir))}"
 
     def start(self) -> None:
@@ -62,7 +62,7 @@ class EmbeddedPostgres:
         self.wait_until_ready()
 
     def prepare(self) -> None:
-        """Take the data directory and make the cluster when there is none.
+        """Lock the data directory and create the cluster if necessary.
 
         Raises:
             EmbeddedServerError: as `start`.
@@ -75,7 +75,7 @@ class EmbeddedPostgres:
             self._user.own(self._data_dir)
             self._user.own(self.socket_dir)
             self._user.check_reaches(self._binaries, self._data_dir)
-            _end_predecessor(self._cluster)
+            _stop_orphan(self._cluster)
             if not (self._cluster / "PG_VERSION").exists():
                 self._initdb()
         except BaseException:
@@ -83,8 +83,10 @@ class EmbeddedPostgres:
             raise
 
     def launch(self) -> None:
-        """Start the process. Call it from the main thread: the kernel ends the server with the
-        thread that started it."""
+        """Start the process.
+
+        Call this from the main thread: the kernel stops the server when the starting thread exits.
+        """
         self.process = child.spawn(
             [*self._user.prefix, str(self._binaries / "postgres"), *self._options()],
             log=self.log,
@@ -92,10 +94,10 @@ class EmbeddedPostgres:
         )
 
     def stop(self, *, immediately: bool = False) -> None:
-        """Shut down; ``immediately`` is the crash that tests want."""
+        """Shut down the server. ``immediately`` skips the clean shutdown, like a crash."""
         if self.process is not None:
             signum = signal.SIGQUIT if immediately else signal.SIGINT
-            child.stop(self.process, signum, patience=_STOP_PATIENCE)
+            child.stop(self.process, signum, patience=_STOP_TIMEOUT_SECONDS)
             self.process = None
         self._release_lock()
 
@@ -130,10 +132,10 @@ class EmbeddedPostgres:
             "log_statement": "none",
         }
         if self._durable:
-            # Plans that were made for empty tables, those behind foreign keys too, are kept until
-            # the tables are looked at: a minute of a new shop's work would read more each time.
+            # Plans made for empty tables, including those of foreign key checks, stay cached until
+            # the next ANALYZE, and get slower as a new shop's tables grow.
             settings["autovacuum_naptime"] = "15s"
-            # else every commit stands still while a new file of the log is filled with zeros
+            # otherwise commits stall while a new WAL file is filled with zeros
             settings["wal_init_zero"] = "off"
         else:
             settings |= {"fsync": "off", "full_page_writes": "off", "synchronous_commit": "off"}
@@ -179,22 +181,22 @@ class EmbeddedPostgres:
             options.append("--no-sync")
         initdb = str(self._binaries / "initdb")
         argv = [*self._user.prefix, initdb, "-D", str(self._cluster)]
-        made = subprocess.run([*argv, *options], capture_output=True, text=True, check=False)
-        if made.returncode != 0:
+        result = subprocess.run([*argv, *options], capture_output=True, text=True, check=False)
+        if result.returncode != 0:
             raise EmbeddedServerError(
                 f"PostgreSQL cannot create its data in {self._cluster}: "
-                f"{(made.stderr or made.stdout).strip()}"
+                f"{(result.stderr or result.stdout).strip()}"
             )
 
     def wait_until_ready(self) -> None:
-        """Return when the server answers.
+        """Wait until the server accepts connections.
 
         Raises:
-            EmbeddedServerError: it ended, or does not answer in a minute; it is stopped then.
+            EmbeddedServerError: it exited, or was not ready within a minute and was stopped.
         """
         process, status = self.process, self._cluster / "postmaster.pid"
         assert process is not None
-        deadline = time.monotonic() + _START_PATIENCE
+        deadline = time.monotonic() + _START_TIMEOUT_SECONDS
         while time.monotonic() < deadline and process.poll() is None:
             if _reports_ready(status, process.pid):
                 return
@@ -213,18 +215,18 @@ def _reports_ready(status: Path, pid: int) -> bool:
     return bool(lines) and lines[0] == str(pid) and lines[-1] == "ready"
 
 
-def _end_predecessor(cluster: Path) -> None:
-    """Stop the server of a supervisor that is no more.
+def _stop_orphan(cluster: Path) -> None:
+    """Stop a server that a dead supervisor left running.
 
-    On Linux the kernel has told it to shut down, which takes a moment; elsewhere nobody has. The
-    caller holds the lock, so what still runs on the cluster belongs to nobody.
+    On Linux it is already shutting down; elsewhere it has had no signal. The caller holds the lock,
+    so any server still on the cluster is an orphan.
     """
     status = cluster / "postmaster.pid"
     try:
         pid = int(status.read_text().split()[0])
     except (FileNotFoundError, IndexError, ValueError):
         return
-    deadline = time.monotonic() + _STOP_PATIENCE
+    deadline = time.monotonic() + _STOP_TIMEOUT_SECONDS
     while _runs_on(cluster, pid):
         if time.monotonic() > deadline:
             raise EmbeddedServerError(f"An old PostgreSQL (process {pid}) does not stop; end it")
@@ -233,13 +235,13 @@ def _end_predecessor(cluster: Path) -> None:
 
 
 def _runs_on(cluster: Path, pid: int) -> bool:
-    """Whether ``pid`` is a server on this cluster; after a reboot the number may be anybody's."""
+    """Return whether ``pid`` is a server on this cluster. Pids are reused after a reboot."""
     if sys.platform == "linux":
         try:
             command = Path(f"/proc/{pid}/cmdline").read_text(errors="replace")
         except (FileNotFoundError, ProcessLookupError):
             return False
     else:
-        asked = ["ps", "-o", "args=", "-p", str(pid)]
-        command = subprocess.run(asked, capture_output=True, text=True, check=False).stdout
+        argv = ["ps", "-o", "args=", "-p", str(pid)]
+        command = subprocess.run(argv, capture_output=True, text=True, check=False).stdout
     return str(cluster) in command

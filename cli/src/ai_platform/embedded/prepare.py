@@ -1,4 +1,4 @@
-"""Making a fresh database server ours: roles, the database, the newest schema."""
+"""Setup of the embedded database: roles, database and schema."""
 
 from ai_platform.embedded.environment import DATABASE
 from ai_platform.embedded.postgres import SUPERUSER, EmbeddedPostgres
@@ -8,7 +8,7 @@ from shared.persistence.roles import OWNER, create_database, create_roles
 
 
 async def prepare_database(postgres: EmbeddedPostgres) -> None:
-    """Make what is missing and migrate. Safe to repeat on every start."""
+    """Create what is missing and migrate. Safe to repeat on every start."""
     await migrate(await create_empty_database(postgres))
 
 

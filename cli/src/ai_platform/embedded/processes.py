@@ -12,13 +12,13 @@ from ai_platform.embedded.postgres import EmbeddedPostgres
 from ai_platform.embedded.valkey import EmbeddedValkey
 
 DRAIN_SECONDS = 25.0
-"""What a service may take to finish what it holds (WORKER_DRAIN_SECONDS)."""
+"""Time for a service to finish its running tasks (WORKER_DRAIN_SECONDS)."""
 
 _MARGIN_SECONDS = 3.0
 
 
 class PostgresProcess:
-    """PostgreSQL. Everything slow happens in threads, the start itself in the main one."""
+    """Supervised PostgreSQL. It is launched from the main thread; slow steps use other threads."""
 
     def __init__(self, server: EmbeddedPostgres) -> None:
         self._server = server
@@ -38,7 +38,7 @@ class PostgresProcess:
 
 
 class ValkeyProcess:
-    """Valkey."""
+    """Supervised Valkey."""
 
     def __init__(self, server: EmbeddedValkey) -> None:
         self._server = server
@@ -57,8 +57,11 @@ class ValkeyProcess:
 
 
 class ServiceProcess:
-    """A process of our services. When we die it is killed: a crash is safe at any moment, and a
-    drain would only wait for a database that is going away too."""
+    """A supervised web or worker process.
+
+    It is killed if the supervisor dies: a crash is always safe, and draining would wait for a
+    database that is stopping too.
+    """
 
     def __init__(
         self, name: str, module: str, *, environment: Mapping[str, str], log: Path
@@ -83,11 +86,11 @@ class ServiceProcess:
 
     async def stop(self) -> None:
         if self._process is not None:
-            patience = DRAIN_SECONDS + _MARGIN_SECONDS
-            await asyncio.to_thread(child.stop, self._process, signal.SIGTERM, patience=patience)
+            timeout = DRAIN_SECONDS + _MARGIN_SECONDS
+            await asyncio.to_thread(child.stop, self._process, signal.SIGTERM, patience=timeout)
 
     def kill(self) -> None:
-        """End it at once."""
+        """Kill the process without draining."""
         if self._process is not None and self._process.poll() is None:
             self._process.kill()
 

@@ -1,4 +1,4 @@
-"""Keeping the parts of the platform running: a part that ends is started again, patiently."""
+"""Restarting of child processes, with exponential backoff."""
 
 import asyncio
 import signal
@@ -20,7 +20,7 @@ class SupervisedProcess(Protocol):
 
     @property
     def log(self) -> Path:
-        """Where it says what happens to it."""
+        """The process's log file."""
         ...
 
     def exit_code(self) -> int | None:
@@ -28,21 +28,21 @@ class SupervisedProcess(Protocol):
         ...
 
     async def start(self) -> None:
-        """Start it; return when others may rely on it.
+        """Start the process and wait until dependent processes can use it.
 
         Raises:
-            CommandFailed: it cannot run.
+            CommandFailed: it cannot start.
         """
         ...
 
     async def stop(self) -> None:
-        """End it in order, and by force when it does not listen."""
+        """Stop the process gracefully, and kill it after a timeout."""
         ...
 
 
 @dataclass
 class BackOff:
-    """How long to wait before the next start: doubling, forgiven after a healthy while."""
+    """A restart delay that doubles each time, and resets after ``healthy_seconds`` of uptime."""
 
     first_seconds: float = 0.5
     longest_seconds: float = 30.0
@@ -50,7 +50,7 @@ class BackOff:
     _next: float | None = None
 
     def after(self, lived_seconds: float) -> float:
-        """The wait after a life of this length."""
+        """Return the delay for a process that ran this long."""
         if self._next is None or lived_seconds >= self.healthy_seconds:
             self._next = self.first_seconds
         delay = self._next
@@ -65,17 +65,17 @@ async def keep_running(
     monotonic: Callable[[], float],
     sleep: Callable[[float], Awaitable[None]] = asyncio.sleep,
 ) -> None:
-    """Watch a started part and start it again whenever it ends. Ends by being cancelled."""
+    """Restart a started process whenever it exits, until cancelled."""
     back_off = BackOff()
-    born = monotonic()
+    started_at = monotonic()
     while True:
         while (code := part.exit_code()) is None:
             await sleep(_POLL_SECONDS)
-        delay = back_off.after(monotonic() - born)
-        ending = f"{part.name} ended {describe_exit(code)} (see {part.log})"
-        say(f"{ending}; starting it again in {delay:g} s")
+        delay = back_off.after(monotonic() - started_at)
+        message = f"{part.name} ended {describe_exit(code)} (see {part.log})"
+        say(f"{message}; starting it again in {delay:g} s")
         await sleep(delay)
-        born = monotonic()
+        started_at = monotonic()
         try:
             await part.start()
         except CommandFailed as error:
@@ -83,7 +83,7 @@ async def keep_running(
 
 
 def describe_exit(code: int) -> str:
-    """How a process ended, in words."""
+    """Describe an exit code or terminating signal."""
     if code >= 0:
         return f"with exit code {code}"
     try:

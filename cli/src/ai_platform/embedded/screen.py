@@ -1,4 +1,4 @@
-"""What ``ai-platform up`` tells the person who started it."""
+"""The terminal output of ``ai-platform up``."""
 
 import os
 import shutil
@@ -13,21 +13,21 @@ from ai_platform.embedded.options import UpOptions
 
 
 class Screen:
-    """Plain lines; pictures of progress would hide what children say.
+    """Prints plain lines, since progress displays would hide the children's logs.
 
-    A terminal that is closed and a pipe that nobody reads end the talking, not the platform.
+    A closed terminal or pipe stops the output but not the platform.
     """
 
     def __init__(self) -> None:
         self._console = Console()
-        self._is_read = True
+        self._is_open = True
 
     def note(self, line: str) -> None:
-        """Something the person should know."""
+        """Print a status message."""
         self._line(f"[bold]·[/bold] {escape(line)}")
 
     def log(self, line: str) -> None:
-        """A line of a child's log."""
+        """Print a line from a child's log."""
         self._line(f"[dim]{escape(line)}[/dim]")
 
     def ready(
@@ -38,7 +38,7 @@ class Screen:
         demo: DemoCredentials | None,
         has_simulator: bool = True,
     ) -> None:
-        """Everything answers: say where, and how to enter."""
+        """Print the addresses and credentials once the platform is ready."""
         self._line("")
         self._line(f"[bold green]AI Platform is ready[/] after {took.total_seconds():.1f} s")
         rows = _addresses(options) | (_demo(options, demo) if demo else {})
@@ -57,13 +57,13 @@ class Screen:
             self._line(f"  {name:10} {escape(value)}")
 
     def _line(self, text: str) -> None:
-        if not self._is_read:
+        if not self._is_open:
             return
         try:
-            # programs read pipes: nothing may be wrapped, coloured or held back
+            # output may be piped to a program, so it must not be wrapped or highlighted
             self._console.print(text, soft_wrap=True, highlight=False)
         except (OSError, SystemExit):  # rich leaves the program when a pipe breaks
-            self._is_read = False
+            self._is_open = False
 
 
 def _addresses(options: UpOptions) -> dict[str, str]:
@@ -95,5 +95,5 @@ def _without_login(options: UpOptions) -> str:
 
 
 def _own_command() -> str:
-    """How this person calls us: `make run` starts what is not on their path."""
+    """Return the command that runs this CLI. Under `make run` it is not on the PATH."""
     return "ai-platform" if shutil.which("ai-platform") else os.path.relpath(sys.argv[0])

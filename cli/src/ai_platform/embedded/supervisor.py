@@ -1,8 +1,8 @@
-"""``ai-platform up``: starts everything in order, keeps it running, stops it in order.
+"""The process supervisor behind ``ai-platform up``.
 
-PostgreSQL and Valkey first, then the schema, then the web and the worker process; the demo shop is
-laid out while those two load their libraries. Whatever ends is started again. On Ctrl-C or SIGTERM
-web and worker drain, then the servers stop; when this process is killed, the kernel ends them all.
+It starts PostgreSQL and Valkey, migrates the schema, then starts the web and worker processes and
+loads the demo shop while they import. A process that exits is restarted. On Ctrl-C or SIGTERM, web
+and worker drain before the servers stop. If the supervisor is killed, the kernel ends them all.
 """
 
 import asyncio
@@ -63,17 +63,17 @@ class Supervisor:
             CommandFailed: it cannot start; nothing is left running.
         """
         with self._options.data_dir.claimed():
-            living = asyncio.create_task(self._live())
-            self._on_signals(living)
+            main_task = asyncio.create_task(self._supervise())
+            self._on_signals(main_task)
             with suppress(asyncio.CancelledError):
-                await living
+                await main_task
 
-    def _on_signals(self, living: asyncio.Task[None]) -> None:
+    def _on_signals(self, main_task: asyncio.Task[None]) -> None:
         def stop() -> None:
-            if living.cancelling():  # asked twice: do not wait for the drain
+            if main_task.cancelling():  # asked twice: do not wait for the drain
                 self._kill_services()
             else:
-                living.cancel()
+                main_task.cancel()
                 self._screen.note("Stopping")
 
         loop = asyncio.get_running_loop()
@@ -82,7 +82,7 @@ class Supervisor:
             if signal.getsignal(signum) is not signal.SIG_IGN:
                 loop.add_signal_handler(signum, stop)
 
-    async def _live(self) -> None:
+    async def _supervise(self) -> None:
         try:
             credentials = stored.load_or_generate(self._options.data_dir)
             addresses = await self._start_servers()
@@ -100,7 +100,7 @@ class Supervisor:
             await self._stop()
 
     async def _start_servers(self) -> Addresses:
-        """Start those servers that the environment does not name, and bring the schema up."""
+        """Start the servers that the environment does not provide, and migrate the schema."""
         redis = os.environ.get("REDIS_URL") or await self._start_valkey()
         if given := os.environ.get("DATABASE_URL"):
             owner = os.environ.get("DATABASE_MIGRATION_URL") or None
@@ -125,10 +125,10 @@ class Supervisor:
         await self._start_server(ValkeyProcess(self._valkey))
         return self._valkey.url
 
-    async def _start_server(self, part: SupervisedProcess) -> None:
-        self._servers.append(part)
-        await part.start()
-        self._watch(part)
+    async def _start_server(self, process: SupervisedProcess) -> None:
+        self._servers.append(process)
+        await process.start()
+        self._watch(process)
 
     def _environment(self, addresses: Addresses, credentials: Credentials) -> dict[str, str]:
         run_dir = self._runtime_dir / "run"
@@ -140,13 +140,13 @@ class Supervisor:
     async def _start_services(self, environment: dict[str, str]) -> None:
         for name in ("worker", "web"):  # the worker has more to load
             log = self._options.data_dir.logs / f"{name}.log"
-            part = ServiceProcess(
+            process = ServiceProcess(
                 name, f"ai_platform.embedded.{name}", environment=environment, log=log
             )
-            self._services.append(part)
+            self._services.append(process)
             tail = LogTail(log)
-            await part.start()
-            self._watch(part)
+            await process.start()
+            self._watch(process)
             self._spawn(self._follow(tail))
 
     async def _close_demo_login(self, environment: Mapping[str, str]) -> None:
@@ -171,8 +171,8 @@ class Supervisor:
                 login=self._options.is_private,
             )
 
-    def _watch(self, part: SupervisedProcess) -> None:
-        self._spawn(keep_running(part, say=self._screen.note, monotonic=time.monotonic))
+    def _watch(self, process: SupervisedProcess) -> None:
+        self._spawn(keep_running(process, say=self._screen.note, monotonic=time.monotonic))
 
     def _spawn(self, work: Coroutine[Any, Any, None]) -> None:
         self._tasks.append(asyncio.create_task(work))
@@ -186,16 +186,16 @@ class Supervisor:
             await asyncio.sleep(0.2)
 
     async def _until_ready(self) -> None:
-        patience = time.monotonic() + _SLOW_START_SECONDS
-        while not await asyncio.to_thread(_answers, f"{self._options.base_url}/ready"):
-            if time.monotonic() > patience:
+        warn_at = time.monotonic() + _SLOW_START_SECONDS
+        while not await asyncio.to_thread(_is_ok, f"{self._options.base_url}/ready"):
+            if time.monotonic() > warn_at:
                 logs = self._options.data_dir.logs
-                self._screen.note(f"Still not ready; what keeps it may be told in {logs}")
-                patience += _SLOW_START_SECONDS
+                self._screen.note(f"Still not ready; see the logs in {logs}")
+                warn_at += _SLOW_START_SECONDS
             await asyncio.sleep(0.1)
 
     def _announce(self, addresses: Addresses, demo: DemoCredentials | None) -> None:
-        # addresses that the operator gave may hold a password: they are theirs to give again
+        # the operator's own URLs may contain passwords, so they are not written to the file
         self._options.data_dir.announce(
             RunningServer(
                 pid=os.getpid(),
@@ -212,24 +212,24 @@ class Supervisor:
         )
 
     def _kill_services(self) -> None:
-        for part in self._services:
-            part.kill()
+        for process in self._services:
+            process.kill()
 
     async def _stop(self) -> None:
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
-        await asyncio.gather(*(part.stop() for part in self._services))
+        await asyncio.gather(*(process.stop() for process in self._services))
         for server in self._servers:
             await server.stop()
         shutil.rmtree(self._runtime_dir, ignore_errors=True)
 
 
-def _answers(url: str) -> bool:
-    """Whether a GET is answered with 200; no proxy stands between us and ourselves."""
+def _is_ok(url: str) -> bool:
+    """Return whether a GET returns 200, bypassing any proxy."""
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     try:
-        with opener.open(url, timeout=2) as answer:
-            return int(answer.status) == 200
+        with opener.open(url, timeout=2) as response:
+            return int(response.status) == 200
     except (OSError, urllib.error.URLError):
         return False

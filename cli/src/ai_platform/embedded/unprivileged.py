@@ -1,4 +1,4 @@
-"""Running a server that refuses to run as root."""
+"""Dropping root privileges for PostgreSQL, which refuses to run as root."""
 
 import functools
 import os
@@ -10,10 +10,10 @@ from ai_platform.errors import EmbeddedServerError
 
 
 class Unprivileged:
-    """PostgreSQL refuses to run as root; so root starts it as nobody in particular.
+    """Builds the command prefix that runs a server as a non-root user.
 
-    First choice is a user namespace in which our files look like an ordinary user's. Where that
-    is refused (some containers), the OS user ``nobody`` runs it and owns the data.
+    It prefers a user namespace that maps root to an ordinary user. Where namespaces are unavailable
+    (some containers), the OS user ``nobody`` runs the server and owns the data.
     """
 
     def __init__(self) -> None:
@@ -22,7 +22,7 @@ class Unprivileged:
 
     @property
     def prefix(self) -> list[str]:
-        """What to put before a command."""
+        """The arguments to put before a command."""
         if not self._is_root:
             return []
         if not self._is_nobody:
@@ -32,7 +32,7 @@ class Unprivileged:
                 "PostgreSQL does not run as root, and neither user namespaces nor setpriv work "
                 "here: start as an ordinary user"
             )
-        # changing the user clears the parent-death signal, so setpriv sets it anew
+        # changing the user clears the parent-death signal, so setpriv sets it again
         return [
             "setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", "--pdeathsig=INT",
         ]  # fmt: skip
@@ -42,7 +42,7 @@ class Unprivileged:
             shutil.chown(path, "nobody", "nogroup")
 
     def check_reaches(self, bin_dir: Path, data_dir: Path) -> None:
-        """Refuse with a reason where ``nobody`` may not enter the folders above ours."""
+        """Raise `EmbeddedServerError` if ``nobody`` cannot reach the binaries or the data."""
         if not self._is_nobody:
             return
         for path in (bin_dir / "postgres", data_dir):
@@ -56,7 +56,7 @@ class Unprivileged:
 
 @functools.cache
 def namespaces_work() -> bool:
-    """Whether this machine lets us make user namespaces."""
+    """Return whether this machine allows creating user namespaces."""
     if shutil.which("unshare") is None:
         return False
     probe = ["unshare", "--user", "--map-user=1000", "--map-group=1000", "true"]

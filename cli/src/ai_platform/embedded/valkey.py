@@ -1,4 +1,4 @@
-"""A real Valkey of our own on a unix socket: a cache, so nothing of it is kept."""
+"""The embedded Valkey cache server, on a Unix socket and without persistence."""
 
 import signal
 import socket
@@ -12,13 +12,13 @@ from ai_platform.embedded import child
 from ai_platform.embedded.binaries import valkey_binary
 from ai_platform.errors import EmbeddedServerError
 
-_START_PATIENCE = 20.0
+_START_TIMEOUT_SECONDS = 20.0
 _PING = b"*1\r\n$4\r\nPING\r\n"
 _SHUTDOWN = b"*2\r\n$8\r\nSHUTDOWN\r\n$6\r\nNOSAVE\r\n"
 
 
 class EmbeddedValkey:
-    """One server, gone when we die; the socket lies in ``socket_dir``, a private directory.
+    """A Valkey server that ends with this process. ``socket_dir`` must be private.
 
     ``binary`` is any Redis-compatible server; by default `valkey_binary`, and fakeredis where
     there is none.
@@ -46,9 +46,11 @@ class EmbeddedValkey:
         self.wait_until_ready()
 
     def launch(self) -> None:
-        """Start the process. Call it from the main thread: the kernel ends the server with the
-        thread that started it."""
-        _end_predecessor(self._socket)
+        """Start the process.
+
+        Call this from the main thread: the kernel stops the server when the starting thread exits.
+        """
+        _stop_orphan(self._socket)
         self._socket.unlink(missing_ok=True)
         self.process = child.spawn(self._argv(), log=self.log, death_signal=signal.SIGTERM)
 
@@ -60,9 +62,9 @@ class EmbeddedValkey:
         """
         process = self.process
         assert process is not None
-        deadline = time.monotonic() + _START_PATIENCE
+        deadline = time.monotonic() + _START_TIMEOUT_SECONDS
         while time.monotonic() < deadline and process.poll() is None:
-            if _answer(self._socket, _PING).startswith(b"+PONG"):
+            if _send_command(self._socket, _PING).startswith(b"+PONG"):
                 return
             time.sleep(0.01)
         self.stop()
@@ -91,8 +93,8 @@ class EmbeddedValkey:
         ]  # fmt: skip
 
 
-def _answer(path: Path, request: bytes) -> bytes:
-    """What the server on the socket says; nothing when there is none."""
+def _send_command(path: Path, request: bytes) -> bytes:
+    """Send a request to the socket and return the response; empty if no server listens."""
     with socket.socket(socket.AF_UNIX) as probe:
         probe.settimeout(1)
         try:
@@ -103,7 +105,7 @@ def _answer(path: Path, request: bytes) -> bytes:
             return b""
 
 
-def _end_predecessor(path: Path) -> None:
-    """End the server of a supervisor that is no more. On Linux the kernel has done so already."""
-    if _answer(path, _PING):
-        _answer(path, _SHUTDOWN)
+def _stop_orphan(path: Path) -> None:
+    """Stop a server that a dead supervisor left running. On Linux the kernel already has."""
+    if _send_command(path, _PING):
+        _send_command(path, _SHUTDOWN)

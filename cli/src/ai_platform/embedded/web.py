@@ -2,7 +2,7 @@
 
 import gc
 
-gc.disable()  # until all is imported: a sixth of the start went into searching it for garbage
+gc.disable()  # until the imports finish: collecting during them slows the start
 
 import gateway.main  # noqa: E402
 import messenger.worker  # noqa: E402

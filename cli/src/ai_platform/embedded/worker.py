@@ -3,7 +3,7 @@
 import gc
 from functools import partial
 
-gc.disable()  # until all is imported: a sixth of the start went into searching it for garbage
+gc.disable()  # until the imports finish: collecting during them slows the start
 
 import commerce_agent.worker  # noqa: E402
 import llm_worker.worker  # noqa: E402

@@ -1,9 +1,8 @@
-"""Many jobs from a file, their results into another, and nothing twice however often it stops.
+"""Resumable batch submission of jobs from a JSONL file, without duplicates.
 
-Beside the results lies a journal, ``<results>.progress``: the run's own id, kept before anything is
-submitted, and then for each line that its submission began and which job it became. A line whose
-answer was lost is looked for by its mark in the jobs' metadata, and else submitted again under the
-same idempotency key, under which the platform answers with the job that it made then.
+A journal, ``<results>.progress``, stores the run id before any submission, then each line's
+submission start and job id. If a response was lost, the job is looked up by its metadata marker, or
+resubmitted with the same idempotency key, which returns the original job.
 """
 
 import asyncio
@@ -26,14 +25,14 @@ from ai_platform.jobs.client import JobsClient, Refused
 Json = dict[str, Any]
 
 MARK = "batch_line"
-"""In the metadata of the jobs."""
+"""The metadata key that links a job to its input line."""
 _LINE_ENDS = {ord(sign): f"\\u{ord(sign):04x}" for sign in "\x85\u2028\u2029"}
-"""What JSON leaves as it is and some readers take for the end of a line."""
+"""Characters that JSON does not escape but some readers treat as line breaks."""
 
 
 @dataclass(frozen=True)
 class Line:
-    """A job that was asked for; ``number`` counts the file's lines from 1."""
+    """One job from the input file. ``number`` is its line number, from 1."""
 
     number: int
     job: Json
@@ -41,7 +40,7 @@ class Line:
 
 @dataclass
 class BatchCounts:
-    """How far it is."""
+    """The progress of a batch."""
 
     total: int
     completed: int = 0
@@ -59,19 +58,18 @@ class BatchCounts:
 
 
 def read_lines(path: Path) -> list[Line]:
-    """The jobs of a JSONL file: each line the body of ``POST /v1/jobs``, or a text alone, which is
-    its prompt. Empty lines are passed over.
+    """Parse a JSONL file of ``POST /v1/jobs`` bodies or prompt strings, skipping empty lines.
 
     Raises:
-        CommandFailed: a line is neither.
+        CommandFailed: a line is invalid.
     """
     lines = []
     for number, text in enumerate(_text_lines(path), start=1):
         if not text.strip():
             continue
         try:
-            asked = json.loads(text, parse_constant=_finite, parse_float=_finite)
-            json.dumps(asked, ensure_ascii=False).encode()
+            job = json.loads(text, parse_constant=_finite, parse_float=_finite)
+            json.dumps(job, ensure_ascii=False).encode()
         except json.JSONDecodeError as error:
             cause = f"{error.msg} at column {error.colno}"
             raise CommandFailed(f"{path}, line {number} is no JSON: {cause}") from error
@@ -82,11 +80,11 @@ def read_lines(path: Path) -> list[Line]:
             raise CommandFailed(f"{path}, line {number} is nested too deeply") from error
         except ValueError as error:
             raise CommandFailed(f"{path}, line {number} is no JSON: {error}") from error
-        if isinstance(asked, str):
-            asked = {"prompt": asked}
-        if not isinstance(asked, dict):
+        if isinstance(job, str):
+            job = {"prompt": job}
+        if not isinstance(job, dict):
             raise CommandFailed(f"{path}, line {number} is neither an object nor a text")
-        lines.append(Line(number, asked))
+        lines.append(Line(number, job))
     if not lines:
         raise CommandFailed(f"{path} has no jobs")
     return lines
@@ -113,24 +111,23 @@ def _finite(text: str) -> float:
 
 @dataclass
 class BatchFiles:
-    """The two files that are written. Each entry is a line, complete or not there: what a crash
-    left half written is cut off when the files are opened again."""
+    """A batch's journal and results files. A line left partial by a crash is truncated on open."""
 
     run: str
     jobs: dict[int, str]
-    """The job that a line became."""
+    """Job ids by line number."""
     begun: set[int]
-    """Lines that may have become a job, though nobody told us which."""
+    """Lines whose submission started, and which may have a job even without a recorded id."""
     ended: dict[int, Json]
     _journal: IO[bytes] = field(repr=False)
     _results: IO[bytes] = field(repr=False)
 
     @classmethod
     def open(cls, source: Path, out: Path, files: ExitStack) -> Self:
-        """Begin a run, or go on with the one that these files hold.
+        """Start a run, or resume the one in these files.
 
         Raises:
-            CommandFailed: they belong to another source, or to none.
+            CommandFailed: the files belong to another input, or the results have no journal.
         """
         journal = out.with_name(out.name + ".progress")
         digest = hashlib.sha256(source.read_bytes()).hexdigest()
@@ -147,7 +144,7 @@ class BatchFiles:
         else:
             head, rest = {"run": uuid4().hex, "source_sha256": digest}, []
             _append(writing_journal, head)
-            os.fsync(writing_journal.fileno())  # before anything is submitted under its name
+            os.fsync(writing_journal.fileno())  # the run id must be durable before any submission
         return cls(
             run=head["run"],
             jobs={entry["line"]: entry["job_id"] for entry in rest if "job_id" in entry},
@@ -158,14 +155,14 @@ class BatchFiles:
         )
 
     def key(self, line: Line) -> str:
-        """Under which the line is submitted, each time."""
+        """Return the line's idempotency key."""
         return f"batch-{self.run}-{line.number}"
 
     def marked(self, line: Line) -> Json:
-        """The line's job with its mark, by which it is found again."""
+        """Return the line's job with the metadata marker used to look it up."""
         metadata = line.job.get("metadata") or {}
         if not isinstance(metadata, dict):
-            return line.job  # the platform says what is wrong with it
+            return line.job  # the server reports the invalid metadata
         return {**line.job, "metadata": {**metadata, MARK: self.key(line)}}
 
     def begin(self, line: Line) -> None:
@@ -189,25 +186,25 @@ async def run_batch(
     defaults: Json,
     show: Callable[[BatchCounts], None],
 ) -> BatchCounts:
-    """Do what is not done yet, ``at_once`` jobs at a time; what each became is in the ledger.
+    """Run the unfinished lines, ``at_once`` at a time, and write their results to ``ledger``.
 
-    ``defaults`` stand where a line says nothing. A job that cannot be accepted is a result too.
+    ``defaults`` fill in fields that a line omits. A rejected job is recorded as a result.
 
     Raises:
-        CommandFailed: the server is gone, or knows the key no more; the ledger holds the rest.
+        CommandFailed: the server is unreachable or rejects the key; the run can be resumed.
     """
-    tally = BatchCounts(total=len(lines))
+    counts = BatchCounts(total=len(lines))
     for result in ledger.ended.values():
-        tally.count(result)
-    show(tally)
+        counts.count(result)
+    show(counts)
     waiting = iter([line for line in lines if line.number not in ledger.ended])
 
     async def work(taken: Iterator[Line]) -> None:
         for line in taken:
-            result = await _one(client, line, ledger, defaults)
+            result = await _run_line(client, line, ledger, defaults)
             ledger.end(line, result)
-            tally.count(result)
-            show(tally)
+            counts.count(result)
+            show(counts)
 
     tasks = [asyncio.create_task(work(waiting)) for _ in range(at_once)]
     try:
@@ -216,14 +213,14 @@ async def run_batch(
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
-    return tally
+    return counts
 
 
-async def _one(client: JobsClient, line: Line, ledger: BatchFiles, defaults: Json) -> Json:
+async def _run_line(client: JobsClient, line: Line, ledger: BatchFiles, defaults: Json) -> Json:
     job_id = ledger.jobs.get(line.number)
     if job_id is None:
         try:
-            job_id = await _accepted(client, line, ledger, defaults)
+            job_id = await _ensure_submitted(client, line, ledger, defaults)
         except Refused as error:
             if error.status in (401, 403, 429, 503):
                 raise  # it is not the line's fault
@@ -232,8 +229,10 @@ async def _one(client: JobsClient, line: Line, ledger: BatchFiles, defaults: Jso
     return await client.ended(job_id)
 
 
-async def _accepted(client: JobsClient, line: Line, ledger: BatchFiles, defaults: Json) -> str:
-    """The job that the line is, or becomes now."""
+async def _ensure_submitted(
+    client: JobsClient, line: Line, ledger: BatchFiles, defaults: Json
+) -> str:
+    """Return the line's job id, submitting the job if it does not exist."""
     key, job = ledger.key(line), {**defaults, **ledger.marked(line)}
     if line.number in ledger.begun:
         found = await client.find(MARK, key)
@@ -246,11 +245,11 @@ async def _accepted(client: JobsClient, line: Line, ledger: BatchFiles, defaults
     except Refused as error:
         if error.code != "outcome_unknown":
             raise
-    # the request broke off long ago: it made the job, or it never will
+    # an earlier request was interrupted long ago: its job either exists or never will
     found = await client.find(MARK, key)
     if found is None:
-        again = f"{key}-{uuid4().hex}"
-        found = str((await client.submit_patiently(job, key=again))["job_id"])
+        new_key = f"{key}-{uuid4().hex}"
+        found = str((await client.submit_patiently(job, key=new_key))["job_id"])
     return found
 
 

@@ -1,4 +1,4 @@
-"""LLM jobs over REST."""
+"""A REST client for LLM jobs."""
 
 import asyncio
 import json
@@ -14,15 +14,15 @@ Json = dict[str, Any]
 
 _TIMEOUT = httpx2.Timeout(15.0)
 _LONG_POLL = 30
-_TRIES = 8
-_LONGEST_PAUSE = 4.0
-_PATIENCE = 180.0
-"""Seconds. A key whose request was cut off in the middle is free again after one minute."""
+_MAX_STREAM_FAILURES = 8
+_MAX_RETRY_DELAY = 4.0
+_RETRY_TIMEOUT = 180.0
+"""In seconds. The idempotency key of an interrupted request is released after one minute."""
 FINAL = frozenset({"COMPLETED", "FAILED", "CANCELLED"})
 
 
 class Refused(CommandFailed):
-    """The server understood and said no."""
+    """An error response from the server."""
 
     def __init__(self, sentence: str, *, status: int, code: str | None, detail: str) -> None:
         super().__init__(sentence)
@@ -32,11 +32,11 @@ class Refused(CommandFailed):
 
 
 class JobsClient:
-    """Talks to one server with one key; what it refuses becomes a sentence (`CommandFailed`)."""
+    """A client for one server and API key. Failures are raised as `CommandFailed`."""
 
     def __init__(self, base_url: str, key: str, *, connections: int = 10) -> None:
         self.base_url = base_url.rstrip("/")
-        # no proxy: the server is this machine, or one the person named
+        # no proxy: the server is local, or one that the user named
         self._http = httpx2.AsyncClient(
             base_url=self.base_url,
             headers={"Authorization": f"Bearer {key}"},
@@ -52,42 +52,42 @@ class JobsClient:
         await self._http.aclose()
 
     async def submit(self, job: Mapping[str, Any], *, key: str | None = None) -> Json:
-        """With an idempotency ``key`` the same again is the same job."""
+        """Submit a job. Repeating an idempotency ``key`` returns the same job."""
         headers = {"Idempotency-Key": key} if key else {}
-        return await self._ask("POST", "/v1/jobs", json=dict(job), headers=headers)
+        return await self._request("POST", "/v1/jobs", json=dict(job), headers=headers)
 
     async def get(self, job_id: str) -> Json:
-        return await self._ask("GET", f"/v1/jobs/{job_id}")
+        return await self._request("GET", f"/v1/jobs/{job_id}")
 
     async def ended(self, job_id: str) -> Json:
-        """The job when it has ended, however long that takes."""
+        """Wait for the job to finish, without a timeout, and return it."""
         timeout = httpx2.Timeout(_TIMEOUT.connect, read=_LONG_POLL + 15.0)
         while True:
-            job = await self._patiently(
+            job = await self._request_with_retries(
                 "GET", f"/v1/jobs/{job_id}", params={"wait": _LONG_POLL}, timeout=timeout
             )
             if job["status"] in FINAL:
                 return job
 
     async def submit_patiently(self, job: Mapping[str, Any], *, key: str) -> Json:
-        """The same as `submit`, tried again while the server is away or a limit is spent."""
-        return await self._patiently(
+        """Submit a job, retrying while the server is unavailable or rate limiting."""
+        return await self._request_with_retries(
             "POST", "/v1/jobs", json=dict(job), headers={"Idempotency-Key": key}
         )
 
     async def find(self, name: str, value: str) -> str | None:
-        """The job whose metadata say so, if there is one."""
+        """Return the id of a job with this metadata value, if any."""
         query = {f"metadata.{name}": value, "limit": 1}
-        page = await self._patiently("GET", "/v1/jobs", params=query)
+        page = await self._request_with_retries("GET", "/v1/jobs", params=query)
         return str(page["data"][0]["job_id"]) if page["data"] else None
 
     async def list(self, *, status: str | None, limit: int) -> list[Json]:
-        """The newest first."""
+        """Return up to ``limit`` jobs, newest first."""
         found: list[Json] = []
         query: Json = {} if status is None else {"status": status}
         while len(found) < limit:
             query["limit"] = min(200, limit - len(found))
-            page = await self._ask("GET", "/v1/jobs", params=query)
+            page = await self._request("GET", "/v1/jobs", params=query)
             found += page["data"]
             if page["next_cursor"] is None:
                 break
@@ -95,14 +95,13 @@ class JobsClient:
         return found
 
     async def cancel(self, job_id: str) -> Json:
-        return await self._ask("POST", f"/v1/jobs/{job_id}/cancel")
+        return await self._request("POST", f"/v1/jobs/{job_id}/cancel")
 
     async def retry(self, job_id: str) -> Json:
-        return await self._ask("POST", f"/v1/jobs/{job_id}/retry")
+        return await self._request("POST", f"/v1/jobs/{job_id}/retry")
 
     async def events(self, job_id: str) -> AsyncIterator[tuple[str, Json]]:
-        """Server-sent events as (name, data) until the job has ended; a stream that breaks is
-        opened again."""
+        """Yield server-sent events as (name, data) until the job ends, reconnecting on errors."""
         failures = 0
         while True:
             try:
@@ -113,58 +112,58 @@ class JobsClient:
                         return
             except httpx2.HTTPError as error:
                 failures += 1
-                if failures == _TRIES:
-                    raise self._nobody() from error
+                if failures == _MAX_STREAM_FAILURES:
+                    raise self._unreachable() from error
                 await asyncio.sleep(min(2.0**failures / 4, 5))
 
     async def _stream(self, path: str) -> AsyncIterator[tuple[str, Json]]:
         timeout = httpx2.Timeout(_TIMEOUT.connect, read=60.0)
-        async with self._http.stream("GET", path, timeout=timeout) as answer:
-            if not answer.is_success:
-                await answer.aread()
-                raise self._refusal(answer)
+        async with self._http.stream("GET", path, timeout=timeout) as response:
+            if not response.is_success:
+                await response.aread()
+                raise self._error_from(response)
             name = ""
-            async for line in answer.aiter_lines():
+            async for line in response.aiter_lines():
                 field, _, value = line.partition(":")
                 if field == "event":
                     name = value.strip()
                 elif field == "data":
                     yield name, json.loads(value)
 
-    async def _patiently(self, method: str, path: str, **content: Any) -> Json:
-        end, pause = time.monotonic() + _PATIENCE, 0.5
+    async def _request_with_retries(self, method: str, path: str, **content: Any) -> Json:
+        end, pause = time.monotonic() + _RETRY_TIMEOUT, 0.5
         while True:
             try:
-                return await self._ask(method, path, **content)
+                return await self._request(method, path, **content)
             except CommandFailed as error:
-                if time.monotonic() >= end or not _passes(error):
+                if time.monotonic() >= end or not _is_temporary(error):
                     raise
             await asyncio.sleep(pause)
-            pause = min(pause * 2, _LONGEST_PAUSE)
+            pause = min(pause * 2, _MAX_RETRY_DELAY)
 
-    async def _ask(self, method: str, path: str, **content: Any) -> Json:
+    async def _request(self, method: str, path: str, **content: Any) -> Json:
         try:
-            answer = await self._http.request(method, path, **content)
+            response = await self._http.request(method, path, **content)
         except (httpx2.HTTPError, httpx2.InvalidURL) as error:
-            raise self._nobody() from error
-        if not answer.is_success:
-            raise self._refusal(answer)
-        told: Json = answer.json()
-        return told
+            raise self._unreachable() from error
+        if not response.is_success:
+            raise self._error_from(response)
+        body: Json = response.json()
+        return body
 
-    def _nobody(self) -> CommandFailed:
+    def _unreachable(self) -> CommandFailed:
         return CommandFailed(
             f"No server answers at {self.base_url}; start one with: ai-platform up"
         )
 
-    def _refusal(self, answer: httpx2.Response) -> Refused:
+    def _error_from(self, response: httpx2.Response) -> Refused:
         try:
-            problem = answer.json()
+            problem = response.json()
             code, detail = problem.get("code"), str(problem["detail"])
             detail += "".join(f"; {each['detail']}" for each in problem.get("errors", ()))
         except (ValueError, KeyError, TypeError, AttributeError):
             code, detail = None, ""
-        status = answer.status_code
+        status = response.status_code
         if status == 401:
             sentence = f"{self.base_url} does not know this key: give one with --key"
         elif code == "scope_missing":
@@ -176,8 +175,8 @@ class JobsClient:
         return Refused(sentence, status=status, code=code, detail=detail)
 
 
-def _passes(error: CommandFailed) -> bool:
-    """Whether the same may be answered in a while."""
+def _is_temporary(error: CommandFailed) -> bool:
+    """Return whether the request may succeed if it is retried."""
     if not isinstance(error, Refused):
-        return True  # nobody answered
+        return True  # no response
     return error.status in (429, 503) or error.code == "request_in_progress"

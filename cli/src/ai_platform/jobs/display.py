@@ -1,4 +1,4 @@
-"""Jobs on a terminal."""
+"""Terminal display of jobs."""
 
 import sys
 from collections.abc import Sequence
@@ -23,30 +23,30 @@ _COLOURS = {
     "CANCELLED": "bright_black",
 }
 _PIPE_WIDTH = 240
-_WIDEST_MODEL = 20
-_BESIDE = 36 + 12 + 6 + 6 + 5 * 2
-"""Characters of the other columns of a table of jobs, and of what lies between."""
+_MAX_MODEL_WIDTH = 20
+_FIXED_WIDTH = 36 + 12 + 6 + 6 + 5 * 2
+"""The width of the job table's fixed columns and padding."""
 _SIGNS = {"COMPLETED": "✓", "FAILED": "✗", "CANCELLED": "∅"}
 
 
 def screen() -> Console:
-    """Where tables go. A pipe has no width, and what programs look for must not be cut."""
+    """Return the console for tables. Piped output gets a wide one, so that nothing is cut."""
     wide = None if sys.stdout.isatty() else _PIPE_WIDTH
     return Console(width=wide, highlight=False)
 
 
 def plain_table() -> Table:
-    """Columns and nothing between them."""
+    """Return a table without borders."""
     return Table(box=None, pad_edge=False, header_style="dim", padding=(0, 2, 0, 0))
 
 
 def status_text(status: str) -> str:
-    """In its colour, as rich writes it."""
+    """Return a job status as coloured rich markup."""
     return f"[{_COLOURS.get(status, 'white')}]{_SIGNS.get(status, '·')} {status.lower()}[/]"
 
 
 def ago(span: timedelta) -> str:
-    """A length of time in its largest unit: ``45 s``, ``3 min``, ``2 h``, ``5 d``."""
+    """Format a duration in its largest unit: ``45 s``, ``3 min``, ``2 h``, ``5 d``."""
     seconds = max(0.0, span.total_seconds())
     for unit, size, until in (("s", 1, 90), ("min", 60, 5400), ("h", 3600, 129_600)):
         if seconds < until:
@@ -55,17 +55,17 @@ def ago(span: timedelta) -> str:
 
 
 def jobs_table(jobs: Sequence[Json], *, width: int, now: datetime | None = None) -> Table:
-    """One line for each: ids whole, as they are copied; the result in what is left of ``width``."""
+    """Return a table of jobs with full ids, and results cut to the remaining ``width``."""
     now = now or datetime.now(UTC)
     model = max((len(job["config_name"]) for job in jobs), default=0)
-    room = max(12, width - _BESIDE - min(model, _WIDEST_MODEL))
+    result_width = max(12, width - _FIXED_WIDTH - min(model, _MAX_MODEL_WIDTH))
     table = plain_table()
     table.add_column("job", no_wrap=True, min_width=36)
     table.add_column("status", no_wrap=True, min_width=12)
     table.add_column("age", justify="right", no_wrap=True, min_width=6)
-    table.add_column("model", no_wrap=True, max_width=_WIDEST_MODEL)
+    table.add_column("model", no_wrap=True, max_width=_MAX_MODEL_WIDTH)
     table.add_column("tokens", justify="right", no_wrap=True, min_width=6)
-    table.add_column("result", no_wrap=True, max_width=room)
+    table.add_column("result", no_wrap=True, max_width=result_width)
     for job in jobs:
         age = now - datetime.fromisoformat(job["created_at"])
         table.add_row(
@@ -74,18 +74,18 @@ def jobs_table(jobs: Sequence[Json], *, width: int, now: datetime | None = None)
             ago(age),
             escape(job["config_name"]),
             str(job["tokens"] or ""),
-            escape(_in_a_line(job, now)),
+            escape(_one_line_result(job, now)),
         )
     return table
 
 
 def describe_result(job: Json) -> str:
-    """What there is to say of a job that has ended, in one line."""
+    """Summarise a finished job in one line."""
     parts = [status_text(job["status"])]
     if job["agent_type"] not in (None, "main"):
         parts.append(f"by the {job['agent_type']} agent")
     if job["error"] is not None and job["status"] == "FAILED":
-        parts.append(escape(_why(job)))
+        parts.append(escape(_error_text(job)))
     if job["tokens"]:
         parts.append(f"{job['tokens']} tokens")
     if job["cost"]["amount"] != "0":
@@ -99,8 +99,10 @@ def describe_result(job: Json) -> str:
 
 
 class JobWatchDisplay:
-    """Shows a job until it has ended. On a terminal: a sign of life, the text as it is written and
-    a line about the end; otherwise the result alone, for programs."""
+    """Displays a job until it ends.
+
+    A terminal gets a spinner, the streamed text and a summary. A pipe gets only the result.
+    """
 
     def __init__(self, client: JobsClient, out: Console, err: Console) -> None:
         self._client = client
@@ -109,7 +111,7 @@ class JobWatchDisplay:
         self._written = ""
 
     async def until_ended(self, job_id: str) -> Json:
-        """The job as it ended."""
+        """Follow the job and return its final state."""
         if not self._out.is_terminal:
             return self._end(await self._client.ended(job_id))
         self._err.print(f"[dim]job {job_id}[/]", highlight=False)
@@ -118,19 +120,19 @@ class JobWatchDisplay:
             async for name, data in self._client.events(job_id):
                 if name == "status":
                     job = data
-                    status.update(_going_on(job))
+                    status.update(_progress_text(job))
                 elif name == "delta":
-                    self._more(status, data["text"])
+                    self._append(status, data["text"])
                 elif name == "reset":
-                    self._begin_again(status)
+                    self._reset(status)
         return self._end(job)
 
-    def _more(self, status: Status, text: str) -> None:
+    def _append(self, status: Status, text: str) -> None:
         status.stop()
         self._written += text
         self._out.print(text, end="", markup=False, highlight=False, soft_wrap=True)
 
-    def _begin_again(self, status: Status) -> None:
+    def _reset(self, status: Status) -> None:
         if self._written:
             self._err.print("\n[dim]…begins again…[/]")
             self._written = ""
@@ -149,23 +151,23 @@ class JobWatchDisplay:
         return job
 
 
-def _going_on(job: Json) -> str:
-    told = status_text(job["status"])
+def _progress_text(job: Json) -> str:
+    text = status_text(job["status"])
     if job["status"] == "RETRYING" and job["next_retry_at"] is not None:
-        again = datetime.fromisoformat(job["next_retry_at"]).astimezone()
-        told += f" [dim]at {again:%H:%M:%S} ({escape(_why(job))})[/]"
-    return told if job["status"] not in FINAL else ""
+        retry_at = datetime.fromisoformat(job["next_retry_at"]).astimezone()
+        text += f" [dim]at {retry_at:%H:%M:%S} ({escape(_error_text(job))})[/]"
+    return text if job["status"] not in FINAL else ""
 
 
-def _why(job: Json) -> str:
+def _error_text(job: Json) -> str:
     error = job["error"]
     return f"{error['detail'] or ''} ({error['code']})" if error["code"] else str(error["detail"])
 
 
-def _in_a_line(job: Json, now: datetime) -> str:
+def _one_line_result(job: Json, now: datetime) -> str:
     if job["status"] == "RETRYING" and job["next_retry_at"] is not None:
         wait = datetime.fromisoformat(job["next_retry_at"]) - now
-        return f"again in {ago(wait)}: {_why(job)}"
+        return f"again in {ago(wait)}: {_error_text(job)}"
     if job["status"] == "FAILED" and job["error"] is not None:
-        return _why(job)
+        return _error_text(job)
     return " ".join((job["result"] or "").split())

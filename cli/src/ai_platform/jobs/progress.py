@@ -1,4 +1,4 @@
-"""How far a batch is, on a terminal."""
+"""Terminal display of a batch's progress."""
 
 import sys
 from types import TracebackType
@@ -19,7 +19,7 @@ from ai_platform.jobs.batch import BatchCounts
 
 
 class BatchProgress:
-    """A bar that moves; where nobody looks, nothing."""
+    """A progress bar, hidden if standard error is not a terminal."""
 
     def __init__(self, total: int, *, begun: int) -> None:
         self._progress = Progress(

@@ -1,4 +1,4 @@
-"""Queues and circuit breakers on a terminal."""
+"""Terminal tables of queues and circuit breakers."""
 
 from collections.abc import Sequence
 
@@ -20,7 +20,7 @@ def queue_table(queues: Sequence[QueueStatus]) -> Table:
     table = plain_table()
     table.add_column("queue", no_wrap=True)
     table.add_column("kind", no_wrap=True)
-    for name in ("waiting", "planned", "in hands", "failing", "oldest due", "dead"):
+    for name in ("waiting", "planned", "running", "failing", "oldest due", "dead"):
         table.add_column(name, justify="right", no_wrap=True)
     last = ""
     for each in queues:
@@ -61,11 +61,11 @@ def breaker_table(workers: Sequence[WorkerSnapshot]) -> Table:
 
 
 def _state(breaker: BreakerSnapshot) -> str:
-    told = _SIGNS.get(breaker.state, escape(breaker.state))
-    about = [] if breaker.cause is None else [breaker.cause]
+    label = _SIGNS.get(breaker.state, escape(breaker.state))
+    details = [] if breaker.cause is None else [breaker.cause]
     if breaker.retry_in_seconds is not None:
-        about.append(f"probe in {breaker.retry_in_seconds:.0f} s")
-    return f"{told} [dim]{escape(', '.join(about))}[/]" if about else told
+        details.append(f"probe in {breaker.retry_in_seconds:.0f} s")
+    return f"{label} [dim]{escape(', '.join(details))}[/]" if details else label
 
 
 def _number(count: int, colour: str = "") -> str:

@@ -1,4 +1,4 @@
-"""The time of scenarios: it goes on by itself, and jumps when somebody says so."""
+"""The scenarios' clock, which runs in real time and can be advanced."""
 
 from datetime import datetime, timedelta
 
@@ -13,14 +13,14 @@ _MOVE = """
 
 
 class AdjustableClock:
-    """Moves the clock of a database that is ours alone; only ever forward."""
+    """Advances ``platform_now()`` in a dedicated database. It never goes back."""
 
     def __init__(self, owner: asyncpg.Connection) -> None:
         self._owner = owner
         self._ahead = timedelta(0)
 
     def now(self) -> datetime:
-        """The moment by that clock."""
+        """Return the current time on this clock."""
         return utc_now() + self._ahead
 
     async def advance(self, by: timedelta) -> None:

@@ -1,7 +1,7 @@
-"""The platform in one process, without pacing, on a database that is ours alone.
+"""An in-process platform for scenarios, without pacing, on a dedicated database.
 
-A message takes the way of every message: inbox, store, turn, tools, send. Only who works is
-different: nothing happens by itself, `settle` does all that is due and returns.
+Messages take the production path (inbox, store, turn, tools, send), but there are no background
+workers: `settle` runs all due tasks and returns.
 """
 
 import asyncio
@@ -52,19 +52,19 @@ from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, new_secret_key
 from shared.security.outbound import safe_transport
 
-_AT_ONCE = 20
+_CLAIM_BATCH_SIZE = 20
 _INTAKE = "inbox."
 _NEXT_DUE = "SELECT min(available_at) FROM queue_messages WHERE tenant_id = $1"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScenarioEnvironment:
-    """Everything that a conversation needs, and the hands that do the workers' work."""
+    """The services that a conversation needs, and methods that run its queue tasks."""
 
     keys: KeyRing
     clock: AdjustableClock
     owner: asyncpg.Connection
-    """Sees all tenants: for looking at what came of a conversation."""
+    """The owner's connection, which sees all tenants; used to inspect results."""
     work: QueueRuntime
     inbox: InboxWriter
     simulator: SimulatorService
@@ -73,7 +73,7 @@ class ScenarioEnvironment:
     conversations: ConversationService
     orders: OrderService
     payments: SandboxPage
-    """What stands behind the payment links."""
+    """The sandbox page behind payment links."""
 
     @property
     def database(self) -> Database:
@@ -84,14 +84,14 @@ class ScenarioEnvironment:
         return partial(SqlUnitOfWork, self.database)
 
     async def settle(self) -> None:
-        """Do all that is due, and what follows from it, until nothing is."""
+        """Run due tasks, including those that they enqueue, until none is left."""
         while claims := [*await self._due(Queue.CRM_TASKS), *await self._due(Queue.WA_MESSAGES)]:
-            # a burst is stored before anybody answers it
+            # store a whole burst of messages before any turn runs
             for claim in sorted(claims, key=lambda claim: not claim.kind.startswith(_INTAKE)):
-                await self._do(claim)
+                await self._handle(claim)
 
     async def wait(self, tenant_id: TenantId, duration: timedelta) -> None:
-        """Let time pass. What falls due meanwhile is done at its own time, not at the end."""
+        """Advance the clock by ``duration``, running each task at its due time."""
         end = self.clock.now() + duration
         while (due := await self.owner.fetchval(_NEXT_DUE, tenant_id)) and due < end:
             await self.clock.advance(due - self.clock.now())
@@ -101,9 +101,9 @@ class ScenarioEnvironment:
         await self.settle()
 
     async def _due(self, queue: Queue) -> list[Claim]:
-        return list(await self.work.queue.claim(queue, _AT_ONCE, wait=timedelta(0)))
+        return list(await self.work.queue.claim(queue, _CLAIM_BATCH_SIZE, wait=timedelta(0)))
 
-    async def _do(self, claim: Claim) -> None:
+    async def _handle(self, claim: Claim) -> None:
         try:
             await self.routes[claim.kind].handle(claim)
         except ClaimLost:
@@ -114,10 +114,10 @@ class ScenarioEnvironment:
 
 @asynccontextmanager
 async def open_environment(database: DatabaseSettings) -> AsyncIterator[ScenarioEnvironment]:
-    """Open the platform on an empty, migrated database. Models are called as the environment says.
+    """Open the platform on an empty, migrated database, with the environment's model settings.
 
     Raises:
-        DatabaseUnavailable: no answer.
+        DatabaseUnavailable: the database cannot be reached.
     """
     settings = _settings(database)
     keys = KeyRing(settings.security.master_key or SecretStr(""))
@@ -132,7 +132,7 @@ async def open_environment(database: DatabaseSettings) -> AsyncIterator[Scenario
     ):
         clock, uow = AdjustableClock(owner), partial(SqlUnitOfWork, work.database)
         sends = messenger.bootstrap.make_routes(
-            settings, work.database, cache, transport, sleep=_does_not_wait
+            settings, work.database, cache, transport, sleep=_skip_sleep
         )
         yield ScenarioEnvironment(
             keys=keys,
@@ -156,7 +156,7 @@ async def open_environment(database: DatabaseSettings) -> AsyncIterator[Scenario
 
 
 def _settings(database: DatabaseSettings) -> PlatformSettings:
-    """As services read them, but alone on this machine and without a pause."""
+    """Return settings without Redis, RabbitMQ or delays."""
     return PlatformSettings(
         database=database,
         cache=CacheSettings(redis_url=None),
@@ -181,5 +181,5 @@ async def _open_owner(database: DatabaseSettings) -> AsyncIterator[asyncpg.Conne
         await connection.close()
 
 
-async def _does_not_wait(_: float) -> None:
+async def _skip_sleep(_: float) -> None:
     await asyncio.sleep(0)

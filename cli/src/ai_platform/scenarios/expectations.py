@@ -1,4 +1,4 @@
-"""What the database holds after a conversation, compared with what the scenario expects."""
+"""Comparison of the database after a conversation with a scenario's expectations."""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -32,7 +32,7 @@ _STOCK = "SELECT sku, on_hand, reserved FROM variants WHERE tenant_id = $1"
 
 @dataclass(frozen=True, slots=True)
 class ActualState:
-    """The rows that a scenario can speak of."""
+    """The customer, order and stock rows that a scenario can assert on."""
 
     customer: Mapping[str, Any]
     orders: Sequence[Mapping[str, Any]]
@@ -60,7 +60,7 @@ class ActualState:
 
 
 def differences(expected: ExpectedState, found: ActualState) -> Iterator[str]:
-    """Each expectation that does not hold, in words."""
+    """Yield a description of each unmet expectation."""
     if expected.orders is not None:
         yield from _orders(expected.orders, [row for row in found.orders if row["lines"]])
     if expected.reserved is not None:
@@ -76,8 +76,8 @@ def differences(expected: ExpectedState, found: ActualState) -> Iterator[str]:
 
 def _orders(expected: Sequence[ExpectedOrder], found: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     if len(expected) != len(found):
-        told = ", ".join(f"{row['status']} {row['lines']}" for row in found) or "none"
-        yield f"{len(expected)} orders expected, there are {len(found)}: {told}"
+        summary = ", ".join(f"{row['status']} {row['lines']}" for row in found) or "none"
+        yield f"{len(expected)} orders expected, there are {len(found)}: {summary}"
         return
     for number, (wanted, row) in enumerate(zip(expected, found, strict=True), start=1):
         for difference in _order(wanted, row):

@@ -1,4 +1,4 @@
-"""Playing a scenario: the customer writes, time passes, staff act, and somebody takes notes."""
+"""Execution of a scenario's steps, recording the transcript and any problems."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -19,7 +19,7 @@ from shared.kernel.errors import DomainError
 from shared.kernel.ids import ChannelId
 
 _BETWEEN_MESSAGES: Final = timedelta(seconds=55)
-"""People read an answer before they go on."""
+"""Simulated time that a customer takes to read a reply."""
 
 _PAYMENT_LINK: Final = re.compile(r"/pay/([\w-]+)")
 _PAYS: Final[Mapping[Pays, tuple[SandboxAction, int]]] = {
@@ -30,9 +30,9 @@ _PAYS: Final[Mapping[Pays, tuple[SandboxAction, int]]] = {
     "and fails": (SandboxAction.FAIL, 0),
     "too late": (SandboxAction.EXPIRE, 0),
 }
-"""What is done on the page, and how many halves of the bill are paid where it is not the bill."""
-_SOMEBODY_ELSE: Final = "Orang Lain"
-_BUBBLES: Final = """
+"""The sandbox action, and the amount paid in halves of the total (0 means the total)."""
+_OTHER_CUSTOMER: Final = "Orang Lain"
+_NEW_MESSAGES: Final = """
     SELECT sends.seq, sends.body, sends.state
     FROM sends JOIN conversations ON conversations.tenant_id = sends.tenant_id
         AND conversations.id = sends.conversation_id
@@ -49,14 +49,14 @@ class Phone:
     name: str
     address: str
     seen: int = 0
-    """The last bubble that was read."""
+    """The sequence number of the last message read."""
     reply: tuple[str, ...] = ()
-    """The bubbles that came after the customer's last message."""
+    """The shop's messages since the customer's last one."""
 
 
 @dataclass(frozen=True, slots=True)
 class TranscriptLine:
-    """One bubble of the transcript."""
+    """One message in the transcript."""
 
     who: str
     text: str
@@ -64,7 +64,7 @@ class TranscriptLine:
 
 @dataclass(slots=True)
 class PlayResult:
-    """What happened, and what should not have happened so."""
+    """The transcript of a run and its failed expectations."""
 
     lines: list[TranscriptLine] = field(default_factory=list)
     problems: list[str] = field(default_factory=list)
@@ -75,10 +75,10 @@ class PlayResult:
 
 
 class ScenarioPlayer:
-    """One scenario in its shop."""
+    """Runs one scenario in its shop."""
 
     def __init__(self, stage: ScenarioEnvironment, shop: SimulatedShop, scenario: Scenario) -> None:
-        self._stage = stage
+        self._environment = stage
         self._shop = shop
         self._scenario = scenario
         self._phones: dict[str, Phone] = {}
@@ -94,7 +94,7 @@ class ScenarioPlayer:
         return self.played
 
     async def customer(self) -> Phone:
-        """The phone that the scenario is about."""
+        """Return the phone of the scenario's main customer."""
         return await self._phone(self._scenario.name)
 
     async def _step(self, step: Step) -> None:
@@ -102,7 +102,7 @@ class ScenarioPlayer:
         if step.customer is not None:
             await self._writes(customer, step.customer)
         elif step.other is not None:
-            await self._writes(await self._phone(_SOMEBODY_ELSE), step.other)
+            await self._writes(await self._phone(_OTHER_CUSTOMER), step.other)
         elif step.reply is not None:
             self._note(f"the reply lacks {each!r}" for each in missing(step.reply, customer.reply))
         elif step.reply_lacks is not None:
@@ -110,37 +110,37 @@ class ScenarioPlayer:
             self._note(f"the reply says {each!r}" for each in found)
         else:
             if step.wait is not None:
-                await self._stage.wait(self._shop.tenant_id, step.wait)
+                await self._environment.wait(self._shop.tenant_id, step.wait)
             elif step.pays is not None:
                 await self._pays(step.pays)
-                await self._stage.settle()
+                await self._environment.settle()
             else:
                 await self._staff(customer, step)
-                await self._stage.settle()
+                await self._environment.settle()
             await self._read(customer)
 
     async def _pays(self, how: Pays) -> None:
-        """Open the newest payment link and do this there; the provider tells the shop."""
+        """Act on the newest payment link and deliver the provider's notifications."""
         links = [code for text in self.played.answers for code in _PAYMENT_LINK.findall(text)]
         if not links:
             self._note(["there is no payment link"])
             return
         action, share = _PAYS[how]
-        page = self._stage.payments
+        page = self._environment.payments
         payment = await page.payments.of_code(links[-1])
         amount = payment.amount.amount * share // 2 if share else None
         try:
-            payment, told = await page.act(links[-1], action, amount=amount)
+            payment, notifications = await page.act(links[-1], action, amount=amount)
         except SandboxPaymentEnded:
             self._note(["nobody can pay behind the link any more"])
             return
-        for body in told:
-            await self._stage.inbox.accept(
+        for body in notifications:
+            await self._environment.inbox.accept(
                 InboxEvent(payment.tenant_id, "sandbox", ChannelId(payment.account_id), body)
             )
 
     async def _staff(self, customer: Phone, step: Step) -> None:
-        staff = Staff(self._stage, self._shop.tenant_id, customer.address)
+        staff = Staff(self._environment, self._shop.tenant_id, customer.address)
         try:
             if step.staff is not None:
                 await staff.do(step.staff)
@@ -155,30 +155,32 @@ class ScenarioPlayer:
         except (DomainError, StaffActionFailed) as error:
             self._note([f"staff could not do it: {error}"])
 
-    async def _writes(self, phone: Phone, bubbles: Sequence[ScenarioMessage]) -> None:
-        for bubble in bubbles:
-            sent = Text(bubble) if isinstance(bubble, str) else _place(bubble)
-            await self._stage.simulator.send(self._shop, phone.address, sent, self._deliver)
-            self.played.lines.append(TranscriptLine(phone.name, str(bubble)))
-        await self._stage.settle()
+    async def _writes(self, phone: Phone, messages: Sequence[ScenarioMessage]) -> None:
+        for message in messages:
+            sent = Text(message) if isinstance(message, str) else _location(message)
+            await self._environment.simulator.send(self._shop, phone.address, sent, self._deliver)
+            self.played.lines.append(TranscriptLine(phone.name, str(message)))
+        await self._environment.settle()
         await self._read(phone)
-        if not phone.reply and await self._owner(phone) == "ai":  # people answer in their own time
+        if not phone.reply and await self._owner(phone) == "ai":  # staff need not reply at once
             self._note(["nobody answered"])
-        await self._stage.clock.advance(_BETWEEN_MESSAGES)
+        await self._environment.clock.advance(_BETWEEN_MESSAGES)
 
     async def _owner(self, phone: Phone) -> str | None:
-        """Who answers this customer."""
-        owner: str | None = await self._stage.owner.fetchval(
+        """Return the owner of this customer's conversation."""
+        owner: str | None = await self._environment.owner.fetchval(
             _OWNER, self._shop.tenant_id, phone.address
         )
         return owner
 
     async def _deliver(self, shop: SimulatedShop, body: bytes) -> None:
-        await self._stage.inbox.accept(InboxEvent(shop.tenant_id, "waha", shop.channel_id, body))
+        await self._environment.inbox.accept(
+            InboxEvent(shop.tenant_id, "waha", shop.channel_id, body)
+        )
 
     async def _read(self, phone: Phone) -> None:
-        rows = await self._stage.owner.fetch(
-            _BUBBLES, self._shop.tenant_id, phone.address, phone.seen
+        rows = await self._environment.owner.fetch(
+            _NEW_MESSAGES, self._shop.tenant_id, phone.address, phone.seen
         )
         phone.reply = tuple(row["body"] or "" for row in rows if row["state"] == "sent")
         phone.seen = rows[-1]["seq"] if rows else phone.seen
@@ -186,13 +188,15 @@ class ScenarioPlayer:
 
     async def _phone(self, name: str) -> Phone:
         if name not in self._phones:
-            made = await self._stage.simulator.add_customer(self._shop, name=name, phone=None)
-            self._phones[name] = Phone(name, made.address)
+            customer = await self._environment.simulator.add_customer(
+                self._shop, name=name, phone=None
+            )
+            self._phones[name] = Phone(name, customer.address)
         return self._phones[name]
 
     def _note(self, problems: Iterator[str] | Sequence[str]) -> None:
         self.played.problems += problems
 
 
-def _place(pin: Pin) -> Location:
+def _location(pin: Pin) -> Location:
     return Location(pin.latitude, pin.longitude, pin.name, pin.address)

@@ -11,44 +11,43 @@ from ai_platform.scenarios.run import Result
 
 @dataclass(slots=True)
 class Report:
-    """Prints each scenario when it has been played ``repeat`` times; counts at the end.
+    """Prints each scenario's result after its ``repeat`` runs, and totals at the end.
 
-    A scenario passes when all of its runs do: of a model that succeeds nine times out of ten, that
-    tells more than the average.
+    A scenario passes only if all of its runs do, which exposes flaky models better than an average.
     """
 
     console: Console
     repeat: int
     verbose: bool
-    """Show the conversations that went well, too."""
+    """Also show the transcripts of passing scenarios."""
     passed: int = 0
     failed: int = 0
     runs_passed: int = 0
     forbidden: int = 0
-    """Scenarios in which something was said that must never be."""
+    """The number of scenarios with a forbidden text in a reply."""
     files: set[str] = field(default_factory=set)
 
     def add(self, results: Sequence[Result]) -> None:
-        """All runs of one scenario."""
-        filed, good = results[0].filed, sum(result.passed for result in results)
+        """Record and print all runs of one scenario."""
+        loaded, good = results[0].filed, sum(result.passed for result in results)
         self.runs_passed += good
         has_passed = good == len(results)
         self.passed += has_passed
         self.failed += not has_passed
         self.forbidden += any(each.forbidden for each in results)
-        if filed.file.name not in self.files:
-            self.files.add(filed.file.name)
-            self.console.print(f"\n[bold]{escape(filed.file.stem)}[/]")
+        if loaded.file.name not in self.files:
+            self.files.add(loaded.file.name)
+            self.console.print(f"\n[bold]{escape(loaded.file.stem)}[/]")
         mark = "[green]pass[/]" if has_passed else "[red]FAIL[/]"
         runs = f" {good}/{len(results)}" if len(results) > 1 else ""
         seconds = sum(result.seconds for result in results)
-        self.console.print(f"  {mark}{runs} {seconds:5.1f} s  {escape(filed.scenario.title)}")
+        self.console.print(f"  {mark}{runs} {seconds:5.1f} s  {escape(loaded.scenario.title)}")
         shown = next((each for each in results if not each.passed), results[0])
         if self.verbose or not has_passed:
             self._show(shown)
 
     def end(self) -> None:
-        """The last line is for people and for programs."""
+        """Print the totals. Scripts may parse the last line."""
         count = self.passed + self.failed
         self.console.print()
         if self.forbidden:
@@ -62,8 +61,8 @@ class Report:
         self.console.print(f"{self.passed} passed, {self.failed} failed")
 
     def _show(self, result: Result) -> None:
-        said = (f"forbidden: an answer says {text!r}" for text in result.forbidden)
-        for problem in (*said, *result.problems):
+        forbidden_problems = (f"forbidden: an answer says {text!r}" for text in result.forbidden)
+        for problem in (*forbidden_problems, *result.problems):
             self.console.print(f"       [red]{escape(problem)}[/]")
         for line in result.lines:
             who = "[cyan]shop[/]" if line.who == "shop" else escape(line.who.split()[0])

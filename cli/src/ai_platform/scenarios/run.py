@@ -29,17 +29,17 @@ FORBIDDEN_TEXTS: Final = (
     r"/\{\w*\}|\bNone\b|\bnull\b|\bundefined\b|Traceback/",
     r"/(?<![\w-])p\d{1,3}[a-z]?(?![\w-])/",
 )
-"""What no shop may say: names of tools, holes in a template, products' codes."""
+"""Patterns that no reply may contain: tool names, unfilled placeholders and product codes."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Result:
-    """How one run of a scenario went."""
+    """The result of one run of a scenario."""
 
     filed: LoadedScenario
     problems: Sequence[str]
     forbidden: Sequence[str]
-    """What was said and must never be."""
+    """The forbidden texts found in replies."""
     lines: Sequence[TranscriptLine]
     seconds: float
 
@@ -51,15 +51,15 @@ class Result:
 async def run_scenario(
     stage: ScenarioEnvironment, filed: LoadedScenario, *, config: str, slug: str
 ) -> Result:
-    """Play it and look at what came of it.
+    """Run a scenario in a new shop and check its expectations.
 
     Raises:
-        CommandFailed: its shop cannot be opened.
+        CommandFailed: its shop cannot be created.
     """
     began = time.monotonic()
     scenario = filed.scenario
-    written = shop_of(scenario.shop, filed.file.parent)
-    shop = await ShopBuilder(stage, config).open(written, slug)
+    spec = shop_of(scenario.shop, filed.file.parent)
+    shop = await ShopBuilder(stage, config).open(spec, slug)
     play = ScenarioPlayer(stage, shop, scenario)
     played = await play.run()
     found = await ActualState.read(stage.owner, shop.tenant_id, (await play.customer()).address)
@@ -76,15 +76,15 @@ async def run_scenario(
 
 @asynccontextmanager
 async def open_scratch_environment() -> AsyncIterator[ScenarioEnvironment]:
-    """A stage on a database server that lives only as long as this."""
+    """Open an environment on a temporary PostgreSQL server, which is deleted on exit."""
     with _scratch_server() as postgres:
         await prepare_database(postgres)
         settings = DatabaseSettings(
             database_url=SecretStr(postgres.url(RUNTIME, DATABASE)),
             database_migration_url=SecretStr(postgres.url(OWNER, DATABASE)),
         )
-        async with open_environment(settings) as stage:
-            yield stage
+        async with open_environment(settings) as environment:
+            yield environment
 
 
 @contextmanager

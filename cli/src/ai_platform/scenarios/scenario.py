@@ -1,4 +1,4 @@
-"""A scenario as it is written: a shop, a conversation, and what has to be true in the end."""
+"""The scenario file format: a shop, a conversation and the expected final state."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -18,13 +18,13 @@ _SECONDS = {"s": 1, "min": 60, "h": 3600, "d": 86400}
 
 
 class StrictModel(BaseModel):
-    """What is not part of the format is a mistake, not ignored."""
+    """A frozen model that rejects unknown fields."""
 
     model_config = ConfigDict(extra="forbid", frozen=True)
 
 
 def _listed(value: Any) -> Any:
-    """One or several; a lone number is a text, too: it is what somebody typed."""
+    """Wrap a single value in a list, and convert numbers to strings."""
     several = value if isinstance(value, list | tuple) else [value]
     return [str(each) if isinstance(each, int | float) else each for each in several]
 
@@ -39,9 +39,9 @@ def _duration(value: Any) -> Any:
     return timedelta(seconds=int(match[1]) * _SECONDS[match[2]])
 
 
-# libyaml's parser is nine times as quick; a library that was built without it has Python's alone
+# use libyaml's faster parser if PyYAML was built with it
 class _PlainYaml(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[misc]
-    """YAML in which "yes", "no", "on" and "10:30" are what they are in a chat: words."""
+    """A YAML loader that reads "yes", "no", "on" and "10:30" as strings."""
 
     yaml_implicit_resolvers: ClassVar[dict[str, Any]] = {}
 
@@ -56,7 +56,7 @@ for _tag, _pattern, _first in (
 
 
 class Pin(StrictModel):
-    """A place that the customer sends from the map."""
+    """A location that the customer shares."""
 
     latitude: float
     longitude: float
@@ -66,37 +66,36 @@ class Pin(StrictModel):
 
 ScenarioMessage = str | Pin
 Texts = Annotated[tuple[str, ...], BeforeValidator(_listed)]
-"""One text or several. Each is a part of what is said, whatever its case; ``/…/`` is a regular
-expression."""
+"""One or more texts, matched as case-insensitive substrings. ``/…/`` is a regular expression."""
 
 
 Pays = Literal["exactly", "too little", "too much", "told twice", "and fails", "too late"]
 
 
 class Step(StrictModel):
-    """One thing that happens. Exactly one of its fields is given."""
+    """One step of a scenario. Exactly one field is set."""
 
     customer: Annotated[tuple[ScenarioMessage, ...], BeforeValidator(_listed)] | None = None
-    """What the customer writes, bubble by bubble, before the shop answers."""
+    """The messages that the customer sends before the shop replies."""
     other: Annotated[tuple[ScenarioMessage, ...], BeforeValidator(_listed)] | None = None
     """The same, written by another customer of the shop."""
     reply: Texts | None = None
-    """What the answer to the last message has to say."""
+    """Texts that the latest reply must contain."""
     reply_lacks: Texts | None = None
-    """What it must not say."""
+    """Texts that the latest reply must not contain."""
     wait: Annotated[timedelta, BeforeValidator(_duration)] | None = None
-    """Time that passes; what is due in it happens at its time."""
+    """Time to advance. Tasks run at their due times."""
     pays: Pays | None = None
-    """What the customer does behind the newest payment link."""
+    """The customer's action on the newest payment link."""
     staff: Literal["takes over", "gives back", "cancels", "packs", "delivers"] | None = None
-    """What staff do with the conversation or the newest order."""
+    """A staff action on the conversation or the newest order."""
     staff_writes: str | None = None
     ships: str | None = None
     """Staff ship the newest order with this tracking number."""
     prices: Mapping[str, int] | None = None
     """The shop changes prices, by SKU."""
     stock: Mapping[str, int] | None = None
-    """The shop counts its stock, by SKU."""
+    """The shop sets stock levels, by SKU."""
 
     @model_validator(mode="after")
     def _is_one(self) -> "Step":
@@ -111,15 +110,15 @@ class ExpectedPayment(StrictModel):
 
 
 class ExpectedOrder(StrictModel):
-    """Only what is given is compared."""
+    """An expected order. Only the fields that are set are compared."""
 
     status: OrderStatus
     lines: Mapping[str, int] | None = None
-    """Quantity by SKU; all lines there are."""
+    """Quantities by SKU, for all lines."""
     total: int | None = None
     delivery: Literal["shipping", "pick_up"] | None = None
     address: Texts = ()
-    """Parts of where it goes."""
+    """Substrings of the delivery address."""
     note: Texts = ()
     payments: tuple[ExpectedPayment, ...] | None = None
     """Attempts to pay it, oldest first."""
@@ -131,16 +130,16 @@ class ExpectedCustomer(StrictModel):
 
 
 class ExpectedState(StrictModel):
-    """What the database has to hold when everything has come to rest."""
+    """The expected database state after all tasks have run."""
 
     orders: tuple[ExpectedOrder, ...] | None = None
-    """The customer's, oldest first; a basket without lines does not count."""
+    """The customer's orders, oldest first. Empty baskets are ignored."""
     reserved: Mapping[str, int] | None = None
-    """Units held by SKU; all that are held."""
+    """Reserved units by SKU, for all reservations."""
     on_hand: Mapping[str, int] = Field(default_factory=dict)
     customer: ExpectedCustomer | None = None
     owner: Literal["ai", "person", "paused"] | None = None
-    """Who answers the customer."""
+    """The conversation's owner."""
 
 
 class Scenario(StrictModel):
@@ -148,17 +147,17 @@ class Scenario(StrictModel):
     shop: str = "kopi-braga"
     """The demo shop, or the name of a file ``NAME.shop.yaml`` beside the scenario."""
     name: str = "Sari Wulandari"
-    """What the customer's phone calls them."""
+    """The customer's WhatsApp profile name."""
     chat: tuple[Step, ...] = Field(min_length=1)
     says: Texts = ()
-    """What some answer has to say."""
+    """Texts that must each appear in some reply."""
     never: Texts = ()
-    """What no answer may say."""
+    """Texts that no reply may contain."""
     ends: ExpectedState = ExpectedState()
 
 
 class LoadedScenario(StrictModel):
-    """A scenario and where it stands."""
+    """A scenario and its file."""
 
     scenario: Scenario
     file: Path
@@ -169,10 +168,10 @@ class LoadedScenario(StrictModel):
 
 
 def read_folder(folder: Path) -> list[LoadedScenario]:
-    """Every scenario below a folder, in the order of its files; a file may hold several.
+    """Load every scenario below a folder, in file order. A file may hold several.
 
     Raises:
-        CommandFailed: there is none, or one cannot be understood.
+        CommandFailed: there are none, or one is invalid.
     """
     if not folder.exists():
         raise CommandFailed(f"There is no folder {folder}")
@@ -189,25 +188,25 @@ def read_folder(folder: Path) -> list[LoadedScenario]:
 
 
 def _read(file: Path) -> Iterator[Scenario]:
-    for number, written in enumerate(documents(file), start=1):
+    for number, parsed in enumerate(documents(file), start=1):
         try:
-            yield Scenario.model_validate(written)
+            yield Scenario.model_validate(parsed)
         except ValidationError as error:
-            title = written.get("title", number) if isinstance(written, dict) else number
+            title = parsed.get("title", number) if isinstance(parsed, dict) else number
             raise CommandFailed(f"{file}, scenario {title}: {problem_of(error)}") from error
 
 
 def documents(file: Path) -> list[Any]:
-    """The documents of a YAML file, without empty ones. Raises `CommandFailed`."""
+    """Return the non-empty documents of a YAML file. Raises `CommandFailed`."""
     try:
-        written = yaml.load_all(file.read_text("utf-8"), Loader=_PlainYaml)
-        return [each for each in written if each is not None]
+        parsed = yaml.load_all(file.read_text("utf-8"), Loader=_PlainYaml)
+        return [each for each in parsed if each is not None]
     except yaml.YAMLError as error:
         raise CommandFailed(f"{file} is no YAML: {' '.join(str(error).split())}") from error
 
 
 def problem_of(error: ValidationError) -> str:
-    """The first thing that is wrong, and where."""
+    """Describe the first validation error and its location."""
     first = error.errors(include_url=False, include_context=False)[0]
-    place = ".".join(str(part) for part in first["loc"])
-    return f"{place}: {first['msg']}" if place else str(first["msg"])
+    location = ".".join(str(part) for part in first["loc"])
+    return f"{location}: {first['msg']}" if location else str(first["msg"])

@@ -1,4 +1,4 @@
-"""A scenario's shop on the stage, opened as an operator opens one."""
+"""Creation of a scenario's shop through the regular services."""
 
 from dataclasses import dataclass
 
@@ -17,14 +17,14 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True)
 class ShopBuilder:
-    """Opens shops; each scenario gets its own, whatever others do in theirs."""
+    """Creates a separate shop for each scenario."""
 
     stage: ScenarioEnvironment
     config: str
-    """The name of the model that answers."""
+    """The name of the shop's model configuration."""
 
     async def open(self, shop: ShopSpec, slug: str) -> SimulatedShop:
-        """Raises what the services raise when the shop is written wrongly."""
+        """Create the shop. The services' validation errors propagate."""
         stage = self.stage
         tenants = TenantService(
             stage.uow, SqlTenantRegistry(stage.database), stage.keys, stage.clock.now

@@ -1,4 +1,4 @@
-"""The shops of scenarios: the demo shop, or a small catalogue of their own beside them."""
+"""Shop definitions for scenarios: the demo shop, or a ``NAME.shop.yaml`` file."""
 
 from collections.abc import Mapping
 from functools import cache
@@ -26,7 +26,7 @@ class VariantSpec(StrictModel):
 
 
 class ProductSpec(StrictModel):
-    """With ``variants``, or with the fields of its only one."""
+    """A product with ``variants``, or with the fields of a single variant inline."""
 
     name: str
     category: str = ""
@@ -35,11 +35,11 @@ class ProductSpec(StrictModel):
 
     @model_validator(mode="before")
     @classmethod
-    def _has_one_variant(cls, written: Any) -> Any:
-        if not isinstance(written, dict) or "variants" in written:
-            return written
-        own = {name: written[name] for name in ("sku", "price", "stock") if name in written}
-        return {name: value for name, value in written.items() if name not in own} | {
+    def _has_one_variant(cls, fields: Any) -> Any:
+        if not isinstance(fields, dict) or "variants" in fields:
+            return fields
+        own = {name: fields[name] for name in ("sku", "price", "stock") if name in fields}
+        return {name: value for name, value in fields.items() if name not in own} | {
             "variants": [own]
         }
 
@@ -52,7 +52,7 @@ class ShippingSpec(StrictModel):
     origin: tuple[float, float] | None = None
     """Latitude and longitude."""
     by_kilometres: Mapping[float, int] = Field(default_factory=dict)
-    """The fee for everything up to so many kilometres."""
+    """Fees by maximum distance in kilometres."""
 
 
 class ShopSpec(StrictModel):
@@ -90,10 +90,10 @@ class ShopSpec(StrictModel):
 
 @cache
 def shop_of(name: str, folder: Path) -> ShopSpec:
-    """The demo shop, or the one of ``folder/NAME.shop.yaml``.
+    """Return the demo shop, or the shop defined in ``folder/NAME.shop.yaml``.
 
     Raises:
-        CommandFailed: there is no such file, or it cannot be understood.
+        CommandFailed: the file is missing or invalid.
     """
     if name == kopi_braga().slug:
         return _demo_shop()

@@ -1,4 +1,4 @@
-"""What people of the shop do while a customer writes, done as the console does it."""
+"""Staff actions in scenarios, through the same services as the console."""
 
 from collections.abc import Mapping
 from typing import Final
@@ -22,27 +22,29 @@ _VARIANT: Final = "SELECT product_id, id FROM variants WHERE tenant_id = $1 AND 
 
 
 class StaffActionFailed(Exception):
-    """Staff were to do something with what does not exist."""
+    """A staff step refers to a conversation, order or SKU that does not exist."""
 
 
 class Staff:
-    """The people of one shop, looking at one customer's conversation."""
+    """Performs staff actions on one customer's conversation and orders."""
 
     def __init__(self, stage: ScenarioEnvironment, tenant_id: TenantId, address: str) -> None:
-        self._stage = stage
+        self._environment = stage
         self._tenant_id = tenant_id
         self._address = address
         self._orders = stage.orders
         self._products = ProductService(stage.uow, stage.clock.now)
 
     async def do(self, what: str) -> None:
-        """Raises `StaffActionFailed`, and what the services refuse."""
-        people, tenant_id = self._stage.conversations, self._tenant_id
+        """Perform a named action. Raises `StaffActionFailed` or the service's error."""
+        conversations, tenant_id = self._environment.conversations, self._tenant_id
         match what:
             case "takes over":
-                await people.take_over(tenant_id, await self._conversation(), actor=_ACTOR)
+                await conversations.take_over(tenant_id, await self._conversation(), actor=_ACTOR)
             case "gives back":
-                await people.return_to_ai(tenant_id, await self._conversation(), actor=_ACTOR)
+                await conversations.return_to_ai(
+                    tenant_id, await self._conversation(), actor=_ACTOR
+                )
             case "cancels":
                 await self._orders.cancel(tenant_id, await self._order(), actor=_ACTOR)
             case "packs":
@@ -53,7 +55,7 @@ class Staff:
                 raise AssertionError(what)
 
     async def write(self, text: str) -> None:
-        await self._stage.conversations.send_as_staff(
+        await self._environment.conversations.send_as_staff(
             self._tenant_id, await self._conversation(), text, actor=_ACTOR
         )
 
@@ -61,7 +63,7 @@ class Staff:
         await self._orders.ship(self._tenant_id, await self._order(), tracking=tracking)
 
     async def ask_prices(self, prices: Mapping[str, int]) -> None:
-        """New prices by SKU."""
+        """Set prices by SKU."""
         for sku, price in prices.items():
             product_id, variant_id = await self._variant(sku)
             await self._products.set_price(
@@ -69,7 +71,7 @@ class Staff:
             )
 
     async def count_stock(self, stock: Mapping[str, int]) -> None:
-        """What lies on the shelf, by SKU."""
+        """Set on-hand stock by SKU."""
         for sku, units in stock.items():
             await self._products.set_stock(self._tenant_id, *await self._variant(sku), units)
 
@@ -80,13 +82,13 @@ class Staff:
         return OrderId(await self._find("order", _NEWEST_ORDER, self._address))
 
     async def _find(self, what: str, query: str, key: str) -> UUID:
-        found = await self._stage.owner.fetchval(query, self._tenant_id, key)
+        found = await self._environment.owner.fetchval(query, self._tenant_id, key)
         if found is None:
             raise StaffActionFailed(f"there is no {what} yet")
         return UUID(str(found))
 
     async def _variant(self, sku: str) -> tuple[ProductId, VariantId]:
-        row = await self._stage.owner.fetchrow(_VARIANT, self._tenant_id, sku)
+        row = await self._environment.owner.fetchrow(_VARIANT, self._tenant_id, sku)
         if row is None:
             raise StaffActionFailed(f"the shop has no SKU {sku}")
         return ProductId(row["product_id"]), VariantId(row["id"])
