@@ -32,8 +32,8 @@ JOBS = (
         name="retry-after-ignored",
         breaks="a provider that said when is asked before",
         file=RETRY,
-        old="told = error.retry_after",
-        new="told = None",
+        old="retry_after = error.retry_after",
+        new="retry_after = None",
         tests=(f"{PATHS}::test_a_provider_that_says_when_is_waited_for_and_no_retry_counts",),
         says='assert (job["status"], job["retry_count"]) == ("RETRYING", 0)',
     ),
@@ -41,10 +41,13 @@ JOBS = (
         name="outage-completed",
         breaks="when the retries are spent the job is completed with an apology",
         file=HANDLER,
-        old="failed = partial(self.desk.fail, claim, job, record, code=what.code, "
-        'error=what.error)\n            return failed, "FAILED"',
+        old="failed = partial(\n"
+        "                self.desk.fail, claim, job, record, code=decision.code, "
+        "error=decision.error\n"
+        "            )\n"
+        '            return failed, "FAILED"',
         new="failed = partial(\n"
-        "                self.desk.complete, claim, job, record, text=what.error, "
+        "                self.desk.complete, claim, job, record, text=decision.error, "
         'agent_type="fallback"\n'
         "            )\n"
         '            return failed, "COMPLETED"',
@@ -68,8 +71,8 @@ JOBS = (
         name="run-not-fenced",
         breaks="a worker that lost its job still ends it",
         file=STATEMENTS,
-        old="_STILL_OURS = \"j.status = 'PROCESSING' AND j.run = g.run\"",
-        new="_STILL_OURS = \"j.status = 'PROCESSING' AND j.run >= g.run\"",
+        old="_IS_CURRENT_RUN = \"j.status = 'PROCESSING' AND j.run = g.run\"",
+        new="_IS_CURRENT_RUN = \"j.status = 'PROCESSING' AND j.run >= g.run\"",
         tests=(f"{DESK}::test_an_end_names_its_run",),
         says="DID NOT RAISE ClaimLost",
     ),
@@ -86,7 +89,7 @@ JOBS = (
         name="stale-claim-takes-over",
         breaks="a worker that woke up takes the job from the one that does it",
         file=STATEMENTS,
-        old="if not seen.held:",
+        old="if not row.held:",
         new="if False:",
         tests=(f"{DESK}::test_a_stale_claim_takes_no_job_from_whoever_does_it",),
         says="DID NOT RAISE ClaimLost",
@@ -95,7 +98,7 @@ JOBS = (
         name="dead-run-forgotten",
         breaks="a run whose worker died leaves no trace among the attempts",
         file=STATEMENTS,
-        old='if seen.status == "PROCESSING":  # by somebody whose lease has run out',
+        old='if row.status == "PROCESSING":',
         new="if False:",
         tests=(f"{PATHS}::test_a_job_whose_worker_lost_its_lease_is_done_once_by_another",),
         says='assert attempts == [(1, "interrupted"), (2, "ok")]',
@@ -104,7 +107,7 @@ JOBS = (
         name="waiting-costs-retries",
         breaks="a wait for an open circuit uses up the job's retries",
         file=RETRY,
-        old="counted = called and told is None",
+        old="counted = called and retry_after is None",
         new="counted = True",
         tests=(f"{PATHS}::test_an_open_circuit_is_waited_for_and_no_retry_counts",),
         says='assert (job["status"], job["retry_count"], job["run"]) == ("RETRYING", 0, 1)',
@@ -113,7 +116,7 @@ JOBS = (
         name="budget-not-asked",
         breaks="a tenant whose day's budget is spent goes on",
         file=STATEMENTS,
-        old='if seen.is_spent and seen.over_budget == "refuse":',
+        old='if row.is_spent and row.over_budget == "refuse":',
         new="if False:",
         tests=(f"{PATHS}::test_over_budget_a_job_is_refused",),
         says='assert (job["status"], job["error_code"]) == ("FAILED", "llm_budget_spent")',
@@ -134,8 +137,8 @@ JOBS = (
         name="limited-jobs-all-look",
         breaks="a thousand jobs behind a limit look every second whether it is their turn",
         file=STATEMENTS,
-        old="_FULL + seen.before * _BEHIND",
-        new="_FULL",
+        old="_AT_LIMIT_DELAY + row.before * _DELAY_PER_JOB_AHEAD",
+        new="_AT_LIMIT_DELAY",
         tests=(f"{PATHS}::test_a_long_line_behind_the_limit_looks_seldom",),
         says="assert [waits[job_id] for job_id in line] == "
         "pytest.approx([1.1 + n / 10 for n in range(50)])",
@@ -156,7 +159,7 @@ JOBS = (
         name="answers-without-bounds",
         breaks="a tenant's own server fills the memory of the worker that all share",
         file=f"{WORKER}/infrastructure/llm/bounded_transport.py",
-        old="        response.stream = _Body(response.stream, _reading(request, response))\n",
+        old="        response.stream = _Body(response.stream, _select_reader(request, response))\n",
         new="",
         tests=(
             "tests/integration/llm_worker/test_hostile_provider.py"

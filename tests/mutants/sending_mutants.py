@@ -153,7 +153,9 @@ SENDING = (
         name="dead-messengers-bubble-forgotten",
         breaks="the row of a bubble whose messenger died is deleted",
         file=f"{MESSENGER}/application/send_handler.py",
-        old='await self._unclear(send, send.claim_no, "the messenger that claimed it is gone")',
+        old="await self._mark_unknown(\n"
+        '                    send, send.claim_no, "the messenger that claimed it is gone"\n'
+        "                )",
         new="await self.sends.finish(claim)",
         tests=(
             f"{RULES}"

@@ -288,7 +288,7 @@ async def test_a_provider_that_this_version_does_not_know_keeps_only_its_own_row
     async with Transaction(database, tenant.id) as tx:
         setup = await _setup(tx, tenant)
     assert [model.name for model in setup.chain("mine", prompt_tokens=0)] == ["mine", "offline"]
-    with pytest.raises(InvalidLLMConfig, match="next is no provider"):
+    with pytest.raises(InvalidLLMConfig, match="next is not a known provider"):
         setup.chain("newer", prompt_tokens=0)
 
 

@@ -666,7 +666,7 @@ async def test_a_bug_is_not_retried_and_opens_nothing(
 ) -> None:
     caller = make_caller(factory=make_factory(scripted=lambda _: _Forgetful()))
     config = LLMConfig(name="s", provider=ProviderType.SCRIPTED, model=ModelName("s"))
-    with pytest.raises(Exception, match="in a way nobody has met") as caught:
+    with pytest.raises(Exception, match="with an unexpected error") as caught:
         await caller.call([config], QUESTION, deadline=TURN)
     assert isinstance(caught.value.__cause__, RuntimeError)
     assert set(circuits.states().values()) == {CircuitState.CLOSED}

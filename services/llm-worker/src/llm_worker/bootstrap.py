@@ -1,4 +1,4 @@
-"""The LLM worker put together: every object is made here, in plain sight."""
+"""The composition root of the LLM worker."""
 
 import random
 from collections.abc import AsyncIterator, Mapping, Sequence
@@ -38,12 +38,12 @@ from shared.security.outbound import safe_transport
 from shared.security.transport import CheckedTransport
 
 _MARGIN = timedelta(minutes=1)
-"""For what a job does before and after its models are asked."""
+"""Extra time for the work that a job does before and after its model calls."""
 
 
 @dataclass(frozen=True, slots=True)
 class Models:
-    """What calls models in one process."""
+    """The process-wide objects that call models."""
 
     factory: LLMFactory
     circuits: CircuitBreakerRegistry
@@ -64,18 +64,18 @@ async def open_models(
     allow_hosts: Sequence[str],
     guards: ResilienceState | None = None,
 ) -> AsyncIterator[Models]:
-    """Everything around model calls, for this worker and for the commerce agent's.
+    """Create the model clients and their caller, for this worker or the commerce agent.
 
-    Imports what the given keys ask for, so that no customer waits for it. ``allow_hosts`` is
-    OUTBOUND_ALLOW_HOSTS: private addresses that a model's ``base_url`` may name. ``guards``
-    are those of the process, where several services share one.
+    Imports the SDK of each provider that has a key, so that the first request is not delayed.
+    ``allow_hosts`` is OUTBOUND_ALLOW_HOSTS: the private addresses that a ``base_url`` may name.
+    Pass ``guards`` to share breakers and limits between services in one process.
     """
     switch_tracing_off()
     factory = LLMFactory(settings, transport=lambda: model_transport(allow_hosts))
     guards = guards or ResilienceState()
     guards.circuits.config = breaker_config(settings)
     guards.limiter.limit = settings.llm_provider_concurrency
-    for provider in _expected(settings):
+    for provider in _configured_providers(settings):
         await factory.load(provider)
     try:
         caller = ModelCaller(
@@ -87,9 +87,11 @@ async def open_models(
 
 
 def model_transport(allow_hosts: Sequence[str]) -> CheckedTransport:
-    """The way to one provider: as many connections as there are calls, which
-    LLM_PROVIDER_CONCURRENCY bounds. A call that waited for a connection here would be taken for a
-    slow model, and enough of them would open its circuit."""
+    """Return the HTTP transport for one provider, without a connection limit.
+
+    LLM_PROVIDER_CONCURRENCY already limits calls. Time spent waiting for a pooled connection would
+    look like a slow model and could open its circuit.
+    """
     # providers' own hosts need no check, so a proxy gets them by name, also without local DNS
     return safe_transport([*allow_hosts, *service_hosts()], max_connections=None)
 
@@ -98,11 +100,11 @@ def model_transport(allow_hosts: Sequence[str]) -> CheckedTransport:
 async def build(
     settings: PlatformSettings, guards: ResilienceState | None = None
 ) -> AsyncIterator[Container]:
-    """Open what the worker needs and close it in order; ``guards`` as in `open_models`.
+    """Open the worker's resources and close them on exit. For ``guards`` see `open_models`.
 
     Raises:
-        WeakKey: MASTER_KEY is missing or no key.
-        DatabaseUnavailable: no answer.
+        WeakKey: MASTER_KEY is missing or invalid.
+        DatabaseUnavailable: the database cannot be reached.
     """
     if settings.security.master_key is None:
         raise WeakKey("MASTER_KEY is not set")
@@ -138,10 +140,10 @@ async def build(
         yield Container(work, models, routes)
 
 
-def _expected(settings: LlmSettings) -> list[ProviderType]:
-    expected = [ProviderType.OFFLINE]
+def _configured_providers(settings: LlmSettings) -> list[ProviderType]:
+    providers = [ProviderType.OFFLINE]
     if settings.openai_api_key is not None:
-        expected.append(ProviderType.OPENAI)
+        providers.append(ProviderType.OPENAI)
     if settings.anthropic_api_key is not None:
-        expected.append(ProviderType.ANTHROPIC)
-    return expected
+        providers.append(ProviderType.ANTHROPIC)
+    return providers

@@ -16,9 +16,9 @@ NAME = "llm-worker"
 async def serve(
     settings: PlatformSettings, stop: asyncio.Event, guards: ResilienceState | None = None
 ) -> None:
-    """Do the work of ``ai_tasks`` until ``stop`` is set, then finish what is running.
+    """Consume ``ai_tasks`` until ``stop`` is set, then finish the running tasks.
 
-    ``guards`` are those of a process that runs other services too; this one shows the circuits.
+    Pass ``guards`` if other services share the process. This service publishes the breaker states.
     """
     async with (
         build(settings, guards) as container,

@@ -1,4 +1,4 @@
-"""The composition root of the messenger: every object is built here, in plain sight."""
+"""The composition root of the messenger."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
@@ -25,15 +25,15 @@ from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, WeakKey
 from shared.security.outbound import safe_transport
 
-_PLACES_PER_CHANNEL = 8
-"""More than a number's pace can keep busy, less than a process has."""
+_SLOTS_PER_CHANNEL = 8
+"""More than a channel's rate limit can use, and less than the process's concurrency."""
 _DEADLINE = timedelta(minutes=2)
-"""More than every wait and call of one handling together."""
+"""Longer than all waits and calls of one task together."""
 
 
 @dataclass(frozen=True, slots=True)
 class Messenger:
-    """What the worker runs."""
+    """The messenger's queue connection and task routes."""
 
     work: QueueRuntime
     routes: Mapping[str, Route]
@@ -41,10 +41,10 @@ class Messenger:
 
 @asynccontextmanager
 async def build(settings: PlatformSettings) -> AsyncIterator[Messenger]:
-    """Open everything the messenger needs; close it in order.
+    """Open the messenger's resources and close them on exit.
 
     Raises:
-        WeakKey: MASTER_KEY is missing or not a key.
+        WeakKey: MASTER_KEY is missing or invalid.
     """
     async with (
         open_queue_runtime(settings) as work,
@@ -64,10 +64,10 @@ def make_routes(
     sleep: Callable[[float], Awaitable[object]] = asyncio.sleep,
     random: Random | None = None,
 ) -> Mapping[str, Route]:
-    """The handlers of ``wa_messages`` over these connections and this kind of time."""
+    """Build the handlers of ``wa_messages`` from the given connections and clock."""
     if settings.security.master_key is None:
         raise WeakKey("MASTER_KEY is not set")
-    windows = SendTimeouts.of(
+    timeouts = SendTimeouts.of(
         unknown=settings.conversation.unknown_send_seconds,
         call=settings.waha.waha_timeout_seconds,
     )
@@ -76,7 +76,7 @@ def make_routes(
         cache=cache,
         keys=KeyRing(settings.security.master_key),
         transport=transport,
-        call_timeout=windows.call,
+        call_timeout=timeouts.call,
         media_from=settings.http.base_url,
         media=MediaFolder(settings.http.media_dir),
         monotonic=monotonic,
@@ -85,13 +85,13 @@ def make_routes(
         sends=SqlSendRepository(database),
         channels=directory,
         cache=cache,
-        rooms=ChannelBulkhead(_PLACES_PER_CHANNEL),
+        rooms=ChannelBulkhead(_SLOTS_PER_CHANNEL),
         pace=Pace(
             between_messages=settings.waha.send_pace_seconds,
             typing_per_character=settings.waha.typing_seconds_per_character,
             typing_at_most=settings.waha.typing_max_seconds,
         ),
-        windows=windows,
+        windows=timeouts,
         monotonic=monotonic,
         sleep=sleep,
         random=random or Random(),

@@ -1,4 +1,4 @@
-"""What the messenger knows: a bubble on its way, how fast to go, and what became of it."""
+"""The messenger's domain: outgoing messages, pacing, timeouts and send events."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -25,7 +25,7 @@ class SendState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OutgoingMessage:
-    """A bubble as it stands in the database at one moment."""
+    """A snapshot of an outgoing message's database row."""
 
     tenant_id: TenantId
     id: SendId
@@ -44,27 +44,29 @@ class OutgoingMessage:
     claim_no: int
     claimed_at: datetime | None
     since_claim: timedelta
-    """By the database's clock; zero when it was never claimed."""
+    """By the database clock; zero if it was never claimed."""
     unknown_for: timedelta
-    """Since its call was found unclear, which after an outage is long after its claim."""
+    """Time in state ``unknown``. After an outage this starts long after the claim."""
     reserved_id: str | None
     echoed_id: str | None
     resent: bool
     age: timedelta
     doomed: bool
-    """A claim would refuse it: no need to let the customer see us typing."""
+    """True if a claim would reject the message, so the typing indicator is skipped."""
     unread: tuple[str, ...]
     """Native ids of the customer's last messages, newest first."""
 
     @property
     def repeatable(self) -> bool:
-        """Notices are repeated once when nobody knows whether they left; text of people and of the
-        AI is left to people."""
+        """True if the message may be resent after an unknown outcome.
+
+        Notifications are resent once. Staff decide about their own and the AI's messages.
+        """
         return self.kind == "notice" and not self.resent
 
 
 class ClaimOutcome(StrEnum):
-    """What ``claim_send`` answers; besides, the state of a bubble that is pending no more."""
+    """A result of ``claim_send``, which otherwise returns the state of a non-pending message."""
 
     CLAIMED = "claimed"
     BLOCKED = "blocked"
@@ -73,7 +75,7 @@ class ClaimOutcome(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class ClaimResult:
-    """The answer to a claim. ``number`` names the claim in everything that follows from it."""
+    """The result of a claim. ``number`` is the fencing token for later updates."""
 
     outcome: str
     number: int | None
@@ -81,37 +83,40 @@ class ClaimResult:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pace:
-    """How fast a person would type, and how fast a number may speak."""
+    """A channel's rate limit and simulated typing speed."""
 
     between_messages: timedelta
     typing_per_character: timedelta
     typing_at_most: timedelta
 
     def gap(self, random: Random) -> timedelta:
-        """Time until the number's next message: never less than set, up to half as much more."""
+        """Return the delay before the next message: the configured gap plus up to 50% jitter."""
         return self.between_messages * random.uniform(1.0, 1.5)
 
     def typing(self, text: str, random: Random) -> timedelta:
-        """How long to be seen typing this."""
-        wanted = self.typing_per_character * len(text) * random.uniform(0.8, 1.2)
-        return min(wanted, self.typing_at_most)
+        """Return how long to show the typing indicator for this text."""
+        duration = self.typing_per_character * len(text) * random.uniform(0.8, 1.2)
+        return min(duration, self.typing_at_most)
 
 
 @dataclass(frozen=True, slots=True)
 class SendTimeouts:
-    """How long a claim, a call and an unclear outcome last. They hang together: when the wait for
-    an unclear call ends, counted from its claim, no call of that claim may be running."""
+    """The timeouts of a claim, a send call and an unknown outcome.
+
+    ``claim + call`` is less than ``unknown``, so no call is still running when an unknown outcome
+    is resolved.
+    """
 
     unknown: timedelta
-    """How long an unclear call waits for its echo, counted from its claim."""
+    """Time to wait for the echo of a call with an unknown outcome, counted from the claim."""
     call: timedelta
-    """Longest call."""
+    """The timeout of a send call."""
     claim: timedelta
-    """After this much of the process's own time a claim is not used any more."""
+    """The maximum age of a claim when its call starts, on the process's clock."""
 
     @classmethod
     def of(cls, *, unknown: timedelta, call: timedelta) -> "SendTimeouts":
-        """The windows for these wishes: a call of at most 30 s, a claim good for at most 5 s."""
+        """Derive consistent timeouts, with at most 30 s for a call and 5 s for a claim."""
         return cls(
             unknown=unknown,
             call=min(call, timedelta(seconds=30), unknown / 2),
@@ -120,14 +125,14 @@ class SendTimeouts:
 
 
 def resend_delay(age: timedelta, random: Random) -> timedelta:
-    """When to try again what certainly did not leave: the longer it waits, the seldomer."""
-    wanted = min(max(age / 2, timedelta(seconds=5)), timedelta(seconds=60))
-    return wanted * random.uniform(0.8, 1.2)
+    """Return the retry delay of an unsent message: half its age, 5 to 60 s, with jitter."""
+    duration = min(max(age / 2, timedelta(seconds=5)), timedelta(seconds=60))
+    return duration * random.uniform(0.8, 1.2)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SendEvent(DomainEvent):
-    """Something became of a bubble."""
+    """The base event for a state change of an outgoing message."""
 
     send_id: UUID
     conversation_id: UUID
@@ -158,8 +163,10 @@ class SendCancelled(SendEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ChannelStateChanged(DomainEvent):
-    """A number lost its connection, or has it again; the commerce agent tells it the same way when
-    WAHA says so first."""
+    """A channel disconnected or reconnected.
+
+    The commerce agent emits the same event if a WAHA webhook reports the change first.
+    """
 
     name: ClassVar[str] = "channel.state_changed"
 

@@ -14,7 +14,7 @@ from gateway.domain.events.job_events import JobCompleted, JobFailed, JobRetryin
 from gateway.domain.value_objects.job_id import JobId
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.ports.jobs import Run, RunningJob
-from llm_worker.infrastructure.persistence.jobs import _COMPLETE, _TAKE_FREELY
+from llm_worker.infrastructure.persistence.jobs import _COMPLETE, _START_WITHOUT_LIMITS
 from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.jobs import ENDED
 from shared.kernel.events import DomainEvent
@@ -429,7 +429,9 @@ async def test_a_budget_that_is_not_spent_lets_jobs_begin_in_one_transaction(pat
     assert await path.db.fetchval("SELECT count(DISTINCT xmin::text) FROM jobs") == 1
 
 
-@pytest.mark.parametrize("statement", [_TAKE_FREELY, _COMPLETE], ids=["taken", "completed"])
+@pytest.mark.parametrize(
+    "statement", [_START_WITHOUT_LIMITS, _COMPLETE], ids=["taken", "completed"]
+)
 async def test_jobs_and_their_work_are_read_a_few_times_each_whatever_the_planner_has_seen(
     path: JobPath, statement: SingleStatement
 ) -> None:

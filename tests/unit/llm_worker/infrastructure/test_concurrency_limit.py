@@ -142,7 +142,7 @@ async def test_destinations_that_nobody_calls_are_forgotten(calls: Calls) -> Non
     """Keys come and go; a limit that changes holds for whoever calls next."""
     await calls.begin("a")
     await calls.end("a")
-    assert calls.limiter._places == {}
+    assert calls.limiter._slots == {}
     calls.limiter.limit = 1
     for name in "bc":
         await calls.begin(name)

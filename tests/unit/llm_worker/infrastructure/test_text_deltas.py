@@ -57,7 +57,7 @@ class Listener:
 
 @pytest.fixture
 async def listener(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Listener]:
-    monkeypatch.setattr(module, "_PAUSE", 0)
+    monkeypatch.setattr(module, "_INTERVAL_SECONDS", 0)
     cache, job = MemoryCache(), a_job()
     async with (
         cache.subscribe(progress_topic(job.tenant_id, job.id)) as news,

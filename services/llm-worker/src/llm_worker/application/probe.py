@@ -1,4 +1,4 @@
-"""Trying a model out: does this configuration answer?"""
+"""Port for testing that a model configuration works."""
 
 from dataclasses import asdict, dataclass
 from typing import Any, Protocol
@@ -8,7 +8,7 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProbeOutcome:
-    """What came of it. ``code`` and ``detail`` are the error's when ``ok`` is false."""
+    """The result of a model test. ``code`` and ``detail`` describe the error if ``ok`` is false."""
 
     config: str
     ok: bool
@@ -27,5 +27,5 @@ class Probe(Protocol):
     """Tests a tenant's model with a tool call and its result."""
 
     async def __call__(self, tenant_id: TenantId, config_name: str) -> ProbeOutcome:
-        """Never raises what the model or its configuration is to blame for: that is the outcome."""
+        """Run the test. Model and configuration errors are returned in the outcome, not raised."""
         ...

@@ -1,4 +1,4 @@
-"""A bulkhead: one number whose server hangs must not hold every place of the process."""
+"""A per-channel bulkhead, so that one hanging WhatsApp server cannot block the whole process."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -8,25 +8,25 @@ from datetime import timedelta
 from shared.kernel.ids import ChannelId
 from shared.messaging.port import Postpone
 
-_FULL = timedelta(seconds=1)
+_RETRY_DELAY = timedelta(seconds=1)
 
 
 class ChannelBulkhead:
-    """At most ``places`` bubbles of one channel are on their way at once in this process."""
+    """Limits each channel to ``places`` concurrent sends in this process."""
 
     def __init__(self, places: int) -> None:
-        self._places = places
-        self._taken: Counter[ChannelId] = Counter()
+        self._limit = places
+        self._in_flight: Counter[ChannelId] = Counter()
 
     @contextmanager
     def place(self, channel_id: ChannelId) -> Iterator[None]:
-        """Hold a place. Raises `Postpone` when there is none."""
-        if self._taken[channel_id] >= self._places:
-            raise Postpone(_FULL)
-        self._taken[channel_id] += 1
+        """Hold one of the channel's slots. Raises `Postpone` if none is free."""
+        if self._in_flight[channel_id] >= self._limit:
+            raise Postpone(_RETRY_DELAY)
+        self._in_flight[channel_id] += 1
         try:
             yield
         finally:
-            self._taken[channel_id] -= 1
-            if not self._taken[channel_id]:
-                del self._taken[channel_id]
+            self._in_flight[channel_id] -= 1
+            if not self._in_flight[channel_id]:
+                del self._in_flight[channel_id]

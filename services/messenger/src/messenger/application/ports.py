@@ -1,4 +1,4 @@
-"""What sending needs from outside: the rows of the bubbles, and channels to speak through."""
+"""The messenger's ports: channels and the repository of outgoing messages."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
@@ -10,88 +10,88 @@ from shared.messaging.port import Claim
 
 
 class Channel(Protocol):
-    """One number, or its simulation.
+    """A WhatsApp number or the simulator.
 
-    Every method may raise ``NotSent`` (nothing happened, another try may succeed),
-    ``SendRefused`` (nothing happened and nothing will) or ``SendUnknown`` of `shared.waha.send`.
+    Every method may raise these errors of `shared.waha.send`: ``NotSent`` (no effect, retryable),
+    ``SendRefused`` (no effect, permanent) or ``SendUnknown`` (unknown outcome).
     """
 
     state: str
-    """How the number stood when the channel was last read, as ``channels.state``."""
+    """The value of ``channels.state`` when the channel was loaded."""
 
     async def ready(self) -> None:
-        """Ask whether the number is connected. Raises `SessionNotReady`."""
+        """Check that the number is connected. Raises `SessionNotReady`."""
         ...
 
     async def seen(self, send: OutgoingMessage) -> None:
-        """Let the customer see that their messages were read."""
+        """Send read receipts for the customer's messages."""
         ...
 
     async def typing(self, send: OutgoingMessage, *, on: bool) -> None: ...
 
     async def reserve_id(self, send: OutgoingMessage) -> str | None:
-        """The native id that this bubble will have, where that can be known before."""
+        """Reserve the message's native (WhatsApp) id before sending, if the channel can."""
         ...
 
     async def send(self, send: OutgoingMessage, reserved_id: str | None) -> str | None:
-        """Send it; the native id, or ``None`` when it left without telling one."""
+        """Send the message and return its native id, or ``None`` if the channel gave none."""
         ...
 
     async def find(
         self, send: OutgoingMessage, since: datetime, taken: Collection[str]
     ) -> str | None:
-        """Read the chat back: the native id under which the bubble arrived, else ``None``.
+        """Search the chat history for the message and return its native id, or ``None``.
 
-        ``taken`` are ids of other bubbles, which equal text must not be mistaken for.
+        ``taken`` holds the ids of other messages, which must not match even if the text is equal.
 
         Raises:
-            Unavailable: nobody answers at the moment.
+            Unavailable: the server cannot be reached.
         """
         ...
 
 
 class Channels(Protocol):
-    """Opens channels; what it read of one is kept for a few seconds."""
+    """Opens channels and caches them for a few seconds."""
 
     async def open(self, tenant_id: TenantId, channel_id: ChannelId) -> Channel:
-        """Raises `ChannelClosed` when staff switched it off."""
+        """Return the channel. Raises `ChannelClosed` if it is deactivated."""
         ...
 
     def forget(self, channel_id: ChannelId) -> None:
-        """Read it anew next time."""
+        """Remove the channel from the cache."""
         ...
 
 
 class SendRepository(Protocol):
-    """The bubbles. Every method is one transaction of the tenant.
+    """The repository of outgoing messages. Each method is one tenant transaction.
 
-    Methods that take a queue claim and end a bubble also delete its queue row, record what
-    happened, and are void (``False``) when the bubble has moved on since.
+    Methods that take a queue claim and end a message also delete its queue task and record an
+    event. They return ``False``, and change nothing, if the message's state has since changed.
     """
 
     async def load(self, tenant_id: TenantId, send_id: SendId) -> OutgoingMessage | None: ...
 
     async def take_slot(self, send: OutgoingMessage, gap: timedelta) -> timedelta:
-        """Take the bubble's place in its number's pace; how long until then, zero: now."""
+        """Reserve a slot in the channel's rate limit and return the time until it is due."""
         ...
 
     async def keep_reserved_id(self, send: OutgoingMessage, native_id: str) -> str:
-        """Commit the id before any call uses it; the one that counts is returned."""
+        """Commit the reserved id before it is used. Return the stored id, which may be older."""
         ...
 
     async def claim(self, claim: Claim, send: OutgoingMessage) -> ClaimResult:
-        """Ask ``claim_send``, alone in its transaction unless it ended the bubble."""
+        """Claim the message with the SQL function ``claim_send``, in its own transaction."""
         ...
 
     async def take_back(self, claim: Claim, send: OutgoingMessage) -> None:
-        """Undo a claim that ``claim`` may have been answered after all, and that no call follows.
+        """Undo a claim whose commit is uncertain and after which nothing was sent.
 
-        Nothing happens where it was not made, or where the queue row is no longer ours.
+        Does nothing if the claim was not committed or the queue lease was lost.
         """
         ...
 
     async def finish(self, claim: Claim) -> None:
-        """Delete the queue row of a bubble that is ended or gone."""
+        """Delete the queue task of a message that is finished or deleted."""
         ...
 
     async def end(
@@ -105,24 +105,26 @@ class SendRepository(Protocol):
         error_code: str | None = None,
         error_detail: str | None = None,
     ) -> bool:
-        """``sent`` or ``failed``, if claim ``number`` is still the one that counts."""
+        """Mark the message ``sent`` or ``failed``, if claim ``number`` is still current."""
         ...
 
     async def mark_unknown(self, send: OutgoingMessage, number: int, error_detail: str) -> bool:
-        """The outcome of claim ``number`` is not known."""
+        """Record that the outcome of claim ``number`` is unknown."""
         ...
 
     async def put_back(
         self, send: OutgoingMessage, number: int, error_code: str, *, resend: bool = False
     ) -> bool:
-        """Make it pending again: it certainly did not leave, or (``resend``) is repeated."""
+        """Make the message pending again, because it was not sent or (``resend``) is repeated."""
         ...
 
     async def other_native_ids(self, send: OutgoingMessage) -> set[str]:
-        """Ids of the conversation's other bubbles and of what staff typed on the phone."""
+        """Return the native ids of the chat's other outgoing messages, including typed ones."""
         ...
 
     async def report_state(self, send: OutgoingMessage, state: str) -> bool:
-        """Keep how the number stands; back in work, its history is looked through for gaps.
-        ``False``: it was known."""
+        """Store the channel's connection state, and return ``False`` if it is unchanged.
+
+        A channel that reconnects gets a history backfill.
+        """
         ...

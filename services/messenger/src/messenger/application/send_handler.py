@@ -1,8 +1,9 @@
-"""Sending one bubble: seen, typing, wait, claim, call, outcome; and what to do when it is unclear.
+"""Delivery of one outgoing message, and recovery when the outcome of a send is unknown.
 
-At most one call is made for a claim, and a claim is made only while nothing of the conversation
-before it is open. Whoever finds a bubble ``sending`` found a holder that died or lost its lease:
-the bubble is ``unknown`` then, and nothing is repeated blindly.
+The steps are read receipt, typing indicator, claim, send and saving the outcome. Each claim allows
+at most one send call, and is granted only when all earlier messages of the conversation are
+finished. A message found in ``sending`` belonged to a worker that died or lost its lease: it
+becomes ``unknown`` and is never resent without a check.
 """
 
 from collections.abc import Awaitable, Callable
@@ -34,13 +35,13 @@ from shared.waha.send import NotSent, SendRefused, SendUnknown, SessionNotReady
 log = structlog.get_logger()
 
 _NOW = timedelta(0)
-_BLOCKED = timedelta(seconds=1)
-_AGAIN = timedelta(seconds=1)
+_BLOCKED_DELAY = timedelta(seconds=1)
+_DATABASE_RETRY_DELAY = timedelta(seconds=1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SendHandler:
-    """Handles ``send`` on ``wa_messages``; the task's key is the bubble's id."""
+    """Handles ``send`` tasks on ``wa_messages``. The task key is the message id."""
 
     sends: SendRepository
     channels: Channels
@@ -53,10 +54,10 @@ class SendHandler:
     random: Random = field(default_factory=Random)
 
     async def handle(self, claim: Claim) -> None:
-        """Bring the bubble as far as it can go now.
+        """Advance the message as far as is possible now.
 
         Raises:
-            Postpone: it goes on later, as planned.
+            Postpone: processing continues later.
         """
         send = await self.sends.load(claim.tenant_id, SendId(UUID(claim.key)))
         match send.state if send else None:
@@ -66,14 +67,16 @@ class SendHandler:
                     await self._deliver(claim, send)
             case SendState.SENDING:
                 assert send is not None
-                await self._unclear(send, send.claim_no, "the messenger that claimed it is gone")
+                await self._mark_unknown(
+                    send, send.claim_no, "the messenger that claimed it is gone"
+                )
             case SendState.UNKNOWN:
                 assert send is not None
                 await self._resolve(claim, send)
             case _:
                 await self.sends.finish(claim)
 
-    # -- a bubble that waits ------------------------------------------------------------------
+    # -- pending messages --
 
     async def _deliver(self, claim: Claim, send: OutgoingMessage) -> None:
         channel: Channel | None = None
@@ -81,41 +84,43 @@ class SendHandler:
         if not send.doomed:
             try:
                 channel = await self.channels.open(send.tenant_id, send.channel_id)
-                reserved_id = await self._approach(send, channel)
+                reserved_id = await self._prepare(send, channel)
             except NotSent as error:
-                await self._hold(send, error)
+                await self._postpone(send, error)
         claimed_at = self.monotonic()
         try:
-            answer = await self.sends.claim(claim, send)
+            result = await self.sends.claim(claim, send)
         except Unavailable:
-            await self._take_back(claim, send)
+            await self._release_claim(claim, send)
             raise
-        if answer.outcome == ClaimOutcome.BLOCKED:
-            raise Postpone(_BLOCKED)
-        if answer.outcome != ClaimOutcome.CLAIMED:
-            await self._not_claimed(send, answer.outcome)
+        if result.outcome == ClaimOutcome.BLOCKED:
+            raise Postpone(_BLOCKED_DELAY)
+        if result.outcome != ClaimOutcome.CLAIMED:
+            await self._not_claimed(send, result.outcome)
             return
-        assert answer.number is not None
+        assert result.number is not None
         late = self.monotonic() - claimed_at >= self.windows.claim.total_seconds()
         if late or channel is None:
-            await self._not_sent(send, answer.number, NotSent("the claim grew old"), _NOW)
+            await self._not_sent(send, result.number, NotSent("the claim grew old"), _NOW)
             return
-        await self._call(claim, send, channel, answer.number, reserved_id)
+        await self._call(claim, send, channel, result.number, reserved_id)
 
-    async def _take_back(self, claim: Claim, send: OutgoingMessage) -> None:
-        """Whether the claim was committed nobody knows, but we know that no call follows it: left
-        as it is, the bubble would be taken for one that may have been sent."""
-        ends = self.monotonic() + self.windows.call.total_seconds()
+    async def _release_claim(self, claim: Claim, send: OutgoingMessage) -> None:
+        """Undo a claim whose commit is uncertain.
+
+        No call follows it, but if it stayed, the message would be treated as possibly sent.
+        """
+        deadline = self.monotonic() + self.windows.call.total_seconds()
         while True:
             try:
                 return await self.sends.take_back(claim, send)
             except Unavailable:
-                if self.monotonic() >= ends:
+                if self.monotonic() >= deadline:
                     raise
-            await self.sleep(_AGAIN.total_seconds())
+            await self.sleep(_DATABASE_RETRY_DELAY.total_seconds())
 
-    async def _approach(self, send: OutgoingMessage, channel: Channel) -> str | None:
-        """Everything a person would do before the message appears."""
+    async def _prepare(self, send: OutgoingMessage, channel: Channel) -> str | None:
+        """Apply the rate limit, send a read receipt, show typing and reserve a native id."""
         wait = await self.sends.take_slot(send, self.pace.gap(self.random))
         if wait > _NOW:
             raise Postpone(wait)
@@ -150,21 +155,21 @@ class SendHandler:
         except NotSent as error:
             await self._not_sent(send, number, error, resend_delay(send.age, self.random))
         except SendUnknown as error:
-            await self._unclear(send, number, error.detail)
+            await self._mark_unknown(send, number, error.detail)
         else:
             await self._end(claim, send, number, SendState.SENT, native_id=native_id)
 
     async def _not_claimed(self, send: OutgoingMessage, outcome: str) -> None:
-        """The claim ended the bubble, or somebody else has it."""
+        """Handle a claim that ended the message or found it held by another worker."""
         if outcome in (SendState.SENDING, SendState.UNKNOWN):
-            raise Postpone(_NOW)  # read it again as it stands now
+            raise Postpone(_NOW)  # reload its current state
         if outcome in (SendState.CANCELLED, SendState.FAILED):
             self._count(send, outcome)
             log.info("send_not_sent", tenant_id=send.tenant_id, send_id=send.id, outcome=outcome)
-        await self._announce(send)
+        await self._publish_change(send)
 
-    async def _hold(self, send: OutgoingMessage, error: NotSent) -> None:
-        """Not even claimed: the bubble waits, and is too old after an hour."""
+    async def _postpone(self, send: OutgoingMessage, error: NotSent) -> None:
+        """Postpone a message that was not claimed. It expires after an hour."""
         await self._note_session(send, error)
         self._count(send, "held")
         raise Postpone(resend_delay(send.age, self.random))
@@ -172,27 +177,27 @@ class SendHandler:
     async def _not_sent(
         self, send: OutgoingMessage, number: int, error: NotSent, delay: timedelta
     ) -> None:
-        """The claim is spent and nothing left: the bubble waits for its next claim."""
+        """Requeue a claimed message that was certainly not sent."""
         await self.sends.put_back(send, number, error.code)
         await self._note_session(send, error)
         self._count(send, "held")
         raise Postpone(error.retry_after or delay)
 
-    # -- a bubble whose call is unclear ---------------------------------------------------------
+    # -- messages with an unknown outcome --
 
-    async def _unclear(self, send: OutgoingMessage, number: int, detail: str) -> None:
-        """Nobody knows whether it left. Look again when its echo should have come."""
+    async def _mark_unknown(self, send: OutgoingMessage, number: int, detail: str) -> None:
+        """Mark the outcome unknown, and check again once WhatsApp's echo should have arrived."""
         if await self.sends.mark_unknown(send, number, detail):
             self._count(send, SendState.UNKNOWN)
             log.warning("send_unknown", tenant_id=send.tenant_id, send_id=send.id, detail=detail)
-            await self._announce(send)
+            await self._publish_change(send)
         raise Postpone(self.windows.unknown)
 
     async def _resolve(self, claim: Claim, send: OutgoingMessage) -> None:
         if send.since_claim < self.windows.unknown:
             raise Postpone(self.windows.unknown - send.since_claim)
         channel = await self._open_if_possible(send)
-        native_id = send.echoed_id or await self._read_back(send, channel)
+        native_id = send.echoed_id or await self._find_in_history(send, channel)
         if native_id is not None:
             await self._end(claim, send, send.claim_no, SendState.SENT, native_id=native_id)
         elif send.repeatable:
@@ -203,14 +208,14 @@ class SendHandler:
         else:
             await self._end(claim, send, send.claim_no, SendState.FAILED, error=SendUnknown())
 
-    async def _read_back(self, send: OutgoingMessage, channel: Channel | None) -> str | None:
+    async def _find_in_history(self, send: OutgoingMessage, channel: Channel | None) -> str | None:
         if channel is None or send.claimed_at is None:
             return None
         taken = await self.sends.other_native_ids(send)
         try:
             return await channel.find(send, send.claimed_at, taken)
         except Unavailable:
-            # worth one more window: a server that is just restarting knows the answer soon
+            # wait one more timeout: the server may just be restarting
             if send.unknown_for < 2 * self.windows.unknown:
                 raise Postpone(2 * self.windows.unknown - send.unknown_for) from None
         except DomainError as error:
@@ -223,7 +228,7 @@ class SendHandler:
         except NotSent:
             return None
 
-    # -- what every end has in common -------------------------------------------------------------
+    # -- shared by all outcomes --
 
     async def _end(
         self,
@@ -245,10 +250,10 @@ class SendHandler:
             error_detail=error.detail if error else None,
         )
         if not ended:
-            raise Postpone(_NOW)  # it moved on meanwhile: read it again
+            raise Postpone(_NOW)  # its state has changed, so reload it
         self._count(send, state)
         log.info("send_ended", tenant_id=send.tenant_id, send_id=send.id, state=state.value)
-        await self._announce(send)
+        await self._publish_change(send)
 
     async def _note_session(self, send: OutgoingMessage, error: NotSent) -> None:
         if isinstance(error, SessionNotReady):
@@ -259,7 +264,7 @@ class SendHandler:
             self.channels.forget(send.channel_id)
             log.warning("channel_state", channel_id=send.channel_id, state=state)
 
-    async def _announce(self, send: OutgoingMessage) -> None:
+    async def _publish_change(self, send: OutgoingMessage) -> None:
         topic = f"conversation:{send.tenant_id}:{send.conversation_id}"
         await self.cache.publish(topic, b'{"type":"changed"}')
 

@@ -1,4 +1,4 @@
-"""Opens the channel of a bubble: reads its row, unseals its key, remembers it for a few seconds."""
+"""Loading of channels from PostgreSQL, with key decryption and a short-lived cache."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -20,8 +20,8 @@ from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
 from shared.waha.send import NotSent
 
-_KEPT_SECONDS = 10.0
-_MOST_KEPT = 1_000
+_CACHE_TTL_SECONDS = 10.0
+_MAX_CACHED = 1_000
 
 _ROW = select(channels, tenants.c.wrapped_key, tenants.c.status.label("tenant_status")).join(
     tenants, tenants.c.id == channels.c.tenant_id
@@ -29,16 +29,13 @@ _ROW = select(channels, tenants.c.wrapped_key, tenants.c.status.label("tenant_st
 
 
 class ChannelClosed(NotSent):
-    """The channel is switched off, or its shop is."""
-
     code = "channel_closed"
-    message = "The channel is switched off, or its shop is."
+    message = "The channel or its shop is deactivated."
 
 
 @dataclass(slots=True, kw_only=True)
 class ChannelDirectory:
-    """`Channels` over the runtime role's database. ``transport`` is shared by all WAHA servers
-    and belongs to whoever made it."""
+    """Implements `Channels`. ``transport`` is shared by all WAHA servers; the caller closes it."""
 
     database: Database
     cache: Cache
@@ -48,20 +45,20 @@ class ChannelDirectory:
     media_from: str
     media: MediaStore
     monotonic: Callable[[], float]
-    _kept: dict[ChannelId, tuple[float, Channel]] = field(default_factory=dict, init=False)
+    _cached: dict[ChannelId, tuple[float, Channel]] = field(default_factory=dict, init=False)
 
     async def open(self, tenant_id: TenantId, channel_id: ChannelId) -> Channel:
-        kept = self._kept.get(channel_id)
-        if kept and kept[0] > self.monotonic():
-            return kept[1]
+        cached = self._cached.get(channel_id)
+        if cached and cached[0] > self.monotonic():
+            return cached[1]
         channel = await self._read(tenant_id, channel_id)
-        if len(self._kept) >= _MOST_KEPT:
-            self._kept.clear()
-        self._kept[channel_id] = (self.monotonic() + _KEPT_SECONDS, channel)
+        if len(self._cached) >= _MAX_CACHED:
+            self._cached.clear()
+        self._cached[channel_id] = (self.monotonic() + _CACHE_TTL_SECONDS, channel)
         return channel
 
     def forget(self, channel_id: ChannelId) -> None:
-        self._kept.pop(channel_id, None)
+        self._cached.pop(channel_id, None)
 
     async def _read(self, tenant_id: TenantId, channel_id: ChannelId) -> Channel:
         query = _ROW.where(channels.c.tenant_id == tenant_id, channels.c.id == channel_id)

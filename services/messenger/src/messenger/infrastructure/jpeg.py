@@ -1,4 +1,4 @@
-"""Conversion of pictures to JPEG, the format WhatsApp expects. WAHA converts no pictures."""
+"""Conversion of images to JPEG, which WhatsApp expects. WAHA does not convert images."""
 
 from io import BytesIO
 from typing import Final
@@ -6,7 +6,7 @@ from typing import Final
 from PIL import Image, ImageOps
 
 MAX_PIXELS: Final = 25_000_000
-"""A larger picture would take more than 100 MB to decode."""
+"""A larger image would take more than 100 MB to decode."""
 MAX_SIDE: Final = 2560
 _QUALITY: Final = 88
 
@@ -17,12 +17,12 @@ def to_jpeg(data: bytes) -> bytes | None:
         with Image.open(BytesIO(data), formats=("PNG", "WEBP", "GIF")) as source:
             if source.width * source.height > MAX_PIXELS:
                 return None
-            picture = ImageOps.exif_transpose(source).convert("RGBA")
+            image = ImageOps.exif_transpose(source).convert("RGBA")
     except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
         return None
-    picture.thumbnail((MAX_SIDE, MAX_SIDE))
-    flattened = Image.new("RGB", picture.size, "white")
-    flattened.paste(picture, mask=picture)
+    image.thumbnail((MAX_SIDE, MAX_SIDE))
+    flattened = Image.new("RGB", image.size, "white")
+    flattened.paste(image, mask=image)
     output = BytesIO()
     flattened.save(output, "JPEG", quality=_QUALITY)
     return output.getvalue()

@@ -1,7 +1,7 @@
-"""What the messenger asks of PostgreSQL. Due times and ages are by the database's clock.
+"""The messenger's SQL statements. Due times and ages use the database clock.
 
-``sends`` and ``claim_send`` are the contract with the commerce agent. Of a conversation only its
-owner, its address and the ids of its messages are read beside, never what they say.
+The ``sends`` table and ``claim_send`` are the contract with the commerce agent. From a
+conversation, only the owner, address and message ids are read, never message text.
 """
 
 from sqlalchemy import bindparam, text
@@ -49,8 +49,7 @@ TAKE_SLOT = text(
            - platform_now() AS wait
     """
 ).bindparams(bindparam("gap", type_=INTERVAL))
-"""A place that was not used for half a minute (nobody worked) is given up: otherwise everything
-that waited would leave at once."""
+"""A slot unused for 30 seconds is replaced, so that a backlog is not sent in one burst."""
 
 SAVE_NATIVE_ID = text(
     """
@@ -92,7 +91,7 @@ REQUEUE = text(
 )
 
 LOCK = text("SELECT FROM sends WHERE tenant_id = :tenant AND id = :send FOR UPDATE")
-"""Waits for a commit that nobody waits for any more."""
+"""Waits for any in-flight commit of a claim whose client has timed out."""
 
 RELEASE_CLAIM = text(
     """
@@ -102,7 +101,7 @@ RELEASE_CLAIM = text(
                   AND q.id = :task AND q.lease_id = :lease)
     """
 )
-"""While the row's lease is ours, nobody else can have made this claim."""
+"""The lease check proves that no other worker made this claim."""
 
 OTHER_IDS = text(
     """

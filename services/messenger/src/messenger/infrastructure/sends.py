@@ -1,4 +1,4 @@
-"""The bubbles in PostgreSQL: one short transaction of the tenant per step."""
+"""Outgoing messages in PostgreSQL, with one short tenant transaction per step."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -33,56 +33,57 @@ _STATES = frozenset(
         "stopped",
     }
 )
-"""What the commerce agent calls the states of a session; everything else is a failure to staff."""
+"""The session states that the commerce agent knows. Any other is stored as ``failed``."""
 
 
 @dataclass(frozen=True, slots=True)
 class SqlSendRepository:
-    """`Sends` over the runtime role's database.
+    """Implements `SendRepository` with the runtime database role.
 
-    What follows a call is done again where another transaction was in the way: beginning the whole
-    handling anew would find a bubble whose call is unclear.
+    Writes after a send call are retried here on contention. Retrying the whole task would lose the
+    call's outcome.
     """
 
     database: Database
 
     async def load(self, tenant_id: TenantId, send_id: SendId) -> OutgoingMessage | None:
         async with Transaction(self.database, tenant_id) as tx:
-            answer = await tx.connection.execute(sql.LOAD, {"tenant": tenant_id, "send": send_id})
-            row = answer.mappings().one_or_none()
+            result = await tx.connection.execute(sql.LOAD, {"tenant": tenant_id, "send": send_id})
+            row = result.mappings().one_or_none()
         return _outgoing(row) if row else None
 
     async def take_slot(self, send: OutgoingMessage, gap: timedelta) -> timedelta:
         async with Transaction(self.database, send.tenant_id) as tx:
-            answer = await tx.connection.execute(
+            result = await tx.connection.execute(
                 sql.TAKE_SLOT, _key(send) | {"channel": send.channel_id, "gap": gap}
             )
-            wait: timedelta | None = answer.scalar_one()
+            wait: timedelta | None = result.scalar_one()
             await tx.commit()
         return max(wait or timedelta(0), timedelta(0))
 
     async def keep_reserved_id(self, send: OutgoingMessage, native_id: str) -> str:
         async with Transaction(self.database, send.tenant_id) as tx:
-            answer = await tx.connection.execute(
+            result = await tx.connection.execute(
                 sql.SAVE_NATIVE_ID, _key(send) | {"native_id": native_id}
             )
-            kept: str = answer.scalar_one()
+            stored_id: str = result.scalar_one()
             await tx.commit()
-        return kept
+        return stored_id
 
     async def claim(self, claim: Claim, send: OutgoingMessage) -> ClaimResult:
         async with Transaction(self.database, send.tenant_id) as tx:
             row = (await tx.connection.execute(sql.CLAIM, {"send": send.id})).one()
-            answer = ClaimResult(row.outcome, row.claim)
-            if answer.outcome in (SendState.CANCELLED, SendState.FAILED) and row.claim is None:
-                # a cancelled reply's messages wait again: claim_send made work for the AI
+            result = ClaimResult(row.outcome, row.claim)
+            if result.outcome in (SendState.CANCELLED, SendState.FAILED) and row.claim is None:
+                # claim_send enqueued a new AI turn for the messages that the cancelled reply
+                # covered
                 tx.will_wake(Queue.CRM_TASKS)
                 now = await database_now(tx.connection)
-                _record(tx, send, SendState(answer.outcome), now)
-            if answer.outcome in _ENDED:
+                _record(tx, send, SendState(result.outcome), now)
+            if result.outcome in _ENDED:
                 await tx.finish(claim)
             await tx.commit()
-        return answer
+        return result
 
     async def take_back(self, claim: Claim, send: OutgoingMessage) -> None:
         values = {"number": send.claim_no + 1, "task": claim.id, "lease": claim.lease_id}
@@ -117,12 +118,12 @@ class SqlSendRepository:
 
         async def unit() -> bool:
             async with Transaction(self.database, send.tenant_id) as tx:
-                answer = await tx.connection.execute(sql.END, _key(send) | values)
-                at = answer.scalar_one_or_none()
+                result = await tx.connection.execute(sql.END, _key(send) | values)
+                at = result.scalar_one_or_none()
                 if at is None:
                     return False
                 _record(tx, send, state, at, error_code)
-                # whatever became of the lease: the bubble is ended, and its row says nothing else
+                # commit even if the lease was lost: the message is finished either way
                 await tx.finish(claim)
                 await tx.commit()
             return True
@@ -134,8 +135,8 @@ class SqlSendRepository:
 
         async def unit() -> bool:
             async with Transaction(self.database, send.tenant_id) as tx:
-                answer = await tx.connection.execute(sql.MARK_UNKNOWN, _key(send) | values)
-                at = answer.scalar_one_or_none()
+                result = await tx.connection.execute(sql.MARK_UNKNOWN, _key(send) | values)
+                at = result.scalar_one_or_none()
                 if at is None:
                     return False
                 _record(tx, send, SendState.UNKNOWN, at)
@@ -151,8 +152,8 @@ class SqlSendRepository:
 
         async def unit() -> bool:
             async with Transaction(self.database, send.tenant_id) as tx:
-                answer = await tx.connection.execute(sql.REQUEUE, _key(send) | values)
-                done = answer.scalar_one_or_none() is not None
+                result = await tx.connection.execute(sql.REQUEUE, _key(send) | values)
+                done = result.scalar_one_or_none() is not None
                 await tx.commit()
             return done
 
@@ -160,14 +161,14 @@ class SqlSendRepository:
 
     async def other_native_ids(self, send: OutgoingMessage) -> set[str]:
         async with Transaction(self.database, send.tenant_id) as tx:
-            answer = await tx.connection.execute(
+            result = await tx.connection.execute(
                 sql.OTHER_IDS, _key(send) | {"conversation": send.conversation_id}
             )
-            return {row.id for row in answer if row.id is not None}
+            return {row.id for row in result if row.id is not None}
 
     async def report_state(self, send: OutgoingMessage, state: str) -> bool:
-        kept = state if state in _STATES else "failed"
-        values = {"tenant": send.tenant_id, "channel": send.channel_id, "state": kept}
+        stored_state = state if state in _STATES else "failed"
+        values = {"tenant": send.tenant_id, "channel": send.channel_id, "state": stored_state}
         async with Transaction(self.database, send.tenant_id) as tx:
             changed = (await tx.connection.execute(sql.REPORT, values)).scalar_one_or_none()
             if changed is None:
@@ -177,10 +178,10 @@ class SqlSendRepository:
                     tenant_id=send.tenant_id,
                     occurred_at=await database_now(tx.connection),
                     channel_id=send.channel_id,
-                    state=kept,
+                    state=stored_state,
                 )
             )
-            if kept == "working":
+            if stored_state == "working":
                 await tx.enqueue(
                     Task(queue=Queue.CRM_TASKS, kind="channel.repair", key=str(send.channel_id))
                 )
@@ -189,10 +190,10 @@ class SqlSendRepository:
 
 
 async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
-    """What follows when a bubble's row becomes a dead letter.
+    """Fail a message whose queue task is dead-lettered.
 
     Raises:
-        Postpone: a call of it may have reached WhatsApp; that is resolved, not given up.
+        Postpone: the message may have reached WhatsApp, so its outcome must be resolved first.
     """
     try:
         send_id = SendId(UUID(claim.key))
@@ -216,7 +217,7 @@ async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
         return
     state = (await tx.connection.execute(sql.STATE, key)).scalar_one_or_none()
     if state in (SendState.SENDING, SendState.UNKNOWN):
-        # an error would come again at once; holders that died have cost three leases already
+        # an error would recur at once, whereas crashed workers have already cost three leases
         raise Postpone(timedelta(seconds=1 if code == ATTEMPTS_SPENT else 60))
 
 

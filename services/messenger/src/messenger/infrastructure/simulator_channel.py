@@ -1,4 +1,4 @@
-"""A simulated phone: what a customer would see is kept in ``simulator_messages``."""
+"""The simulator channel, which stores outgoing messages in ``simulator_messages``."""
 
 from collections.abc import Collection
 from datetime import datetime
@@ -17,7 +17,7 @@ from shared.persistence.tables import simulator_messages
 from shared.persistence.unit_of_work import Transaction
 from shared.waha.send import SendUnknown
 
-_SEEN = text(
+_MARK_READ = text(
     """
     UPDATE simulator_messages SET seen_at = platform_now()
     WHERE tenant_id = :tenant AND channel_id = :channel AND address = :address
@@ -33,7 +33,7 @@ _FIND = text(
 
 
 class SimulatorChannel:
-    """Sends into the simulated phone. An id is shown once, however often it is sent."""
+    """Sends to the simulated phone. Sending is idempotent by native id."""
 
     def __init__(
         self, database: Database, cache: Cache, tenant_id: TenantId, channel_id: ChannelId
@@ -49,7 +49,7 @@ class SimulatorChannel:
 
     async def seen(self, send: OutgoingMessage) -> None:
         async with Transaction(self._database, self._tenant_id) as tx:
-            await tx.connection.execute(_SEEN, self._place() | {"address": send.chat})
+            await tx.connection.execute(_MARK_READ, self._channel_params() | {"address": send.chat})
             await tx.commit()
         await self._publish(send, {"type": "changed"})
 
@@ -77,7 +77,7 @@ class SimulatorChannel:
                 )
                 await tx.commit()
         except Unavailable as error:
-            raise SendUnknown("the database went away during the commit") from error
+            raise SendUnknown("the database connection was lost during the commit") from error
         await self._publish(send, {"type": "changed"})
         return native_id
 
@@ -86,11 +86,13 @@ class SimulatorChannel:
     ) -> str | None:
         native_id = send.reserved_id or f"SIM{send.id.hex.upper()}"
         async with Transaction(self._database, self._tenant_id) as tx:
-            answer = await tx.connection.execute(_FIND, self._place() | {"native_id": native_id})
-            found: str | None = answer.scalar_one_or_none()
+            result = await tx.connection.execute(
+                _FIND, self._channel_params() | {"native_id": native_id}
+            )
+            found: str | None = result.scalar_one_or_none()
         return found
 
-    def _place(self) -> dict[str, Any]:
+    def _channel_params(self) -> dict[str, Any]:
         return {"tenant": self._tenant_id, "channel": self._channel_id}
 
     async def _publish(self, send: OutgoingMessage, message: dict[str, Any]) -> None:

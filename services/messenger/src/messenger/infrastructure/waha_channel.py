@@ -1,4 +1,4 @@
-"""A WhatsApp number behind a WAHA server."""
+"""The channel for a WhatsApp number connected through a WAHA server."""
 
 import asyncio
 from base64 import b64encode
@@ -23,19 +23,17 @@ from shared.waha.parsing import parse_message
 from shared.waha.send import VOICE_NOTE, NotSent, SendRefused, SessionNotReady, WahaSender
 
 _JPEG = "image/jpeg"
-_CLOCKS_DIFFER = timedelta(minutes=1)
-"""Read-back looks this much before the claim: WhatsApp's clock is not ours."""
+_CLOCK_SKEW = timedelta(minutes=1)
+"""The history search starts this long before the claim, to allow for clock skew."""
 
 
 class MediaNotSupported(SendRefused):
-    """This kind of attachment cannot be sent."""
-
     code = "media_not_supported"
     message = "This kind of attachment cannot be sent."
 
 
 class WahaChannel:
-    """Speaks through one session. ``client`` has the server's address and key set."""
+    """Sends through one WAHA session. ``client`` has the server's address and key set."""
 
     def __init__(
         self,
@@ -47,17 +45,20 @@ class WahaChannel:
         media_from: str,
         media: MediaStore,
     ) -> None:
-        """``media_from`` is the gateway's address, where WAHA fetches pictures of products; files
-        of chats are nobody else's, and go along from ``media``."""
+        """Create the channel.
+
+        WAHA fetches product images from the gateway at ``media_from``. Private chat attachments are
+        read from ``media`` and sent inline.
+        """
         self._media = media
         self.state = state
         self._media_from = media_from
-        self._asks = WahaClient(client, session)
-        self._speaks = WahaSender(client, session, call_timeout=call_timeout)
+        self._client = WahaClient(client, session)
+        self._sender = WahaSender(client, session, call_timeout=call_timeout)
 
     async def ready(self) -> None:
         try:
-            session = await self._asks.status()
+            session = await self._client.status()
         except WahaUnauthorized as error:
             raise SessionNotReady(error.detail, status="unauthorized") from error
         except (Unavailable, Forbidden) as error:
@@ -66,39 +67,39 @@ class WahaChannel:
             raise SessionNotReady(f"the session is {session.status}", status=session.status)
 
     async def seen(self, send: OutgoingMessage) -> None:
-        await self._speaks.seen(send.chat, send.unread)
+        await self._sender.seen(send.chat, send.unread)
 
     async def typing(self, send: OutgoingMessage, *, on: bool) -> None:
         if on:
-            await self._speaks.start_typing(send.chat)
+            await self._sender.start_typing(send.chat)
         else:
-            await self._speaks.stop_typing(send.chat)
+            await self._sender.stop_typing(send.chat)
 
     async def reserve_id(self, send: OutgoingMessage) -> str | None:
-        """WAHA takes an id with text and locations only."""
+        """Reserve an id. WAHA accepts one only for text and location messages."""
         if send.media is not None and send.media.get("type") != "location":
             return None
-        return await self._speaks.reserve_id()
+        return await self._sender.reserve_id()
 
     async def send(self, send: OutgoingMessage, reserved_id: str | None) -> str | None:
         if send.media is None:
-            return await self._speaks.send_text(
+            return await self._sender.send_text(
                 send.chat, send.body, id=reserved_id, reply_to=send.reply_to
             )
         match send.media.get("type"):
             case "image":
                 file = await self._as_jpeg(send.media) or await self._file(send.media)
-                return await self._speaks.send_image(
+                return await self._sender.send_image(
                     send.chat, file, caption=send.body, reply_to=send.reply_to
                 )
             case "voice" | "video" | "document" as kind:
                 file = await self._file(send.media)
-                return await self._speaks.send_file(
+                return await self._sender.send_file(
                     kind, send.chat, file, caption=send.body, reply_to=send.reply_to
                 )
             case "location":
                 latitude, longitude = _point(send.media)
-                return await self._speaks.send_location(
+                return await self._sender.send_location(
                     send.chat,
                     latitude,
                     longitude,
@@ -111,12 +112,12 @@ class WahaChannel:
     async def find(
         self, send: OutgoingMessage, since: datetime, taken: Collection[str]
     ) -> str | None:
-        """By the reserved id where there is one, else by the same text from us since the claim."""
+        """Match by the reserved id if there is one, otherwise by equal text since the claim."""
         if send.reserved_id is not None:
-            known = await self._asks.message(send.chat, send.reserved_id, from_me=True)
+            known = await self._client.message(send.chat, send.reserved_id, from_me=True)
             if known is not None:
                 return send.reserved_id
-        history = await self._asks.history(send.chat, since - _CLOCKS_DIFFER, own_only=True)
+        history = await self._client.history(send.chat, since - _CLOCK_SKEW, own_only=True)
         for payload in history:
             message = self._own_message(payload)
             if message is None or message.native_id in taken:
@@ -128,7 +129,7 @@ class WahaChannel:
         return None
 
     async def _as_jpeg(self, media: Mapping[str, Any]) -> dict[str, str] | None:
-        """Convert a stored picture of another format; ``None`` if it is sent as it is."""
+        """Convert a stored image to JPEG. Return ``None`` to send it unchanged."""
         path = str(media.get("path") or "")
         if not path or _mimetype(media) == _JPEG:
             return None
@@ -140,7 +141,7 @@ class WahaChannel:
         return {"mimetype": _JPEG, "filename": f"{stem}.jpg", "data": b64encode(jpeg).decode()}
 
     async def _file(self, media: Mapping[str, Any]) -> dict[str, str]:
-        """WAHA's description of a file: by address, or with its bytes in base64."""
+        """Build WAHA's file object, with either a URL or base64 data."""
         source = {key: str(media[key]) for key in ("url", "data") if media.get(key)}
         mimetype = _mimetype(media)
         path = str(media.get("path") or "")
@@ -154,13 +155,13 @@ class WahaChannel:
         elif path:
             source["url"] = product_image_url(self._media_from, path)
         if len(source) != 1:
-            raise MediaNotSupported("a picture comes as path, url or data")
+            raise MediaNotSupported("an attachment needs exactly one of path, url and data")
         filename = {"filename": str(media["filename"])} if media.get("filename") else {}
         return {"mimetype": mimetype} | filename | source
 
     def _own_message(self, payload: dict[str, Any]) -> MessageEvent | None:
         try:
-            message = parse_message(payload, session=self._asks.session)
+            message = parse_message(payload, session=self._client.session)
         except Unreadable:
             return None
         return message if isinstance(message, MessageEvent) and message.from_me else None
@@ -173,7 +174,7 @@ def _same_text(message: MessageEvent, send: OutgoingMessage) -> bool:
 
 
 def _is_opus(data: bytes) -> bool:
-    """Whether an Ogg file holds what phones record; it says so on its first page."""
+    """Return whether the data is Ogg Opus, the format of voice notes."""
     return data.startswith(b"OggS") and b"OpusHead" in data[:100]
 
 
@@ -185,5 +186,5 @@ def _mimetype(media: Mapping[str, Any]) -> str:
 def _point(media: Mapping[str, Any]) -> tuple[float, float]:
     latitude, longitude = number(media.get("latitude")), number(media.get("longitude"))
     if latitude is None or longitude is None:
-        raise MediaNotSupported("a location has latitude and longitude")
+        raise MediaNotSupported("a location needs latitude and longitude")
     return latitude, longitude

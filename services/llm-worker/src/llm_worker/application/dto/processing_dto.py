@@ -1,4 +1,4 @@
-"""What is processed, and what came of it."""
+"""Requests, results and usage records of job processing."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -12,7 +12,7 @@ from shared.kernel.record import record
 
 @record
 class Attempt:
-    """One call to a model that was begun, and which agent made it; the router counts as one."""
+    """One model call and the agent that made it. The router counts as an agent."""
 
     agent: str
     config_name: str
@@ -21,7 +21,7 @@ class Attempt:
     milliseconds: int
     tokens_in: int
     tokens_out: int
-    """Both 0 where no answer came: what a provider counts then, it tells nobody."""
+    """Both counts are 0 if no response arrived, because the provider then reports no usage."""
     cost_nanos: int
     """Billionths of a US dollar."""
     outcome: str
@@ -31,12 +31,12 @@ class Attempt:
 
 @dataclass(slots=True)
 class RunRecord:
-    """What a run has done so far; it is filled while it runs and outlives its failure."""
+    """The usage of one job run. Updated during the run, and still available after a failure."""
 
     attempts: list[Attempt] = field(default_factory=list)
     moderation: Mapping[str, Any] | None = None
     template_name: str | None = None
-    """The template under which the answer was given, or was asked for last."""
+    """The template that produced the result, or the last one that was tried."""
     template_version: int | None = None
 
     @property
@@ -58,7 +58,7 @@ class RunRecord:
 
 @record
 class ProcessingRequest:
-    """A prompt and how it is to be answered."""
+    """A prompt, with the model configuration and template to use for it."""
 
     tenant_id: TenantId
     prompt: str = field(repr=False)
@@ -67,7 +67,7 @@ class ProcessingRequest:
     variables: Mapping[str, Any] = field(default_factory=dict, repr=False)
     retry_count: int = 0
     deadline: timedelta
-    """Time that is left for all of it."""
+    """Time remaining for the whole request."""
 
 
 @record
@@ -75,4 +75,4 @@ class ProcessingResult:
     text: str = field(repr=False)
     tokens: int
     agent_type: str
-    """Who really answered: main, fallback or followup."""
+    """The agent that produced the text: main, fallback or followup."""

@@ -1,4 +1,4 @@
-"""Jobs as a worker sees them: taken under a fence, and ended in one transaction."""
+"""Ports for starting and finishing jobs and for publishing their status."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import field
@@ -14,7 +14,7 @@ from shared.messaging.port import Claim
 
 @record
 class RunningJob:
-    """A job that this worker does; ``run`` is its fence."""
+    """A job that this worker is processing. ``run`` is its fencing token."""
 
     id: UUID
     tenant_id: TenantId
@@ -32,37 +32,41 @@ class RunningJob:
     max_retries: int
     has_callback: bool = False
     left: timedelta
-    """Until its deadline, when it was taken."""
+    """Time until the job's deadline, measured when the run started."""
 
 
 class Run(NamedTuple):
-    """One of a job's runs."""
+    """The identity of one run of a job."""
 
     job_id: UUID
     number: int
 
 
 class JobStore(Protocol):
-    """Every method is one transaction, and each end finishes the claim with it.
+    """Job state transitions.
 
-    Raises, each of them:
-        ClaimLost: the claim is another's; nothing happened.
-        DatabaseUnavailable: no answer, or an unclear one; doing it again is harmless.
+    Each method is one transaction. A method that ends a job finishes its queue claim in the same
+    transaction.
+
+    Raises:
+        ClaimLost: another worker holds the claim; nothing was changed.
+        DatabaseUnavailable: the outcome is unknown; the call is safe to repeat.
     """
 
     async def start(self, claim: Claim, job_id: UUID) -> RunningJob | None:
-        """Take the job; its run number rises. ``None``: there is nothing to do any more, and the
-        claim is finished.
+        """Mark the job PROCESSING and increment its run number.
+
+        Returns ``None``, and finishes the claim, if the job no longer needs to run.
 
         Raises:
-            Postpone: a limit of its tenant is reached; no retry counts.
+            Postpone: a tenant limit is reached; this does not count as a retry.
         """
         ...
 
     async def complete(
         self, claim: Claim, job: RunningJob, record: RunRecord, *, text: str, agent_type: str
     ) -> Mapping[str, Any]:
-        """What stands in the job's row now: the columns `shared.jobs.ENDED`."""
+        """Mark the job COMPLETED and return its `shared.jobs.ENDED` columns."""
         ...
 
     async def fail(
@@ -79,29 +83,31 @@ class JobStore(Protocol):
         counted: bool,
         error: str,
     ) -> None:
-        """Plan the next try; the job is RETRYING until then."""
+        """Schedule the next attempt. The job is RETRYING until then."""
         ...
 
     async def stopped(self, claim: Claim, job: RunningJob, record: RunRecord) -> None:
-        """Keep what a run has used whose job was cancelled meanwhile.
+        """Record the usage of a run whose job was cancelled.
 
         Raises:
-            ClaimLost: the job goes on in another run, whose work stays.
+            ClaimLost: another run is processing the job; its queue task is left in place.
         """
         ...
 
     async def release(self, job: RunningJob, record: RunRecord) -> None:
-        """Put the job back into the queue, with what the run has used: its worker ends, and no
-        retry is counted. The claim stays as it is; where the run is outdated, nothing happens."""
+        """Requeue the job when its worker shuts down, and record the run's usage.
+
+        No retry is counted and the claim is left unchanged. Does nothing if the run is outdated.
+        """
         ...
 
     async def outdated(self, runs: Collection[Run]) -> set[Run]:
-        """Which of these runs their jobs are no longer in: cancelled, or taken over."""
+        """Return the runs whose jobs were cancelled or taken over by another run."""
         ...
 
 
 class JobNotifier(Protocol):
-    """Word to whoever watches a job just now; it waits for nobody, and may be lost."""
+    """Best-effort job status notifications. Publishing does not wait for subscribers."""
 
     async def status(
         self,
@@ -111,5 +117,5 @@ class JobNotifier(Protocol):
         run: int,
         ended: Mapping[str, Any] | None = None,
     ) -> None:
-        """``ended`` spares those who wait for a job that has completed the look at its row."""
+        """Publish a status. ``ended`` holds a completed job's row, which saves readers a query."""
         ...

@@ -1,4 +1,4 @@
-"""What a tenant's jobs and conversations are answered with."""
+"""Port for loading a tenant's model, template and agent settings."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -15,37 +15,37 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LLMSettingNames:
-    """What a tenant's jobs can ask for by name."""
+    """The model and template names that a tenant's jobs may use."""
 
     models: frozenset[str]
-    """Those out of use too: their fallbacks answer, or the cheapest model in use."""
+    """Includes inactive models, which are replaced by a fallback or the cheapest active model."""
     templates: frozenset[str]
-    """The published ones."""
+    """Published templates only."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TenantLLMSettings:
-    """A tenant's models, templates and agents at one moment, the platform's among them."""
+    """A snapshot of a tenant's models, templates and agents, including the platform defaults."""
 
     models: Mapping[str, LLMConfig]
     unusable: Mapping[str, DomainError]
-    """Models whose row cannot be used, and why."""
+    """The error of each model whose stored configuration is invalid."""
     templates: Mapping[str, PromptTemplate]
     agents: Sequence[AgentConfig]
     price_list: PriceList | None = None
 
     def has(self, config_name: str, template_name: str | None) -> bool:
-        """Whether there is a model and a template by these names."""
+        """Return whether the model and the template both exist."""
         return (config_name in self.models or config_name in self.unusable) and (
             template_name is None or template_name in self.templates
         )
 
     def chain(self, name: str, *, prompt_tokens: int) -> tuple[LLMConfig, ...]:
-        """The models to ask, in order; see `select_models`.
+        """Return the models to try, in order. See `select_models`.
 
         Raises:
             LLMConfigNotFound, NoModelFits: as `select_models`.
-            DomainError: what is wrong with the requested one.
+            DomainError: the requested model's configuration is invalid.
         """
         if name in self.unusable:
             raise self.unusable[name]
@@ -54,25 +54,24 @@ class TenantLLMSettings:
         )
 
     def template(self, name: str) -> PromptTemplate:
-        """The published version. Raises `PromptTemplateNotFound`."""
+        """Return the published version. Raises `PromptTemplateNotFound`."""
         found = self.templates.get(name)
         if found is None:
             raise PromptTemplateNotFound(f"There is no template named {name}")
         return found
 
     def agents_for(self, config_name: str) -> Mapping[AgentType, AgentConfig]:
-        """The agents that answer that configuration's jobs: each its own if there is one, else the
-        one named ``default``."""
+        """Return the agents of a configuration, using ``default`` for each type that it lacks."""
         chosen = {agent.type: agent for agent in self.agents if agent.name == DEFAULT_AGENTS}
         return chosen | {agent.type: agent for agent in self.agents if agent.name == config_name}
 
 
 class LLMSettingsSource(Protocol):
     async def of(self, tenant_id: TenantId, *, fresh: bool = False) -> TenantLLMSettings:
-        """What the tenant has now; a change is seen within 5 s, or with ``fresh`` at once.
+        """Return the tenant's settings, at most 5 s old. ``fresh`` bypasses the cache.
 
         Raises:
-            DatabaseUnavailable: no answer.
+            DatabaseUnavailable: the database cannot be reached.
         """
         ...
 
@@ -83,13 +82,14 @@ async def settings_with_model(
     config_name: str,
     template_name: str | None = None,
 ) -> TenantLLMSettings:
-    """The tenant's setup, read anew when it lacks that model or template: who asks for what was
-    made a moment ago must not fail for that.
+    """Return the tenant's settings, reloading them if the model or template is missing.
+
+    The reload lets a job use a model or template that is newer than the cache.
 
     Raises:
-        DatabaseUnavailable: no answer.
+        DatabaseUnavailable: the database cannot be reached.
     """
-    setup = await setups.of(tenant_id)
-    if setup.has(config_name, template_name):
-        return setup
+    settings = await setups.of(tenant_id)
+    if settings.has(config_name, template_name):
+        return settings
     return await setups.of(tenant_id, fresh=True)

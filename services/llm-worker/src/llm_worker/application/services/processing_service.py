@@ -1,4 +1,4 @@
-"""From a prompt to a checked answer: which models, which prompt, which agents."""
+"""Job processing: select the models, render the prompts and run the agents."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import field
@@ -21,31 +21,31 @@ from llm_worker.domain.services.llm_selector import estimated_tokens
 from shared.kernel.record import record
 
 HISTORY = 50
-"""How many of the last messages of a job's history an agent is shown."""
+"""Maximum number of recent history messages that an agent receives."""
 
 
 @record
 class Agent:
-    """One agent as it answers a run: its prompt, and the models to ask in their order."""
+    """An agent resolved for one run: its system prompt and the models to try, in order."""
 
     system_prompt: str = field(repr=False)
     models: Sequence[LLMConfig]
     max_retries: int | None = None
-    """Within one call; ``None``: LLM_MAX_RETRIES."""
+    """Retries within one call; ``None`` uses LLM_MAX_RETRIES."""
 
 
 class TextStream(Protocol):
-    """Takes the text of an answer while it is written."""
+    """A receiver of completion text as it is generated."""
 
     def begin(self) -> None:
-        """A call begins; what an earlier one has written is void."""
+        """Start a new call and discard the text of earlier ones."""
         ...
 
     def add(self, text: str) -> None: ...
 
 
 class LLMRunner(Protocol):
-    """Runs pipelines; `LangGraphRunner` keeps its promises."""
+    """The pipeline runner port, implemented by `LangGraphRunner`."""
 
     async def run(
         self,
@@ -75,12 +75,12 @@ class LLMRunner(Protocol):
 
 
 class ProcessingService:
-    """Answers prompts for tenants; whoever calls it decides what a failure means.
+    """Runs tenants' prompts. The caller decides whether a failure is retried.
 
-    Raises, both methods:
-        InvalidResponse, ModelRefused: the answer is none.
-        ModelUnavailable: no model answers for the moment.
-        DomainError: the job asks for a model, template or value that there is not.
+    Raises:
+        InvalidResponse, ModelRefused: the completion is unusable.
+        ModelUnavailable: all models are temporarily unavailable.
+        DomainError: the job names a missing model, template or variable.
     """
 
     def __init__(self, setups: LLMSettingsSource, llm_runner: LLMRunner) -> None:
@@ -94,15 +94,15 @@ class ProcessingService:
         record: RunRecord | None = None,
         stream: TextStream | None = None,
     ) -> ProcessingResult:
-        """One question to one model, under the request's template."""
+        """Run the prompt through a single agent, using the request's template."""
         record = RunRecord() if record is None else record
-        setup = await settings_with_model(
+        settings = await settings_with_model(
             self._setups, request.tenant_id, request.config_name, request.template_name
         )
-        template = setup.template(request.template_name)
+        template = settings.template(request.template_name)
         record.template_name, record.template_version = template.name, template.version
         system_prompt = template.render(request.variables)
-        config, *fallbacks = _chain(setup, request.config_name, system_prompt, request.prompt)
+        config, *fallbacks = _chain(settings, request.config_name, system_prompt, request.prompt)
         text, tokens = await self._llm_runner.run(
             config,
             system_prompt,
@@ -123,12 +123,14 @@ class ProcessingService:
         record: RunRecord | None = None,
         stream: TextStream | None = None,
     ) -> ProcessingResult:
-        """Moderation, router, and the agent that it chose; each under its own template."""
+        """Run moderation, the router and the selected agent, each with its own template."""
         record = RunRecord() if record is None else record
-        setup = await settings_with_model(self._setups, request.tenant_id, request.config_name)
-        configs = setup.agents_for(request.config_name)
-        agents = {kind: _agent(setup, agent, request, context) for kind, agent in configs.items()}
-        config = _chain(setup, request.config_name, request.prompt)[0]
+        settings = await settings_with_model(self._setups, request.tenant_id, request.config_name)
+        configs = settings.agents_for(request.config_name)
+        agents = {
+            kind: _agent(settings, agent, request, context) for kind, agent in configs.items()
+        }
+        config = _chain(settings, request.config_name, request.prompt)[0]
         text, tokens, agent_type = await self._llm_runner.run_multi_agent(
             config,
             agents,
@@ -141,20 +143,22 @@ class ProcessingService:
             stream=stream,
         )
         if agent_type in configs:
-            template = setup.template(configs[agent_type].template_name)
+            template = settings.template(configs[agent_type].template_name)
             record.template_name, record.template_version = template.name, template.version
         return ProcessingResult(text=text, tokens=tokens, agent_type=agent_type.value)
 
 
 def _agent(
-    setup: TenantLLMSettings,
+    settings: TenantLLMSettings,
     agent: AgentConfig,
     request: ProcessingRequest,
     context: Mapping[str, Any] | None,
 ) -> Agent:
-    system_prompt = setup.template(agent.template_name).render(request.variables)
+    system_prompt = settings.template(agent.template_name).render(request.variables)
     name = agent.llm_config_name or request.config_name
-    models = _chain(setup, name, system_prompt, request.prompt, _shown(agent.type, context))
+    models = _chain(
+        settings, name, system_prompt, request.prompt, _context_text(agent.type, context)
+    )
     return Agent(
         system_prompt=system_prompt,
         models=[agent.tuned(model) for model in models],
@@ -162,13 +166,13 @@ def _agent(
     )
 
 
-def _shown(to: AgentType, context: Mapping[str, Any] | None) -> str:
-    """A text about as long as what this agent is shown of a job's context."""
-    if not context or to not in (AgentType.MAIN, AgentType.FOLLOWUP):
+def _context_text(agent_type: AgentType, context: Mapping[str, Any] | None) -> str:
+    """Return text about as long as the context that this agent receives, to estimate tokens."""
+    if not context or agent_type not in (AgentType.MAIN, AgentType.FOLLOWUP):
         return ""
     history = context.get("history")
     return str({**context, "history": history[-HISTORY:] if isinstance(history, list) else ""})
 
 
-def _chain(setup: TenantLLMSettings, name: str, *shown: str) -> tuple[LLMConfig, ...]:
-    return setup.chain(name, prompt_tokens=estimated_tokens(shown))
+def _chain(settings: TenantLLMSettings, name: str, *texts: str) -> tuple[LLMConfig, ...]:
+    return settings.chain(name, prompt_tokens=estimated_tokens(texts))

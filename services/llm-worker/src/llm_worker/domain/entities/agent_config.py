@@ -1,4 +1,4 @@
-"""How each agent of the pipeline answers."""
+"""Configuration of the agents in the multi-agent pipeline."""
 
 from dataclasses import dataclass, replace
 from enum import StrEnum
@@ -10,52 +10,50 @@ from shared.kernel.errors import Invalid
 from shared.kernel.ids import TenantId
 
 DEFAULT_AGENTS = "default"
-"""The name of the agents that answer for every configuration without agents of its own."""
-_MOST_RETRIES = 20
+"""The name of the agents used by configurations that have none of their own."""
+_MAX_RETRIES = 20
 
 
 class AgentType(StrEnum):
-    """The agents; the value is what the database and REST say."""
+    """The pipeline's agents. Values are used in the database and the REST API."""
 
     MAIN = "main"
     FALLBACK = "fallback"
-    """Answers what broke the rules, and what nobody gave a usable answer to."""
+    """Replies when the request violates moderation rules or the main agent's reply is invalid."""
     FOLLOWUP = "followup"
     MODERATION = "moderation"
 
 
 class InvalidAgentConfig(Invalid, ValueError):
-    """A number of this agent is out of range."""
-
     code = "invalid_agent_config"
-    message = "A number of this agent is out of range."
+    message = "An agent setting is out of range."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AgentConfig:
-    """One version of one agent. ``tenant_id`` ``None`` is the platform's.
+    """One version of an agent's settings. ``tenant_id`` is ``None`` for a platform default.
 
-    What is ``None`` is as the model's configuration has it.
+    Fields that are ``None`` are inherited from the model configuration.
 
     Raises:
-        InvalidName: a name is none.
+        InvalidName: a name is invalid.
         InvalidAgentConfig: a number is out of range.
     """
 
     name: str
-    """The configuration whose jobs it answers, or ``default``."""
+    """The model configuration whose jobs use this agent, or ``default``."""
     type: AgentType
     template_name: str
     tenant_id: TenantId | None = None
     llm_config_name: str | None = None
-    """The model that it asks; ``None``: the job's own."""
+    """The model to call; ``None`` uses the job's model."""
     temperature: Temperature | None = None
     max_tokens: int | None = None
     max_retries: int | None = None
-    """Tries after the first one within one call; ``None``: LLM_MAX_RETRIES."""
+    """Retries within one call; ``None`` uses LLM_MAX_RETRIES."""
     version: int = 1
     active: bool = True
-    """Whether this is the published version."""
+    """True for the published version."""
 
     def __post_init__(self) -> None:
         checked_name(self.name)
@@ -64,11 +62,11 @@ class AgentConfig:
             checked_name(self.llm_config_name)
         if self.max_tokens is not None and self.max_tokens < 1:
             raise InvalidAgentConfig("max_tokens must be at least 1")
-        if self.max_retries is not None and not 0 <= self.max_retries <= _MOST_RETRIES:
-            raise InvalidAgentConfig(f"max_retries lies in 0 to {_MOST_RETRIES}")
+        if self.max_retries is not None and not 0 <= self.max_retries <= _MAX_RETRIES:
+            raise InvalidAgentConfig(f"max_retries must be between 0 and {_MAX_RETRIES}")
 
     def tuned(self, model: LLMConfig) -> LLMConfig:
-        """The model as this agent asks it: with its own temperature and length of answer."""
+        """Return the model with this agent's temperature and ``max_tokens`` applied."""
         return replace(
             model,
             temperature=model.temperature if self.temperature is None else self.temperature,

@@ -1,4 +1,4 @@
-"""Which model answers, where it lives, and whose key pays for it."""
+"""Model configuration: provider, address, API key, limits and prices."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -21,40 +21,36 @@ from shared.kernel.ids import TenantId
 
 
 class InvalidLLMConfig(Invalid, ValueError):
-    """The settings of this model contradict each other."""
-
     code = "invalid_llm_config"
-    message = "The settings of this model contradict each other."
+    message = "The model configuration is invalid."
 
 
 class KeyNotAllowed(Forbidden):
-    """This configuration may not use that key."""
-
     code = "llm_key_not_allowed"
     message = "This configuration may not use that key."
 
 
 DEFAULT_MAX_TOKENS = 4096
-"""Room for a long answer, and for its question in the smallest contexts of today."""
-_MOST_FALLBACKS = 5
-_LONGEST_LEAST_ANSWER = 10_000
-_DEAREST = Decimal(1_000_000)
-_FINEST_PRICE = Decimal("0.000001")
+"""Enough for a long completion, while leaving space for the prompt in small context windows."""
+_MAX_FALLBACKS = 5
+_MAX_MIN_ANSWER_LENGTH = 10_000
+_PRICE_LIMIT = Decimal(1_000_000)
+_PRICE_STEP = Decimal("0.000001")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LLMConfig:
-    """One named model. ``tenant_id`` ``None`` is a row of the platform, written by its operator.
+    """A named model configuration. ``tenant_id`` is ``None`` for the operator's platform rows.
 
-    The rules for keys hold from construction on:
+    The constructor enforces these API key rules:
 
-    - a variable of the environment is named by platform rows only, and OPENAI_API_KEY and
-      ANTHROPIC_API_KEY travel to that provider's own address, whatever else a row says;
-    - a tenant's row brings its own key and never an environment variable's.
+    - Only platform rows may name an environment variable.
+    - OPENAI_API_KEY and ANTHROPIC_API_KEY are sent only to their provider's own address.
+    - A tenant's row stores its own key.
 
     Raises:
-        InvalidLLMConfig: the address is no http(s) URL, or a number is out of range.
-        KeyNotAllowed: a rule for keys is broken.
+        InvalidLLMConfig: the address is not an http(s) URL, or a number is out of range.
+        KeyNotAllowed: a key rule is violated.
     """
 
     name: str
@@ -65,17 +61,17 @@ class LLMConfig:
     api_key_env: str | None = None
     api_key: ApiKey | None = None
     temperature: Temperature | None = None
-    """``None`` leaves it to the model. It is not sent to a model that refuses it."""
+    """``None`` uses the model's default. Omitted for models that reject it."""
     reasoning_effort: ReasoningEffort | None = None
-    """``None`` leaves it to the model."""
+    """``None`` uses the model's default."""
     preset: Preset | None = None
     """The well-known service behind the address."""
     max_tokens: int = DEFAULT_MAX_TOKENS
     timeout: timedelta | None = None
-    """Longest wait for the whole answer; ``None`` takes LLM_DEFAULT_TIMEOUT_SECONDS."""
+    """Timeout for the whole completion; ``None`` uses LLM_DEFAULT_TIMEOUT_SECONDS."""
     active: bool = True
     min_answer_length: int = 1
-    """Fewer visible characters are no answer."""
+    """A completion with fewer visible characters is rejected."""
     price_in_per_million: Decimal | None = None
     """US dollars for a million tokens of prompt; ``None``: the provider's list price."""
     price_out_per_million: Decimal | None = None
@@ -83,20 +79,20 @@ class LLMConfig:
     """``None``: ``price_in_per_million`` if that is set, else the list price; also for writes."""
     price_cache_write_per_million: Decimal | None = None
     fallbacks: tuple[str, ...] = ()
-    """Models to ask in this order when this one cannot answer."""
+    """Names of the models to try, in order, when this one fails."""
     structured_output: StructuredOutput = StructuredOutput.AUTO
     context_tokens: int | None = None
-    """The largest prompt it takes; ``None``: not known, so everything is tried."""
+    """The maximum prompt size; ``None`` if unknown, in which case any prompt is tried."""
     sees_images: bool = False
-    """Pictures that customers send are shown to it."""
+    """True if customers' images are included in its prompts."""
     version: int = field(default=1, compare=False)
-    """Which of the configurations saved under this name it is; saving makes the next one."""
+    """Incremented each time a configuration is saved under this name."""
 
     def __post_init__(self) -> None:
         if self.max_tokens < 1:
             raise InvalidLLMConfig("max_tokens must be at least 1")
-        if not 1 <= self.min_answer_length <= _LONGEST_LEAST_ANSWER:
-            raise InvalidLLMConfig("min_answer_length lies in 1 to 10000")
+        if not 1 <= self.min_answer_length <= _MAX_MIN_ANSWER_LENGTH:
+            raise InvalidLLMConfig("min_answer_length must be between 1 and 10000")
         if self.context_tokens is not None and self.context_tokens < 1:
             raise InvalidLLMConfig("context_tokens must be at least 1")
         _check_price("price_in_per_million", self.price_in_per_million)
@@ -114,7 +110,7 @@ class LLMConfig:
 
     @property
     def address(self) -> str:
-        """Where calls go: the row's own address, else the provider's.
+        """The base URL for calls: ``base_url`` if set, otherwise the provider's.
 
         Raises:
             InvalidLLMConfig: neither exists.
@@ -141,11 +137,11 @@ class LLMConfig:
 
     @property
     def has_price(self) -> bool:
-        """Whether it needs no price list."""
+        """True if input and output prices are both set, so no price list is needed."""
         return self.price_in_per_million is not None and self.price_out_per_million is not None
 
     def fits(self, prompt_tokens: int) -> bool:
-        """Whether it takes a prompt of that size, as far as is known."""
+        """Return whether a prompt of this size fits the context window, if that is known."""
         return self.context_tokens is None or prompt_tokens <= self.context_tokens
 
     def cost_nanos(self, tokens_in: int, tokens_out: int) -> int:
@@ -153,27 +149,27 @@ class LLMConfig:
         return self.own_prices.cost_nanos(TokenUsage(tokens_in, tokens_out))
 
     def check_key_variable(self, allow: Iterable[str]) -> None:
-        """Make sure that the named variable is one the operator opened for models.
+        """Check that the operator allows ``api_key_env`` to be used as a model key.
 
-        ``allow`` holds names, or patterns with ``*``.
+        ``allow`` holds variable names or patterns with ``*``.
 
         Raises:
-            KeyNotAllowed: it is not.
+            KeyNotAllowed: the variable is not allowed.
         """
         name = self.api_key_env
         if name is not None and not any(fnmatchcase(name, pattern) for pattern in allow):
             raise KeyNotAllowed(f"LLM_KEY_ENV_ALLOW does not list {name}")
 
     def _check_fallbacks(self) -> None:
-        if len(self.fallbacks) > _MOST_FALLBACKS:
-            raise InvalidLLMConfig(f"there are at most {_MOST_FALLBACKS} fallbacks")
+        if len(self.fallbacks) > _MAX_FALLBACKS:
+            raise InvalidLLMConfig(f"at most {_MAX_FALLBACKS} fallbacks are allowed")
         if len({self.name, *self.fallbacks}) <= len(self.fallbacks):
-            raise InvalidLLMConfig("fallbacks are other models, each once")
+            raise InvalidLLMConfig("fallbacks must be other models, without duplicates")
         try:
             for name in self.fallbacks:
                 checked_name(name)
         except InvalidName as error:
-            raise InvalidLLMConfig("a fallback is the name of a model") from error
+            raise InvalidLLMConfig("each fallback must be a valid model name") from error
 
     def _check_preset(self, preset: Preset) -> None:
         if self.provider is not preset.service.provider:
@@ -183,11 +179,11 @@ class LLMConfig:
 
     def _check_key_source(self) -> None:
         if self.tenant_id is not None and self.api_key is None and self.needs_key:
-            raise KeyNotAllowed("a tenant's model brings its own api_key")
+            raise KeyNotAllowed("a tenant's model needs its own api_key")
         if self.api_key_env is None:
             return
         if self.tenant_id is not None:
-            raise KeyNotAllowed("only the operator may name a variable of the environment")
+            raise KeyNotAllowed("only the operator may set api_key_env")
         if self.api_key is not None:
             raise InvalidLLMConfig("give api_key or api_key_env, not both")
         if self.api_key_env in _RESERVED and self.api_key_env != self.provider.own_key_variable:
@@ -207,10 +203,10 @@ _RESERVED = frozenset(
 def _check_price(field: str, price: Decimal | None) -> None:
     if price is None:
         return
-    if not price.is_finite() or not 0 <= price < _DEAREST:
-        raise InvalidLLMConfig(f"{field} lies in 0 to 999999.999999 US dollars")
-    if price != price.quantize(_FINEST_PRICE):
-        raise InvalidLLMConfig(f"{field} has at most 6 decimals")
+    if not price.is_finite() or not 0 <= price < _PRICE_LIMIT:
+        raise InvalidLLMConfig(f"{field} must be between 0 and 999999.999999 US dollars")
+    if price != price.quantize(_PRICE_STEP):
+        raise InvalidLLMConfig(f"{field} must have at most 6 decimals")
 
 
 def _check_address(address: str) -> None:
@@ -218,8 +214,8 @@ def _check_address(address: str) -> None:
         parts = urlsplit(address)
         host, _ = parts.hostname, parts.port
     except ValueError as error:
-        raise InvalidLLMConfig("base_url is not an address") from error
+        raise InvalidLLMConfig("base_url is not a valid URL") from error
     if parts.scheme not in ("http", "https") or not host:
         raise InvalidLLMConfig("base_url must start with http:// or https:// and name a host")
     if parts.username is not None or parts.query or parts.fragment:
-        raise InvalidLLMConfig("base_url holds no user, query or fragment")
+        raise InvalidLLMConfig("base_url must not contain a user, query or fragment")

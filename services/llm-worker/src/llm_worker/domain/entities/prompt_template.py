@@ -1,4 +1,4 @@
-"""System prompts that people write and change while the platform runs."""
+"""Versioned system prompt templates, editable at runtime."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -10,22 +10,20 @@ from shared.kernel.errors import Invalid
 from shared.kernel.ids import TenantId
 
 MAX_BODY_LENGTH = 50_000
-_LONGEST_DESCRIPTION = 500
+_MAX_DESCRIPTION_LENGTH = 500
 
 
 class InvalidPromptTemplate(Invalid, ValueError):
-    """The template cannot be kept as it stands."""
-
     code = "invalid_prompt_template"
-    message = "The template cannot be kept as it stands."
+    message = "The prompt template is invalid."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PromptTemplate:
-    """One version of a named prompt. ``tenant_id`` ``None`` is the platform's.
+    """One version of a named prompt. ``tenant_id`` is ``None`` for a platform default.
 
     Raises:
-        InvalidName, InvalidTemplate: its name, or a place in it, is none.
+        InvalidName, InvalidTemplate: the name or a placeholder is invalid.
         InvalidPromptTemplate: the body is blank or longer than 50000 characters.
     """
 
@@ -35,25 +33,25 @@ class PromptTemplate:
     description: str = ""
     version: int = 1
     active: bool = True
-    """Whether this is the published version, the one that answers."""
+    """True for the published version."""
 
     def __post_init__(self) -> None:
         checked_name(self.name)
         if not self.body.strip() or len(self.body) > MAX_BODY_LENGTH:
-            raise InvalidPromptTemplate(f"body has 1 to {MAX_BODY_LENGTH} characters")
-        if len(self.description) > _LONGEST_DESCRIPTION:
+            raise InvalidPromptTemplate(f"body must have 1 to {MAX_BODY_LENGTH} characters")
+        if len(self.description) > _MAX_DESCRIPTION_LENGTH:
             raise InvalidPromptTemplate(
-                f"description has at most {_LONGEST_DESCRIPTION} characters"
+                f"description must have at most {_MAX_DESCRIPTION_LENGTH} characters"
             )
         if "\0" in self.body + self.description:
-            raise InvalidPromptTemplate("a template holds no NUL")
+            raise InvalidPromptTemplate("a template must not contain NUL characters")
         find_placeholders(self.body)
 
     @property
     def names(self) -> frozenset[str]:
-        """The values that it asks for, the optional ones too."""
-        return frozenset(place.name for place in find_placeholders(self.body))
+        """The names of its placeholders, including optional ones."""
+        return frozenset(placeholder.name for placeholder in find_placeholders(self.body))
 
     def render(self, variables: Mapping[str, Any]) -> str:
-        """The prompt with its values in place; see `template_renderer.render`."""
+        """Return the prompt with its placeholders filled in. See `template_renderer.render`."""
         return render(self.body, variables)

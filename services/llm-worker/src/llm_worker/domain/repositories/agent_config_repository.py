@@ -1,4 +1,4 @@
-"""Where agents are kept."""
+"""The repository interface for agent configurations."""
 
 from collections.abc import Sequence
 from typing import Protocol
@@ -8,57 +8,55 @@ from shared.kernel.errors import NotFound
 
 
 class AgentConfigNotFound(NotFound):
-    """No published agent has this name and type."""
-
     code = "agent_config_not_found"
     message = "No published agent has this name and type."
 
 
 class AgentConfigRepository(Protocol):
-    """Reads for one tenant, whose own published version of an agent wins over the platform's;
-    writes the tenant's own.
+    """One tenant's agents. Its published version overrides the platform's.
 
-    Of each name and type one version is published. Writers raise `VersionTaken` when another one
-    was there at the same moment.
+    Each name and type has at most one published version. Writes affect only the tenant's rows, and
+    raise `VersionTaken` on a concurrent write.
     """
 
     async def get(self, name: str, kind: AgentType) -> AgentConfig:
-        """The published version; raises `AgentConfigNotFound`."""
+        """Return the published version. Raises `AgentConfigNotFound`."""
         ...
 
     async def list(self) -> list[AgentConfig]:
-        """The published version of every agent, by name and type."""
+        """Return the published version of every agent, sorted by name and type."""
         ...
 
     async def versions(self, name: str, kind: AgentType) -> Sequence[AgentConfig]:
-        """What was saved of that agent, the newest first: the tenant's, or the platform's where
-        the tenant has none. Raises `AgentConfigNotFound`.
+        """Return the tenant's versions, or the platform's if it has none, newest first.
+
+        Raises `AgentConfigNotFound`.
         """
         ...
 
     async def save(self, agent: AgentConfig, *, publish: bool = True) -> AgentConfig:
-        """Write the next version of a tenant's agent, and publish it unless told otherwise.
+        """Save the next version of the tenant's agent, and publish it by default.
 
         Raises:
-            PlatformRowsAreReadOnly: it is not this tenant's.
+            PlatformRowsAreReadOnly: the agent does not belong to this tenant.
         """
         ...
 
     async def publish(self, name: str, kind: AgentType, version: int) -> None:
-        """Let that version of the tenant's answer from now on; raises `VersionNotFound`."""
+        """Publish one of the tenant's versions. Raises `VersionNotFound`."""
         ...
 
     async def roll_back(self, name: str, kind: AgentType) -> int:
-        """Publish the version before the published one again; returns it.
+        """Publish the previous version and return its number.
 
         Raises:
-            AgentConfigNotFound: the tenant has published none.
-            NoEarlierVersion: it is the first.
+            AgentConfigNotFound: the tenant has no published version.
+            NoEarlierVersion: the first version is published.
         """
         ...
 
     async def withdraw(self, name: str, kind: AgentType) -> None:
-        """Publish no version of the tenant's any more; the platform's returns.
+        """Unpublish the tenant's version, so that the platform's applies again.
 
         Raises:
             AgentConfigNotFound: the tenant has published none.

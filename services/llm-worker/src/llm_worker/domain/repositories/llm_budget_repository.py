@@ -1,4 +1,4 @@
-"""Where budgets are kept."""
+"""The repository interface for LLM budgets."""
 
 from datetime import timedelta
 from typing import Protocol
@@ -7,25 +7,28 @@ from llm_worker.domain.entities.llm_budget import LLMBudget, LLMUsage
 
 
 class LLMBudgetRepository(Protocol):
-    """The budget of one tenant. Days are those of its time zone, by the database's clock."""
+    """One tenant's budget. Days follow its time zone and the database clock."""
 
     async def get(self) -> LLMBudget:
-        """The limits; a tenant that never set any has none."""
+        """Return the limits, which are all ``None`` if the tenant never set any."""
         ...
 
     async def save(self, budget: LLMBudget) -> None:
-        """Replace them all. Workers obey with the next job they take, and look again at those that
-        wait because of the old ones."""
+        """Replace all limits.
+
+        They apply from the next job on. Jobs that the old limits postponed are checked again.
+        """
         ...
 
     async def today(self) -> LLMUsage: ...
 
     async def check(self) -> timedelta:
-        """Make sure that another job may be accepted; how long it may have to wait for the budget:
-        until the day turns, where the tenant wants jobs to wait for that.
+        """Check that a new job may be accepted, and return how long it may wait for budget.
+
+        The wait is the rest of the day if the policy is ``queue``, and zero otherwise.
 
         Raises:
-            LLMBudgetSpent: a day's limit is reached, and the tenant wants jobs refused then;
-                ``retry_after`` is the time until the day turns.
+            LLMBudgetSpent: a daily limit is reached and the policy is ``refuse``. ``retry_after``
+                is the time until the next day.
         """
         ...

@@ -1,4 +1,4 @@
-"""Where model configurations are kept."""
+"""The repository interface for model configurations."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -10,22 +10,18 @@ from shared.kernel.errors import Conflict, NotFound
 
 
 class LLMConfigNotFound(NotFound):
-    """No active model has this name."""
-
     code = "llm_config_not_found"
     message = "No active model has this name."
 
 
 class LLMConfigChanged(Conflict):
-    """Somebody else saved this model at the same moment."""
-
     code = "llm_config_changed"
-    message = "Somebody else saved this model at the same moment."
+    message = "This model was changed by another request. Try again."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LLMConfigVersion:
-    """A configuration as it was saved once."""
+    """One saved version of a model configuration."""
 
     version: int
     created_at: datetime
@@ -33,36 +29,37 @@ class LLMConfigVersion:
 
 
 class LLMConfigRepository(Protocol):
-    """Reads for one tenant, whose own row of a name wins over the platform's."""
+    """One tenant's model configurations. Its rows override platform rows of the same name."""
 
     async def get(self, name: str) -> LLMConfig:
-        """The latest active version of that name; raises `LLMConfigNotFound`."""
+        """Return the latest active version. Raises `LLMConfigNotFound`."""
         ...
 
     async def list(self, *, inactive: bool = False) -> list[LLMConfig]:
-        """Every model this tenant may use, the latest active version of each name, by name.
+        """Return the latest active version of every model available to the tenant, by name.
 
-        ``inactive`` adds the names without an active version, as they were last.
+        ``inactive`` adds the latest version of each model that has no active one.
         """
         ...
 
     async def versions(self, name: str) -> Sequence[LLMConfigVersion]:
-        """What was saved under that name, the newest first: the tenant's, or the platform's where
-        the tenant has none. Raises `LLMConfigNotFound`.
+        """Return the tenant's versions, or the platform's if it has none, newest first.
+
+        Raises `LLMConfigNotFound`.
         """
         ...
 
     async def save(self, config: LLMConfig) -> int:
-        """Write the next version of a tenant's model, its key sealed; returns that version.
+        """Save the next version of a tenant's model, with its key encrypted; return the version.
 
         Raises:
-            KeyNotAllowed: the row would not be this tenant's; platform rows are the operator's.
-            LLMConfigChanged: another writer took the version.
+            KeyNotAllowed: the configuration does not belong to this tenant.
+            LLMConfigChanged: another writer saved the same version.
         """
         ...
 
     async def deactivate(self, name: str) -> None:
-        """Put all versions of a tenant's model out of use; the platform's of that name returns.
+        """Deactivate all versions of a tenant's model, so that the platform's applies again.
 
         Raises:
             LLMConfigNotFound: the tenant has no active model of its own by that name.

@@ -1,4 +1,4 @@
-"""Where prompt templates are kept."""
+"""The repository interface for prompt templates."""
 
 from collections.abc import Sequence
 from typing import Protocol
@@ -8,61 +8,59 @@ from shared.kernel.errors import NotFound
 
 
 class PromptTemplateNotFound(NotFound):
-    """No published template has this name."""
-
     code = "prompt_template_not_found"
     message = "No published template has this name."
 
 
 class PromptTemplateRepository(Protocol):
-    """Reads for one tenant, whose own published version of a name wins over the platform's; writes
-    the tenant's own.
+    """One tenant's templates. Its published version overrides the platform's.
 
-    Of each name one version is published. Writers raise `VersionTaken` when another one was there
-    at the same moment.
+    Each name has at most one published version. Writes affect only the tenant's rows, and raise
+    `VersionTaken` on a concurrent write.
     """
 
     async def get(self, name: str) -> PromptTemplate:
-        """The published version; raises `PromptTemplateNotFound`."""
+        """Return the published version. Raises `PromptTemplateNotFound`."""
         ...
 
     async def get_version(self, name: str, version: int) -> PromptTemplate:
-        """One of `versions`; raises `VersionNotFound`."""
+        """Return one of `versions`. Raises `VersionNotFound`."""
         ...
 
     async def list(self) -> list[PromptTemplate]:
-        """The published version of every name, by name."""
+        """Return the published version of every template, sorted by name."""
         ...
 
     async def versions(self, name: str) -> Sequence[PromptTemplate]:
-        """What was saved under that name, the newest first: the tenant's, or the platform's where
-        the tenant has none. Raises `PromptTemplateNotFound`.
+        """Return the tenant's versions, or the platform's if it has none, newest first.
+
+        Raises `PromptTemplateNotFound`.
         """
         ...
 
     async def save(self, template: PromptTemplate, *, publish: bool = True) -> PromptTemplate:
-        """Write the next version of a tenant's template, and publish it unless told otherwise.
+        """Save the next version of the tenant's template, and publish it by default.
 
         Raises:
-            PlatformRowsAreReadOnly: it is not this tenant's.
+            PlatformRowsAreReadOnly: the template does not belong to this tenant.
         """
         ...
 
     async def publish(self, name: str, version: int) -> None:
-        """Let that version of the tenant's answer from now on; raises `VersionNotFound`."""
+        """Publish one of the tenant's versions. Raises `VersionNotFound`."""
         ...
 
     async def roll_back(self, name: str) -> int:
-        """Publish the version before the published one again; returns it.
+        """Publish the previous version and return its number.
 
         Raises:
-            PromptTemplateNotFound: the tenant has published none of that name.
-            NoEarlierVersion: it is the first.
+            PromptTemplateNotFound: the tenant has no published version.
+            NoEarlierVersion: the first version is published.
         """
         ...
 
     async def withdraw(self, name: str) -> None:
-        """Publish no version of the tenant's any more; the platform's of that name returns.
+        """Unpublish the tenant's version, so that the platform's applies again.
 
         Raises:
             PromptTemplateNotFound: the tenant has published none of that name.

@@ -1,4 +1,4 @@
-"""What follows when a job's run has failed: another try, and when, or the end."""
+"""The retry policy for failed job runs."""
 
 import random
 from dataclasses import dataclass
@@ -7,28 +7,31 @@ from datetime import timedelta
 from shared.kernel.errors import DomainError, TooMany, Unavailable
 from shared.messaging.delays import DELAY_TIERS, delay_tier
 
-_SPREAD = 0.5
-"""Jobs that failed together come back over this share of their delay more, not at once."""
-_LEAST_WAIT = DELAY_TIERS[1]
-"""Where a wait is told: shorter ones were already waited for within the call, and thousands of jobs
-must not come back every second while one of them tries whether the provider is there again."""
-_HOPELESS = frozenset({"model_key_invalid", "model_quota_spent"})
-"""What opens a breaker and does not get better by waiting."""
+_JITTER = 0.5
+"""Jitter, as a fraction of the delay, so that jobs that failed together do not retry together."""
+_MIN_RETRY_AFTER = DELAY_TIERS[1]
+"""The minimum delay after a Retry-After.
+
+Shorter delays were already handled within the call. Thousands of jobs must not retry every second
+while one of them probes the provider.
+"""
+_PERMANENT_CAUSES = frozenset({"model_key_invalid", "model_quota_spent"})
+"""Errors that open a circuit breaker and that waiting does not fix."""
 
 
 @dataclass(frozen=True, slots=True)
 class TryAgain:
     delay: timedelta
-    """At least a rung of the ladder of delays, and what the provider asked for."""
+    """At least one backoff tier, and at least the provider's Retry-After."""
     counted: bool
-    """Whether it is one of the job's ``max_retries``; waiting is not."""
+    """True if this attempt counts towards the job's ``max_retries``."""
 
 
 @dataclass(frozen=True, slots=True)
 class GiveUp:
     code: str
     error: str
-    """A sentence."""
+    """A message for the user."""
 
 
 def decide_retry(
@@ -40,27 +43,29 @@ def decide_retry(
     left: timedelta,
     rng: random.Random,
 ) -> TryAgain | GiveUp:
-    """Decide by the kind of error.
+    """Decide whether a failed job is retried, and after what delay.
 
-    Only what is unavailable is tried again, and not where a key is refused. Where nothing was
-    ``called`` (a breaker is open), and where the provider said how long to wait, the job waits and
-    no retry is counted; what bounds it then is the deadline, until which ``left`` remains.
-    Otherwise the delay is the next rung for each retry.
+    Only temporary errors are retried, and never a rejected key or an exhausted quota. If no model
+    was ``called`` (a circuit is open) or the provider sent Retry-After, the retry is not counted
+    and only ``left``, the time until the deadline, limits it. Otherwise each retry uses the next
+    backoff tier.
     """
     if not isinstance(error, Unavailable | TooMany):
         return GiveUp(error.code, error.detail)
     cause = error.data.get("cause")
-    if cause in _HOPELESS:
+    if cause in _PERMANENT_CAUSES:
         return GiveUp(cause, error.detail)
     if left <= timedelta(0):
         return GiveUp("job_deadline_exceeded", f"The deadline passed. {error.detail}")
-    told = error.retry_after
-    counted = called and told is None
+    retry_after = error.retry_after
+    counted = called and retry_after is None
     if counted and retry_count >= max_retries:
         return GiveUp(error.code, f"{error.detail} (after {retry_count} retries)")
-    least = DELAY_TIERS[min(retry_count, len(DELAY_TIERS) - 1)]
-    if told is not None:
-        least = max(told, delay_tier(told), _LEAST_WAIT)
-    if least >= left:
+    min_delay = DELAY_TIERS[min(retry_count, len(DELAY_TIERS) - 1)]
+    if retry_after is not None:
+        min_delay = max(retry_after, delay_tier(retry_after), _MIN_RETRY_AFTER)
+    if min_delay >= left:
         return GiveUp(error.code, f"{error.detail} (the deadline leaves no time for another try)")
-    return TryAgain(least + min(least * _SPREAD, (left - least) / 2) * rng.random(), counted)
+    return TryAgain(
+        min_delay + min(min_delay * _JITTER, (left - min_delay) / 2) * rng.random(), counted
+    )

@@ -1,4 +1,4 @@
-"""The days on which providers switch their chat models off.
+"""Announced retirement dates of providers' chat models.
 
 No installed library publishes these dates for all providers, so they are listed here, from the
 providers' deprecation notices as of December 2026. A test compares them with the Anthropic SDK.

@@ -1,8 +1,8 @@
-"""Filling in templates: names and values, and nothing that could be a program.
+"""Placeholder substitution for prompt templates, without any code execution.
 
-``{{ name }}`` is a value, ``{{ order.total }}`` a value inside one, and ``{{ note? }}`` one that
-may be missing. A value is plain JSON; a template reaches into objects by their keys and into
-nothing else, so no attribute, method or index of anything in this process can be named.
+``{{ name }}`` inserts a variable, ``{{ order.total }}`` a nested value and ``{{ note? }}`` an
+optional one. Variables are plain JSON and are accessed only by mapping key, so a template cannot
+reach Python attributes, methods or indexes.
 """
 
 import json
@@ -14,63 +14,59 @@ from typing import Any
 from shared.kernel.errors import Invalid
 
 MAX_RENDERED_LENGTH = 200_000
-"""Characters that a rendered template may have."""
+"""Maximum length of a rendered template, in characters."""
 
-_PLACE = re.compile(r"\{\{\s*([A-Za-z_]\w*(?:\.\w+)*)(\?)?\s*\}\}", re.ASCII)
+_PLACEHOLDER = re.compile(r"\{\{\s*([A-Za-z_]\w*(?:\.\w+)*)(\?)?\s*\}\}", re.ASCII)
 _OPENING = "{{"
 
 
 class InvalidTemplate(Invalid, ValueError):
-    """The template has a place that is no name."""
-
     code = "invalid_template"
-    message = "The template has a place that is no name."
+    message = "The template has an invalid placeholder."
 
 
 class TemplateValuesMissing(Invalid):
-    """Values of the template are missing. ``data['names']`` lists them."""
+    """Required variables are missing. ``data['names']`` lists them."""
 
     code = "template_values_missing"
-    message = "Values of the template are missing. ``data['names']`` lists them."
+    message = "Values of the template are missing."
 
 
 class TemplateValueInvalid(Invalid):
-    """A value is no plain JSON. ``data['name']`` says which."""
+    """A variable is not plain JSON. ``data['name']`` names it."""
 
     code = "template_value_invalid"
-    message = "A value is no plain JSON. ``data['name']`` says which."
+    message = "A template variable is not plain JSON."
 
 
 class RenderedTooLong(Invalid):
-    """With these values the template is longer than 200000 characters."""
-
     code = "rendered_template_too_long"
-    message = "With these values the template is longer than 200000 characters."
+    message = "The rendered template is longer than 200000 characters."
 
 
 @dataclass(frozen=True, slots=True)
 class Placeholder:
-    """Where a value goes."""
+    """A ``{{ name }}`` placeholder in a template."""
 
     name: str
     optional: bool
 
 
 def find_placeholders(body: str) -> list[Placeholder]:
-    """The places of a template, in order. Raises `InvalidTemplate`."""
+    """Return a template's placeholders, in order. Raises `InvalidTemplate`."""
     return [part for part in _parts(body) if isinstance(part, Placeholder)]
 
 
 def render(body: str, variables: Mapping[str, Any]) -> str:
-    """The template with its values in place; what a value says is never read as a template.
+    """Fill in the placeholders. Inserted values are never parsed as templates.
 
-    Texts go in as they are, everything else as JSON. A value that is null is missing.
+    Strings are inserted unchanged and other values as JSON. Null counts as missing.
 
     Raises:
-        InvalidTemplate: a place is no name.
-        TemplateValuesMissing: all that are missing and not optional, by name.
-        TemplateValueInvalid: a value is no plain JSON.
-        RenderedTooLong: the result would be.
+        InvalidTemplate: a placeholder is malformed.
+        TemplateValuesMissing: required variables are missing.
+        TemplateValueInvalid: a value is not plain JSON.
+        RenderedTooLong: the result exceeds `MAX_RENDERED_LENGTH`.
     """
     if _OPENING not in body and len(body) <= MAX_RENDERED_LENGTH:
         return body
@@ -78,7 +74,7 @@ def render(body: str, variables: Mapping[str, Any]) -> str:
     texts: dict[str, str | None] = {}
     for part in parts:
         if isinstance(part, Placeholder) and part.name not in texts:
-            texts[part.name] = _text(part.name, _found(part.name, variables))
+            texts[part.name] = _text(part.name, _lookup(part.name, variables))
     missing = sorted(
         {
             part.name
@@ -90,7 +86,7 @@ def render(body: str, variables: Mapping[str, Any]) -> str:
         raise TemplateValuesMissing(
             f"Values of the template are missing: {', '.join(missing)}", names=missing
         )
-    return _joined(
+    return _join_within_limit(
         texts[part.name] or "" if isinstance(part, Placeholder) else part for part in parts
     )
 
@@ -98,10 +94,10 @@ def render(body: str, variables: Mapping[str, Any]) -> str:
 def _parts(body: str) -> Iterator[str | Placeholder]:
     position = 0
     while (opening := body.find(_OPENING, position)) >= 0:
-        found = _PLACE.match(body, opening)
+        found = _PLACEHOLDER.match(body, opening)
         if found is None:
             raise InvalidTemplate(
-                f"what stands at character {opening + 1} is no name: write {{{{ name }}}},"
+                f"invalid placeholder at character {opening + 1}: write {{{{ name }}}},"
                 " {{ name.key }} or {{ name? }}",
                 position=opening,
             )
@@ -111,7 +107,7 @@ def _parts(body: str) -> Iterator[str | Placeholder]:
     yield body[position:]
 
 
-def _found(name: str, variables: Mapping[str, Any]) -> Any:
+def _lookup(name: str, variables: Mapping[str, Any]) -> Any:
     value: Any = variables
     for key in name.split("."):
         if not isinstance(value, Mapping):
@@ -126,10 +122,10 @@ def _text(name: str, value: Any) -> str | None:
     try:
         return json.dumps(value, ensure_ascii=False, allow_nan=False, separators=(",", ":"))
     except (TypeError, ValueError, RecursionError) as error:
-        raise TemplateValueInvalid(f"{name} is no plain JSON", name=name) from error
+        raise TemplateValueInvalid(f"{name} is not plain JSON", name=name) from error
 
 
-def _joined(texts: Iterator[str]) -> str:
+def _join_within_limit(texts: Iterator[str]) -> str:
     rendered: list[str] = []
     length = 0
     for text in texts:

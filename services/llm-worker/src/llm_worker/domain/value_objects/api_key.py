@@ -1,11 +1,11 @@
-"""A provider's key in memory."""
+"""A provider's API key."""
 
 from dataclasses import dataclass, field
 
 
 @dataclass(frozen=True, slots=True)
 class ApiKey:
-    """Shows itself to nobody who does not ask by name: not in reprs, logs or tracebacks."""
+    """A secret that is masked in reprs, logs and tracebacks. Read it with `get_secret_value`."""
 
     _value: str = field(repr=False)
 

@@ -1,4 +1,4 @@
-"""The name by which a provider knows a model."""
+"""A provider's identifier for a model."""
 
 from dataclasses import dataclass
 
@@ -6,15 +6,13 @@ from shared.kernel.errors import Invalid
 
 
 class InvalidModelName(Invalid, ValueError):
-    """A model name is 1 to 200 printable characters without spaces around it."""
-
     code = "invalid_model_name"
-    message = "A model name is 1 to 200 printable characters without spaces around it."
+    message = "A model name must be 1 to 200 printable characters without surrounding spaces."
 
 
 @dataclass(frozen=True, slots=True)
 class ModelName:
-    """Taken as the provider writes it: ``gpt-5-mini``, ``qwen3:8b``, ``meta/llama-4``."""
+    """A model name in the provider's spelling: ``gpt-5-mini``, ``qwen3:8b``, ``meta/llama-4``."""
 
     value: str
 

@@ -1,19 +1,17 @@
-"""The names by which configurations and templates are called."""
+"""Validation of configuration and template names."""
 
 from shared.kernel.errors import Invalid
 
-_LONGEST = 100
+_MAX_LENGTH = 100
 
 
 class InvalidName(Invalid, ValueError):
-    """A name has 1 to 100 printable characters without spaces around it."""
-
     code = "invalid_name"
-    message = "A name has 1 to 100 printable characters without spaces around it."
+    message = "A name must be 1 to 100 printable characters without surrounding spaces."
 
 
 def checked_name(name: str) -> str:
-    """The name itself. Raises `InvalidName`."""
-    if not 1 <= len(name) <= _LONGEST or name != name.strip() or not name.isprintable():
+    """Return the name if it is valid. Raises `InvalidName`."""
+    if not 1 <= len(name) <= _MAX_LENGTH or name != name.strip() or not name.isprintable():
         raise InvalidName
     return name

@@ -1,10 +1,10 @@
-"""Who answers a prompt."""
+"""The supported model providers."""
 
 from enum import StrEnum
 
 
 class ProviderType(StrEnum):
-    """The kinds of model this platform can talk to; the value is what the database and REST say."""
+    """A kind of model API. Values are used in the database and the REST API."""
 
     OPENAI = "openai"
     ANTHROPIC = "anthropic"
@@ -36,22 +36,22 @@ class ProviderType(StrEnum):
 
     @property
     def is_remote(self) -> bool:
-        """Whether a call leaves this process."""
+        """True if calls go over the network."""
         return self not in (ProviderType.OFFLINE, ProviderType.SCRIPTED)
 
     @property
     def is_self_hosted(self) -> bool:
-        """Whether every installation has an address of its own, and may ask for no key."""
+        """True if the provider has no fixed address and may need no key."""
         return self.is_remote and self.own_base_url is None
 
     @property
     def own_base_url(self) -> str | None:
-        """The provider's own address; ``None`` where every installation has its own."""
+        """The provider's official address, or ``None`` if it has none."""
         return _OWN_BASE_URLS.get(self)
 
     @property
     def own_key_variable(self) -> str | None:
-        """The variable that holds this provider's key and may be sent to nobody else."""
+        """The environment variable with this provider's key, which is sent to no other host."""
         return _OWN_KEY_VARIABLES.get(self)
 
 

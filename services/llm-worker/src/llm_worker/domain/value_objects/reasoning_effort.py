@@ -1,4 +1,4 @@
-"""How long a reasoning model thinks before it answers."""
+"""The reasoning effort setting of reasoning models."""
 
 from enum import StrEnum
 

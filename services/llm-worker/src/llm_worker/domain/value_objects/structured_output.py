@@ -1,16 +1,16 @@
-"""How a model is made to answer in a given form."""
+"""Methods of requesting structured output from a model."""
 
 from enum import StrEnum
 
 
 class StructuredOutput(StrEnum):
-    """The value is what the database and REST say."""
+    """A structured output method. Values are used in the database and the REST API."""
 
     AUTO = "auto"
-    """What the provider does best."""
+    """Use the best method for the provider."""
     JSON_SCHEMA = "json_schema"
-    """The provider holds the answer to a schema; the form is also described in words."""
+    """The provider enforces a JSON schema, which the prompt also describes."""
     TOOL = "tool"
-    """The form is a tool that the model must call."""
+    """The schema is a tool that the model must call."""
     JSON_TEXT = "json_text"
-    """The form is described in words; for models that know nothing better."""
+    """Only the prompt describes the schema; for models that support nothing else."""

@@ -1,4 +1,4 @@
-"""How freely a model may choose its words."""
+"""A model's sampling temperature."""
 
 from dataclasses import dataclass
 
@@ -6,15 +6,13 @@ from shared.kernel.errors import Invalid
 
 
 class InvalidTemperature(Invalid, ValueError):
-    """Temperature must be between 0.0 and 2.0."""
-
     code = "invalid_temperature"
     message = "Temperature must be between 0.0 and 2.0."
 
 
 @dataclass(frozen=True, slots=True)
 class Temperature:
-    """0.0 repeats itself, 2.0 is the widest any provider takes."""
+    """A temperature from 0.0 (most deterministic) to 2.0 (the highest that providers accept)."""
 
     value: float
 

@@ -1,4 +1,4 @@
-"""This process's circuit breakers, told to the cache and reset by its topic."""
+"""Circuit breaker status and reset requests, exchanged through the cache."""
 
 import asyncio
 import os
@@ -28,8 +28,10 @@ log = structlog.get_logger()
 
 
 class BreakerStatusPublisher:
-    """Shows how the breakers stand, every five seconds and after each reset. A cache that is away
-    hears nothing, and nobody waits for it."""
+    """Publishes this process's breaker states every five seconds and after each reset.
+
+    Publishing is best effort: a cache outage blocks nothing.
+    """
 
     def __init__(self, cache: Cache, circuits: CircuitBreakerRegistry, service: str) -> None:
         self._cache = cache
@@ -38,11 +40,11 @@ class BreakerStatusPublisher:
 
     @asynccontextmanager
     async def kept(self) -> AsyncIterator[None]:
-        """Show and listen while the block runs."""
+        """Publish states and handle reset requests while the block runs."""
         async with self._cache.subscribe(RESETS) as requests:
             tasks = [
-                asyncio.create_task(self._show_regularly(), name="breaker board"),
-                asyncio.create_task(self._reset_when_asked(requests), name="breaker resets"),
+                asyncio.create_task(self._publish_periodically(), name="breaker board"),
+                asyncio.create_task(self._handle_resets(requests), name="breaker resets"),
             ]
             try:
                 yield
@@ -50,16 +52,16 @@ class BreakerStatusPublisher:
                 await cancel_and_wait(tasks)
 
     async def show(self) -> None:
-        """Show them now."""
-        pictures = [_picture(each) for each in self._circuits.statistics()]
-        await publish_snapshot(self._cache, WorkerSnapshot(self.worker, pictures))
+        """Publish the current states."""
+        snapshots = [_snapshot(each) for each in self._circuits.statistics()]
+        await publish_snapshot(self._cache, WorkerSnapshot(self.worker, snapshots))
 
-    async def _show_regularly(self) -> None:
+    async def _publish_periodically(self) -> None:
         while True:
             await self.show()
             await asyncio.sleep(PUBLISH_INTERVAL.total_seconds())
 
-    async def _reset_when_asked(self, requests: AsyncIterator[bytes]) -> None:
+    async def _handle_resets(self, requests: AsyncIterator[bytes]) -> None:
         async for message in requests:
             request = read_request(message)
             if request is None:
@@ -70,14 +72,16 @@ class BreakerStatusPublisher:
             await acknowledge_reset(self._cache, request, self.worker, reset)
 
 
-def _picture(seen: CircuitStatistics) -> BreakerSnapshot:
+def _snapshot(statistics: CircuitStatistics) -> BreakerSnapshot:
     return BreakerSnapshot(
-        name=seen.name,
-        state=seen.state.value,
-        calls=seen.calls,
-        failures=seen.failures,
-        refused=seen.refused,
-        opened=seen.opened,
-        cause=seen.cause,
-        retry_in_seconds=None if seen.retry_in is None else round(seen.retry_in.total_seconds(), 1),
+        name=statistics.name,
+        state=statistics.state.value,
+        calls=statistics.calls,
+        failures=statistics.failures,
+        refused=statistics.refused,
+        opened=statistics.opened,
+        cause=statistics.cause,
+        retry_in_seconds=None
+        if statistics.retry_in is None
+        else round(statistics.retry_in.total_seconds(), 1),
     )

@@ -1,4 +1,4 @@
-"""Word about jobs on the cache's topics; `shared.jobs` says what the messages look like."""
+"""Job status notifications over cache pub/sub. `shared.jobs` defines the messages."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -9,13 +9,13 @@ from shared.cache.port import Cache
 from shared.jobs import progress_topic, status_notification, topic
 from shared.kernel.ids import TenantId
 
-_LONGEST_RESULT = 20_000
-"""Characters: a longer one is read from the row by those who wait for it."""
+_MAX_RESULT_LENGTH = 20_000
+"""In characters. Subscribers read a longer result from the database."""
 
 
 @dataclass(frozen=True, slots=True)
 class CacheJobNotifier:
-    """Keeps the promise of `JobNotifier`."""
+    """Implements `JobNotifier` with cache pub/sub."""
 
     cache: Cache
 
@@ -27,8 +27,10 @@ class CacheJobNotifier:
         run: int,
         ended: Mapping[str, Any] | None = None,
     ) -> None:
-        if ended is not None and len(ended["result"]) > _LONGEST_RESULT:
+        if ended is not None and len(ended["result"]) > _MAX_RESULT_LENGTH:
             ended = None
         has_begun = status == "PROCESSING"
-        where = (progress_topic if has_begun else topic)(tenant_id, job_id)
-        await self.cache.publish(where, status_notification(status, run, ended), may_wait=has_begun)
+        job_topic = (progress_topic if has_begun else topic)(tenant_id, job_id)
+        await self.cache.publish(
+            job_topic, status_notification(status, run, ended), may_wait=has_begun
+        )

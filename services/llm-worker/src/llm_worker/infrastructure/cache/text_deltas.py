@@ -1,4 +1,4 @@
-"""The text of a job's answer, told while it is written to whoever listens just now."""
+"""Streaming of a job's completion text to subscribers, through the cache."""
 
 import asyncio
 import re
@@ -11,14 +11,14 @@ from shared.cache.port import Cache
 from shared.jobs import delta_notification, progress_topic, reset_notification
 from shared.messaging.cancellation import cancel_and_wait
 
-_PAUSE = 0.1
-"""Seconds between two messages: a reader cannot tell, and a model may send a word in each."""
+_INTERVAL_SECONDS = 0.1
+"""Seconds between messages. Models may send one word per chunk, so chunks are combined."""
 _OPEN_TAG = re.compile(r"<[^<>]{0,200}\Z")
-"""What may yet become the tag of a thought."""
+"""An unfinished tag at the end of the text, which may turn out to be a reasoning tag."""
 
 
 class TextDeltas:
-    """Keeps the promise of `TextStream`. Reasoning is not told; a new attempt begins anew."""
+    """Implements `TextStream`. Reasoning is removed, and each new attempt resets the text."""
 
     def __init__(self, cache: Cache, job: RunningJob) -> None:
         self._cache = cache
@@ -34,37 +34,37 @@ class TextDeltas:
         self._changed.set()
 
     def add(self, text: str) -> None:
-        """More text; what no answer may be as long as is not kept."""
+        """Append text, up to the maximum length of a completion."""
         if text and len(self._text) < MAX_COMPLETION_CHARACTERS:
             self._text += text[: MAX_COMPLETION_CHARACTERS - len(self._text)]
             self._changed.set()
 
     async def tell(self) -> None:
-        """Tell what is new, every tenth of a second at most, until cancelled."""
-        attempt, told = 0, ""
+        """Publish new text at most ten times a second, until cancelled."""
+        attempt, published = 0, ""
         while True:
             await self._changed.wait()
             self._changed.clear()
             visible = strip_reasoning(_OPEN_TAG.sub("", self._text))
-            if attempt != self._attempt or not visible.startswith(told):
-                attempt, told = self._attempt, ""
+            if attempt != self._attempt or not visible.startswith(published):
+                attempt, published = self._attempt, ""
                 await self._cache.publish(self._topic, reset_notification(self._run, attempt))
-            if visible != told:
-                new, told = visible[len(told) :], visible
+            if visible != published:
+                new, published = visible[len(published) :], visible
                 await self._cache.publish(self._topic, delta_notification(self._run, attempt, new))
-            await asyncio.sleep(_PAUSE)
+            await asyncio.sleep(_INTERVAL_SECONDS)
 
 
 def text_deltas(cache: Cache, job: RunningJob) -> AbstractAsyncContextManager[TextDeltas | None]:
-    """The stream of a job that wants one, told in the background."""
-    return _told(cache, job) if job.stream else nullcontext()
+    """Return a context that publishes the job's text in the background, if the job streams."""
+    return _publishing(cache, job) if job.stream else nullcontext()
 
 
 @asynccontextmanager
-async def _told(cache: Cache, job: RunningJob) -> AsyncIterator[TextDeltas]:
+async def _publishing(cache: Cache, job: RunningJob) -> AsyncIterator[TextDeltas]:
     deltas = TextDeltas(cache, job)
-    telling = asyncio.create_task(deltas.tell())
+    publisher = asyncio.create_task(deltas.tell())
     try:
         yield deltas
     finally:
-        await cancel_and_wait([telling])
+        await cancel_and_wait([publisher])

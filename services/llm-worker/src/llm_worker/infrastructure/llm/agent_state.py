@@ -1,4 +1,4 @@
-"""What the agents of one job hand on to each other."""
+"""The state that the pipeline's graph nodes share."""
 
 from typing import Annotated, Any, Literal, TypedDict
 
@@ -7,12 +7,12 @@ from langgraph.graph.message import add_messages
 
 
 class AgentState(TypedDict):
-    """The graph's state; it holds data alone, so that a graph serves any number of jobs."""
+    """The graph state. It holds only data, so one compiled graph serves all jobs."""
 
     messages: Annotated[list[BaseMessage], add_messages]
-    """The history that the job brought, and its prompt as the last one."""
+    """The job's history, followed by its prompt."""
     agent_type: Literal["main", "fallback", "followup", "moderation"]
-    """Whose turn it is; at the end, who really answered."""
+    """The agent to run next; at the end, the agent that replied."""
     context: dict[str, Any]
     needs_moderation: bool
     moderation_result: dict[str, Any] | None
@@ -20,4 +20,4 @@ class AgentState(TypedDict):
     retry_count: int
     final_response: str | None
     error: str | None
-    """The code of what was wrong with the main agent's answer."""
+    """The error code if the main agent's reply was invalid."""

@@ -1,4 +1,4 @@
-"""Trying again: how often, after how long, and when another try would only add to the trouble."""
+"""Retries with exponential backoff, jitter and retry budgets."""
 
 import asyncio
 import random
@@ -16,18 +16,18 @@ T = TypeVar("T")
 Sleep = Callable[[float], Awaitable[None]]
 Monotonic = Callable[[], float]
 
-_DICE = random.Random()
-_SPREAD = 0.5
-"""Callers that were told the same Retry-After come back over this share of it more, not at once."""
-_MOST_ACCOUNTS = 1024
+_RANDOM = random.Random()
+_RETRY_AFTER_JITTER = 0.5
+"""Jitter added to Retry-After, as a fraction of it, so that callers do not retry together."""
+_MAX_ACCOUNTS = 1024
 
 
 @dataclass(frozen=True, slots=True)
 class BackoffConfig:
-    """Exponential growth up to a cap, in seconds.
+    """Capped exponential backoff, in seconds.
 
-    ``jitter_factor`` is the share of a delay that chance decides. 1.0 is full jitter: anything
-    from nothing to the whole delay, so that callers who failed together do not return together.
+    ``jitter_factor`` is the random fraction of a delay. 1.0 is full jitter: anything from zero to
+    the whole delay.
     """
 
     initial_delay: float = 1.0
@@ -36,24 +36,23 @@ class BackoffConfig:
     jitter_factor: float = 1.0
 
     def delay(self, retry: int, dice: random.Random, told: timedelta | None = None) -> float:
-        """Seconds before retry number ``retry``, counted from 1.
+        """Return the seconds to wait before retry number ``retry``, counted from 1.
 
-        ``told`` is the server's Retry-After: never less than that, and more than ``max_delay`` if
-        it says so.
+        ``told`` is the server's Retry-After. It is a lower bound, even above ``max_delay``.
         """
-        whole = self.initial_delay
-        for _ in range(retry - 1):  # by steps, because 2.0 ** 2000 is an error
-            whole = min(whole * self.multiplier, self.max_delay)
-        own = min(whole, self.max_delay) * (1 - self.jitter_factor * dice.random())
+        base = self.initial_delay
+        for _ in range(retry - 1):  # a loop, because 2.0 ** 2000 overflows
+            base = min(base * self.multiplier, self.max_delay)
+        jittered = min(base, self.max_delay) * (1 - self.jitter_factor * dice.random())
         if told is None:
-            return own
-        return max(own, told.total_seconds() * (1 + _SPREAD * dice.random()))
+            return jittered
+        return max(jittered, told.total_seconds() * (1 + _RETRY_AFTER_JITTER * dice.random()))
 
 
 class RetryBudget:
-    """Retries to one provider: a tenth of the first attempts of the last minute, at least three.
+    """A cap on retries to one provider: 10% of the last minute's first attempts, at least three.
 
-    With it an outage costs a provider little more traffic than an ordinary minute.
+    It keeps retries from multiplying the traffic during an outage.
     """
 
     def __init__(
@@ -68,30 +67,30 @@ class RetryBudget:
         self._floor = floor
         self._window = window_seconds
         self._monotonic = monotonic
-        self._first: deque[float] = deque()
-        self._again: deque[float] = deque()
+        self._first_attempts: deque[float] = deque()
+        self._retries: deque[float] = deque()
 
     def first_attempt(self) -> None:
-        self._forget()
-        self._first.append(self._monotonic())
+        self._drop_expired()
+        self._first_attempts.append(self._monotonic())
 
     def take(self) -> bool:
         """Spend one retry if there is one left."""
-        self._forget()
-        if len(self._again) >= max(self._floor, self._share * len(self._first)):
+        self._drop_expired()
+        if len(self._retries) >= max(self._floor, self._share * len(self._first_attempts)):
             return False
-        self._again.append(self._monotonic())
+        self._retries.append(self._monotonic())
         return True
 
-    def _forget(self) -> None:
-        horizon = self._monotonic() - self._window
-        for moments in (self._first, self._again):
-            while moments and moments[0] <= horizon:
-                moments.popleft()
+    def _drop_expired(self) -> None:
+        cutoff = self._monotonic() - self._window
+        for timestamps in (self._first_attempts, self._retries):
+            while timestamps and timestamps[0] <= cutoff:
+                timestamps.popleft()
 
 
 class RetryBudgets:
-    """The budgets of one process, one for each account at a provider: its models share it."""
+    """A process's retry budgets, one per provider account, shared by the account's models."""
 
     def __init__(self, *, monotonic: Monotonic = time.monotonic) -> None:
         self._monotonic = monotonic
@@ -100,7 +99,7 @@ class RetryBudgets:
     def of(self, account: str) -> RetryBudget:
         budget = self._budgets.get(account)
         if budget is None:
-            if len(self._budgets) >= _MOST_ACCOUNTS:  # keys that tenants replaced long ago
+            if len(self._budgets) >= _MAX_ACCOUNTS:  # drops the entries of rotated keys
                 self._budgets.clear()
             budget = self._budgets[account] = RetryBudget(monotonic=self._monotonic)
         return budget
@@ -116,15 +115,15 @@ async def retry_with_backoff(
     budget: RetryBudget | None = None,
     max_retry_after: timedelta = timedelta.max,
     sleep: Sleep = asyncio.sleep,
-    dice: random.Random = _DICE,
+    dice: random.Random = _RANDOM,
     monotonic: Monotonic = time.monotonic,
 ) -> T:
-    """Await ``coro_factory()`` until it succeeds, ``max_retries`` more times at most.
+    """Await ``coro_factory()`` until it succeeds, with at most ``max_retries`` retries.
 
-    Only ``retryable_exceptions`` are tried again (`ModelUnavailable` unless given), and
-    `ModelNotCalled` never. A wait that would reach past ``deadline``, or one that ``budget`` does
-    not allow, is not begun, and the server's Retry-After is waited for only up to
-    ``max_retry_after`` in total. Whatever ends the tries, the last error is raised as it came.
+    Only ``retryable_exceptions`` (default `ModelUnavailable`) are retried, and never
+    `ModelNotCalled`. Retrying stops if the wait would pass ``deadline``, ``budget`` is exhausted,
+    or the Retry-After delays would total more than ``max_retry_after``. The last error is then
+    raised unchanged.
     """
     config = backoff_config or BackoffConfig()
     retryable = retryable_exceptions or (ModelUnavailable,)
@@ -139,12 +138,12 @@ async def retry_with_backoff(
             retry += 1
             if isinstance(error, ModelNotCalled) or retry > max_retries:
                 raise
-            told = getattr(error, "retry_after", None)
-            if told is not None:
-                if told > max_retry_after:
+            retry_after = getattr(error, "retry_after", None)
+            if retry_after is not None:
+                if retry_after > max_retry_after:
                     raise
-                max_retry_after -= told
-            wait = config.delay(retry, dice, told)
+                max_retry_after -= retry_after
+            wait = config.delay(retry, dice, retry_after)
             if end is not None and monotonic() + wait >= end:
                 raise
             if budget is not None and not budget.take():

@@ -1,8 +1,8 @@
-"""How much a model's server may say.
+"""Size limits on responses from model servers.
 
-A tenant chooses the server, and all tenants share the worker. The SDKs keep whatever comes and
-make an object of each value without a pause: a megabyte can hold the event loop for many seconds.
-So each *document*, a whole answer or one event of a stream, is judged before they see it.
+Tenants choose their servers but share the worker. The SDKs buffer everything and parse it without
+yielding, so a megabyte can block the event loop for many seconds. Each *document* (a whole response
+or one stream event) is therefore checked before the SDK reads it.
 """
 
 import asyncio
@@ -17,27 +17,28 @@ from llm_worker.infrastructure.llm.response_validator import AnswerTooLarge
 from shared.security.transport import CheckedTransport
 
 MAX_DOCUMENT_BYTES: Final = 1 << 20
-"""The longest answer that is kept fits, with six bytes for each character."""
+"""Enough for the longest accepted completion at six bytes per character."""
 MAX_DOCUMENT_PARTS: Final = 5000
-"""Values and lines. Fifty calls of tools, written with indentation, have a fifth of that."""
+"""Maximum JSON values and lines. Fifty indented tool calls need a fifth of this."""
 MAX_STREAM_BYTES: Final = 64 << 20
-"""Some 200,000 tokens, each in an event of its own."""
+"""About 200,000 tokens at one event per token."""
 MAX_ERROR_BYTES: Final = 16 << 10
 
 _MAY_STREAM = re.compile(rb'"stream": ?true')
 _EVENT_END = re.compile(rb"\r\n\r\n|\n\n|\r\r")
 _JSON_TEXT = re.compile(rb'"(?:[^"\\\r\n\0]+|\\[^\r\n\0])*"?')
-"""It ends with its line, and at the NUL of UTF-16: no stray quote hides the values behind it."""
+"""A JSON string. It stops at a newline or a UTF-16 NUL, so a stray quote cannot hide values."""
 
-_Reading: TypeAlias = Callable[[AsyncIterable[bytes]], AsyncIterator[bytes]]
+_BodyReader: TypeAlias = Callable[[AsyncIterable[bytes]], AsyncIterator[bytes]]
 
 
 class BoundedTransport(httpx2.AsyncBaseTransport):
-    """Passes on answers that are within the bounds, and of an error's page the beginning. ``inner``
-    announces no compression: bytes count as sent.
+    """An HTTP transport that rejects oversized responses and truncates error bodies.
+
+    ``inner`` requests no compression, so the limits apply to the bytes on the wire.
 
     Raises:
-        AnswerTooLarge: while the answer is read.
+        AnswerTooLarge: while the body is read.
     """
 
     def __init__(self, inner: CheckedTransport) -> None:
@@ -46,7 +47,7 @@ class BoundedTransport(httpx2.AsyncBaseTransport):
     async def handle_async_request(self, request: httpx2.Request) -> httpx2.Response:
         response = await self._inner.handle_async_request(request)
         assert isinstance(response.stream, httpx2.AsyncByteStream)
-        response.stream = _Body(response.stream, _reading(request, response))
+        response.stream = _Body(response.stream, _select_reader(request, response))
         return response
 
     async def post(self, address: str, headers: Sequence[tuple[str, str]], body: bytes) -> bytes:
@@ -62,26 +63,26 @@ class BoundedTransport(httpx2.AsyncBaseTransport):
 
 
 class _Body(httpx2.AsyncByteStream):
-    def __init__(self, sent: httpx2.AsyncByteStream, read: _Reading) -> None:
-        self._sent = sent
+    def __init__(self, sent: httpx2.AsyncByteStream, read: _BodyReader) -> None:
+        self._source = sent
         self._read = read
 
     def __aiter__(self) -> AsyncIterator[bytes]:
-        return self._read(self._sent)
+        return self._read(self._source)
 
     async def aclose(self) -> None:
-        await self._sent.aclose()
+        await self._source.aclose()
 
 
-def _reading(request: httpx2.Request, response: httpx2.Response) -> _Reading:
-    """As the SDK will read it: by what was asked for, whatever the server calls its answer."""
+def _select_reader(request: httpx2.Request, response: httpx2.Response) -> _BodyReader:
+    """Select the body reader as the SDK does: by the request, not the response's content type."""
     if not response.is_success:
-        return _beginning
+        return _read_error_prefix
     is_stream = _MAY_STREAM.search(request.content) and orjson.loads(request.content).get("stream")
-    return _events if is_stream else _whole
+    return _read_events if is_stream else _read_document
 
 
-async def _beginning(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
+async def _read_error_prefix(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
     left = MAX_ERROR_BYTES
     async for chunk in chunks:
         yield chunk[:left]
@@ -90,32 +91,32 @@ async def _beginning(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
             return
 
 
-async def _whole(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
+async def _read_document(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
     document = bytearray()
     async for chunk in chunks:
         document += chunk
         if len(document) > MAX_DOCUMENT_BYTES:
             raise AnswerTooLarge
-    yield _judged(document)
+    yield _check_size(document)
 
 
-async def _events(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
-    unfinished, size = bytearray(), 0
+async def _read_events(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
+    buffer, size = bytearray(), 0
     async for chunk in chunks:
-        searched = max(0, len(unfinished) - 3)  # an end may have begun in the chunk before
-        unfinished += chunk
+        searched = max(0, len(buffer) - 3)  # a delimiter may span two chunks
+        buffer += chunk
         size += len(chunk)
-        while found := _EVENT_END.search(unfinished, searched):
-            yield _judged(unfinished[: found.end()])
-            del unfinished[: found.end()]
+        while found := _EVENT_END.search(buffer, searched):
+            yield _check_size(buffer[: found.end()])
+            del buffer[: found.end()]
             searched = 0
-            await asyncio.sleep(0)  # thousands may have come at once
-        if len(unfinished) > MAX_DOCUMENT_BYTES or size > MAX_STREAM_BYTES:
+            await asyncio.sleep(0)  # yield to the loop: a chunk may hold thousands of events
+        if len(buffer) > MAX_DOCUMENT_BYTES or size > MAX_STREAM_BYTES:
             raise AnswerTooLarge
-    yield _judged(unfinished)
+    yield _check_size(buffer)
 
 
-def _judged(document: bytes | bytearray) -> bytes:
+def _check_size(document: bytes | bytearray) -> bytes:
     if len(document) > MAX_DOCUMENT_PARTS:  # a shorter one cannot have too many
         frame = _JSON_TEXT.sub(b"", document)
         if (

@@ -1,6 +1,6 @@
-"""Leave a provider alone that does not answer, and find out gently when it does again.
+"""Circuit breakers that stop calls to a failing provider and probe for its recovery.
 
-State lives in this process only and is lost with it, by design: a restarted worker asks once.
+State is per process and deliberately not persisted: a restarted worker tries the provider again.
 """
 
 import time
@@ -29,8 +29,8 @@ Monotonic = Callable[[], float]
 
 log = structlog.get_logger()
 
-_PROBE_PATIENCE = timedelta(seconds=1)
-"""When to ask again while somebody else's probe is under way."""
+_PROBE_RETRY_DELAY = timedelta(seconds=1)
+"""The retry delay while another call is probing a half-open circuit."""
 
 
 class CircuitState(Enum):
@@ -39,14 +39,12 @@ class CircuitState(Enum):
     OPEN = "open"
     """Calls are refused at once."""
     HALF_OPEN = "half_open"
-    """One call at a time passes, to see whether the provider is back."""
+    """One probe call at a time passes, to test whether the provider has recovered."""
 
 
 class CircuitOpenError(ModelNotCalled):
-    """This model is left alone for a while because it has been failing."""
-
     code = "model_circuit_open"
-    message = "This model is left alone for a while because it has been failing."
+    message = "Calls to this model are paused because it has been failing."
 
     def __init__(
         self,
@@ -58,7 +56,7 @@ class CircuitOpenError(ModelNotCalled):
     ) -> None:
         super().__init__(refusal.detail if refusal else "", retry_after=retry_after, cause=cause)
         self.refusal = refusal
-        """The refused key or empty account that keeps the circuit open: waiting does not help."""
+        """The key or quota error that opened the circuit, which waiting does not fix."""
         self.name = name
         self.cause = cause
         """The code of the error that opened the circuit."""
@@ -71,32 +69,32 @@ class CircuitBreakerConfig:
     success_threshold: int = 2
     """Probes in a row that close it."""
     timeout_seconds: float = 60.0
-    """How long it stays open, unless the provider's Retry-After says longer."""
+    """Time that the circuit stays open, unless the provider's Retry-After is longer."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CircuitStatistics:
-    """A breaker as people look at it; counts are since it was made."""
+    """A snapshot of a breaker for monitoring. Counts are since its creation."""
 
     name: str
     state: CircuitState
     calls: int
     failures: int
     refused: int
-    """Calls that were not made."""
+    """Calls rejected by the breaker."""
     opened: int
     cause: str | None
     """The code of the error that opened it, while it is not closed."""
     retry_in: timedelta | None
-    """While it is open: when a probe may pass."""
+    """Time until the next probe, while the circuit is open."""
 
 
 class CircuitBreaker:
-    """Guards one destination. Not for use from several threads.
+    """The circuit breaker of one destination. Not thread-safe.
 
-    A failure is an `Unavailable`. A refused key or a spent account opens at once: it will not get
-    better by asking. Any other answer of the provider, also "I do not understand", proves that it
-    is there. A cancelled call, our own bugs and `DeadlineExceeded` prove nothing.
+    `Unavailable` counts as a failure. A rejected key or an exhausted quota opens the circuit at
+    once. Any other response, including "bad request", counts as a success. Cancellation, internal
+    errors and `DeadlineExceeded` count as neither.
     """
 
     def __init__(
@@ -116,42 +114,42 @@ class CircuitBreaker:
         self._probing = False
         self._cause: str | None = None
         self._refusal: ModelKeyInvalid | None = None
-        # outcomes of calls that began before the last change of state say nothing about now
-        self._era = 0
+        # incremented on each state change, so that calls started before it are ignored
+        self._generation = 0
         self._counts = dict.fromkeys(("calls", "failures", "refused", "opened"), 0)
-        self._show()
+        self._update_gauge()
 
     @property
     def state(self) -> CircuitState:
-        """The state a call would meet now."""
+        """The current state. An open circuit whose timeout has passed is half-open."""
         if self._state is CircuitState.OPEN and self._monotonic() >= self._open_until:
             return CircuitState.HALF_OPEN
         return self._state
 
     def statistics(self) -> CircuitStatistics:
-        """How it stands and what it has seen."""
+        """Return the current state and counters."""
         state = self.state
-        rest = timedelta(seconds=self._open_until - self._monotonic())
+        remaining = timedelta(seconds=self._open_until - self._monotonic())
         return CircuitStatistics(
             name=self.name,
             state=state,
             cause=self._cause,
-            retry_in=rest if state is CircuitState.OPEN else None,
+            retry_in=remaining if state is CircuitState.OPEN else None,
             **self._counts,
         )
 
     def reset(self) -> None:
-        """Close it and forget its failures; calls that are under way say nothing any more."""
-        self._become(CircuitState.CLOSED)
+        """Close the circuit and clear its failures. Calls in flight no longer affect it."""
+        self._transition(CircuitState.CLOSED)
 
     async def call(self, coro_factory: Callable[[], Awaitable[T]]) -> T:
-        """Await ``coro_factory()`` if the circuit lets it pass; it is not called otherwise.
+        """Await ``coro_factory()`` if the circuit allows a call.
 
         Raises:
-            CircuitOpenError: it does not; ``retry_after`` says when it may.
+            CircuitOpenError: the circuit rejects the call; retry after ``retry_after``.
         """
         try:
-            era = self._enter()
+            generation = self._enter()
         except CircuitOpenError:
             self._counts["refused"] += 1
             raise
@@ -159,98 +157,97 @@ class CircuitBreaker:
         try:
             result = await coro_factory()
         except Exception as error:
-            self._judge(era, error)
+            self._record_error(generation, error)
             raise
         except BaseException:
-            self._leave(era)
+            self._release_probe(generation)
             raise
-        self._succeeded(era)
+        self._succeeded(generation)
         return result
 
     def _enter(self) -> int:
         state = self.state
         if state is CircuitState.OPEN:
-            rest = timedelta(seconds=self._open_until - self._monotonic())
+            remaining = timedelta(seconds=self._open_until - self._monotonic())
             raise CircuitOpenError(
-                self.name, retry_after=rest, cause=self._cause, refusal=self._refusal
+                self.name, retry_after=remaining, cause=self._cause, refusal=self._refusal
             )
         if state is CircuitState.HALF_OPEN:
             if self._state is CircuitState.OPEN:
-                self._become(CircuitState.HALF_OPEN)
+                self._transition(CircuitState.HALF_OPEN)
             if self._probing:
-                raise CircuitOpenError(self.name, retry_after=_PROBE_PATIENCE, cause=self._cause)
+                raise CircuitOpenError(self.name, retry_after=_PROBE_RETRY_DELAY, cause=self._cause)
             self._probing = True
-        return self._era
+        return self._generation
 
-    def _judge(self, era: int, error: Exception) -> None:
-        meaning = as_platform_error(error)
-        if isinstance(meaning, ModelKeyInvalid):
-            self._failed(era, meaning, at_once=True)
-        elif isinstance(meaning, ModelCallFailed) or _proves_nothing(meaning):
-            self._leave(era)
-        elif isinstance(meaning, Unavailable):
-            self._failed(era, meaning)
+    def _record_error(self, generation: int, error: Exception) -> None:
+        classified = as_platform_error(error)
+        if isinstance(classified, ModelKeyInvalid):
+            self._failed(generation, classified, at_once=True)
+        elif isinstance(classified, ModelCallFailed) or _is_inconclusive(classified):
+            self._release_probe(generation)
+        elif isinstance(classified, Unavailable):
+            self._failed(generation, classified)
         else:
-            self._succeeded(era)
+            self._succeeded(generation)
 
-    def _failed(self, era: int, error: DomainError, *, at_once: bool = False) -> None:
+    def _failed(self, generation: int, error: DomainError, *, at_once: bool = False) -> None:
         self._counts["failures"] += 1
-        if era != self._era:
+        if generation != self._generation:
             return
         self._failures += 1
         probe_failed = self._state is CircuitState.HALF_OPEN
         if not (at_once or probe_failed or self._failures >= self.config.failure_threshold):
             return
         wait = self.config.timeout_seconds
-        told = getattr(error, "retry_after", None)
-        if told is not None:
-            wait = max(wait, told.total_seconds())
+        retry_after = getattr(error, "retry_after", None)
+        if retry_after is not None:
+            wait = max(wait, retry_after.total_seconds())
         self._open_until = self._monotonic() + wait
         self._cause = error.code
         # a copy: the error's traceback holds the request, with its key and prompt
         self._refusal = type(error)(error.detail) if isinstance(error, ModelKeyInvalid) else None
         self._counts["opened"] += 1
-        self._become(CircuitState.OPEN)
+        self._transition(CircuitState.OPEN)
 
-    def _succeeded(self, era: int) -> None:
-        if era != self._era:
+    def _succeeded(self, generation: int) -> None:
+        if generation != self._generation:
             return
         self._failures = 0
         if self._state is CircuitState.HALF_OPEN:
             self._probing = False
             self._successes += 1
             if self._successes >= self.config.success_threshold:
-                self._become(CircuitState.CLOSED)
+                self._transition(CircuitState.CLOSED)
 
-    def _leave(self, era: int) -> None:
-        """The call ended without saying anything about the provider."""
-        if era == self._era:
+    def _release_probe(self, generation: int) -> None:
+        """End a call that counts as neither success nor failure."""
+        if generation == self._generation:
             self._probing = False
 
-    def _become(self, state: CircuitState) -> None:
+    def _transition(self, state: CircuitState) -> None:
         self._state = state
         self._failures = self._successes = 0
         self._probing = False
-        self._era += 1
+        self._generation += 1
         log.info("circuit_changed", circuit=self.name, state=state.value, cause=self._cause)
         if state is CircuitState.CLOSED:
             self._cause = None
-        self._show()
+        self._update_gauge()
 
-    def _show(self) -> None:
-        CIRCUIT_STATE.labels(circuit=self.name).set(_SHOWN_AS[self._state])
-
-
-def _proves_nothing(meaning: DomainError) -> bool:
-    return isinstance(meaning, ModelUnavailable) and not meaning.blames_provider
+    def _update_gauge(self) -> None:
+        CIRCUIT_STATE.labels(circuit=self.name).set(_GAUGE_VALUES[self._state])
 
 
-_SHOWN_AS = {CircuitState.CLOSED: 0, CircuitState.HALF_OPEN: 1, CircuitState.OPEN: 2}
+def _is_inconclusive(classified: DomainError) -> bool:
+    return isinstance(classified, ModelUnavailable) and not classified.blames_provider
+
+
+_GAUGE_VALUES = {CircuitState.CLOSED: 0, CircuitState.HALF_OPEN: 1, CircuitState.OPEN: 2}
 
 
 class CircuitBreakerRegistry:
-    """The breakers of one process by name. The one unused for longest makes room when it is full,
-    so that keys which tenants replaced do not pile up."""
+    """A process's breakers by name. LRU eviction removes the breakers of rotated keys."""
 
     def __init__(
         self,
@@ -260,7 +257,7 @@ class CircuitBreakerRegistry:
         monotonic: Monotonic = time.monotonic,
     ) -> None:
         self.config = config or CircuitBreakerConfig()
-        """What breakers are made with from now on."""
+        """The default configuration for new breakers."""
         self._capacity = capacity
         self._monotonic = monotonic
         self._breakers: OrderedDict[str, CircuitBreaker] = OrderedDict()
@@ -268,27 +265,27 @@ class CircuitBreakerRegistry:
     def get_or_create(
         self, name: str, config: CircuitBreakerConfig | None = None
     ) -> CircuitBreaker:
-        """The breaker of that name; ``config`` counts only when it is made now."""
+        """Return the named breaker. ``config`` applies only if it has to be created."""
         breaker = self._breakers.get(name)
         if breaker is None:
             breaker = CircuitBreaker(name, config or self.config, monotonic=self._monotonic)
             self._breakers[name] = breaker
             if len(self._breakers) > self._capacity:
-                gone, _ = self._breakers.popitem(last=False)
-                CIRCUIT_STATE.remove(gone)
+                evicted, _ = self._breakers.popitem(last=False)
+                CIRCUIT_STATE.remove(evicted)
         self._breakers.move_to_end(name)
         return breaker
 
     def states(self) -> dict[str, CircuitState]:
-        """Every breaker's present state, for the status page."""
+        """Return every breaker's current state, for the status page."""
         return {name: breaker.state for name, breaker in self._breakers.items()}
 
     def statistics(self) -> list[CircuitStatistics]:
-        """Every breaker, by name."""
+        """Return every breaker's statistics, sorted by name."""
         return [breaker.statistics() for _, breaker in sorted(self._breakers.items())]
 
     def reset(self, name: str | None = None) -> int:
-        """Close the breaker of this name, or every one; how many there were."""
+        """Close the named breaker, or all of them, and return how many were reset."""
         chosen = [b for b in self._breakers.values() if name is None or b.name == name]
         for breaker in chosen:
             breaker.reset()

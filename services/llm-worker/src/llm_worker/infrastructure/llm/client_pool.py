@@ -1,6 +1,6 @@
-"""SDK clients, kept while they are used.
+"""An LRU pool of provider SDK clients.
 
-Their connections belong to the event loop that opened them, so they are kept per running loop.
+Connections belong to the event loop that opened them, so each loop has its own clients.
 """
 
 import asyncio
@@ -20,7 +20,7 @@ from shared.security.transport import CheckedTransport
 C = TypeVar("C")
 
 Transport = Callable[[], CheckedTransport]
-"""Makes the transport of one client; it decides which addresses may be reached."""
+"""A factory of client transports. The transport enforces which addresses may be reached."""
 
 
 @dataclass(slots=True)
@@ -32,10 +32,9 @@ class _LoopClients(Generic[C]):
 
 
 class ClientPool:
-    """At most ``capacity`` clients per loop; the one unused for longest makes room.
+    """At most ``capacity`` clients per event loop; the least recently used one is evicted.
 
-    A client that made room is closed only after ``grace``, longer than any call, because a call
-    may still be running on it.
+    An evicted client is closed only after ``grace``, because a call may still be using it.
     """
 
     def __init__(
@@ -53,19 +52,19 @@ class ClientPool:
         )
 
     def get(self, provider: str, base_url: str, key: str, build: Callable[..., C]) -> C:
-        """The client of this (provider, address, key), built by ``build`` when there is none.
+        """Return the client for this provider, address and key, building it if necessary.
 
         ``build`` is called with ``base_url``, ``api_key`` and ``http``. Needs a running loop.
         """
         loop = asyncio.get_running_loop()
         clients = self._loops.get(loop) or self._loops.setdefault(loop, _LoopClients())
-        # a digest, so that no key stands in a long-lived dictionary in plain text
+        # a digest, so that the dictionary holds no plain-text API key
         identity = (provider, base_url, sha256(key.encode()).digest())
         found = clients.open.get(identity)
         if found is None:
             http = httpx2.AsyncClient(
                 transport=BoundedTransport(self._transport()),
-                follow_redirects=False,  # a key must not travel to where an answer points
+                follow_redirects=False,  # a redirect must not receive the API key
                 trust_env=False,
                 timeout=None,
             )

@@ -1,11 +1,9 @@
-"""From what a model sent to what may be used: clean text and readable tool calls.
+"""Parsing of model output into clean text and tool calls.
 
-OpenAI-compatible servers differ most here. Reasoning arrives inside the text, tool calls arrive as
-JSON in the text, arguments arrive as an object, as ``"null"`` or encoded twice. Whatever comes,
-neither reasoning nor raw JSON of a tool call is left in ``Answer.text``, and everything in an
-`Completion` can be written down: PostgreSQL keeps no NUL, and nothing encodes half a surrogate pair
-or
-a number of a hundred digits.
+OpenAI-compatible servers vary: reasoning and tool calls may appear inside the text, and arguments
+may be an object, ``"null"`` or double-encoded JSON. ``Completion.text`` never contains reasoning or
+raw tool call JSON. A `Completion` is always safe to store: it has no NUL characters, lone
+surrogates or oversized integers.
 """
 
 import json
@@ -19,12 +17,12 @@ if TYPE_CHECKING:
 
 MAX_COMPLETION_CHARACTERS = 100_000
 _MAX_JSON_VALUES = 64
-_DEEPEST = 32
-"""Levels of JSON that are followed; no tool wants more than three."""
+_MAX_DEPTH = 32
+"""Maximum JSON nesting. No tool needs more than three levels."""
 
-_NOT_WRITTEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff]")
-"""Control characters (a terminal's colours among them) and halves of surrogate pairs."""
-_LARGEST = 2**63 - 1
+_UNSTORABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff]")
+"""Control characters (including terminal escapes) and lone surrogates."""
+_MAX_INT = 2**63 - 1
 
 _THINK = r"(?:think|thinking|thought|reasoning|reflection)"
 _THOUGHT_TAG = re.compile(rf"<(/?){_THINK}\b[^<>]{{0,200}}>", re.IGNORECASE)
@@ -33,7 +31,7 @@ _CALL_MARKS = re.compile(
     r"</?(?:tool_calls?|function_calls?|tools?|tool_response)>|\[/?TOOL_CALLS\]|<\|[a-z_▁]+\|>",
     re.IGNORECASE,
 )
-# Answers of 100 000 characters are read: no pattern may look at the same text again and again.
+# Completions have up to 100,000 characters, so these patterns must avoid heavy backtracking.
 _NAMED_CALL = re.compile(
     r"<function=([A-Za-z0-9_-]{1,64})>\s*(\{(?:(?!<function=).)*?\})?\s*</function>|"
     r"^[ \t]*(?:Action|Tool|Function)[ \t]*:[ \t]*([A-Za-z0-9_-]{1,64})[ \t]*\n"
@@ -53,7 +51,7 @@ _ARGUMENT_KEYS = ("arguments", "parameters", "args", "input", "tool_input", "too
 
 @dataclass(frozen=True, slots=True)
 class ToolCall:
-    """A wish of the model. With a ``problem`` it cannot be carried out, only answered."""
+    """A tool call requested by the model. If ``problem`` is set, it cannot be executed."""
 
     id: str
     name: str
@@ -63,12 +61,12 @@ class ToolCall:
 
 @dataclass(frozen=True, slots=True)
 class Completion:
-    """What may be used of a model's message."""
+    """The usable text and tool calls of a model's message."""
 
     text: str
     tool_calls: tuple[ToolCall, ...] = ()
     only_reasoning: bool = False
-    """The model thought aloud and then said nothing; worth one more try."""
+    """True if the model produced only reasoning, which is worth one retry."""
 
     @property
     def is_empty(self) -> bool:
@@ -76,17 +74,17 @@ class Completion:
 
 
 def read_completion(message: "AIMessage", tool_names: Collection[str] = ()) -> Completion:
-    """Separate text from tool calls, wherever the model put them.
+    """Separate the text from the tool calls, including calls written into the text.
 
-    A call written as JSON into the text counts only if ``tool_names`` holds its name; others are
-    cut out all the same. Text calls are ignored when the message also has proper ones.
+    A call in the text is accepted only if its name is in ``tool_names`` and the message has no
+    native tool calls. It is removed from the text either way.
     """
-    raw = _NOT_WRITTEN.sub("", _text_of(message.content)[:MAX_COMPLETION_CHARACTERS])
+    raw = _UNSTORABLE.sub("", _text_of(message.content)[:MAX_COMPLETION_CHARACTERS])
     text = strip_reasoning(raw)
-    calls = list(_proper_calls(message))
-    text, written = _cut_calls(text)
+    calls = list(_native_calls(message))
+    text, text_calls = _extract_calls(text)
     if not calls:
-        calls = [call for call in written if call[1] in tool_names]
+        calls = [call for call in text_calls if call[1] in tool_names]
     return Completion(
         text=text,
         tool_calls=tuple(_with_ids(calls)),
@@ -95,32 +93,32 @@ def read_completion(message: "AIMessage", tool_names: Collection[str] = ()) -> C
 
 
 def read_text(message: "AIMessage") -> Completion:
-    """The text of a model that was offered no tools: whatever JSON it holds is its answer."""
-    raw = _NOT_WRITTEN.sub("", _text_of(message.content)[:MAX_COMPLETION_CHARACTERS])
+    """Parse a message from a model that had no tools. Any JSON in it stays in the text."""
+    raw = _UNSTORABLE.sub("", _text_of(message.content)[:MAX_COMPLETION_CHARACTERS])
     text = strip_reasoning(raw)
     return Completion(text=text, only_reasoning=bool(_reasoning_of(message, raw)) and not text)
 
 
 def embedded_objects(text: str) -> list[dict[str, Any]]:
-    """The JSON objects that stand in a text, in their order."""
-    return [_written(value) for _, _, value in _embedded_json(text) if isinstance(value, dict)]
+    """Return the JSON objects embedded in a text, in order."""
+    return [_sanitize(value) for _, _, value in _embedded_json(text) if isinstance(value, dict)]
 
 
 def strip_reasoning(text: str) -> str:
-    """Remove thoughts in tags, also where the opening or the closing tag is missing."""
-    kept: list[str] = []
+    """Remove reasoning in tags such as ``<think>``, even if one of the two tags is missing."""
+    parts: list[str] = []
     position, is_thinking = 0, False
     for tag in _THOUGHT_TAG.finditer(text):
         if tag[1]:
             if not is_thinking:
-                kept.clear()  # it began before the answer did
+                parts.clear()  # the opening tag is missing: everything so far was reasoning
             position, is_thinking = tag.end(), False
         elif not is_thinking:
-            kept.append(text[position : tag.start()])
+            parts.append(text[position : tag.start()])
             is_thinking = True
     if not is_thinking:
-        kept.append(text[position:])
-    return "".join(kept).strip()
+        parts.append(text[position:])
+    return "".join(parts).strip()
 
 
 def read_arguments(value: Any) -> list[dict[str, Any]]:
@@ -150,11 +148,10 @@ def read_arguments(value: Any) -> list[dict[str, Any]]:
 
 
 def repair_arguments(value: Any) -> str:
-    """The same arguments as LangChain reads them: JSON text of one object.
+    """Normalise tool arguments to the JSON object text that LangChain expects.
 
-    What cannot be read becomes text that is no JSON at all, for `read_completion` to report: a list
-    or
-    a number would end the whole answer with an error.
+    Unparseable arguments become non-JSON text, which `read_completion` reports as a problem. A list
+    or a number would make LangChain reject the whole message.
     """
     try:
         sets = read_arguments(value)
@@ -172,19 +169,19 @@ _Call = tuple[str | None, str, dict[str, Any], str | None]
 def _text_of(content: str | list[Any]) -> str:
     if isinstance(content, str):
         return content
-    pieces = []
+    parts = []
     for block in content:
         if isinstance(block, str):
-            pieces.append(block)
+            parts.append(block)
         elif isinstance(block, Mapping) and block.get("type") == "text":
-            pieces.append(str(block.get("text") or ""))
-    return "".join(pieces)
+            parts.append(str(block.get("text") or ""))
+    return "".join(parts)
 
 
 def _reasoning_of(message: "AIMessage", raw: str) -> str:
     for key in ("reasoning_content", "reasoning"):
-        if told := message.additional_kwargs.get(key):
-            return str(told)
+        if reasoning := message.additional_kwargs.get(key):
+            return str(reasoning)
     if isinstance(message.content, list):
         for block in message.content:
             if isinstance(block, Mapping) and block.get("type") in ("thinking", "reasoning"):
@@ -192,7 +189,7 @@ def _reasoning_of(message: "AIMessage", raw: str) -> str:
     return raw
 
 
-def _proper_calls(message: "AIMessage") -> Iterator[_Call]:
+def _native_calls(message: "AIMessage") -> Iterator[_Call]:
     for call in message.tool_calls:
         yield from _calls(call.get("id"), call["name"], call["args"])
     for broken in message.invalid_tool_calls:
@@ -200,7 +197,7 @@ def _proper_calls(message: "AIMessage") -> Iterator[_Call]:
 
 
 def _calls(call_id: str | None, name: str, arguments: Any) -> Iterator[_Call]:
-    """One call for each set of arguments; what cannot be read is its problem."""
+    """Yield one call per set of arguments, or one with a ``problem`` if they are unparseable."""
     try:
         sets = read_arguments(arguments)
     except ValueError as error:
@@ -217,24 +214,24 @@ def _with_ids(calls: list[_Call]) -> Iterator[ToolCall]:
         while unique in seen:
             unique = f"{unique}_{position}"
         seen.add(unique)
-        yield ToolCall(_written(unique), _written(name), _written(args), problem)
+        yield ToolCall(_sanitize(unique), _sanitize(name), _sanitize(args), problem)
 
 
-def _written(value: Any) -> Any:
-    """The same value, as it can be written down; a number that is too large becomes its digits."""
+def _sanitize(value: Any) -> Any:
+    """Remove unstorable characters from a JSON value and convert oversized integers to strings."""
     if isinstance(value, str):
-        return _NOT_WRITTEN.sub("", value)
+        return _UNSTORABLE.sub("", value)
     if isinstance(value, Mapping):
-        return {_written(key): _written(inner) for key, inner in value.items()}
+        return {_sanitize(key): _sanitize(inner) for key, inner in value.items()}
     if isinstance(value, list):
-        return [_written(inner) for inner in value]
-    if isinstance(value, int) and abs(value) > _LARGEST:
+        return [_sanitize(inner) for inner in value]
+    if isinstance(value, int) and abs(value) > _MAX_INT:
         return str(value)
     return value
 
 
-def _cut_calls(text: str) -> tuple[str, list[_Call]]:
-    """Take every call out of the text, and whatever looks like the remains of one."""
+def _extract_calls(text: str) -> tuple[str, list[_Call]]:
+    """Extract the tool calls from the text, and remove fragments of broken ones."""
     if not text:
         return text, []
     calls: list[_Call] = []
@@ -245,23 +242,23 @@ def _cut_calls(text: str) -> tuple[str, list[_Call]]:
         return ""
 
     text = _NAMED_CALL.sub(named, text)
-    kept, position = [], 0
+    parts, position = [], 0
     for start, end, value in _embedded_json(text):
         found = list(_as_calls(value))
         whole = not text[:start].strip("`json \n") and not text[end:].strip("` \n")
         if found or whole:
             calls.extend(found)
-            kept.append(text[position:start])
+            parts.append(text[position:start])
             position = end
-    kept.append(text[position:])
-    text = "".join(kept)
+    parts.append(text[position:])
+    text = "".join(parts)
     text = _EMPTY_FENCE.sub("", _CALL_MARKS.sub("", text))
     text = _BROKEN_CALL.sub("", text)
     return text.strip().strip(",;").strip() if calls else text.strip(), calls
 
 
 def _as_calls(value: Any, level: int = 0) -> Iterator[_Call]:
-    if level > _DEEPEST:
+    if level > _MAX_DEPTH:
         return
     if isinstance(value, list):
         for item in value:
@@ -285,23 +282,23 @@ def _as_calls(value: Any, level: int = 0) -> Iterator[_Call]:
 
 
 def _is_deep(value: Any) -> bool:
-    """Whether JSON goes deeper than anybody here could follow."""
+    """Return whether the JSON value is nested too deeply."""
     level = [value]
-    for _ in range(_DEEPEST):
-        level = [inner for outer in level for inner in _inside(outer)]
+    for _ in range(_MAX_DEPTH):
+        level = [inner for outer in level for inner in _children(outer)]
         if not level:
             return False
     return True
 
 
-def _inside(value: Any) -> Iterable[Any]:
+def _children(value: Any) -> Iterable[Any]:
     if isinstance(value, Mapping):
         return value.values()
     return value if isinstance(value, list) else ()
 
 
 def _embedded_json(text: str) -> Iterator[tuple[int, int, Any]]:
-    """Objects and lists that stand in the text, with where they start and end."""
+    """Yield the start, end and value of each JSON object or list in the text."""
     decoder = json.JSONDecoder(strict=False)
     straight = text.translate(_CURLY)  # same length, so positions agree
     position, tries = 0, 0
@@ -320,7 +317,7 @@ def _embedded_json(text: str) -> Iterator[tuple[int, int, Any]]:
 
 
 def _json_values(text: str) -> Iterator[Any]:
-    """All JSON values of a text that holds nothing else."""
+    """Yield the values of a text that consists only of JSON values."""
     decoder = json.JSONDecoder(strict=False)
     for source in (text.strip(), text.strip().translate(_CURLY)):
         values: list[Any] = []

@@ -1,6 +1,6 @@
-"""No more calls at once to one destination than it takes: who comes later waits for a place.
+"""A limit on concurrent calls to each model destination.
 
-Counted in this process only, as its circuit breakers are, and for the same destinations.
+The limit is per process, and destinations are the same as for circuit breakers.
 """
 
 import asyncio
@@ -12,63 +12,61 @@ from prometheus_client import Gauge
 
 from llm_worker.infrastructure.llm.errors import ModelNotCalled
 
-_PATIENCE = timedelta(seconds=1)
-"""When to ask again where no place was free."""
+_RETRY_DELAY = timedelta(seconds=1)
+"""The retry delay when no slot became free."""
 
 
 class ModelAtCapacity(ModelNotCalled):
-    """As many calls to this model as are allowed were under way all the time."""
-
     code = "model_at_capacity"
-    message = "As many calls to this model as are allowed were under way all the time."
+    message = "This model has reached its limit of concurrent calls."
 
 
 @dataclass(slots=True)
-class _Places:
+class _Slots:
     free: asyncio.Semaphore
     users: int = 0
-    """Those who have a place and those who wait for one."""
+    """Callers that hold a slot or wait for one."""
 
 
 class ConcurrencyLimiter:
-    """The places of one process, ``limit`` for each destination; who asked first gets the next.
+    """A FIFO semaphore with ``limit`` slots for each destination. Not thread-safe.
 
-    A destination is known only while somebody calls it or waits, so keys that tenants replaced do
-    not pile up. Not for use from several threads.
+    A destination's entry is removed when it is idle, so rotated keys do not accumulate.
     """
 
     def __init__(self, limit: int = 64) -> None:
         self.limit = limit
-        """For destinations that nobody calls at the moment."""
-        self._places: dict[str, _Places] = {}
+        """A change applies to a destination once it has been idle."""
+        self._slots: dict[str, _Slots] = {}
 
     def place(
         self, name: str, *, within: timedelta, waiting: Gauge | None = None
     ) -> AbstractAsyncContextManager[None]:
-        """Hold one of the destination's places while the block runs; ``waiting`` counts those who
-        wait for one. Who is cancelled while waiting leaves nothing behind.
+        """Hold one of the destination's slots while the block runs.
+
+        ``waiting`` counts the callers that wait for a slot. Cancellation while waiting is safe.
 
         Raises:
-            ModelAtCapacity: none became free ``within`` that time.
+            ModelAtCapacity: no slot became free ``within`` that time.
         """
-        return _Place(self, name, within, waiting)
+        return _Slot(self, name, within, waiting)
 
     def _join(self, name: str) -> asyncio.Semaphore:
-        places = self._places.get(name)
-        if places is None:
-            places = self._places[name] = _Places(asyncio.Semaphore(self.limit))
-        places.users += 1
-        return places.free
+        slots = self._slots.get(name)
+        if slots is None:
+            slots = self._slots[name] = _Slots(asyncio.Semaphore(self.limit))
+        slots.users += 1
+        return slots.free
 
     def _leave(self, name: str) -> None:
-        places = self._places[name]
-        places.users -= 1
-        if not places.users:
-            del self._places[name]
+        slots = self._slots[name]
+        slots.users -= 1
+        if not slots.users:
+            del self._slots[name]
 
 
 @dataclass(slots=True)
-class _Place:
+class _Slot:
     limiter: ConcurrencyLimiter
     name: str
     within: timedelta
@@ -81,19 +79,19 @@ class _Place:
             return
         try:
             with nullcontext() if self.waiting is None else self.waiting.track_inprogress():
-                await _freed(free, self.name, self.within)
+                await _wait_for_slot(free, self.name, self.within)
         except BaseException:
             self.limiter._leave(self.name)
             raise
 
     async def __aexit__(self, *_: object) -> None:
-        self.limiter._places[self.name].free.release()
+        self.limiter._slots[self.name].free.release()
         self.limiter._leave(self.name)
 
 
-async def _freed(free: asyncio.Semaphore, name: str, within: timedelta) -> None:
+async def _wait_for_slot(free: asyncio.Semaphore, name: str, within: timedelta) -> None:
     try:
         async with asyncio.timeout(within.total_seconds()):
             await free.acquire()
     except TimeoutError as error:
-        raise ModelAtCapacity(retry_after=_PATIENCE, circuit=name) from error
+        raise ModelAtCapacity(retry_after=_RETRY_DELAY, circuit=name) from error

@@ -1,4 +1,4 @@
-"""What a failed model call means for the platform, whichever library reported it.
+"""Translation of provider and SDK errors into platform errors.
 
 Nothing is imported from a provider's SDK: its classes are recognised by the attributes and names
 they share, so a process that uses one provider never loads the other's.
@@ -18,80 +18,63 @@ from shared.kernel.errors import DomainError, Invalid, Unavailable
 
 
 class ModelUnavailable(Unavailable):
-    """The model does not answer for the moment."""
-
     code = "model_unavailable"
-    message = "The model does not answer for the moment."
+    message = "The model is temporarily unavailable."
     blames_provider: ClassVar[bool] = True
-    """Whether a circuit breaker may count it: a wait that we cut short proves nothing."""
+    """True if a circuit breaker counts this error as a failure of the provider."""
 
 
 class ModelNotCalled(ModelUnavailable):
-    """No call was made: a circuit is open, or too many are under way. Trying again within the call
-    makes no sense, and there is nothing to count as a retry."""
+    """No call was made, because a circuit is open or the concurrency limit is reached.
+
+    It is not retried within the call and does not count as a job retry.
+    """
 
     code = "model_not_called"
-    message = (
-        "No call was made: a circuit is open, or too many are under way. "
-        "Trying again within the call"
-    )
+    message = "The model was not called because it is failing or at capacity."
     blames_provider = False
 
 
 class ModelRefused(Invalid):
-    """The provider refuses to answer this content."""
-
     code = "model_refused"
     message = "The provider refuses to answer this content."
 
 
 class ModelKeyInvalid(Invalid):
-    """The provider does not accept this key."""
-
     code = "model_key_invalid"
     message = "The provider does not accept this key."
 
 
 class ModelQuotaSpent(ModelKeyInvalid):
-    """The provider's account behind this key is out of credit."""
-
     code = "model_quota_spent"
     message = "The provider's account behind this key is out of credit."
 
 
 class ModelRequestInvalid(Invalid):
-    """The provider does not understand this request."""
-
     code = "model_request_invalid"
-    message = "The provider does not understand this request."
+    message = "The provider rejected the request."
 
 
 class ModelNotFound(ModelRequestInvalid):
-    """The provider has no model of this name."""
-
     code = "model_not_found"
     message = "The provider has no model of this name."
 
 
 class ContextTooLong(ModelRequestInvalid):
-    """The conversation is longer than the model can read."""
-
     code = "model_context_too_long"
     message = "The conversation is longer than the model can read."
 
 
 class MalformedToolCall(InvalidResponse):
-    """The model wrote a tool call or JSON that its provider could not parse."""
-
     code = "model_tool_call_malformed"
     message = "The model wrote a tool call or JSON that its provider could not parse."
 
 
 class ModelCallFailed(DomainError):
-    """The call failed in a way nobody has met before; the cause is attached."""
+    """An unclassified failure. The original exception is its ``__cause__``."""
 
     code = "model_call_failed"
-    message = "The call failed in a way nobody has met before; the cause is attached."
+    message = "The model call failed with an unexpected error."
 
 
 def _any_of(*patterns: str) -> re.Pattern[str]:
@@ -153,9 +136,9 @@ def as_platform_error(exc: Exception, *, now: Callable[[], datetime] = utc_now) 
     again. The detail of a permanent refusal says what to fix and quotes the provider's message,
     without keys and without what it repeats of the prompt.
     """
-    ours = _ours(exc)
-    if ours is not None:
-        return ours
+    domain_error = _find_domain_error(exc)
+    if domain_error is not None:
+        return domain_error
     names = {kind.__name__ for kind in type(exc).__mro__}
     response = ErrorResponse.of_exception(exc, now=now())
     if response.status is not None:
@@ -171,17 +154,17 @@ def as_platform_error(exc: Exception, *, now: Callable[[], datetime] = utc_now) 
     if "APIError" in names or names & _PAYLOAD_NAMES:  # an error inside a stream that began well
         return _classify(response)
     is_builtin = isinstance(exc, ValueError | KeyError | TypeError | IndexError | AttributeError)
-    if is_builtin and _speaks_of_an_answer(exc, response.text):
+    if is_builtin and _is_malformed_response(exc, response.text):
         # how LangChain says that a 200 held an error, no choices or no JSON
         held = exc.args[0] if exc.args else None
         return error_in_response(held) if isinstance(held, Mapping) else _classify(response)
     if type(exc) is ValueError:  # how LangChain rejects a setting that the model does not take
         return ModelCallFailed(f"The request could not be made: {redacted(response.text)}")
-    return ModelCallFailed(f"The call failed in a way nobody has met before: {type(exc).__name__}")
+    return ModelCallFailed(f"The call failed with an unexpected error: {type(exc).__name__}")
 
 
-def _ours(exc: BaseException) -> DomainError | None:
-    """An error of the platform, also where an SDK wrapped it: our transport refuses addresses."""
+def _find_domain_error(exc: BaseException) -> DomainError | None:
+    """Find a platform error in the cause chain: SDKs wrap the errors of our transport."""
     cause: BaseException | None = exc
     for _ in range(8):
         if cause is None or isinstance(cause, DomainError):
@@ -213,7 +196,7 @@ def _classify(response: ErrorResponse) -> DomainError:
 
 
 def _over_limit(response: ErrorResponse) -> DomainError:
-    """Tell a limit that passes by itself from an account that someone has to top up."""
+    """Distinguish a temporary rate limit from an account that is out of credit."""
     text = response.text
     if _NO_CREDIT.search(text):
         return _no_credit(response)
@@ -289,13 +272,13 @@ def _quoting(response: ErrorResponse, advice: str) -> str:
     return f"{advice} The provider says: {response.message}" if response.message else advice
 
 
-def _speaks_of_an_answer(exc: BaseException, text: str) -> bool:
+def _is_malformed_response(exc: BaseException, text: str) -> bool:
     return (
         isinstance(exc, json.JSONDecodeError)
         or "choices" in text
         or "Unexpected response type" in text
         or "No generation" in text
-        or "object has no attribute 'model_dump'" in text  # a text or a list in the answer's place
+        or "object has no attribute 'model_dump'" in text  # the body is a string or a list
         or "'NoneType' object is not iterable" in text  # an object without content
         or bool(exc.args and isinstance(exc.args[0], Mapping))
     )

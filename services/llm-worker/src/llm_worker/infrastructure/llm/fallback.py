@@ -1,4 +1,4 @@
-"""Rules of the fallback chain: how long a call waits, and what its caller is told when it fails."""
+"""Fallback chain rules: how long to wait for a model, and which error to report."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -14,7 +14,7 @@ MAX_CHAT_RETRY_AFTER = timedelta(seconds=20)
 MAX_JOB_RETRY_AFTER = timedelta(seconds=3)
 """Beyond this the job becomes RETRYING, which frees its worker and shows ``next_retry_at``."""
 _RECHECK_AFTER = timedelta(seconds=30)
-"""When a model that named no delay is asked again, however long another one wants us to wait."""
+"""The retry delay for a model that sent no Retry-After, if another model sent a longer one."""
 
 
 class Failure(NamedTuple):
@@ -30,7 +30,7 @@ class Failure(NamedTuple):
 def max_retry_after(failures: Sequence[Failure], *, has_fallback: bool, chat: bool) -> timedelta:
     """Return the longest Retry-After that is waited for inside a call.
 
-    None is while a fallback is left, and none that outlasts the delay of an earlier model.
+    It is zero while a fallback remains, and never longer than an earlier model's delay.
     """
     if has_fallback:
         return timedelta(0)

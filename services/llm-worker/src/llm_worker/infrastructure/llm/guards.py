@@ -1,4 +1,4 @@
-"""What a process has learned of the providers that it calls, and how much it may ask of them."""
+"""The circuit breakers, concurrency limits and retry budgets of a process."""
 
 from dataclasses import dataclass, field
 
@@ -9,8 +9,7 @@ from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
 
 @dataclass(frozen=True, slots=True)
 class ResilienceState:
-    """One for a process, whatever runs in it: what a conversation finds out about a provider, jobs
-    need not find out again."""
+    """Provider health and limits, shared by conversations and jobs in the same process."""
 
     circuits: CircuitBreakerRegistry = field(default_factory=CircuitBreakerRegistry)
     limiter: ConcurrencyLimiter = field(default_factory=ConcurrencyLimiter)

@@ -1,4 +1,4 @@
-"""Pictures in prompts: a model that does not see is asked without them."""
+"""Removal of images from prompts for models without vision."""
 
 from langchain_core.messages import BaseMessage
 
@@ -6,7 +6,7 @@ from llm_worker.domain.entities.llm_config import LLMConfig
 
 
 def messages_for_model(config: LLMConfig, messages: list[BaseMessage]) -> list[BaseMessage]:
-    """The messages as this model may read them."""
+    """Return the messages, reduced to text if the model does not accept images."""
     if config.sees_images or all(isinstance(message.content, str) for message in messages):
         return messages
     return [

@@ -1,4 +1,4 @@
-"""Runs the pipelines of jobs: one question to one agent, or the graph of all of them."""
+"""The runner of job pipelines: a single agent, or the multi-agent LangGraph graph."""
 
 import time
 from collections.abc import Mapping, Sequence
@@ -26,14 +26,14 @@ from llm_worker.infrastructure.llm.agent_nodes import (
 from llm_worker.infrastructure.llm.agent_state import AgentState
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 
-_PATIENCE = timedelta(minutes=10)
-"""Longest run where nobody names a deadline."""
+_DEFAULT_DEADLINE = timedelta(minutes=10)
+"""The deadline of a run if the caller sets none."""
 
 AfterRouter = Literal["main_agent", "followup_agent", "fallback_agent"]
 
 
 class LangGraphRunner:
-    """One per process; the graph is compiled once and keeps nothing between runs."""
+    """Runs job pipelines. One per process: the graph is compiled once and is stateless."""
 
     def __init__(self, caller: ModelCaller, *, monotonic: Monotonic = time.monotonic) -> None:
         self._caller = caller
@@ -47,19 +47,19 @@ class LangGraphRunner:
         user_prompt: str,
         *,
         fallbacks: Sequence[LLMConfig] = (),
-        deadline: timedelta = _PATIENCE,
+        deadline: timedelta = _DEFAULT_DEADLINE,
         record: RunRecord | None = None,
         stream: TextStream | None = None,
     ) -> tuple[str, int]:
-        """One answer, and how many tokens it took altogether.
+        """Run a single agent, without the graph, and return its text and total token count.
 
-        ``fallbacks`` are asked when ``config`` is unavailable. What was called is added to
-        ``record``, also when this raises. A single question needs no graph, and gets none.
+        ``fallbacks`` are tried if ``config`` fails. Each attempt is added to ``record``, even if
+        this raises.
 
         Raises:
-            InvalidResponse: the answer is none; also `AnswerTruncated` and `AnswerRefused`.
-            ModelUnavailable: no model of the chain answers for the moment.
-            DomainError: what else ``config`` failed with.
+            InvalidResponse: the text is unusable; includes `AnswerTruncated` and `AnswerRefused`.
+            ModelUnavailable: all models are temporarily unavailable.
+            DomainError: any other error of ``config``.
         """
         record = RunRecord() if record is None else record
         agent = Agent(system_prompt=system_prompt, models=(config, *fallbacks))
@@ -76,16 +76,16 @@ class LangGraphRunner:
         needs_moderation: bool = True,
         *,
         retry_count: int = 0,
-        deadline: timedelta = _PATIENCE,
+        deadline: timedelta = _DEFAULT_DEADLINE,
         record: RunRecord | None = None,
         stream: TextStream | None = None,
     ) -> tuple[str, int, AgentType]:
-        """The answer, how many tokens it took altogether, and which agent really gave it.
+        """Run the graph and return the text, the total token count and the agent that replied.
 
-        ``config`` answers for agents that ``agent_configs`` does not have; the verdict is kept in
+        Agents missing from ``agent_configs`` use ``config``. The moderation verdict is stored in
         ``record``.
 
-        Raises: as `run`; an invalid answer of the main agent goes to the fallback instead.
+        Raises: as `run`, except that an invalid reply of the main agent goes to the fallback.
         """
         record = RunRecord() if record is None else record
         agents = {kind: Agent(system_prompt="", models=(config,)) for kind in AgentType}
@@ -93,8 +93,8 @@ class LangGraphRunner:
         state = initial_state(
             user_prompt, context or {}, needs_moderation=needs_moderation, retry_count=retry_count
         )
-        ended = await self._graph.ainvoke(state, context=run)
-        return ended["final_response"], record.tokens, AgentType(ended["agent_type"])
+        final_state = await self._graph.ainvoke(state, context=run)
+        return final_state["final_response"], record.tokens, AgentType(final_state["agent_type"])
 
     def _run(
         self,

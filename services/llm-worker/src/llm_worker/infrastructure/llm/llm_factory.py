@@ -1,7 +1,7 @@
-"""From a configuration to a LangChain model that is ready to be called.
+"""The factory that builds LangChain chat models from model configurations.
 
-This module loads no provider SDK and not LangChain either: each provider's module is imported when
-its first model is made, because they cost seconds and most processes use one of them.
+Provider SDKs and LangChain are imported on first use, because each takes seconds to load and most
+processes need only one provider.
 """
 
 import asyncio
@@ -26,9 +26,9 @@ if TYPE_CHECKING:
 
     from llm_worker.infrastructure.llm.prepared import PreparedModel
 
-_MOST_PER_ACCOUNT = 32
+_MAX_MODELS_PER_ACCOUNT = 32
 _NO_KEY = "not-needed"
-"""What a server that asks for no key is told; the SDKs insist on sending one."""
+"""A dummy key for servers that need none; the SDKs require one."""
 
 _PROVIDERS = "llm_worker.infrastructure.llm.providers"
 _MODULES = {
@@ -37,45 +37,45 @@ _MODULES = {
     ProviderType.ANTHROPIC: f"{_PROVIDERS}.anthropic_chat",
     ProviderType.OFFLINE: "llm_worker.infrastructure.llm.offline_model",
 }
-"""Where each provider's models are made; those that leave the process keep `ProviderModule`."""
+"""The adapter module of each provider. Those of remote providers implement `ProviderModule`."""
 
 
 class ProviderModule(Protocol):
-    """What the module of a remote provider offers."""
+    """The interface of a remote provider's adapter module."""
 
     def build_client(self, *, base_url: str, api_key: str, http: httpx2.AsyncClient) -> Any:
-        """The provider's client on ``http``, its own retries and the environment's settings off."""
+        """Return an SDK client on ``http``, with SDK retries and environment settings disabled."""
         ...
 
     def build_model(
         self, client: Any, config: LLMConfig, *, timeout_seconds: float
     ) -> "BaseChatModel":
-        """The model that ``config`` describes, on a client that others share."""
+        """Return the chat model for ``config`` on a shared client."""
         ...
 
 
 @dataclass(frozen=True, slots=True)
 class _Account:
-    """A provider's client with one key, and the models that are asked through it."""
+    """A provider client for one API key, and the models cached for it."""
 
     client: Any
     prepared: "dict[tuple[Any, ...], PreparedModel]" = field(default_factory=dict)
 
 
 class CachedModel(NamedTuple):
-    """What `LLMFactory.prepare` and `LLMFactory.account_digest` answer."""
+    """The results of `LLMFactory.prepare` and `LLMFactory.account_digest`."""
 
     model: "PreparedModel"
     account: str
 
 
 class LLMFactory:
-    """Makes models. One factory lives as long as its process; `aclose` ends its connections.
+    """Builds chat models. One per process; `aclose` closes its connections.
 
-    ``transport`` makes the HTTP transport of each client and so decides what may be reached.
-    ``scripted`` makes the models of provider ``scripted``; without it that provider is refused.
-    Every model has the SDK's own retries off, a time limit, and an explicit address: nothing is
-    taken from the environment but the key that its configuration names.
+    ``transport`` builds each client's HTTP transport, which restricts the reachable addresses.
+    ``scripted`` builds the models of provider ``scripted``, which is rejected without it. Every
+    model has SDK retries disabled, a timeout and an explicit address. Only the key that the
+    configuration names is read from the environment.
     """
 
     def __init__(
@@ -94,7 +94,7 @@ class LLMFactory:
         self._offline_model: BaseChatModel | None = None
         self._local: PreparedModel | None = None
         self._ready: dict[int, tuple[LLMConfig, str, CachedModel]] = {}
-        """By the configuration's identity, with the key that it had."""
+        """Keyed by ``id(config)``; each entry holds the API key that it was built with."""
         self._ready_until = 0.0
 
     def create(self, config: LLMConfig) -> "BaseChatModel":
@@ -118,7 +118,7 @@ class LLMFactory:
         )
 
     def prepare(self, config: LLMConfig) -> "PreparedModel":
-        """The model that ``config`` describes, the same as long as it describes the same.
+        """Return the model for ``config``, cached by account and settings.
 
         Raises: as `create`.
         """
@@ -130,7 +130,7 @@ class LLMFactory:
                 self._local = PreparedModel(model)
             return self._local
         prepared = self._account(config, self._key(config)).prepared
-        as_set = (
+        cache_key = (
             config.model,
             config.preset,
             config.temperature,
@@ -138,41 +138,41 @@ class LLMFactory:
             config.max_tokens,
             config.timeout,
         )
-        if as_set not in prepared:
-            if len(prepared) >= _MOST_PER_ACCOUNT:
+        if cache_key not in prepared:
+            if len(prepared) >= _MAX_MODELS_PER_ACCOUNT:
                 prepared.clear()
-            prepared[as_set] = PreparedModel(self.create(config))
-        return prepared[as_set]
+            prepared[cache_key] = PreparedModel(self.create(config))
+        return prepared[cache_key]
 
     def ready(self, config: LLMConfig) -> CachedModel:
-        """Both at once, and for a second without working them out again; a new key counts at once.
+        """Return the model and account digest, cached for a second or until the key changes.
 
         Raises: as `create`.
         """
         if not config.provider.is_remote:
             return CachedModel(self.prepare(config), "")
-        if (now := time.monotonic()) > self._ready_until:  # the pool must see who is in use
+        # expire, so that the client pool's LRU order stays current
+        if (now := time.monotonic()) > self._ready_until:
             self._ready, self._ready_until = {}, now + 1
-        key, known = self._key(config), self._ready.get(id(config))
-        if known is None or known[1] != key:
-            made = CachedModel(self.prepare(config), self.account_digest(config))
-            known = self._ready[id(config)] = (config, key, made)
-        return known[2]
+        key, cached = self._key(config), self._ready.get(id(config))
+        if cached is None or cached[1] != key:
+            entry = CachedModel(self.prepare(config), self.account_digest(config))
+            cached = self._ready[id(config)] = (config, key, entry)
+        return cached[2]
 
     async def load(self, provider: ProviderType) -> None:
-        """Import what ``provider`` needs, in a thread: an SDK takes seconds the loop cannot spare.
+        """Import the provider's SDK in a thread, so that the event loop is not blocked.
 
-        `create` works without it, and blocks for as long.
+        Without this call, `create` imports it synchronously.
         """
         module = _MODULES.get(provider)
-        # not by `sys.modules`, where it stands from the moment that another call begins to load it
+        # not `sys.modules`: a module is listed there while another call is still importing it
         if module is not None and module not in self._loaded:
             await asyncio.to_thread(import_module, module)
             self._loaded.add(module)
 
     def account_digest(self, config: LLMConfig) -> str:
-        """A short digest that tells accounts apart, by address and key, and gives neither away;
-        empty for a model in this process.
+        """Return a short hash of the address and key; empty for an in-process model.
 
         Raises:
             KeyNotAllowed, ModelKeyInvalid: as `create`.
@@ -194,7 +194,7 @@ class LLMFactory:
         return self._offline_model
 
     def _account(self, config: LLMConfig, key: str) -> "_Account":
-        """Where this configuration's calls go, with that key."""
+        """Return the pooled account for this configuration and key."""
 
         def build(**address: Any) -> _Account:
             return _Account(_module(config.provider).build_client(**address))
@@ -228,8 +228,10 @@ def _module(provider: ProviderType) -> ProviderModule:
 
 
 def switch_tracing_off() -> None:
-    """Keep prompts in this process: LangSmith would send them to its service if asked to by the
-    environment. Called at the start of every process that runs models, before any is made."""
+    """Disable LangSmith tracing, which environment variables could enable to upload prompts.
+
+    Call this at process start, before any model is built.
+    """
     for name in ("LANGSMITH_TRACING", "LANGSMITH_TRACING_V2", "LANGCHAIN_TRACING_V2"):
         os.environ[name] = "false"
     for name in ("LANGSMITH_GATEWAY", "LANGCHAIN_TRACING"):

@@ -1,4 +1,4 @@
-"""What this process counts about its model calls. Labels name models and codes, never a key."""
+"""Prometheus metrics of model calls. Labels hold model names and error codes, never API keys."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -29,8 +29,7 @@ SECONDS = Histogram(
 
 
 class ModelMeters:
-    """What is counted for one model, in plain numbers that are read when somebody asks: each of
-    the library's counters takes a lock and four calls."""
+    """One model's counters, as plain integers read at scrape time to avoid a lock per update."""
 
     def __init__(self, provider: str, model: str) -> None:
         self.labels = [provider, model]
@@ -40,7 +39,7 @@ class ModelMeters:
         self._seconds = SECONDS.labels(provider, model)
 
     def count(self, outcome: str, seconds: float, tokens_in: int, tokens_out: int) -> None:
-        """One attempt that has ended."""
+        """Record a finished attempt."""
         self.calls[outcome] += 1
         self.tokens_in += tokens_in
         self.tokens_out += tokens_out
@@ -80,7 +79,7 @@ _MODELS = _Models()
 REGISTRY.register(_MODELS)
 
 
-@cache  # as many as the metrics' registry keeps itself
+@cache  # unbounded, like the label sets in the Prometheus registry
 def meters_of(provider: str, model: str) -> ModelMeters:
     _MODELS.meters.append(meters := ModelMeters(str(provider), model))
     return meters

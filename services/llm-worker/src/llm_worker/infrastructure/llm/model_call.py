@@ -1,8 +1,7 @@
-"""One call to a model with everything around it that keeps a bad day at a provider from becoming
-ours: fallback chain → retries → a place among the calls in flight → circuit breaker → time limit →
-call → readable answer.
+"""Resilient model calls, used by all conversations and jobs.
 
-Conversations and jobs call models through here and in no other way; the SDKs' own retries are off.
+The layers, from the outside in: fallback chain → retries → concurrency limit → circuit breaker →
+timeout → call and parsing. The SDKs' own retries are disabled.
 """
 
 import asyncio
@@ -68,49 +67,49 @@ if TYPE_CHECKING:
 
 log = structlog.get_logger()
 
-_FAIR_SECONDS = 10
-"""A model that was given this long and said nothing is slow, however short the caller's time."""
+_MIN_CONCLUSIVE_SECONDS = 10
+"""A timeout counts against the provider only if the call had this long, or its full timeout."""
 _REFUSALS = frozenset({"content_filter", "refusal", "safety"})
 
 
 @record
 class CallRecord:
-    """What an answer cost and who gave it."""
+    """The model that produced a completion, and its usage."""
 
     config_name: str
     model: str
     attempts: int
-    """Calls that were begun, over all configurations of the chain."""
+    """The number of calls started, across all configurations in the chain."""
     tokens_in: int
     tokens_out: int
     cost_nanos: int
-    """Tokens and cost of the calls to that configuration; those to others are in ``attempts``."""
+    """Tokens and cost cover only the calls to this configuration."""
     milliseconds: int
-    """From the first attempt to the answer, waits included."""
+    """From the first attempt to the completion, including waits."""
 
 
 @dataclass(frozen=True, slots=True)
 class ModelReply:
-    """An answer as it was read, and its record."""
+    """A parsed completion and its usage record."""
 
     answer: Completion
     record: CallRecord
     sent: AIMessage
-    """What the model sent, as it is."""
+    """The model's original message."""
 
     @property
     def ended(self) -> str | None:
-        """The provider's word for why the answer ended."""
-        return _ended_with(self.sent)
+        """The provider's finish reason."""
+        return _finish_reason(self.sent)
 
     @property
     def message(self) -> AIMessage:
-        """The answer as a message that may be kept."""
-        return _usable(self.sent, self.answer)
+        """The completion as a message that is safe to store."""
+        return _clean_message(self.sent, self.answer)
 
 
 def breaker_config(settings: LlmSettings) -> CircuitBreakerConfig:
-    """The operator's thresholds as the breaker takes them."""
+    """Return the circuit breaker configuration from the settings."""
     return CircuitBreakerConfig(
         failure_threshold=settings.circuit_breaker_failure_threshold,
         success_threshold=settings.circuit_breaker_success_threshold,
@@ -119,7 +118,7 @@ def breaker_config(settings: LlmSettings) -> CircuitBreakerConfig:
 
 
 class ModelCaller:
-    """Calls models for one process."""
+    """Calls models with fallbacks, retries, limits and circuit breakers. One per process."""
 
     def __init__(
         self,
@@ -138,7 +137,7 @@ class ModelCaller:
         self._limiter = limiter or ConcurrencyLimiter(settings.llm_provider_concurrency)
         self._settings = settings
         self._sleep = sleep
-        self._dice = dice or random.Random()
+        self._random = dice or random.Random()
         self._monotonic = monotonic
         self._budgets = budgets or RetryBudgets(monotonic=monotonic)
         self._tool_sets = ToolSets()
@@ -156,7 +155,7 @@ class ModelCaller:
         deadline: timedelta,
         chat: bool = True,
     ) -> AIMessage:
-        """`call_recorded` for those who need no record."""
+        """Run `call_recorded` and return only the message."""
         reply = await self.call_recorded(
             configs, messages, tools=tools, deadline=deadline, chat=chat
         )
@@ -177,29 +176,34 @@ class ModelCaller:
         speaker: str = "main",
         stream: TextStream | None = None,
     ) -> ModelReply:
-        """Ask the first of ``configs`` that answers, within ``deadline`` altogether. Retries of one
-        and waits for a place among its calls in flight leave the next one the time for a call. A
-        permanent refusal or a Retry-After goes to the next one at once.
+        """Try ``configs`` in order until one responds, all within ``deadline``.
 
-        ``chat`` says that a customer waits: no attempt then takes longer than
-        LLM_CHAT_TIMEOUT_SECONDS. ``must_call``: the answer has to be a call of one of the tools;
-        ``by_schema``: or, where the provider can be held to it, text in the one tool's form.
-        ``max_retries`` stands for LLM_MAX_RETRIES. Every call that is begun is added to
-        ``attempts`` as ``speaker``'s, also when this raises. The message that comes back holds
-        clean text, readable ``tool_calls``, and in ``invalid_tool_calls`` those that can only be
-        answered with their ``error``; it is never empty. ``stream`` is told the text on the way.
+        Retries and waits for a concurrency slot stop early enough to leave time for the next
+        configuration. A permanent error or a Retry-After moves on to it at once.
+
+        The returned message is never empty. It holds clean text, parsed ``tool_calls``, and
+        ``invalid_tool_calls`` that can only be answered with their ``error``.
+
+        Args:
+            chat: a customer is waiting, so LLM_CHAT_TIMEOUT_SECONDS caps each attempt.
+            must_call: the model must call one of the tools.
+            by_schema: where supported, request JSON in the single tool's schema instead.
+            max_retries: overrides LLM_MAX_RETRIES.
+            attempts: receives every started call under the name ``speaker``, even on failure.
+            stream: receives the text as it is generated.
 
         Raises:
-            ModelUnavailable: nobody answers for the moment; also `LLMTimeoutError`,
-                `CircuitOpenError` and `ModelAtCapacity`. ``retry_after`` is the soonest that one
-                of them named.
-            ModelRefused: the content was refused; another provider is not asked.
-            DomainError: what the first configuration failed with, when trying again is useless.
+            ModelUnavailable: all models are temporarily unavailable; includes `LLMTimeoutError`,
+                `CircuitOpenError` and `ModelAtCapacity`. ``retry_after`` is the shortest delay.
+            ModelRefused: the content was refused; no fallback is tried.
+            DomainError: the first configuration's error, if no failure is temporary.
         """
         tool_set = self._tool_sets.of(tools, must_call=must_call, by_schema=by_schema)
         retries = self._settings.llm_max_retries if max_retries is None else max_retries
-        kept = [] if attempts is None else attempts
-        run = _Run(self, list(messages), tool_set, deadline, chat, retries, kept, speaker, stream)
+        recorded = [] if attempts is None else attempts
+        run = _Run(
+            self, list(messages), tool_set, deadline, chat, retries, recorded, speaker, stream
+        )
         failures: list[Failure] = []
         for config, following in zip_longest(configs, configs[1:]):
             max_wait = max_retry_after(failures, has_fallback=following is not None, chat=chat)
@@ -217,7 +221,7 @@ class ModelCaller:
 
 
 class _Run:
-    """One `ModelCaller.call`: its clock and its count of attempts."""
+    """The state of one `ModelCaller.call`: its deadline, attempts and usage."""
 
     def __init__(
         self,
@@ -247,7 +251,7 @@ class _Run:
     async def ask(
         self, config: LLMConfig, following: LLMConfig | None, max_wait: timedelta
     ) -> ModelReply:
-        """Ask one configuration; its retries end in time for a call to ``following``."""
+        """Call one configuration, ending its retries in time for a call to ``following``."""
         caller = self._caller
         self._tokens_in = self._tokens_out = self._cost = 0
         await caller._factory.load(config.provider)
@@ -259,56 +263,58 @@ class _Run:
         except ValueError as exc:  # the integration rejects a setting: a fallback may still answer
             raise as_platform_error(exc) from exc
         breaker, budget = caller._circuit(config, account)
-        end = self._end if following is None else self._end - self._longest(following)
+        end = self._end if following is None else self._end - self._max_timeout(following)
         once = partial(self._once, config, model, breaker, end)
         return await retry_with_backoff(
-            partial(_readable, once, config, budget),
+            partial(_retry_if_unusable, once, config, budget),
             self._max_retries,
             caller._backoff,
             deadline=self._until(end),
             budget=budget,
             max_retry_after=max_wait,
             sleep=caller._sleep,
-            dice=caller._dice,
+            dice=caller._random,
             monotonic=caller._monotonic,
         )
 
     async def _once(
         self, config: LLMConfig, model: PreparedModel, breaker: CircuitBreaker, end: float
     ) -> ModelReply:
-        """One attempt, if the circuit lets it pass, from a place that is free by ``end``."""
+        """Make one attempt through the breaker, waiting until ``end`` for a concurrency slot."""
         attempt = partial(self._attempt, config, model)
         try:
-            if breaker.state is CircuitState.OPEN:  # who is refused anyway waits for nothing
+            if breaker.state is CircuitState.OPEN:  # it will be rejected, so do not wait for a slot
                 message = await breaker.call(attempt)
             else:
                 waiting = meters_of(config.provider, str(config.model)).waiting
                 limiter = self._caller._limiter
                 async with limiter.place(breaker.name, within=self._until(end), waiting=waiting):
                     message = await breaker.call(attempt)
-        except AnswerTooLarge:  # as good as none; its attempt tells which it was
+        except AnswerTooLarge:  # treated as empty; the recorded attempt has the real error
             message = AIMessage("")
         return ModelReply(self._tools.read(message), self._record(config), message)
 
     async def _attempt(self, config: LLMConfig, model: PreparedModel) -> AIMessage:
         began, started_at = self._caller._monotonic(), utc_now()
-        limit, fair = self._limit(config, self._end - began)
+        limit, is_conclusive = self._attempt_timeout(config, self._end - began)
         name = str(config.model)
         meters = meters_of(config.provider, name)
         self._attempts += 1
         meters.in_flight += 1
         outcome, detail, usage, cost = "cancelled", None, TokenUsage(), 0
         try:
-            asked = model.ask(messages_for_model(config, self._messages), self._tools, self._stream)
-            message = await with_timeout(asked, limit, f"The model {config.name}")
-            usage = usage_of(message, self._messages)  # a refusal is paid for too
+            request = model.ask(
+                messages_for_model(config, self._messages), self._tools, self._stream
+            )
+            message = await with_timeout(request, limit, f"The model {config.name}")
+            usage = usage_of(message, self._messages)  # a refusal is billed too
             cost = _cost_of(config, usage, started_at)
-            if _ended_with(message) in _REFUSALS or message.additional_kwargs.get("refusal"):
+            if _finish_reason(message) in _REFUSALS or message.additional_kwargs.get("refusal"):
                 raise ModelRefused()
             outcome = "ok"
         except Exception as exc:
             error = as_platform_error(exc)
-            if isinstance(error, LLMTimeoutError) and not fair:
+            if isinstance(error, LLMTimeoutError) and not is_conclusive:
                 error = DeadlineExceeded(error.timeout_seconds, error.operation)
             outcome, detail = error.code, error.detail
             log.warning("model_call_failed", config=config.name, model=name, code=outcome)
@@ -336,15 +342,15 @@ class _Run:
         self._cost += cost
         return message
 
-    def _limit(self, config: LLMConfig, rest: float) -> tuple[float, bool]:
-        """Seconds that this attempt may take, and whether they are enough to judge the model."""
-        if rest <= 0:
+    def _attempt_timeout(self, config: LLMConfig, remaining: float) -> tuple[float, bool]:
+        """Return this attempt's timeout in seconds, and whether expiry blames the provider."""
+        if remaining <= 0:
             raise DeadlineExceeded(0, f"The model {config.name}")
-        own = self._longest(config)
-        return min(own, rest), rest >= min(own, _FAIR_SECONDS)
+        own = self._max_timeout(config)
+        return min(own, remaining), remaining >= min(own, _MIN_CONCLUSIVE_SECONDS)
 
-    def _longest(self, config: LLMConfig) -> float:
-        """Seconds that one attempt may take at most."""
+    def _max_timeout(self, config: LLMConfig) -> float:
+        """Return the configured timeout of one attempt, in seconds."""
         settings = self._caller._settings
         own = config.timeout or settings.llm_default_timeout_seconds
         return (min(own, settings.llm_chat_timeout_seconds) if self._chat else own).total_seconds()
@@ -364,7 +370,7 @@ class _Run:
         )
 
 
-_NO_ANSWER = frozenset(
+_UNUSABLE = frozenset(
     {
         ResponseQuality.EMPTY,
         ResponseQuality.WHITESPACE_ONLY,
@@ -372,21 +378,21 @@ _NO_ANSWER = frozenset(
         ResponseQuality.ERROR_INDICATOR,
     }
 )
-"""A refusal and a cut-off answer are answers; what they are worth, the caller decides."""
+"""Refusals and truncated completions are not included: the caller decides about those."""
 
 
-async def _readable(
+async def _retry_if_unusable(
     once: Callable[[], Awaitable[ModelReply]], config: LLMConfig, budget: RetryBudget
 ) -> ModelReply:
-    """Ask once more after what is no answer, if the budget of retries has room."""
+    """Retry once after an unusable completion, if the retry budget allows."""
     try:
         reply = await once()
-    except MalformedToolCall:  # outside the budget: the provider is well, the model slipped
+    except MalformedToolCall:  # not charged to the budget: the provider itself is healthy
         reply = await once()
-    if _is_no_answer(reply.answer, config):
+    if _is_unusable(reply.answer, config):
         if budget.take():
             reply = await once()
-        if _is_no_answer(reply.answer, config):
+        if _is_unusable(reply.answer, config):
             raise InvalidResponse(f"{config.name} sent no usable answer")
     return reply
 
@@ -403,14 +409,14 @@ def _warn_of_unknown_price(config: str, model: str) -> None:
     log.warning("model_price_unknown", config=config, model=model)
 
 
-def _is_no_answer(answer: Completion, config: LLMConfig) -> bool:
+def _is_unusable(answer: Completion, config: LLMConfig) -> bool:
     if answer.tool_calls:
         return False
-    return validate_response(answer.text, config.min_answer_length).quality in _NO_ANSWER
+    return validate_response(answer.text, config.min_answer_length).quality in _UNUSABLE
 
 
-def _usable(message: AIMessage, answer: Completion) -> AIMessage:
-    """The message as it may be kept: no reasoning and no calls inside the text."""
+def _clean_message(message: AIMessage, answer: Completion) -> AIMessage:
+    """Return the message for storage, without reasoning or tool calls in its text."""
     return AIMessage(
         content=answer.text,
         tool_calls=[
@@ -422,7 +428,7 @@ def _usable(message: AIMessage, answer: Completion) -> AIMessage:
             {
                 "id": call.id,
                 "name": call.name,
-                "args": call.problem,  # no JSON: read again, it is still a problem
+                "args": call.problem,  # not JSON, so parsing it again still reports a problem
                 "error": call.problem,
                 "type": "invalid_tool_call",
             }
@@ -436,7 +442,7 @@ def _usable(message: AIMessage, answer: Completion) -> AIMessage:
     )
 
 
-def _ended_with(message: AIMessage) -> str | None:
+def _finish_reason(message: AIMessage) -> str | None:
     metadata = message.response_metadata
-    ended = metadata.get("finish_reason") or metadata.get("stop_reason")
-    return ended if isinstance(ended, str) else None
+    reason = metadata.get("finish_reason") or metadata.get("stop_reason")
+    return reason if isinstance(reason, str) else None

@@ -1,7 +1,8 @@
-"""A chat model without a model: it reads Indonesian and English by rules and calls real tools.
+"""The LangChain adapter of the rule-based offline demo model.
 
-It lets the whole platform run on a machine without network, key or cost, and it is labelled
-"offline demo model" wherever a person could take it for more. Same messages, same answer.
+The model parses Indonesian and English by rules and calls real tools, so the platform runs without
+a network, key or cost. It is deterministic, and is labelled "offline demo model" wherever users
+could mistake it for an LLM.
 """
 
 import asyncio
@@ -36,12 +37,14 @@ _CHARACTERS_PER_TOKEN = 4
 
 
 class OfflineChatModel(BaseChatModel):
-    """Answers customers of a shop. Calls only tools that were bound; states only what they said.
-    Whoever asks it something else without tools is told that it is a demo."""
+    """A rule-based chat model that replies to a shop's customers.
+
+    It calls only bound tools and states only their results. Other prompts get a demo notice.
+    """
 
     tools: list[dict[str, Any]] = Field(default_factory=list)
     must_call: bool = False
-    """A tool has to be called, whatever was said: somebody wants a structured answer."""
+    """True if a tool call is forced, as for structured output."""
 
     @property
     def _llm_type(self) -> str:
@@ -86,16 +89,16 @@ class OfflineChatModel(BaseChatModel):
         run_manager: AsyncCallbackManagerForLLMRun | None = None,
         **_: Any,
     ) -> AsyncIterator[ChatGenerationChunk]:
-        whole = self._answer(messages)
-        for piece in whole.text.splitlines(keepends=True):
-            yield ChatGenerationChunk(message=AIMessageChunk(content=piece, id=whole.id))
+        message = self._answer(messages)
+        for line in message.text.splitlines(keepends=True):
+            yield ChatGenerationChunk(message=AIMessageChunk(content=line, id=message.id))
             await asyncio.sleep(0)
         last = AIMessageChunk(
             content="",
-            id=whole.id,
-            tool_calls=whole.tool_calls,
-            usage_metadata=whole.usage_metadata,
-            response_metadata=whole.response_metadata,
+            id=message.id,
+            tool_calls=message.tool_calls,
+            usage_metadata=message.usage_metadata,
+            response_metadata=message.response_metadata,
             chunk_position="last",
         )
         yield ChatGenerationChunk(message=last)

@@ -1,4 +1,4 @@
-"""Models and tools as calls use them, prepared once."""
+"""Cached tool schemas and tool-bound models."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any, TypeAlias, cast
@@ -15,16 +15,16 @@ from llm_worker.application.services.processing_service import TextStream
 from llm_worker.infrastructure.llm.completions import Completion, read_completion, read_text
 from llm_worker.infrastructure.llm.streamed_completion import StreamedCompletion
 
-_MOST_SETS = 64
+_MAX_SETS = 64
 
 _Bound: TypeAlias = Runnable[LanguageModelInput, AIMessage]
 
 
 class ToolSet:
-    """Tools as every provider's model takes them; ``must_call``: it has to call one of them.
+    """Tools converted to OpenAI's function format, which all adapters accept.
 
-    ``by_schema``: there is one, and a model whose provider holds answers to a schema answers in its
-    form instead of calling it.
+    ``must_call`` forces a tool call. With ``by_schema`` there is a single tool, and a provider that
+    enforces JSON schemas returns JSON in that tool's schema instead of calling it.
     """
 
     def __init__(
@@ -41,13 +41,13 @@ class ToolSet:
 
     @property
     def answer_format(self) -> Mapping[str, Any]:
-        """The one tool's form as OpenAI's API takes it for an answer."""
+        """The single tool's schema as an OpenAI ``response_format``."""
         [schema] = self.schemas
         form = {"name": schema["function"]["name"], "schema": schema["function"]["parameters"]}
         return {"type": "json_schema", "json_schema": form}
 
     def read(self, message: AIMessage) -> Completion:
-        """Read a model's message. A form may come as a call of its tool or as JSON text."""
+        """Parse a model's message. Structured output may be a tool call or JSON text."""
         if not self.names:
             return read_text(message)
         answer = read_completion(message, self.names)
@@ -56,7 +56,7 @@ class ToolSet:
 
 
 class ToolSets:
-    """The sets that callers keep offering, known by the very sequence that they hand over."""
+    """A cache of `ToolSet` objects, keyed by the identity of the caller's tool sequence."""
 
     def __init__(self) -> None:
         self._sets: dict[
@@ -70,48 +70,48 @@ class ToolSets:
         must_call: bool = False,
         by_schema: bool = False,
     ) -> ToolSet:
-        asked = id(tools), must_call, by_schema
-        known = self._sets.get(asked)
-        if known is not None and known[0] is tools:
-            return known[1]
-        if len(self._sets) >= _MOST_SETS:
+        key = id(tools), must_call, by_schema
+        cached = self._sets.get(key)
+        if cached is not None and cached[0] is tools:
+            return cached[1]
+        if len(self._sets) >= _MAX_SETS:
             self._sets.clear()
-        made = ToolSet(tools, must_call=must_call, by_schema=by_schema)
-        self._sets[asked] = (tools, made)
-        return made
+        tool_set = ToolSet(tools, must_call=must_call, by_schema=by_schema)
+        self._sets[key] = (tools, tool_set)
+        return tool_set
 
 
 class PreparedModel:
-    """One model, and how it is asked with each set of tools that is still offered."""
+    """A model and its cached bindings to each tool set."""
 
     def __init__(self, model: BaseChatModel) -> None:
         self.model = model
-        self._offered: WeakKeyDictionary[ToolSet, _Bound] = WeakKeyDictionary()
+        self._bindings: WeakKeyDictionary[ToolSet, _Bound] = WeakKeyDictionary()
 
     async def ask(
         self, messages: list[BaseMessage], tools: ToolSet, stream: TextStream | None = None
     ) -> AIMessage:
-        """One answer, or the error that the provider's SDK raised."""
-        model = self._with(tools)
+        """Call the model once. SDK errors propagate unchanged."""
+        model = self._bind(tools)
         if stream is None:
             return await model.ainvoke(messages)
-        answer, whole = StreamedCompletion(has_tools=bool(tools.names)), None
+        streamed, whole = StreamedCompletion(has_tools=bool(tools.names)), None
         stream.begin()
         async for chunk in model.astream(messages):
             stream.add(chunk.text)
             if isinstance(chunk, AIMessageChunk):
-                answer.add(ChatGenerationChunk(message=chunk))
+                streamed.add(ChatGenerationChunk(message=chunk))
             else:  # a model that cannot stream sends its whole message
                 whole = chunk
-        return whole or answer.message()
+        return whole or streamed.message()
 
-    def _with(self, tools: ToolSet) -> _Bound:
+    def _bind(self, tools: ToolSet) -> _Bound:
         if not tools.schemas:
             return self.model
-        if tools not in self._offered:
+        if tools not in self._bindings:
             if tools.by_schema and getattr(self.model, "holds_to_schemas", False):
-                self._offered[tools] = self.model.bind(response_format=tools.answer_format)
+                self._bindings[tools] = self.model.bind(response_format=tools.answer_format)
             else:
                 choice = {"tool_choice": "any"} if tools.must_call else {}
-                self._offered[tools] = self.model.bind_tools(tools.schemas, **choice)
-        return self._offered[tools]
+                self._bindings[tools] = self.model.bind_tools(tools.schemas, **choice)
+        return self._bindings[tools]

@@ -36,8 +36,6 @@ _RESULT = '{"opens": "08:00", "closes": "17:00"}'
 
 
 class NoToolCall(Invalid):
-    """The model answered but did not call the tool it was given, so it cannot serve a chat."""
-
     code = "model_no_tool_call"
     message = (
         "The model answered but did not call the tool it was given, so it cannot serve a chat."

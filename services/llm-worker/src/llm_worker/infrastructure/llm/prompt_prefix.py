@@ -1,21 +1,21 @@
-"""System prompts that begin with what stays the same from call to call.
+"""System prompts with a cacheable prefix.
 
-Providers read such a beginning again at a fraction of its price. OpenAI finds it by itself,
-Anthropic has to be told where it ends.
+Providers bill a repeated prompt prefix at a fraction of the price. OpenAI detects it automatically;
+Anthropic needs a marker at its end.
 """
 
 from langchain_core.messages import SystemMessage
 
-_LASTS = "lasts"
+_PREFIX_LENGTH = "lasts"
 
 
 def system_message(lasting: str, changing: str) -> SystemMessage:
-    """One text; the length of its ``lasting`` part goes beside it and into no request."""
-    return SystemMessage(lasting + changing, additional_kwargs={_LASTS: len(lasting)})
+    """Join a cacheable prefix and a changing suffix. The prefix length is local metadata."""
+    return SystemMessage(lasting + changing, additional_kwargs={_PREFIX_LENGTH: len(lasting)})
 
 
 def split_cacheable_prefix(message: SystemMessage) -> tuple[str, str]:
-    """Both parts. Where nobody has said what changes, all of it lasts."""
+    """Return the prefix and the suffix. Without a recorded length, the whole text is prefix."""
     text = message.text
-    end = message.additional_kwargs.get(_LASTS, len(text))
+    end = message.additional_kwargs.get(_PREFIX_LENGTH, len(text))
     return text[:end], text[end:]

@@ -1,4 +1,4 @@
-"""Reasoning and signatures that a provider sends with an answer and wants back with it.
+"""Reasoning and signatures that must be replayed to the provider with earlier messages.
 
 They travel as one opaque ASCII text, so a journal stores them byte for byte. The text names the
 model and server it came from, and is never sent to another one.

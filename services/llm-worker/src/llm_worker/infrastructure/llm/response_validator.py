@@ -1,4 +1,4 @@
-"""Is a model's text an answer at all? Says nothing about whether the answer is right."""
+"""Validation that a model's text is a usable reply. Its correctness is not checked."""
 
 import re
 from dataclasses import dataclass
@@ -14,9 +14,9 @@ class ResponseQuality(Enum):
     TOO_SHORT = "too_short"
     ERROR_INDICATOR = "error_indicator"
     TRUNCATED = "truncated"
-    """The provider says that the answer was longer than it was allowed to be."""
+    """The provider reports that the output hit a token limit."""
     REFUSAL = "refusal"
-    """Nothing but a refusal, in its own words or the provider's."""
+    """A bare refusal, by the model or by the provider's filter."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,36 +33,28 @@ _VALID = ValidationResult(ResponseQuality.VALID)
 
 
 class InvalidResponse(Invalid):
-    """The model answered with something that is no answer."""
-
     code = "model_answer_invalid"
-    message = "The model answered with something that is no answer."
+    message = "The model's response is not usable."
 
 
 class AnswerTruncated(InvalidResponse):
-    """The answer is cut off: it is longer than max_tokens lets it be."""
-
     code = "model_answer_truncated"
-    message = "The answer is cut off: it is longer than max_tokens lets it be."
+    message = "The response was cut off at max_tokens."
 
 
 class AnswerTooLarge(InvalidResponse):
-    """The model's provider sent more than any answer needs."""
-
     code = "model_answer_too_large"
-    message = "The model's provider sent more than any answer needs."
+    message = "The provider's response is too large."
 
 
 class AnswerRefused(InvalidResponse):
-    """The model refused to answer."""
-
     code = "model_refused"
     message = "The model refused to answer."
 
 
 _INVISIBLE = re.compile(r"[\s\u00ad\u200b-\u200f\u2060-\u2064\ufeff]+")
-# Anchored at the start and tied to the form of machine messages: a sentence about an error, such
-# as "maaf, ada error di pesanan kakak", is an answer, as are a page or JSON that were asked for.
+# Anchored, and limited to machine-generated formats. A sentence about an error ("maaf, ada error di
+# pesanan kakak") is a valid reply, and so is requested HTML or JSON.
 _ERROR = re.compile(
     r"""\s*(?:
         (?:internal\s+server\s+error|service\s+unavailable|bad\s+gateway|gateway\s+time-?out)\b
@@ -83,11 +75,11 @@ _ERROR = re.compile(
 
 _CUT_OFF = frozenset({"length", "max_tokens", "model_context_window_exceeded"})
 _REFUSED = frozenset({"content_filter", "refusal", "safety"})
-"""How providers say why an answer ended."""
+"""Providers' finish reasons."""
 
-_LONGEST_REFUSAL = 240
-"""Characters. A refusal that goes on, and offers something instead, is an answer."""
-# Who cannot come on Friday, or has not sent an order yet, refuses nobody an answer.
+_MAX_REFUSAL_LENGTH = 240
+"""In characters. A longer refusal usually offers an alternative and counts as a reply."""
+# Only refusals to help match; "I can't come on Friday" does not.
 _REFUSAL = re.compile(
     r"""\s*(?:
         (?:(?:i(?:'|\u2019)?m\s+(?:very\s+)?sorry|i\s+am\s+sorry|sorry|i\s+apologi[sz]e|unfortunately)
@@ -111,13 +103,11 @@ def validate_response(
     ended: str | None = None,
     may_decline: bool = False,
 ) -> ValidationResult:
-    """Judge a text by its form.
+    """Classify a text as valid, blank, an error message, a refusal, too short or truncated.
 
-    It is missing or blank, an error message where an answer should be, nothing but a refusal
-    (Indonesian or English), shorter than ``min_length`` visible characters, or cut off. ``ended``
-    is the provider's word for why the answer ended; ``may_decline``: to say no is what was asked
-    for. A short answer is often the right one ("4",
-    "Ya."), so one character is enough unless a configuration asks for more.
+    Refusals are recognised in Indonesian and English, and are valid if ``may_decline`` is set.
+    ``ended`` is the provider's finish reason. ``min_length`` defaults to 1 because short replies
+    ("4", "Ya.") are often correct.
     """
     if ended in _REFUSED:
         return ValidationResult(ResponseQuality.REFUSAL, "the provider held the answer back")
@@ -129,7 +119,7 @@ def validate_response(
         return ValidationResult(ResponseQuality.ERROR_INDICATOR, "an error in place of an answer")
     if len(response.strip()) < min_length:
         return ValidationResult(ResponseQuality.TOO_SHORT, f"fewer than {min_length} characters")
-    if not may_decline and len(response) <= _LONGEST_REFUSAL and _REFUSAL.match(response):
+    if not may_decline and len(response) <= _MAX_REFUSAL_LENGTH and _REFUSAL.match(response):
         return ValidationResult(ResponseQuality.REFUSAL, "the model refused to answer")
     if ended in _CUT_OFF:
         return ValidationResult(ResponseQuality.TRUNCATED, "the answer is cut off")
@@ -139,20 +129,21 @@ def validate_response(
 def checked_response(
     response: str, min_length: int = 1, *, ended: str | None = None, may_decline: bool = False
 ) -> str:
-    """The text itself, if it is valid.
+    """Return the text if it is valid.
 
     Raises:
-        AnswerTruncated, AnswerRefused: as their names say.
+        AnswerTruncated: it hit a token limit.
+        AnswerRefused: it is a refusal.
         InvalidResponse: it is invalid in another way.
     """
     result = validate_response(response, min_length, ended=ended, may_decline=may_decline)
     if result.is_valid:
         return response
-    kind = _KINDS.get(result.quality, InvalidResponse)
+    kind = _ERROR_TYPES.get(result.quality, InvalidResponse)
     raise kind(result.reason)
 
 
-_KINDS = {
+_ERROR_TYPES = {
     ResponseQuality.TRUNCATED: AnswerTruncated,
     ResponseQuality.REFUSAL: AnswerRefused,
 }

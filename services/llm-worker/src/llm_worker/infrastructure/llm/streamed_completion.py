@@ -1,7 +1,7 @@
-"""One message from the chunks of a stream.
+"""Assembly of stream chunks into one message.
 
-LangChain's ``whole + chunk`` builds everything anew with each chunk, keeps reasoning that nobody
-reads, and adds up counts of tokens that servers tell as running totals.
+LangChain's ``whole + chunk`` is not used: it rebuilds the message for every chunk, retains unused
+reasoning, and sums token counts that some servers report as running totals.
 """
 
 from typing import Any, cast
@@ -15,7 +15,7 @@ from llm_worker.infrastructure.llm.errors import ModelUnavailable
 
 
 class StreamedCompletion:
-    """Keeps the text as far as it may be used, and calls only where tools were offered."""
+    """Accumulates text up to the length limit, and tool calls only if tools were offered."""
 
     def __init__(self, *, has_tools: bool) -> None:
         self._has_tools = has_tools
@@ -28,26 +28,26 @@ class StreamedCompletion:
     def add(self, chunk: ChatGenerationChunk) -> None:
         self._has_begun = True
         self._text += chunk.text[: MAX_COMPLETION_CHARACTERS - len(self._text)]
-        told = {**(chunk.generation_info or {}), **chunk.message.response_metadata}
-        self._metadata |= {name: value for name, value in told.items() if value is not None}
+        metadata = {**(chunk.generation_info or {}), **chunk.message.response_metadata}
+        self._metadata |= {name: value for name, value in metadata.items() if value is not None}
         if not isinstance(chunk.message, AIMessageChunk):  # the server has named another role
             return
         if usage := chunk.message.usage_metadata:
-            self._usage = _greater(self._usage or usage, usage)
+            self._usage = _max_usage(self._usage or usage, usage)
         if self._has_tools and (calls := chunk.message.tool_call_chunks):
             self._calls.append(AIMessageChunk(content="", tool_call_chunks=calls))
 
     def message(self) -> AIMessage:
-        """Raises `ModelUnavailable` where not one chunk has come."""
+        """Return the assembled message. Raises `ModelUnavailable` if no chunk arrived."""
         if not self._has_begun:
             raise ModelUnavailable("The model's provider sent no answer")
-        said = AIMessageChunk(
+        combined = AIMessageChunk(
             content=self._text, usage_metadata=self._usage, response_metadata=self._metadata
         )
-        return cast(AIMessage, message_chunk_to_message(said + self._calls))
+        return cast(AIMessage, message_chunk_to_message(combined + self._calls))
 
 
-def _greater(one: UsageMetadata, other: UsageMetadata) -> UsageMetadata:
+def _max_usage(one: UsageMetadata, other: UsageMetadata) -> UsageMetadata:
     read = max(one["input_tokens"], other["input_tokens"])
     written = max(one["output_tokens"], other["output_tokens"])
     counts = UsageMetadata(input_tokens=read, output_tokens=written, total_tokens=read + written)

@@ -1,4 +1,4 @@
-"""Answers in a given form: asked for as the model does it best, read, and mended once."""
+"""Structured output: requesting, parsing and repairing JSON that follows a schema."""
 
 import json
 from collections.abc import Sequence
@@ -20,20 +20,20 @@ _WITH_SCHEMAS = (ProviderType.OPENAI, ProviderType.ANTHROPIC, ProviderType.OPENA
 
 
 class OutputSchema(Generic[F]):
-    """What a model has to fill in; ``tools`` is the same form as a tool."""
+    """The schema of a structured completion. ``tools`` holds it as a tool definition."""
 
     def __init__(self, model: type[F]) -> None:
         tool = convert_to_openai_tool(model)
         self.tools: Sequence[dict[str, Any]] = [tool]
         self._model = model
         self._name = tool["function"]["name"]
-        self._in_words = _in_words(tool["function"]["parameters"])
+        self._schema_instruction = _schema_instruction(tool["function"]["parameters"])
 
     def read(self, answer: Completion) -> F:
-        """The filled form, wherever the model put it.
+        """Parse the output from a tool call or from JSON in the text.
 
         Raises:
-            ValueError: it is not there, or not filled in as it should be.
+            ValueError: the output is missing or does not match the schema.
         """
         for call in answer.tool_calls:
             if call.name == self._name and call.problem is None:
@@ -44,35 +44,35 @@ class OutputSchema(Generic[F]):
         return self._model.model_validate(objects[-1])
 
     def question(self, system: str, text: str, *, in_words: bool) -> list[BaseMessage]:
-        """The messages that ask for it; ``in_words`` for models that are not given the tool."""
-        asked = f"{text}\n\n{self._in_words}" if in_words else text
-        return [SystemMessage(system), HumanMessage(asked)]
+        """Build the prompt. ``in_words`` describes the schema in the prompt text."""
+        prompt = f"{text}\n\n{self._schema_instruction}" if in_words else text
+        return [SystemMessage(system), HumanMessage(prompt)]
 
     def mending(self, answer: Completion | None, error: Exception) -> list[BaseMessage]:
-        """The messages that go on after an answer which could not be read."""
-        said = answer.text if answer is not None and answer.text else "(no answer)"
-        told = f"That could not be read: {_told(error)}. {self._in_words}"
-        return [AIMessage(said), HumanMessage(told)]
+        """Build the follow-up messages that ask the model to repair invalid output."""
+        previous = answer.text if answer is not None and answer.text else "(no answer)"
+        correction = f"That could not be read: {_describe_error(error)}. {self._schema_instruction}"
+        return [AIMessage(previous), HumanMessage(correction)]
 
 
 def best_method(config: LLMConfig) -> StructuredOutput:
-    """How this model is asked for a form, where its configuration leaves that open."""
+    """Return the configured structured output method, resolving ``auto`` by provider."""
     if config.structured_output is not StructuredOutput.AUTO:
         return config.structured_output
-    if config.provider in _WITH_SCHEMAS:  # their adapters do without where a server refuses one
+    if config.provider in _WITH_SCHEMAS:  # their adapters drop the schema if a server rejects it
         return StructuredOutput.JSON_SCHEMA
-    # unknown servers differ most where tools are concerned
+    # tool support is the least reliable feature of unknown servers
     return StructuredOutput.JSON_TEXT if config.provider.is_self_hosted else StructuredOutput.TOOL
 
 
-def _in_words(schema: dict[str, Any]) -> str:
+def _schema_instruction(schema: dict[str, Any]) -> str:
     return (
         "Reply with one JSON object and nothing else. It must fit this JSON schema: "
         f"{json.dumps(schema, ensure_ascii=False)}"
     )
 
 
-def _told(error: Exception) -> str:
+def _describe_error(error: Exception) -> str:
     if isinstance(error, ValidationError):
         return "; ".join(
             f"{'.'.join(str(part) for part in each['loc'])}: {each['msg']}"

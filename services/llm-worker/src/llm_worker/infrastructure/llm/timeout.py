@@ -1,4 +1,4 @@
-"""One deadline around a call, whatever it does inside."""
+"""An overall timeout for model calls."""
 
 import asyncio
 from collections.abc import Awaitable
@@ -11,8 +11,6 @@ T = TypeVar("T")
 
 
 class LLMTimeoutError(ModelUnavailable):
-    """The model took too long; trying again may work."""
-
     code = "model_timeout"
     message = "The model took too long; trying again may work."
 
@@ -23,23 +21,23 @@ class LLMTimeoutError(ModelUnavailable):
 
 
 class DeadlineExceeded(LLMTimeoutError):
-    """Our own time ran out before the model had a fair chance to answer."""
+    """The caller's deadline cut the call short, so the provider is not at fault."""
 
     code = "model_deadline_passed"
-    message = "Our own time ran out before the model had a fair chance to answer."
+    message = "The deadline passed before the model could respond."
     blames_provider = False
 
 
 async def with_timeout(
     coro: Awaitable[T], timeout_seconds: float | timedelta, operation: str = "LLM call"
 ) -> T:
-    """Await ``coro`` for at most that long, counted over the whole call.
+    """Await ``coro`` with a timeout on the whole call.
 
-    Streams that are read inside are under the same deadline: a byte a second keeps nothing alive.
-    A timeout that ``coro`` raises by itself passes unchanged.
+    The timeout includes reading a stream, so a trickle of bytes cannot extend it. A `TimeoutError`
+    raised by ``coro`` itself propagates unchanged.
 
     Raises:
-        LLMTimeoutError: the deadline passed; ``coro`` has been cancelled.
+        LLMTimeoutError: the timeout expired and ``coro`` was cancelled.
     """
     if isinstance(timeout_seconds, timedelta):
         timeout_seconds = timeout_seconds.total_seconds()

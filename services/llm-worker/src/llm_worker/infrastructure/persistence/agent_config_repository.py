@@ -1,4 +1,4 @@
-"""Agents in PostgreSQL."""
+"""Agent configurations in PostgreSQL."""
 
 from collections.abc import Sequence
 
@@ -14,7 +14,7 @@ from shared.kernel.ids import TenantId
 
 
 class SqlAgentConfigRepository:
-    """Keeps the promises of `AgentConfigRepository` inside one transaction."""
+    """Implements `AgentConfigRepository` within one transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId | None) -> None:
         self._tenant_id = tenant_id

@@ -1,7 +1,7 @@
-"""Every statement by which a worker moves a job.
+"""The SQL for a worker's job state transitions.
 
-Each is fenced: it holds only where the run that it belongs to still stands, and the graph of states
-is held once more by a trigger.
+Statements are fenced by run number: an outdated run changes nothing. A trigger also enforces the
+allowed transitions.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -40,24 +40,23 @@ from shared.persistence.unit_of_work import Transaction
 
 log = structlog.get_logger()
 
-_FULL = timedelta(seconds=1)
-"""When to look again whether one of the tenant's jobs has ended."""
-_BEHIND = timedelta(seconds=0.1)
-"""How much later for each job of theirs that goes before: a thousand that look every second would
-keep workers and database from everybody else's."""
-_LONGEST_LINE = 600
+_AT_LIMIT_DELAY = timedelta(seconds=1)
+"""The base delay for a job whose tenant is at its concurrency limit."""
+_DELAY_PER_JOB_AHEAD = timedelta(seconds=0.1)
+"""Extra delay per job queued ahead, so that a large backlog does not starve other tenants."""
+_MAX_JOBS_AHEAD = 600
 
-_TAKEN = """
+_SET_PROCESSING = """
     UPDATE jobs SET status = 'PROCESSING', run = run + 1, error = NULL, next_retry_at = NULL,
         started_at = coalesce(started_at, platform_now()), updated_at = platform_now()
 """
-_WAITS = "status = 'QUEUED' AND deadline_at > platform_now()"
-_GIVEN = """
+_IS_STARTABLE = "status = 'QUEUED' AND deadline_at > platform_now()"
+_RETURNING_JOB = """
     RETURNING id, run, prompt, config_name, template_name, pipeline, context, variables,
               needs_moderation, stream, priority, retry_count, max_retries,
               callback_url IS NOT NULL AS has_callback, deadline_at - platform_now() AS remaining
 """
-_TAKE_FREELY = SingleStatement(
+_START_WITHOUT_LIMITS = SingleStatement(
     f"""
     held AS MATERIALIZED (
         SELECT array_agg(job) AS jobs, array_agg(place) AS places
@@ -66,26 +65,27 @@ _TAKE_FREELY = SingleStatement(
             WITH ORDINALITY AS wanted (job, claim, lease, place)
         WHERE lease = lease_of_task(claim)
     ), taken AS (
-        {_TAKEN}
-        WHERE id = ANY(CAST((SELECT jobs FROM held) AS uuid[])) AND ({_WAITS}) IS TRUE
+        {_SET_PROCESSING}
+        WHERE id = ANY(CAST((SELECT jobs FROM held) AS uuid[])) AND ({_IS_STARTABLE}) IS TRUE
         AND NOT EXISTS (
             SELECT FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {TENANT_DAY_SQL}
             WHERE b.tenant_id = :tenant AND (b.concurrency IS NOT NULL OR {BUDGET_SPENT_SQL}))
-        {_GIVEN}
+        {_RETURNING_JOB}
     )
     """,  # noqa: S608 - constants
     "SELECT taken.*, places[array_position(jobs, id)] AS place FROM taken, held",
 )
-"""The common case in one statement: the jobs wait, and no limit of their tenant can hold one back.
-A worker that slept past its lease takes no job from the one that has its claim now.
+"""The fast path: start queued jobs in one statement when no tenant limit can block them.
 
-``ANY`` and ``IS TRUE`` have them found by id. By the statistics hardly a job waits, so the planner
-would go by the status, through the whole of a backlog each time. It is not shown the arrays: for
-short ones it may plan anew each time.
+The lease check stops a worker with an expired lease from taking a job from the new holder.
+
+``ANY`` and ``IS TRUE`` force a lookup by id. Statistics say that few jobs are queued, so the
+planner would otherwise scan the whole backlog by status. The arrays are hidden in subqueries
+because short ones can cause replanning on every execution.
 """
-_TAKE = Prepared(f"{_TAKEN} WHERE id = :job AND {_WAITS} {_GIVEN}")
+_START = Prepared(f"{_SET_PROCESSING} WHERE id = :job AND {_IS_STARTABLE} {_RETURNING_JOB}")
 
-_LOOK = text(
+_LOCK_JOB = text(
     f"""
     SELECT j.status, j.run, j.config_name, j.started_at, j.deadline_at <= platform_now() AS is_late,
            j.deadline_at - platform_now() AS remaining,
@@ -98,7 +98,7 @@ _LOOK = text(
            CASE WHEN b.concurrency IS NOT NULL THEN (SELECT count(*) FROM (
                SELECT FROM jobs p WHERE p.tenant_id = j.tenant_id AND p.status = 'QUEUED'
                AND (p.priority, j.created_at) > (j.priority, p.created_at)
-               LIMIT {_LONGEST_LINE}) before) END AS before
+               LIMIT {_MAX_JOBS_AHEAD}) before) END AS before
     FROM jobs j
     JOIN tenants t ON t.id = j.tenant_id {TENANT_DAY_SQL}
     LEFT JOIN llm_budgets b ON b.tenant_id = j.tenant_id
@@ -106,8 +106,8 @@ _LOOK = text(
     FOR UPDATE OF j
     """  # noqa: S608 - constants
 )
-_ONE_TAKER = text("SELECT pg_advisory_xact_lock(hashtext('jobs of'), hashtext(:tenant))")
-"""Where a tenant has a limit of concurrent jobs, its jobs are taken one after the other."""
+_LOCK_TENANT = text("SELECT pg_advisory_xact_lock(hashtext('jobs of'), hashtext(:tenant))")
+"""Serialises job starts per tenant, so that its concurrency limit holds."""
 _REQUEUE = text(
     "UPDATE jobs SET status = 'QUEUED', next_retry_at = NULL, updated_at = platform_now()"
     " WHERE id = :job"
@@ -123,10 +123,10 @@ INTERRUPTED = text(
     FROM jobs j WHERE j.id = :job
     """
 )
-"""What a run that ended without a word leaves behind: nobody knows what it called."""
+"""Records a placeholder attempt for a run whose worker died; its real calls are unknown."""
 
-_STILL_OURS = "j.status = 'PROCESSING' AND j.run = g.run"
-_USED = """
+_IS_CURRENT_RUN = "j.status = 'PROCESSING' AND j.run = g.run"
+_ADD_USAGE = """
     tokens_in = j.tokens_in + g.tokens_in, tokens_out = j.tokens_out + g.tokens_out,
     cost_nanos = j.cost_nanos + g.cost_nanos, updated_at = platform_now(),
     moderation = coalesce(g.moderation, j.moderation),
@@ -135,14 +135,14 @@ _USED = """
 """
 
 
-_RUNS_USE = """
+_USAGE_BY_TENANT = """
     SELECT tenant_id, sum(runs_tokens) AS tokens, sum(runs_cost) AS cost_nanos, sum(calls) AS calls
     FROM ended WHERE calls > 0 GROUP BY tenant_id
 """
 
 
 _ENDED = sorted(ENDED)
-_SAID = ", ".join(f"j.{name}" for name in _ENDED)
+_ENDED_COLUMNS = ", ".join(f"j.{name}" for name in _ENDED)
 
 
 _ENDINGS = """
@@ -155,18 +155,20 @@ _ENDINGS = """
             claim uuid, generation bigint, lease uuid)
     )
 """
-_NAMED = "j.id = ANY(ARRAY(SELECT job FROM given))"
-"""With ``IS TRUE`` around what is asked of their status, as in `_TAKE_FREELY`."""
+_ID_IN_BATCH = "j.id = ANY(ARRAY(SELECT job FROM given))"
+"""Use with ``IS TRUE`` around the status condition, as in `_START_WITHOUT_LIMITS`."""
 
 
-def _changing(change: str, where: str, endings: str = "given") -> str:
-    """Parts of a ``WITH``: a change of jobs together with the attempts and the use of the runs that
-    end with it, of one run or of many. ``ended`` are the jobs that it has changed."""
+def _transition_ctes(change: str, where: str, endings: str = "given") -> str:
+    """Return CTEs that update jobs and record their runs' attempts, usage and events.
+
+    The ``ended`` CTE holds the updated jobs.
+    """
     return f"""
         ended AS (
-            UPDATE jobs j SET {change}{_USED} FROM {endings} g
-            WHERE {_NAMED} AND j.id = g.job AND ({where}) IS TRUE
-            RETURNING j.tenant_id, j.id, j.callback_url, j.next_retry_at, {_SAID},
+            UPDATE jobs j SET {change}{_ADD_USAGE} FROM {endings} g
+            WHERE {_ID_IN_BATCH} AND j.id = g.job AND ({where}) IS TRUE
+            RETURNING j.tenant_id, j.id, j.callback_url, j.next_retry_at, {_ENDED_COLUMNS},
                       g.run, g.attempts, g.calls, g.event_id, g.event, g.error_code,
                       g.tokens_in + g.tokens_out AS runs_tokens, g.cost_nanos AS runs_cost
         ), kept AS (
@@ -182,7 +184,7 @@ def _changing(change: str, where: str, endings: str = "given") -> str:
                 started_at timestamptz, milliseconds integer, tokens_in bigint,
                 tokens_out bigint, cost_nanos bigint, outcome text, error text)
         ), counted AS (
-            {add_usage_sql(_RUNS_USE)}
+            {add_usage_sql(_USAGE_BY_TENANT)}
         ), told AS (
             INSERT INTO domain_events (id, tenant_id, name, version, body, occurred_at)
             SELECT e.event_id, e.tenant_id, e.event, 1,
@@ -196,9 +198,9 @@ def _changing(change: str, where: str, endings: str = "given") -> str:
     """  # noqa: S608 - constants
 
 
-def _ending(change: str, where: str = _STILL_OURS) -> Prepared:
-    answer = "SELECT callback_url FROM ended"
-    return Prepared(f"WITH {_ENDINGS}, {_changing(change, where)} {answer}", endings=JSONB)
+def _transition_statement(change: str, where: str = _IS_CURRENT_RUN) -> Prepared:
+    select = "SELECT callback_url FROM ended"
+    return Prepared(f"WITH {_ENDINGS}, {_transition_ctes(change, where)} {select}", endings=JSONB)
 
 
 _COMPLETED = """
@@ -207,46 +209,50 @@ _COMPLETED = """
 """
 _COMPLETING = f"""
     {_ENDINGS}, locked AS MATERIALIZED (
-        SELECT id, status, run FROM jobs j WHERE {_NAMED} FOR NO KEY UPDATE
+        SELECT id, status, run FROM jobs j WHERE {_ID_IN_BATCH} FOR NO KEY UPDATE
     ), finished AS MATERIALIZED (
         SELECT *, finish_task(claim, generation, lease) AS finish FROM given g
-        WHERE EXISTS (SELECT FROM locked j WHERE j.id = g.job AND {_STILL_OURS}) IS TRUE
-    ), {_changing(_COMPLETED, "g.finish <> 'lost'", "finished")}
+        WHERE EXISTS (SELECT FROM locked j WHERE j.id = g.job AND {_IS_CURRENT_RUN}) IS TRUE
+    ), {_transition_ctes(_COMPLETED, "g.finish <> 'lost'", "finished")}
 """  # noqa: S608 - constants
-"""A job is locked, then its claim finished, and then, unless that was lost, it completes.
+"""Lock each job, finish its claim, then complete the job unless the claim was lost.
 
-``IS TRUE`` keeps the planner from expecting one row, for which it would read all jobs again."""
-_HOW = f"{_SAID}, j.id, j.run, EXISTS (SELECT FROM finished WHERE finish = 'released') AS released"
-_COMPLETE = SingleStatement(_COMPLETING, f"SELECT {_HOW} FROM ended j", endings=JSONB)  # noqa: S608
-_OF_THE_ENDED = "CAST(t.payload ->> 'job_id' AS uuid) IN (SELECT id FROM ended)"
+``IS TRUE`` stops the planner from estimating one row and rescanning all jobs for each.
+"""
+_RESULT_COLUMNS = (
+    f"{_ENDED_COLUMNS}, j.id, j.run,"
+    " EXISTS (SELECT FROM finished WHERE finish = 'released') AS released"
+)
+_COMPLETE = SingleStatement(_COMPLETING, f"SELECT {_RESULT_COLUMNS} FROM ended j", endings=JSONB)  # noqa: S608
+_IS_ENDED_JOB_TASK = "CAST(t.payload ->> 'job_id' AS uuid) IN (SELECT id FROM ended)"
 _COMPLETE_AND_CALL_BACK = SingleStatement(
-    f"{_COMPLETING}, {enqueue_tasks_sql(_OF_THE_ENDED)}",
-    f"SELECT {_HOW}, (SELECT count(id) FROM renewed) FROM ended j",  # noqa: S608 - constants
+    f"{_COMPLETING}, {enqueue_tasks_sql(_IS_ENDED_JOB_TASK)}",
+    f"SELECT {_RESULT_COLUMNS}, (SELECT count(id) FROM renewed) FROM ended j",  # noqa: S608 - constants
     endings=JSONB,
     tasks=JSONB,
 )
 _FAILED = "status = 'FAILED', error_code = g.error_code, error = g.error, next_retry_at = NULL,"
-_FAIL = _ending(f"{_FAILED} finished_at = platform_now(), ")
-_FAIL_UNSTARTED = _ending(
+_FAIL = _transition_statement(f"{_FAILED} finished_at = platform_now(), ")
+_FAIL_UNSTARTED = _transition_statement(
     f"{_FAILED} finished_at = platform_now(), ",
     "j.status IN ('QUEUED', 'PROCESSING', 'RETRYING')",
 )
-_RETRY = _ending(
+_RETRY = _transition_statement(
     """
     status = 'RETRYING', error = g.error,
     next_retry_at = platform_now() + make_interval(secs => g.delay),
     retry_count = j.retry_count + g.counted,
     """
 )
-_RELEASE = _ending("status = 'QUEUED',")
-_STOPPED = _ending(
+_RELEASE = _transition_statement("status = 'QUEUED',")
+_STOPPED = _transition_statement(
     "",
     """
     j.status = 'CANCELLED' AND j.run = g.run
     AND NOT EXISTS (SELECT FROM job_attempts a WHERE a.job_id = j.id AND a.run = g.run)
     """,
 )
-"""Where the run's attempts are there already this is done for the second time."""
+"""Idempotent: does nothing if the run's attempts are already stored."""
 _IS_OPEN = text(
     "SELECT EXISTS (SELECT FROM jobs WHERE id = :job"
     " AND status IN ('QUEUED', 'PROCESSING', 'RETRYING'))"
@@ -261,7 +267,7 @@ _OUTDATED = text(
 )
 
 
-class _Wanted(NamedTuple):
+class _StartRequest(NamedTuple):
     claim: Claim
     job_id: UUID
 
@@ -272,63 +278,65 @@ class _Completion(NamedTuple):
 
 
 class SqlJobStore:
-    """Keeps the promises of `JobStore`."""
+    """Implements `JobStore` in PostgreSQL."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
-        self._takes: Batcher[TenantId, _Wanted, RunningJob | None] = Batcher(self._take_freely)
+        self._starts: Batcher[TenantId, _StartRequest, RunningJob | None] = Batcher(
+            self._start_without_limits
+        )
         self._completions: Batcher[TenantId, _Completion, Mapping[str, Any]] = Batcher(
             self._complete
         )
 
     async def start(self, claim: Claim, job_id: UUID) -> RunningJob | None:
-        taken = await self._takes.submit(claim.tenant_id, _Wanted(claim, job_id))
+        taken = await self._starts.submit(claim.tenant_id, _StartRequest(claim, job_id))
         if taken is not None:
             return taken
         async with Transaction(self._database, claim.tenant_id) as tx:
-            return await self._start_with_care(tx, claim, job_id)
+            return await self._start_with_checks(tx, claim, job_id)
 
-    async def _take_freely(
-        self, tenant_id: TenantId, wanted: Sequence["_Wanted"]
+    async def _start_without_limits(
+        self, tenant_id: TenantId, requests: Sequence["_StartRequest"]
     ) -> Sequence[RunningJob | None]:
-        """Claims come in batches, and so are their jobs taken; ``None``: not this one."""
+        """Start a batch of claimed jobs. ``None`` marks a job that needs the slow path."""
         held = {
-            "jobs": [each.job_id for each in wanted],
-            "claims": [each.claim.id for each in wanted],
-            "leases": [each.claim.lease_id for each in wanted],
+            "jobs": [each.job_id for each in requests],
+            "claims": [each.claim.id for each in requests],
+            "leases": [each.claim.lease_id for each in requests],
         }
-        rows = await _TAKE_FREELY.commit(self._database, tenant_id, held)
+        rows = await _START_WITHOUT_LIMITS.commit(self._database, tenant_id, held)
         taken = {row["place"]: _running(tenant_id, row) for row in rows}
-        return [taken.get(place) for place, _ in enumerate(wanted, start=1)]
+        return [taken.get(position) for position, _ in enumerate(requests, start=1)]
 
-    async def _start_with_care(
+    async def _start_with_checks(
         self, tx: Transaction, claim: Claim, job_id: UUID
     ) -> RunningJob | None:
-        """The job has a history, or its tenant limits."""
-        about = {"job": job_id}
-        await tx.connection.execute(_ONE_TAKER, {"tenant": str(claim.tenant_id)})
-        held = about | {"claim": claim.id, "lease": claim.lease_id}
-        seen = (await tx.connection.execute(_LOOK, held)).one_or_none()
-        if seen is None or seen.status in ("COMPLETED", "FAILED", "CANCELLED"):
+        """Start a job on the slow path, which handles earlier runs, deadlines and limits."""
+        params = {"job": job_id}
+        await tx.connection.execute(_LOCK_TENANT, {"tenant": str(claim.tenant_id)})
+        held = params | {"claim": claim.id, "lease": claim.lease_id}
+        row = (await tx.connection.execute(_LOCK_JOB, held)).one_or_none()
+        if row is None or row.status in ("COMPLETED", "FAILED", "CANCELLED"):
             await _finish(tx, claim)
             return None
-        if not seen.held:
-            raise ClaimLost  # the job is in other hands, or will be
-        if seen.status == "PROCESSING":  # by somebody whose lease has run out
-            await tx.connection.execute(INTERRUPTED, about | {"attempt": new_id()})
-        if seen.is_late:
+        if not row.held:
+            raise ClaimLost  # another worker has the job, or will claim it
+        if row.status == "PROCESSING":  # the previous worker's lease expired
+            await tx.connection.execute(INTERRUPTED, params | {"attempt": new_id()})
+        if row.is_late:
             await self._refuse(tx, claim, job_id, "job_deadline_exceeded", "The deadline passed")
             return None
-        if seen.is_spent and seen.over_budget == "refuse":
+        if row.is_spent and row.over_budget == "refuse":
             await self._refuse(tx, claim, job_id, "llm_budget_spent", "The day's budget is spent")
             return None
-        if seen.status != "QUEUED":
-            await tx.connection.execute(_REQUEUE, about)
-        wait = _wait(seen)
+        if row.status != "QUEUED":
+            await tx.connection.execute(_REQUEUE, params)
+        wait = _limit_delay(row)
         if wait is not None:
             await tx.commit()
             raise Postpone(wait)
-        [taken] = await _TAKE.fetch(tx.connection, about)
+        [taken] = await _START.fetch(tx.connection, params)
         await tx.commit()
         return _running(claim.tenant_id, taken)
 
@@ -344,18 +352,17 @@ class SqlJobStore:
     async def _complete(
         self, tenant_id: TenantId, completions: Sequence["_Completion"]
     ) -> Sequence[Mapping[str, Any] | Exception]:
-        """Together, because each adds to the same row of what its tenant has used, and would else
-        wait for the commit of the one before."""
+        """Complete jobs in one batch, since they would all contend for the tenant's usage row."""
         try:
-            return await self._complete_together(tenant_id, completions)
+            return await self._complete_batch(tenant_id, completions)
         except (Contended, DatabaseUnavailable):
-            raise  # it was not the fault of any of them
+            raise  # not caused by any single job
         except Exception:
             if len(completions) == 1:
                 raise
         return [await self._complete_alone(tenant_id, each) for each in completions]
 
-    async def _complete_together(
+    async def _complete_batch(
         self, tenant_id: TenantId, completions: Sequence["_Completion"]
     ) -> Sequence[Mapping[str, Any] | Exception]:
         callbacks = [callback_task(job.id) for job, _ in completions if job.has_callback]
@@ -373,8 +380,8 @@ class SqlJobStore:
         self, tenant_id: TenantId, completion: "_Completion"
     ) -> Mapping[str, Any] | Exception:
         try:
-            [outcome] = await self._complete_together(tenant_id, [completion])
-        except Exception as error:  # noqa: BLE001 - whoever completes it is told
+            [outcome] = await self._complete_batch(tenant_id, [completion])
+        except Exception as error:  # noqa: BLE001  # returned to this job's caller
             return error
         return outcome
 
@@ -402,10 +409,13 @@ class SqlJobStore:
                 "error": error,
                 "event": "job.retrying",
             }
-            ended = await _RETRY.fetch(tx.connection, _one(_run_values(job, record) | changes))
+            ended = await _RETRY.fetch(
+                tx.connection, _single_run_params(_run_values(job, record) | changes)
+            )
             if not ended:
                 raise ClaimLost
-            # the same row again: its generation rises, so that finishing leaves it planned
+            # re-enqueueing increments the task's generation, so finishing the claim does not delete
+            # it
             await tx.enqueue(run_task(job.id, priority=job.priority, delay=delay))
             tx.finish_with_commit(claim)
             await tx.commit()
@@ -419,26 +429,26 @@ class SqlJobStore:
 
     async def stopped(self, claim: Claim, job: RunningJob, record: RunRecord) -> None:
         async with Transaction(self._database, job.tenant_id) as tx:
-            await _STOPPED.fetch(tx.connection, _one(_run_values(job, record)))
+            await _STOPPED.fetch(tx.connection, _single_run_params(_run_values(job, record)))
             if (await tx.connection.execute(_IS_OPEN, {"job": job.id})).scalar_one():
-                raise ClaimLost  # another run does it, and its work is that run's to finish
+                raise ClaimLost  # another run has the job and will finish its task
             await tx.finish(claim)
             await tx.commit()
 
     async def release(self, job: RunningJob, record: RunRecord) -> None:
         async with Transaction(self._database, job.tenant_id) as tx:
-            await _RELEASE.fetch(tx.connection, _one(_run_values(job, record)))
+            await _RELEASE.fetch(tx.connection, _single_run_params(_run_values(job, record)))
             await tx.commit()
 
     async def outdated(self, runs: Collection[Run]) -> set[Run]:
-        asked = {"ids": [run.job_id for run in runs], "runs": [run.number for run in runs]}
+        params = {"ids": [run.job_id for run in runs], "runs": [run.number for run in runs]}
         async with system_transaction(self._database, SystemRole.SWEEPER) as connection:
-            return {Run(*row) for row in await connection.execute(_OUTDATED, asked)}
+            return {Run(*row) for row in await connection.execute(_OUTDATED, params)}
 
     @staticmethod
     async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
-        """What follows when the work is made a dead letter: its job has failed."""
-        with suppress(ValueError):  # no job's key: nothing follows
+        """Fail the job when its queue task is dead-lettered."""
+        with suppress(ValueError):  # the key is not a job id
             await fail_unstarted(tx, UUID(claim.key), code, "The job could not be done")
 
     async def _refuse(
@@ -449,19 +459,18 @@ class SqlJobStore:
 
 
 async def fail_unstarted(tx: Transaction, job_id: UUID, code: str, error: str) -> None:
-    """Fail a job outside of any run, and have its ``callback_url`` told; one that has ended stays
-    as it is."""
-    values = _NOTHING_USED | {"job": job_id, "run": 1, "event_id": new_id()}
+    """Fail a job outside a run and enqueue its callback. A finished job is left unchanged."""
+    values = _NO_USAGE | {"job": job_id, "run": 1, "event_id": new_id()}
     changes = {"error_code": code, "error": error, "event": "job.failed"}
-    ended = await _FAIL_UNSTARTED.fetch(tx.connection, _one(values | changes))
+    ended = await _FAIL_UNSTARTED.fetch(tx.connection, _single_run_params(values | changes))
     if ended and ended[0]["callback_url"] is not None:
         await tx.enqueue(callback_task(job_id))
 
 
 async def _end(tx: Transaction, statement: Prepared, values: dict[str, Any], claim: Claim) -> None:
-    ended = await statement.fetch(tx.connection, _one(values))
+    ended = await statement.fetch(tx.connection, _single_run_params(values))
     if not ended:
-        raise ClaimLost  # cancelled, or done by somebody else: nothing of this run counts
+        raise ClaimLost  # the job was cancelled or taken over, so discard this run
     if ended[0]["callback_url"] is not None:
         await tx.enqueue(callback_task(values["job"]))
     tx.finish_with_commit(claim)
@@ -474,14 +483,16 @@ async def _finish(tx: Transaction, claim: Claim) -> None:
     await tx.commit()
 
 
-def _wait(seen: Row[Any]) -> timedelta | None:
-    """How long the job has to wait for a limit of its tenant, if for any."""
+def _limit_delay(row: Row[Any]) -> timedelta | None:
+    """Return how long a tenant limit postpones the job, or ``None``."""
     wait: timedelta
-    if seen.is_spent:
-        wait = min(seen.until_tomorrow, seen.remaining)
+    if row.is_spent:
+        wait = min(row.until_tomorrow, row.remaining)
         return wait
-    if seen.concurrency is not None and seen.processing >= seen.concurrency:
-        wait = min(_FULL + seen.before * _BEHIND, max(seen.remaining, _FULL))
+    if row.concurrency is not None and row.processing >= row.concurrency:
+        wait = min(
+            _AT_LIMIT_DELAY + row.before * _DELAY_PER_JOB_AHEAD, max(row.remaining, _AT_LIMIT_DELAY)
+        )
         return wait
     return None
 
@@ -511,12 +522,12 @@ def _ended(row: Record) -> Mapping[str, Any]:
     return dict(zip(_ENDED, row, strict=False))  # its first columns
 
 
-def _one(values: Mapping[str, Any]) -> dict[str, Any]:
-    """The parameters of an ending of one run."""
+def _single_run_params(values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the statement parameters for ending a single run."""
     return {"endings": [values]}
 
 
-_NOTHING_USED: dict[str, Any] = {
+_NO_USAGE: dict[str, Any] = {
     "attempts": [],
     "tokens_in": 0,
     "tokens_out": 0,

@@ -29,9 +29,9 @@ BLOCKING_BUDGET_SQL = f"""
     FROM llm_budgets b JOIN tenants t ON t.id = b.tenant_id {TENANT_DAY_SQL}
     WHERE b.tenant_id = :tenant AND (b.over_budget = 'queue' OR {BUDGET_SPENT_SQL})
 """  # noqa: S608 - constants
-"""The budget of ``:tenant``, if it refuses a new job or gives it more time."""
-_PATIENCE = Prepared(BLOCKING_BUDGET_SQL)
-_LOOK_AGAIN = text(
+"""Selects the budget of ``:tenant`` if it rejects a new job or extends its deadline."""
+_BLOCKING_BUDGET = Prepared(BLOCKING_BUDGET_SQL)
+_WAKE_POSTPONED_JOBS = text(
     """
     UPDATE queue_messages q
     SET available_at = platform_now(), published_at = NULL, lease_until = NULL
@@ -41,11 +41,11 @@ _LOOK_AGAIN = text(
       AND q.key = CAST(j.id AS text) AND q.lease_id IS NULL AND q.available_at > platform_now()
     """
 )
-"""Jobs that wait for the old limits, perhaps until the day turns, are held against the new ones."""
+"""Makes postponed jobs available at once, so that they are checked against the new limits."""
 
 
 class SqlLLMBudgetRepository:
-    """Keeps the promises of `LLMBudgetRepository` inside one transaction."""
+    """Implements `LLMBudgetRepository` within one transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
@@ -64,8 +64,8 @@ class SqlLLMBudgetRepository:
         )
 
     async def save(self, budget: LLMBudget) -> None:
-        await self._connection.execute(_LOOK_AGAIN, {"tenant": self._tenant_id})
-        if budget == LLMBudget():  # without a row the workers need not look at what was used
+        await self._connection.execute(_WAKE_POSTPONED_JOBS, {"tenant": self._tenant_id})
+        if budget == LLMBudget():  # without a row, workers skip the usage check
             mine = llm_budgets.c.tenant_id == self._tenant_id
             await self._connection.execute(delete(llm_budgets).where(mine))
             return
@@ -86,7 +86,7 @@ class SqlLLMBudgetRepository:
         return LLMUsage(**row._mapping)
 
     async def check(self) -> timedelta:
-        found = await _PATIENCE.fetch(self._connection, {"tenant": self._tenant_id})
+        found = await _BLOCKING_BUDGET.fetch(self._connection, {"tenant": self._tenant_id})
         if not found:
             return timedelta(0)
         wait: timedelta = found[0]["wait"]

@@ -43,7 +43,7 @@ _TABLE, _COLUMN = "llm_configs", "api_key_ciphertext"
 _TENANT: BindParameter[Any] = bindparam("tenant")
 _VISIBLE = (llm_configs.c.tenant_id == _TENANT) | llm_configs.c.tenant_id.is_(None)
 _OWN_FIRST = llm_configs.c.tenant_id.is_(None)
-# Of each name what is active, if anything is; of that the tenant's; of that the latest.
+# One row per name, preferring active rows, then the tenant's, then the latest version.
 _EVERY = (
     select(llm_configs)
     .ext(distinct_on(llm_configs.c.name))
@@ -70,10 +70,10 @@ log = structlog.get_logger()
 
 
 class SqlLLMConfigRepository:
-    """The rows of the platform and of one tenant, whose own row of a name wins.
+    """Implements `LLMConfigRepository` within one transaction.
 
-    ``cipher`` is that tenant's: it opens and seals the keys of the tenant's rows. Platform rows
-    hold no key, only the name of a variable; without a tenant and a cipher they are written.
+    ``cipher`` encrypts and decrypts the tenant's API keys. Platform rows hold only the name of an
+    environment variable, and are written with neither a tenant nor a cipher.
     """
 
     def __init__(
@@ -109,21 +109,21 @@ class SqlLLMConfigRepository:
 
     async def save(self, config: LLMConfig) -> int:
         if config.tenant_id != self._tenant_id:
-            raise KeyNotAllowed("only the operator writes models of the platform")
+            raise KeyNotAllowed("only the operator may change platform models")
         row_id = new_id()
         newest = select(func.coalesce(func.max(llm_configs.c.version), 0)).where(
             llm_configs.c.tenant_id == self._tenant_id, llm_configs.c.name == config.name
         )
         version: int = (await self._connection.execute(newest)).scalar_one() + 1
-        sealed = None
+        ciphertext = None
         if config.api_key is not None:
-            sealed = self._tenants_cipher().seal(
+            ciphertext = self._tenants_cipher().seal(
                 config.api_key.get_secret_value(), table=_TABLE, column=_COLUMN, row=row_id
             )
         values = {
             "id": row_id,
             "version": version,
-            "api_key_ciphertext": sealed,
+            "api_key_ciphertext": ciphertext,
             **_columns(config),
         }
         try:
@@ -135,8 +135,8 @@ class SqlLLMConfigRepository:
 
     async def deactivate(self, name: str) -> None:
         own = (llm_configs.c.tenant_id == self._tenant_id) & (llm_configs.c.name == name)
-        put_out = update(llm_configs).where(own, llm_configs.c.active).values(active=False)
-        if (await self._connection.execute(put_out)).rowcount == 0:
+        statement = update(llm_configs).where(own, llm_configs.c.active).values(active=False)
+        if (await self._connection.execute(statement)).rowcount == 0:
             raise _not_found(name)
 
     async def _rows(self, statement: Any, **values: Any) -> Sequence[Row[Any]]:
@@ -148,38 +148,40 @@ class SqlLLMConfigRepository:
 
     def _tenants_cipher(self) -> TenantCipher:
         if self._cipher is None:
-            raise KeyNotAllowed("a model of the platform names the variable that holds its key")
+            raise KeyNotAllowed("a platform model must use api_key_env, not api_key")
         return self._cipher
 
 
 async def config_named(
     connection: AsyncConnection, tenant_id: TenantId, name: str, keys: KeyRing
 ) -> LLMConfig:
-    """The model of that name, read together with the tenant's key, which opens the model's own.
+    """Load a model configuration and decrypt its API key, in one query.
 
     Raises:
-        LLMConfigNotFound: there is none.
-        Undecipherable: the tenant's key was wrapped by another master key.
+        LLMConfigNotFound: no active model has this name.
+        DecryptionFailed: the tenant's key was wrapped by another master key.
     """
     row = (
         await connection.execute(_NAMED_WITH_KEY, {"tenant": tenant_id, "name": name})
     ).one_or_none()
     if row is None:
         raise _not_found(name)
-    return _entity(row, partial(_cipher_beside, row, tenant_id, keys))
+    return _entity(row, partial(_cipher_from_row, row, tenant_id, keys))
 
 
 async def models_of(
     connection: AsyncConnection, tenant_id: TenantId, keys: KeyRing
 ) -> tuple[Mapping[str, LLMConfig], Mapping[str, DomainError]]:
-    """By name every model that the tenant may use, the inactive ones too; and what is wrong with
-    rows that cannot be used: a key that does not open, a rule that is broken."""
+    """Return the tenant's models by name, including inactive ones, and the errors of invalid rows.
+
+    A row is invalid if its key cannot be decrypted or it fails validation.
+    """
     found = (await connection.execute(_EVERY_WITH_KEY, {"tenant": tenant_id})).all()
     usable: dict[str, LLMConfig] = {}
     unusable: dict[str, DomainError] = {}
     for row in found:
         try:
-            usable[row.name] = _entity(row, partial(_cipher_beside, row, tenant_id, keys))
+            usable[row.name] = _entity(row, partial(_cipher_from_row, row, tenant_id, keys))
         except DomainError as error:
             unusable[row.name] = error
             log.warning("llm_config_unusable", config=row.name, code=error.code)
@@ -191,7 +193,7 @@ async def own_configs_without_keys(
 ) -> list[LLMConfig]:
     """Return the active models that a tenant, or the platform, has saved itself, for inspection.
 
-    Keys stay sealed and are replaced by a placeholder. Rows that break a rule are left out.
+    Keys stay encrypted and are replaced by a placeholder. Rows that break a rule are left out.
     """
     configs = []
     for row in await connection.execute(_NEWEST, {"tenant": tenant_id}):
@@ -201,7 +203,7 @@ async def own_configs_without_keys(
     return configs
 
 
-def _cipher_beside(row: Row[Any], tenant_id: TenantId, keys: KeyRing) -> TenantCipher:
+def _cipher_from_row(row: Row[Any], tenant_id: TenantId, keys: KeyRing) -> TenantCipher:
     return keys.tenant(tenant_id, bytes(row.wrapped_key))
 
 
@@ -222,7 +224,7 @@ def _with_key(row: Row[Any], key: ApiKey | None) -> LLMConfig:
     has_temperature = row.temperature is not None and not row.omit_temperature
     return LLMConfig(
         name=row.name,
-        provider=_known(ProviderType, row.provider, "provider"),
+        provider=_parse_enum(ProviderType, row.provider, "provider"),
         model=ModelName(row.model),
         tenant_id=None if row.tenant_id is None else TenantId(row.tenant_id),
         base_url=row.base_url,
@@ -230,8 +232,8 @@ def _with_key(row: Row[Any], key: ApiKey | None) -> LLMConfig:
         api_key=key,
         temperature=Temperature(row.temperature) if has_temperature else None,
         reasoning_effort=row.reasoning_effort
-        and _known(ReasoningEffort, row.reasoning_effort, "reasoning effort"),
-        preset=row.preset and _known(Preset, row.preset, "preset"),
+        and _parse_enum(ReasoningEffort, row.reasoning_effort, "reasoning effort"),
+        preset=row.preset and _parse_enum(Preset, row.preset, "preset"),
         max_tokens=row.max_tokens,
         timeout=None if row.timeout_seconds is None else timedelta(seconds=row.timeout_seconds),
         active=row.active,
@@ -248,12 +250,12 @@ def _with_key(row: Row[Any], key: ApiKey | None) -> LLMConfig:
     )
 
 
-def _known(kind: type[_Choice], name: str, noun: str) -> _Choice:
-    """Raises `InvalidLLMConfig`: this version of the software does not know it."""
+def _parse_enum(kind: type[_Choice], name: str, noun: str) -> _Choice:
+    """Parse an enum value. Raises `InvalidLLMConfig` if this release does not know it."""
     try:
         return kind(name)
     except ValueError as error:
-        raise InvalidLLMConfig(f"{name} is no {noun}") from error
+        raise InvalidLLMConfig(f"{name} is not a known {noun}") from error
 
 
 def _columns(config: LLMConfig) -> dict[str, Any]:

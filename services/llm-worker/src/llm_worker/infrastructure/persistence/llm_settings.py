@@ -1,4 +1,4 @@
-"""Tenants' models, templates and agents, read together and remembered for a moment."""
+"""A short-lived cache of tenants' models, templates and agents, loaded from PostgreSQL."""
 
 import time
 from collections import OrderedDict
@@ -30,14 +30,14 @@ _NAMES = text(
 )
 
 CACHE_TTL = timedelta(seconds=3)
-"""A change is to be seen within 5 s, and reading may take a moment itself."""
-_WHILE_READING = timedelta(seconds=1)
-"""How much longer, while somebody else reads: else all jobs would wait, and go on in a crowd."""
-_MOST = 1024
+"""Changes must take effect within 5 s, including the time to reload."""
+_STALE_WHILE_RELOADING = timedelta(seconds=1)
+"""Extra time that stale settings are served during a reload, so that jobs do not all block."""
+_MAX_TENANTS = 1024
 
 
 class SqlLLMSettingsSource:
-    """Keeps the promises of `Setups`."""
+    """Implements `LLMSettingsSource` with a per-process cache."""
 
     def __init__(
         self, database: Database, keys: KeyRing, *, monotonic: Callable[[], float] = time.monotonic
@@ -45,31 +45,31 @@ class SqlLLMSettingsSource:
         self._database = database
         self._keys = keys
         self._monotonic = monotonic
-        self._known: OrderedDict[TenantId, tuple[float, TenantLLMSettings]] = OrderedDict()
+        self._cache: OrderedDict[TenantId, tuple[float, TenantLLMSettings]] = OrderedDict()
         self._reads: Batcher[TenantId, None, TenantLLMSettings] = Batcher(
             self._read_once, small=MAX_BATCH_SIZE
         )
 
     async def of(self, tenant_id: TenantId, *, fresh: bool = False) -> TenantLLMSettings:
-        known = None if fresh else self._known.get(tenant_id)
-        if known is not None:
-            until, setup = known
+        cached = None if fresh else self._cache.get(tenant_id)
+        if cached is not None:
+            until, settings = cached
             if self._reads.is_busy(tenant_id):
-                until += _WHILE_READING.total_seconds()
+                until += _STALE_WHILE_RELOADING.total_seconds()
             if self._monotonic() < until:
-                return setup
+                return settings
         return await self._reads.submit(tenant_id, None)
 
     async def _read_once(
-        self, tenant_id: TenantId, wishes: Sequence[None]
+        self, tenant_id: TenantId, requests: Sequence[None]
     ) -> Sequence[TenantLLMSettings]:
         began = self._monotonic()
-        setup = await self._read(tenant_id)
-        self._known[tenant_id] = (began + CACHE_TTL.total_seconds(), setup)
-        self._known.move_to_end(tenant_id)
-        if len(self._known) > _MOST:
-            self._known.popitem(last=False)
-        return [setup] * len(wishes)
+        settings = await self._read(tenant_id)
+        self._cache[tenant_id] = (began + CACHE_TTL.total_seconds(), settings)
+        self._cache.move_to_end(tenant_id)
+        if len(self._cache) > _MAX_TENANTS:
+            self._cache.popitem(last=False)
+        return [settings] * len(requests)
 
     async def _read(self, tenant_id: TenantId) -> TenantLLMSettings:
         async with Transaction(self._database, tenant_id) as tx:
@@ -86,7 +86,7 @@ class SqlLLMSettingsSource:
 
 
 async def load_setting_names(database: Database, tenant_id: TenantId) -> LLMSettingNames:
-    """The names alone: who only asks whether something is there need not open any key."""
+    """Return only the model and template names, which needs no key decryption."""
     async with Transaction(database, tenant_id) as tx:
         found = (await tx.connection.execute(_NAMES, {"tenant": tenant_id})).one()
     return LLMSettingNames(models=frozenset(found.models), templates=frozenset(found.templates))

@@ -1,4 +1,4 @@
-"""What counts against a tenant's day, in SQL: jobs and conversations add to one sum."""
+"""SQL for a tenant's daily LLM usage, to which both jobs and conversations add."""
 
 TENANT_DAY_SQL = """
     CROSS JOIN LATERAL (SELECT platform_now() AT TIME ZONE t.timezone AS now) local
@@ -7,18 +7,19 @@ TENANT_DAY_SQL = """
     ) day
     LEFT JOIN llm_usage u ON u.tenant_id = t.id AND u.day = CAST(local.now AS date)
 """
-"""Joins to a tenant ``t`` its ``local.now``, its ``day.ends_at``, and that day's use ``u``."""
+"""Joins tenant ``t`` to its ``local.now``, its ``day.ends_at`` and that day's usage ``u``."""
 
 BUDGET_SPENT_SQL = """(
     coalesce(u.tokens, 0) >= b.tokens_per_day OR coalesce(u.cost_nanos, 0) >= b.cost_nanos_per_day
 )"""
-"""Of a row ``b`` of ``llm_budgets`` and that day's ``u`` of ``llm_usage``, if there is one. Null:
-nothing is limited."""
+"""True if usage ``u`` has reached a limit of budget ``b``. May be null if a limit is unset."""
 
 
 def add_usage_sql(used: str) -> str:
-    """A statement that adds what the query ``used`` returns to the day of each tenant, which is one
-    of the tenant's own time zone: ``tenant_id``, once each, ``tokens``, ``cost_nanos``, ``calls``.
+    """Return a statement that adds the rows of query ``used`` to each tenant's usage today.
+
+    ``used`` returns one row per tenant: ``tenant_id``, ``tokens``, ``cost_nanos``, ``calls``. Days
+    follow the tenant's time zone.
     """
     return f"""
         INSERT INTO llm_usage AS u (tenant_id, day, tokens, cost_nanos, calls)

@@ -16,7 +16,7 @@ from shared.kernel.ids import TenantId
 
 
 class SqlPromptTemplateRepository:
-    """Keeps the promises of `PromptTemplateRepository` inside one transaction."""
+    """Implements `PromptTemplateRepository` within one transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId | None) -> None:
         self._tenant_id = tenant_id

@@ -1,4 +1,4 @@
-"""Rows in versions, of which one is published: what templates and agents share in SQL."""
+"""SQL for versioned rows with one published version, shared by templates and agents."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -16,15 +16,15 @@ from llm_worker.domain.repositories.published import (
 from shared.kernel.ids import TenantId, new_id
 
 Key = Mapping[str, str]
-"""The columns that name a thing, without tenant and version."""
+"""The column values that identify a record, apart from tenant and version."""
 Found = Mapping[Any, Any]
 
 
 class PublishedRows:
-    """The versions in one table, for one tenant or, without one, for the platform; ``key`` are the
-    columns that name a thing there.
+    """The versioned rows of one table, for a tenant or (``tenant_id=None``) the platform.
 
-    The unique index on the published rows decides between writers: the later one learns of it.
+    ``key`` names the columns that identify a record. A unique index on published rows makes the
+    later of two concurrent writers fail.
     """
 
     def __init__(
@@ -41,7 +41,7 @@ class PublishedRows:
         self._visible = (table.c.tenant_id == tenant_id) | table.c.tenant_id.is_(None)
 
     async def published(self, **values: Any) -> Sequence[Found]:
-        """The published row of each key, the tenant's before the platform's; ``values`` choose."""
+        """Return each key's published row, preferring the tenant's. ``values`` filter the rows."""
         table = self._table
         query = (
             select(table)
@@ -52,7 +52,7 @@ class PublishedRows:
         return (await self._connection.execute(query)).mappings().all()
 
     async def versions(self, key: Key) -> Sequence[Found]:
-        """The tenant's versions, else the platform's, the newest first."""
+        """Return the tenant's versions, or the platform's if it has none, newest first."""
         table = self._table
         query = (
             select(table)
@@ -84,11 +84,11 @@ class PublishedRows:
         return row
 
     async def publish(self, key: Key, version: int) -> None:
-        """Move the mark to that version of the tenant's.
+        """Publish one of the tenant's versions.
 
         Raises:
-            VersionNotFound: there is none; nothing has changed.
-            VersionTaken: somebody else moved it.
+            VersionNotFound: it does not exist; nothing is changed.
+            VersionTaken: another writer published concurrently.
         """
         table = self._table
         wanted = update(table).where(self._own(key), table.c.version == version)
@@ -102,25 +102,25 @@ class PublishedRows:
             raise VersionTaken from error
 
     async def withdraw(self, key: Key) -> bool:
-        """Publish none of the tenant's; says whether one was."""
+        """Unpublish the tenant's version, and return whether one was published."""
         return await self._unpublish(key) > 0
 
     async def roll_back(self, key: Key) -> int | None:
-        """Publish the tenant's version before the published one; ``None``: none is published.
+        """Publish the previous version and return its number; ``None`` if none is published.
 
         Raises:
-            NoEarlierVersion: it is the first; nothing has changed.
-            VersionTaken: somebody else moved the mark.
+            NoEarlierVersion: the first version is published; nothing is changed.
+            VersionTaken: another writer published concurrently.
         """
         version = self._table.c.version
         published = select(version).where(self._own(key), self._table.c.active)
-        present = (await self._connection.execute(published)).scalar_one_or_none()
-        if present is None:
+        current = (await self._connection.execute(published)).scalar_one_or_none()
+        if current is None:
             return None
-        before = select(func.max(version)).where(self._own(key), version < present)
+        before = select(func.max(version)).where(self._own(key), version < current)
         earlier: int | None = (await self._connection.execute(before)).scalar_one()
         if earlier is None:
-            raise NoEarlierVersion(version=present)
+            raise NoEarlierVersion(version=current)
         await self.publish(key, earlier)
         return earlier
 

@@ -71,8 +71,11 @@ llm_configs = Table(
     ),
     CheckConstraint("context_tokens >= 1", name="context_tokens"),
 )
-"""``tenant_id`` null is a platform row that everybody may read; a tenant's row of the same name
-wins. Only platform rows, written by the operator, may name a variable of the environment."""
+"""Model configurations.
+
+Rows with a null ``tenant_id`` are platform defaults, readable by all tenants and overridden by a
+tenant's row of the same name. Only they may name an environment variable.
+"""
 
 prompt_templates = Table(
     "prompt_templates",
@@ -130,8 +133,11 @@ agent_configs = Table(
     CheckConstraint("max_tokens >= 1", name="max_tokens"),
     CheckConstraint("max_retries between 0 and 20", name="max_retries"),
 )
-"""How each agent answers the jobs of one configuration; the name ``default`` stands for all that
-have none of their own. What is null is the configuration's."""
+"""Agent settings per model configuration.
+
+The name ``default`` applies to configurations without their own agents. Null columns inherit from
+the model configuration.
+"""
 
 llm_budgets = Table(
     "llm_budgets",
@@ -146,7 +152,7 @@ llm_budgets = Table(
     CheckConstraint("concurrency >= 1", name="concurrency"),
     CheckConstraint("over_budget in ('refuse', 'queue')", name="over_budget"),
 )
-"""What a tenant may spend; null is no limit."""
+"""Each tenant's spending limits; null means unlimited."""
 
 llm_usage = Table(
     "llm_usage",
@@ -159,4 +165,4 @@ llm_usage = Table(
     PrimaryKeyConstraint("tenant_id", "day"),
     CheckConstraint("tokens >= 0 and cost_nanos >= 0 and calls >= 0", name="counts"),
 )
-"""What a tenant has spent; days are those of the tenant's time zone."""
+"""Each tenant's usage per day in its time zone."""

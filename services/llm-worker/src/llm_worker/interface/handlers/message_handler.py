@@ -1,5 +1,4 @@
-"""Work of the kind ``job.run``: one job, taken under its fence, answered, and ended for good or
-planned again."""
+"""The handler of ``job.run`` tasks: start a job, process it, then complete, fail or retry it."""
 
 import asyncio
 import random
@@ -27,67 +26,65 @@ from shared.persistence.contention import retry_on_contention
 from shared.persistence.database import Contended, DatabaseUnavailable
 
 RUN_LIMIT = timedelta(minutes=20)
-"""Longest single run of a job; its deadline may come earlier."""
-_LOOK = 1.0
-"""Seconds between two looks at which running jobs were cancelled."""
+"""The maximum duration of one run. The job's deadline may be earlier."""
+_CANCEL_CHECK_SECONDS = 1.0
+"""Seconds between checks for cancelled jobs."""
 
-_PAUSES = (0.2, 0.5, 1.0, 2.0, 4.0, 8.0, 15.0)
-"""Seconds between the tries to write down how a run ended."""
-_NOT_THE_MODELS = (DatabaseUnavailable, Contended)
+_SAVE_RETRY_DELAYS = (0.2, 0.5, 1.0, 2.0, 4.0, 8.0, 15.0)
+"""Seconds between attempts to save a run's outcome."""
+_DATABASE_ERRORS = (DatabaseUnavailable, Contended)
 _STOPPED = "STOPPED"
-"""No status of a job: somebody else has given it its own."""
+"""An outcome, not a job status: the job was cancelled or taken over."""
 
 JOBS = Counter("llm_jobs", "Runs of jobs by how they ended", ["outcome"])
-_jobs_that_are = cache(JOBS.labels)
+_outcome_counter = cache(JOBS.labels)
 
 Ended: TypeAlias = Mapping[str, Any] | None
 End = Callable[[], Awaitable[Ended]]
-"""Writes down how a run ended; doing it again is harmless."""
+"""An idempotent function that saves a run's outcome."""
 Sleep = Callable[[float], Awaitable[None]]
 Streams = Callable[[RunningJob], AbstractAsyncContextManager[TextStream | None]]
 
 
 class UnreadableJobTask(Invalid):
-    """The work names no job."""
-
     code = "unreadable_job_task"
-    message = "The work names no job."
+    message = "The task has no valid job_id."
 
 
 @dataclass(slots=True)
 class RunningJobs:
-    """The jobs of this process. Those that somebody cancelled or took over are stopped."""
+    """Tracks this process's running jobs and stops those that were cancelled or taken over."""
 
     desk: JobStore
     _running: dict[asyncio.Timeout, Run] = field(default_factory=dict)
-    """A worker that slept may have two runs of one job: the one that it lost, and its next."""
+    """Keyed by timeout, since a worker that lost a lease may have two runs of the same job."""
 
     async def run(
         self, job: RunningJob, work: Awaitable[ProcessingResult]
     ) -> ProcessingResult | None:
-        """What the work returns or raises; ``None``: it was stopped."""
+        """Await ``work`` and return its result, or ``None`` if the run was stopped."""
         stop = asyncio.timeout(None)
         self._running[stop] = Run(job.id, job.run)
         try:
             async with stop:
                 return await work
         except Exception:
-            if stop.expired():  # whatever the work has made of being cancelled
+            if stop.expired():  # the work may have turned the cancellation into another error
                 return None
             raise
         finally:
             del self._running[stop]
 
     async def watch(self) -> None:
-        """Stop what is outdated, until cancelled."""
+        """Stop outdated runs periodically, until cancelled."""
         while True:
-            await asyncio.sleep(_LOOK)
+            await asyncio.sleep(_CANCEL_CHECK_SECONDS)
             if self._running:
-                with suppress(DatabaseUnavailable):  # the fence holds without us
+                with suppress(DatabaseUnavailable):  # fencing still protects the job
                     await self.look()
 
     async def look(self) -> None:
-        """Stop what is outdated now."""
+        """Stop outdated runs now."""
         outdated = await self.desk.outdated(set(self._running.values()))
         for stop, run in self._running.items():
             if run in outdated and not stop.expired():
@@ -104,8 +101,10 @@ class RunningJobs:
 
 @dataclass(frozen=True, slots=True)
 class MessageHandler:
-    """Payload: ``{"job_id": …}``. A failure of the model is the job's business and never raised:
-    it ends the job or plans its next try."""
+    """Runs one job. Payload: ``{"job_id": …}``.
+
+    Model errors are never raised: they fail the job or schedule a retry.
+    """
 
     desk: JobStore
     news: JobNotifier
@@ -123,43 +122,43 @@ class MessageHandler:
         try:
             status, ended = await self._run(claim, job, record)
         except (ClaimLost, DatabaseUnavailable, Contended):
-            raise  # it is another's, or nothing can be written
-        except BaseException:  # the worker ends, or we have a bug
+            raise  # another worker has the job, or nothing can be saved
+        except BaseException:  # shutdown or a bug
             with suppress(DatabaseUnavailable, Contended):
                 await self.desk.release(job, record)
             raise
-        _jobs_that_are(status.lower()).inc()
+        _outcome_counter(status.lower()).inc()
         if status != _STOPPED:
             await self.news.status(job.tenant_id, job.id, status, job.run, ended)
 
     async def _run(self, claim: Claim, job: RunningJob, record: RunRecord) -> tuple[str, Ended]:
-        """Answer the job and end it; its new status, and its row if it has completed."""
+        """Process the job and save the outcome. Return its status and, if completed, its row."""
         loop = asyncio.get_running_loop()
-        ends = loop.time() + job.left.total_seconds()
+        deadline = loop.time() + job.left.total_seconds()
         await self.news.status(job.tenant_id, job.id, "PROCESSING", job.run)
         try:
             async with self.streams(job) as stream:
-                answer = await self.running.run(job, self._process(job, record, stream))
-        except _NOT_THE_MODELS:
+                result = await self.running.run(job, self._process(job, record, stream))
+        except _DATABASE_ERRORS:
             raise
         except DomainError as error:
-            left = timedelta(seconds=ends - loop.time())
-            ending, status = self._failure(claim, job, record, error, left)
+            left = timedelta(seconds=deadline - loop.time())
+            save, status = self._failure(claim, job, record, error, left)
         else:
-            if answer is None:
+            if result is None:
                 return await self._stopped(claim, job, record), None
             status = "COMPLETED"
-            ending = partial(
+            save = partial(
                 self.desk.complete,
                 claim,
                 job,
                 record,
-                text=answer.text,
-                agent_type=answer.agent_type,
+                text=result.text,
+                agent_type=result.agent_type,
             )
         try:
-            return status, await self._written(ending)
-        except ClaimLost:  # cancelled in the last moment, or another's
+            return status, await self._save_with_retries(save)
+        except ClaimLost:  # cancelled or taken over just before the write
             return await self._stopped(claim, job, record), None
 
     async def _process(
@@ -188,7 +187,7 @@ class MessageHandler:
         error: DomainError,
         left: timedelta,
     ) -> tuple[End, str]:
-        what = decide_retry(
+        decision = decide_retry(
             error,
             called=bool(record.attempts),
             retry_count=job.retry_count,
@@ -196,33 +195,37 @@ class MessageHandler:
             left=left,
             rng=self.rng,
         )
-        if isinstance(what, GiveUp):
-            failed = partial(self.desk.fail, claim, job, record, code=what.code, error=what.error)
+        if isinstance(decision, GiveUp):
+            failed = partial(
+                self.desk.fail, claim, job, record, code=decision.code, error=decision.error
+            )
             return failed, "FAILED"
         planned = partial(
             self.desk.retry,
             claim,
             job,
             record,
-            delay=what.delay,
-            counted=what.counted,
+            delay=decision.delay,
+            counted=decision.counted,
             error=error.detail,
         )
         return planned, "RETRYING"
 
     async def _stopped(self, claim: Claim, job: RunningJob, record: RunRecord) -> str:
-        await self._written(partial(self.desk.stopped, claim, job, record))
+        await self._save_with_retries(partial(self.desk.stopped, claim, job, record))
         return _STOPPED
 
-    async def _written(self, ending: End) -> Ended:
-        """An answer that was paid for is not thrown away because the database is away for half a
-        minute: longer than a lease, nobody keeps it."""
-        for pause in _PAUSES:
+    async def _save_with_retries(self, save: End) -> Ended:
+        """Save the outcome, retrying through a database outage of about 30 seconds.
+
+        This preserves a completion that was already paid for. After that the lease has expired.
+        """
+        for pause in _SAVE_RETRY_DELAYS:
             try:
-                return await retry_on_contention(ending, self.rng)
+                return await retry_on_contention(save, self.rng)
             except DatabaseUnavailable:
                 await self.sleep(pause * self.rng.uniform(0.5, 1.5))
-        return await retry_on_contention(ending, self.rng)
+        return await retry_on_contention(save, self.rng)
 
 
 def _job_id(claim: Claim) -> UUID:

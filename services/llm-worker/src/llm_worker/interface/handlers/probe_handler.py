@@ -1,4 +1,4 @@
-"""Work of the kind ``llm.probe``: somebody waits at a settings page to see if a model works."""
+"""The handler of ``llm.probe`` tasks, which test a model while a user waits for the result."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -14,26 +14,24 @@ from shared.persistence.unit_of_work import Transaction
 
 KIND = "llm.probe"
 
-_KEPT = timedelta(seconds=60)
+_OUTCOME_TTL = timedelta(seconds=60)
 
 
 class UnreadableProbe(Invalid):
-    """The payload of a probe names no configuration, or nobody to answer."""
-
     code = "unreadable_probe"
-    message = "The payload of a probe names no configuration, or nobody to answer."
+    message = "The probe task has no config or no id."
 
 
 def topic(probe_id: str) -> str:
-    """Where the outcome is announced, and under which key it lies for 60 s."""
+    """Return the pub/sub topic of a probe's outcome, which is also its cache key for 60 s."""
     return f"probe:{probe_id}"
 
 
 @dataclass(frozen=True, slots=True)
 class ProbeHandler:
-    """Payload: ``{"config": name, "id": whom to answer}``.
+    """Runs a model test. Payload: ``{"config": name, "id": probe id}``.
 
-    The outcome lives in the cache alone: it is about this minute, and nobody reads it later.
+    The outcome is stored only in the cache, because it is not needed later.
     """
 
     database: Database
@@ -46,7 +44,7 @@ class ProbeHandler:
             raise UnreadableProbe
         outcome = await self.probe(claim.tenant_id, config)
         body = orjson.dumps(outcome.body())
-        await self.cache.set(topic(probe_id), body, _KEPT)
+        await self.cache.set(topic(probe_id), body, _OUTCOME_TTL)
         await self.cache.publish(topic(probe_id), body)
         async with Transaction(self.database, claim.tenant_id) as tx:
             await tx.finish(claim)

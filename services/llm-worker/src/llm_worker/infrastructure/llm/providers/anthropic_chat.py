@@ -40,8 +40,7 @@ from llm_worker.infrastructure.llm.providers.quirks import is_at_provider, known
 
 _API_VERSION: Final = "2023-06-01"
 _CACHED: Final = {"type": "ephemeral"}
-"""What a prompt has in common with an earlier one is read at a tenth of the price, up to a place
-that has this mark. Other servers may not know it."""
+"""Marks the end of a cacheable prefix, billed at a tenth when reused. Only sent to Anthropic."""
 _THINKING: Final = ("thinking", "redacted_thinking")
 _BELOW_LOW: Final = (ReasoningEffort.NONE, ReasoningEffort.MINIMAL)
 
@@ -88,18 +87,18 @@ class Messages:
     async def send(self, body: Json) -> tuple[AIMessage, Json]:
         # raw: thinking blocks must go back exactly as they came
         response = await self._messages.with_raw_response.create(**body)
-        answer = json.loads(await response.read())
-        if answer.get("error"):
-            raise error_in_response(answer["error"])
-        blocks = answer["content"]
+        payload = json.loads(await response.read())
+        if payload.get("error"):
+            raise error_in_response(payload["error"])
+        blocks = payload["content"]
         valid, invalid = default_tool_parser(list(_calls(blocks)))
         message = AIMessage(
             "".join(block["text"] for block in blocks if block["type"] == "text"),
             tool_calls=valid,
             invalid_tool_calls=invalid,
-            usage_metadata=_usage(answer.get("usage") or {}),
+            usage_metadata=_usage(payload.get("usage") or {}),
             response_metadata=present(
-                model_name=answer.get("model"), stop_reason=answer.get("stop_reason")
+                model_name=payload.get("model"), stop_reason=payload.get("stop_reason")
             ),
         )
         has_thinking = any(block["type"] in _THINKING for block in blocks)
@@ -107,28 +106,28 @@ class Messages:
 
     async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
         usage: Json = {}
-        ended = None
+        stop_reason = None
         async with await self._messages.create(**body, stream=True) as events:
             async for event in events:
                 sent: Json = event.to_dict(warnings=False)
                 usage |= present(**(sent.get("message", sent).get("usage") or {}))
-                ended = sent.get("delta", {}).get("stop_reason") or ended
+                stop_reason = sent.get("delta", {}).get("stop_reason") or stop_reason
                 yield _chunk(sent)
-        if ended is None:
+        if stop_reason is None:
             raise ModelUnavailable("The model's provider did not finish its answer")
-        metadata = {"stop_reason": ended}
+        metadata = {"stop_reason": stop_reason}
         yield AIMessageChunk(content="", usage_metadata=_usage(usage), response_metadata=metadata)
 
 
 def _system(request: Request) -> str | list[Json] | None:
-    """At Anthropic, the lasting part is marked, so that it is cached with the tools before it."""
+    """Build the system prompt, marking its cacheable prefix when the server is Anthropic's."""
     prompts = [each.message for each in request.messages if isinstance(each.message, SystemMessage)]
     if not prompts or not is_at_provider(request.config):
         return "\n\n".join(prompt.text for prompt in prompts) or None
-    lasting, changing = split_cacheable_prefix(prompts[0])
+    prefix, suffix = split_cacheable_prefix(prompts[0])
     blocks: list[Json] = [
-        {"type": "text", "text": lasting, "cache_control": _CACHED},
-        *({"type": "text", "text": text} for text in (changing, *(p.text for p in prompts[1:]))),
+        {"type": "text", "text": prefix, "cache_control": _CACHED},
+        *({"type": "text", "text": text} for text in (suffix, *(p.text for p in prompts[1:]))),
     ]
     return [block for block in blocks if block["text"].strip()] or None
 

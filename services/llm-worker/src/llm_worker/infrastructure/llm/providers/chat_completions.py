@@ -61,8 +61,8 @@ class ChatCompletions:
     async def send(self, body: Json) -> tuple[AIMessage, Json]:
         # raw: servers send values that the SDK's types do not allow
         response = await self._completions.with_raw_response.create(**body)
-        answer = json.loads(response.content)
-        choice = _first_choice(answer)
+        payload = json.loads(response.content)
+        choice = _first_choice(payload)
         sent = choice["message"]
         calls = list(_calls(sent))
         valid, invalid = default_tool_parser(calls)
@@ -70,9 +70,9 @@ class ChatCompletions:
             sent.get("content") or "",
             tool_calls=valid,
             invalid_tool_calls=invalid,
-            usage_metadata=_usage(answer.get("usage")),
+            usage_metadata=_usage(payload.get("usage")),
             response_metadata=present(
-                model_name=answer.get("model"),
+                model_name=payload.get("model"),
                 finish_reason="refusal" if sent.get("refusal") else choice.get("finish_reason"),
             ),
         )
@@ -83,7 +83,7 @@ class ChatCompletions:
         return message, present(message=of_message or None, calls=of_calls or None)
 
     async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
-        usage, ended, is_refusal, has_begun = None, None, False, False
+        usage, finish_reason, is_refusal, has_begun = None, None, False, False
         async with await self._completions.create(**body, stream=True) as events:
             async for event in events:
                 sent: Json = event.to_dict(warnings=False)
@@ -91,14 +91,14 @@ class ChatCompletions:
                 usage = sent.get("usage") or usage  # some servers send running totals
                 for choice in (sent.get("choices") or ())[:1]:
                     delta = choice.get("delta") or {}
-                    ended = choice.get("finish_reason") or ended
+                    finish_reason = choice.get("finish_reason") or finish_reason
                     is_refusal = is_refusal or bool(delta.get("refusal"))
-                    pieces = [_call_chunk(call) for call in delta.get("tool_calls") or ()]
+                    call_chunks = [_call_chunk(call) for call in delta.get("tool_calls") or ()]
                     yield AIMessageChunk(
-                        content=delta.get("content") or "", tool_call_chunks=pieces
+                        content=delta.get("content") or "", tool_call_chunks=call_chunks
                     )
         if has_begun:
-            metadata = {"finish_reason": "refusal" if is_refusal else ended}
+            metadata = {"finish_reason": "refusal" if is_refusal else finish_reason}
             yield AIMessageChunk(
                 content="", usage_metadata=_usage(usage), response_metadata=metadata
             )
@@ -132,12 +132,12 @@ def _write_message(replayed: Replayed, quirks: Quirks) -> Json:
     return written
 
 
-def _first_choice(answer: Json) -> Json:
-    if answer.get("error"):
-        raise error_in_response(answer["error"])
-    if not answer.get("choices"):
+def _first_choice(payload: Json) -> Json:
+    if payload.get("error"):
+        raise error_in_response(payload["error"])
+    if not payload.get("choices"):
         raise ModelUnavailable("The model's provider answered without choices")
-    choice: Json = answer["choices"][0]
+    choice: Json = payload["choices"][0]
     if choice.get("error"):  # OpenRouter, when the provider behind it fails
         raise error_in_response(choice["error"])
     if not isinstance(choice.get("message"), dict):

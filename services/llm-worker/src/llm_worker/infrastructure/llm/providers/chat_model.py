@@ -36,7 +36,7 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Request:
-    """One question to a model, before it is written in a provider's format."""
+    """A provider-independent request to a model."""
 
     config: LLMConfig
     quirks: Quirks
@@ -133,14 +133,14 @@ class ProviderChatModel(BaseChatModel):
         request = replace(self._request(**kwargs), is_stream=True)
         chunk, rest = await self._negotiate(_open_stream, messages, request)
         # LangChain holds every chunk until the end, so it gets no more than can be used
-        room = MAX_COMPLETION_CHARACTERS
+        remaining = MAX_COMPLETION_CHARACTERS
         async with aclosing(rest):
             while chunk is not None:
                 size = len(chunk.text) + len(chunk.tool_call_chunks)
-                if (size and room > 0) or chunk.usage_metadata or chunk.response_metadata:
-                    room -= size
+                if (size and remaining > 0) or chunk.usage_metadata or chunk.response_metadata:
+                    remaining -= size
                     yield ChatGenerationChunk(message=chunk)
-                with _reading():
+                with _translate_parse_errors():
                     chunk = await anext(rest, None)
 
     def _request(
@@ -170,7 +170,7 @@ class ProviderChatModel(BaseChatModel):
         while True:
             written = write(quirks)
             try:
-                with _reading():
+                with _translate_parse_errors():
                     result = await send(*written)
             except Exception as error:
                 changes = (q for q in self._remedies(error) if write(quirks | {q}) != written)
@@ -234,7 +234,7 @@ def _asking_for_a_call(messages: list[BaseMessage], tools: Sequence[Json]) -> li
 
 
 @contextmanager
-def _reading() -> Iterator[None]:
+def _translate_parse_errors() -> Iterator[None]:
     """Report an answer of an unexpected shape as the provider's fault."""
     try:
         yield

@@ -1,4 +1,4 @@
-"""How a model or its server departs from the plain API.
+"""Differences of models and servers from the standard API.
 
 Known departures follow from the preset and the model's name. The others are learned: a server that
 refuses an optional part of a request names it, and the request is sent again without that part.
