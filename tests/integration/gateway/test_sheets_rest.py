@@ -30,7 +30,7 @@ async def test_a_catalogue_is_taken_in_and_given_out(
         "unchanged": 0,
         "failed": 1,
         "faults": [
-            {"row": 3, "column": "harga", "code": "bad_cell", "detail": "'gratis' is no number"}
+            {"row": 3, "column": "harga", "code": "bad_cell", "detail": "'gratis' is not a number"}
         ],
         "warnings": [],
         "layout": "generic",
