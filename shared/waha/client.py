@@ -226,7 +226,7 @@ class WahaClient:
             WahaRefused: the file is gone or larger than 32 MiB.
         """
         if not path.startswith("/api/files/"):
-            raise WahaRefused("not a file of WAHA", status=404)
+            raise WahaRefused("The path is not a WAHA file", status=404)
         return await self._bytes("GET", path, _MAX_FILE_BYTES)
 
     async def _find(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
@@ -255,7 +255,7 @@ class WahaClient:
         try:
             return orjson.loads(body) if body.strip() else None
         except orjson.JSONDecodeError as error:
-            raise WahaUnavailable("WAHA's answer is not JSON") from error
+            raise WahaUnavailable("WAHA's response is not JSON") from error
 
     async def _bytes(
         self,
@@ -280,7 +280,7 @@ class WahaClient:
 def _code(response: Any) -> str:
     code = name(dig(response, "code"))
     if code is None:
-        raise WahaUnavailable("WAHA's answer has no code")
+        raise WahaUnavailable("WAHA's response has no code")
     return code
 
 

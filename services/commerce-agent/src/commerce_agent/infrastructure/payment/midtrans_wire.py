@@ -86,7 +86,7 @@ def read_notification(body: bytes) -> Notification:
 
 
 def read_status(said: dict[str, Any], *, is_production: bool) -> TransactionStatus:
-    """Parse the status response for an existing payment."""
+    """Parse ``said``, the body of a status response for an existing payment."""
     currency = read_text(said, "currency") or CURRENCY
     gross = read_money(read_text(said, "gross_amount"), currency)
     if gross is not None and gross.amount <= 0:

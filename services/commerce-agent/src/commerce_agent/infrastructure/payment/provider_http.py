@@ -83,7 +83,7 @@ class ProviderHttp:
             # wrap a top-level list, the only other JSON type that providers return
             body = read_object(b'{"list":%b}' % content if content[:1] == b"[" else content)
         except ValueError as error:
-            raise ProviderUnavailable("the payment provider's answer is unreadable") from error
+            raise ProviderUnavailable("the payment provider's response is unreadable") from error
         return ProviderResponse(status, body)
 
     async def _exchange(self, request: httpx2.Request) -> tuple[int, Mapping[str, str], bytes]:

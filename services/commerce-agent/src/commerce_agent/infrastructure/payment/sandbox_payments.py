@@ -98,7 +98,7 @@ class SqlSandboxPayments:
                 return current
             paid = current.paid.amount if current.paid else 0
             if not 0 < amount.amount <= paid - current.refunded.amount:
-                raise SandboxPaymentEnded("there is not so much to refund")
+                raise SandboxPaymentEnded("the amount exceeds the refundable balance")
             return await _update_and_commit(
                 tx, current, {"refunds": {**current.refunds, key: amount.amount}}
             )

@@ -39,7 +39,7 @@ def read_event(body: bytes) -> dict[str, Any]:
     try:
         return read_object(body)
     except ValueError as error:
-        raise ProviderRefused("this is no notification", reason=str(error)) from error
+        raise ProviderRefused("the notification is not a JSON object", reason=str(error)) from error
 
 
 def read_text(body: dict[str, Any], name: str) -> str:
@@ -71,7 +71,9 @@ def read_reference(body: dict[str, Any], name: str, *, allow_foreign: bool = Fal
     reference = read_text(body, name)
     is_foreign = reference.isprintable() and 0 < len(reference) <= _MAX_FOREIGN_REFERENCE_LENGTH
     if not (_REFERENCE.fullmatch(reference) or (allow_foreign and is_foreign)):
-        raise ProviderRefused("this names no payment", reason=f"no {name}")
+        raise ProviderRefused(
+            "the notification has no valid payment reference", reason=f"no {name}"
+        )
     return reference
 
 

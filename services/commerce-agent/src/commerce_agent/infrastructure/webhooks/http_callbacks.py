@@ -69,7 +69,7 @@ class HttpCallbackSender:
             return CallbackResult(status=status)
         if status == GONE:
             return CallbackResult(
-                status=status, error="The receiver wants no more (410)", final=True
+                status=status, error="The receiver answered 410 (Gone)", final=True
             )
         wait = read_retry_after(retry_after, now=self._now(), longest=MAX_RETRY_DELAY)
         return CallbackResult(

@@ -161,7 +161,7 @@ class SqlDeliveryRepository:
                 await tx.connection.execute(_INSERT_JOB_DELIVERY, made)
             endpoint = await _endpoint(tx, told)
             if endpoint is not None and not endpoint.active:
-                await tx.connection.execute(_GIVE_UP, params | {"error": "It is switched off"})
+                await tx.connection.execute(_GIVE_UP, params | {"error": "Endpoint switched off"})
                 await _finish(tx, claim)
                 return None
             delivery = (await tx.connection.execute(_BEGIN, params)).one_or_none()
@@ -276,7 +276,7 @@ async def _alert(tx: Transaction, endpoint_id: UUID, url: str, reason: str) -> N
     )
     draft = TicketDraft(
         subject=f"A webhook is switched off: {url}"[:200],
-        description=f"{reason}. Put the receiver right, switch the endpoint on again, and replay"
+        description=f"{reason}. Fix the receiver, switch the endpoint on again, and replay"
         " what it has missed.",
         priority=TicketPriority.HIGH,
         source_key=f"webhook endpoint {endpoint_id} {at.isoformat()}",
