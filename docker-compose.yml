@@ -1,4 +1,4 @@
-# AI Platform with the servers it needs, on one machine. docs/deploy.md tells how to run it.
+# AI Platform with the servers it needs, on one machine. See docs/operations/deploy.md.
 #   make .env && docker compose up --build --detach --wait
 # Settings, passwords and keys stand in .env. Any service but the gateway can run several times:
 #   docker compose up --detach --scale llm-worker=4

@@ -16,7 +16,7 @@ from shared.kernel.ids import TenantId
 from tests.support.postgres import PostgresForTests
 from tests.support.stack import Json, Stack
 
-GUIDE = Path(__file__).parents[2] / "docs" / "guide.md"
+GUIDE = Path(__file__).parents[2] / "docs" / "jobs.md"
 OFFLINE = {"prompt": "Jam berapa toko buka?", "config_name": "offline"}
 
 
@@ -138,7 +138,7 @@ def recipes(heading: str) -> str:
 
 
 async def test_the_guides_recipes_work_as_they_are_written(stack: Stack, key: str) -> None:
-    script = recipes("Run LLM jobs")
+    script = recipes("Over HTTP")
     ran = await asyncio.to_thread(
         subprocess.run,
         ["bash", "-c", script],

@@ -1,6 +1,5 @@
 """The images by themselves, and a message through all of them as docker-compose.yml runs them."""
 
-import re
 import shutil
 import subprocess
 from collections.abc import AsyncIterator, Mapping
@@ -64,7 +63,7 @@ def test_no_image_runs_as_root(images: Mapping[str, Image]) -> None:
 
 
 def test_the_sizes(images: Mapping[str, Image]) -> None:
-    """Printed for docs/deploy.md; an image that doubles is a mistake."""
+    """Printed for docs/operations/deploy.md; an image that doubles is a mistake."""
     for service, image in images.items():
         size = {part: _megabytes(image.root / part) for part in ("opt/packages", "opt/platform")}
         print(f"{service}: base + {sum(size.values())} MB {size}")  # noqa: T201
@@ -99,9 +98,9 @@ async def test_a_message_and_a_job_go_through_all_four(
 
 
 def _lose_and_restore(platform: "Platform", folder: Path) -> None:
-    """By the lines of docs/deploy.md."""
-    page = (compose.ROOT / "docs/deploy.md").read_text()
-    dump, restore = re.findall(r"^docker compose exec -T postgres (.+)$", page, re.MULTILINE)
+    """Dump the database with PostgreSQL's own tools, drop it, and restore it."""
+    dump = "pg_dump --username=postgres --format=custom ai_platform > platform.dump"
+    restore = "pg_restore --username=postgres --dbname=ai_platform --exit-on-error < platform.dump"
     count = "psql --username=postgres --tuples-only --command='SELECT count(*) FROM {}' ai_platform"
     platform.postgres.run(dump, folder)
     platform.postgres.run(f"{count.format('messages')} > before", folder)
@@ -118,7 +117,7 @@ def _lose_and_restore(platform: "Platform", folder: Path) -> None:
 async def _sell(
     http: httpx2.AsyncClient, operator: str, gateway: Container, waha: FakeWaha
 ) -> None:
-    """What docs/deploy.md tells a new shop to do, and then its first customer."""
+    """What docs/operations/deploy.md tells a new shop to do, and then its first customer."""
     shop = {"slug": "kopi-senja", "name": "Kopi Senja"}
     await _call(http, "POST", "/v1/crm/tenants", operator, shop)
     made = gateway.execute(

@@ -1,5 +1,5 @@
 """docker-compose.yml, `.env.example` and the settings name the same variables, and the file keeps
-what docs/deploy.md promises. Its form is checked by `make check`."""
+what docs/operations/deploy.md promises. Its form is checked by `make check`."""
 
 import re
 from typing import Any
@@ -42,11 +42,9 @@ def test_every_variable_that_a_service_is_given_is_a_setting(services: dict[str,
         assert services[name]["env_file"] == ".env"  # everything else that .env.example names
 
 
-def test_the_page_on_deploying_names_every_variable() -> None:
-    page = (ROOT / "docs/deploy.md").read_text()
-    table = page.partition("\n## Settings\n")[2].partition("\n## ")[0]
-    rows = [line.split("|")[2] for line in table.splitlines() if line.startswith("| ")]
-    assert sorted(re.findall(r"`(\w+)`", " ".join(rows))) == sorted(TOLD)
+def test_the_configuration_reference_lists_every_variable() -> None:
+    page = (ROOT / "docs/configuration.md").read_text()
+    assert sorted(re.findall(r"^\| `(\w+)` \|", page, re.MULTILINE)) == sorted(TOLD)
 
 
 def test_a_default_of_the_file_is_the_settings_own() -> None:

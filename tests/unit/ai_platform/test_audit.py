@@ -37,7 +37,9 @@ def test_a_violation_says_what_where_and_whose() -> None:
 
 
 def test_every_rule_is_explained_and_every_explanation_has_its_rule() -> None:
-    tables = [line for line in _read("docs/audit.md").splitlines() if line.startswith("| `")]
+    tables = [
+        line for line in _read("docs/operations/audit.md").splitlines() if line.startswith("| `")
+    ]
     explained = set(re.findall(r"`([a-z]+(?:-[a-z]+)+)`", "".join(t.split("|")[1] for t in tables)))
     assert explained == {rule.name for rule in RULES} | _rules_of_the_tests_alone()
 

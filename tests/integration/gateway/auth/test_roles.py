@@ -1,5 +1,5 @@
 """What each role and each scope may do: every operation of the API's own list, held against the
-table in docs/api.md."""
+table in docs/api/authentication.md."""
 
 import re
 from collections.abc import Iterator
@@ -17,7 +17,7 @@ from tests.integration.gateway.conftest import Shop, a_key, a_member
 from tests.integration.gateway.everything import a_full_shop, body_for, digest, operations
 from tests.support.postgres import TestDatabase
 
-GUIDE = Path(__file__).parents[4] / "docs" / "api.md"
+GUIDE = Path(__file__).parents[4] / "docs" / "api" / "authentication.md"
 KEY = "HTTPBearer"
 ROLES = ("owner", "admin", "agent")
 _ROW = re.compile(r"^\| (`[^|]+`) \| [^|]+ \| ([^|]+) \| ([^|]+) \| ([^|]+) \|$", re.MULTILINE)

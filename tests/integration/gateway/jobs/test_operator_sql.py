@@ -27,7 +27,7 @@ ORDER BY next_retry_at;
 
 
 def test_the_guide_says_what_is_typed_here() -> None:
-    guide = Path("docs/guide.md").read_text()
+    guide = Path("docs/operations/troubleshooting.md").read_text()
     assert WITH_RETRIES in guide
     assert SCHEDULED in guide
 

@@ -251,10 +251,10 @@ async def test_the_pages_example_tells_ours_from_others(office: Office) -> None:
     await office.post(f"{ENDPOINTS}/{endpoint['id']}/ping", 202)
     await tell(office)
     (got,) = office.receiver.got
-    assert example["is_ours"](got.headers, got.body, endpoint["secret"])
-    assert not example["is_ours"](got.headers, got.body + b" ", endpoint["secret"])
+    assert example["verify_signature"](got.headers, got.body, endpoint["secret"])
+    assert not example["verify_signature"](got.headers, got.body + b" ", endpoint["secret"])
     old = {**got.headers, "webhook-timestamp": "1790000000"}
-    assert not example["is_ours"](old, got.body, endpoint["secret"])
+    assert not example["verify_signature"](old, got.body, endpoint["secret"])
 
 
 async def test_an_endpoint_that_is_forgotten_takes_its_log_with_it(office: Office) -> None:
