@@ -379,7 +379,7 @@ jobs = Table(
     CheckConstraint("length(prompt) between 1 and 100000", name="prompt"),
     CheckConstraint("pipeline in ('single', 'multi')", name="pipeline"),
     CheckConstraint("priority between -10 and 10", name="priority"),
-    CheckConstraint("agent_type in ('main', 'fallback', 'followup')", name="agent_type"),
+    CheckConstraint("agent_type ~ '^[a-z][a-z0-9_]*$'", name="agent_type"),
     CheckConstraint("run >= 0", name="run"),
     CheckConstraint("tokens_in >= 0 and tokens_out >= 0 and cost_nanos >= 0", name="usage"),
     CheckConstraint("(status = 'COMPLETED') = (result is not null)", name="completed_has_result"),
@@ -426,9 +426,7 @@ job_attempts = Table(
         ["tenant_id", "job_id"], ["jobs.tenant_id", "jobs.id"], ondelete="CASCADE"
     ),
     UniqueConstraint("tenant_id", "job_id", "number"),
-    CheckConstraint(
-        "agent in ('main', 'fallback', 'followup', 'moderation', 'router')", name="agent"
-    ),
+    CheckConstraint("agent ~ '^[a-z][a-z0-9_]*$'", name="agent"),
     CheckConstraint("number >= 1 and run >= 1 and milliseconds >= 0", name="numbers"),
     CheckConstraint("tokens_in >= 0 and tokens_out >= 0 and cost_nanos >= 0", name="usage"),
 )

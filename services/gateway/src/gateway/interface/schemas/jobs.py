@@ -10,12 +10,13 @@ from pydantic import Field
 
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.application.services.job_service import MAX_BATCH_SIZE
-from gateway.domain.entities.job import MAX_DEADLINE, MAX_RETRIES_LIMIT, AgentRole, Pipeline
+from gateway.domain.entities.job import MAX_DEADLINE, MAX_RETRIES_LIMIT, Pipeline
 from gateway.domain.repositories.job_repository import JobAttempt
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import MAX_PROMPT_LENGTH
 from gateway.interface.schemas.common import Cost, RequestBody, ResponseBody, read_fields
+from llm_worker.domain.entities.agent_config import AgentType
 
 Name = Annotated[str, Field(min_length=1, max_length=100)]
 JsonObject = dict[str, Any]
@@ -108,7 +109,7 @@ class JobResponse(ResponseBody):
     job_id: UUID
     status: JobStatus
     result: str | None = Field(description="The model's output, once the job has completed.")
-    agent_type: AgentRole | None = Field(description="The agent that produced the result.")
+    agent_type: AgentType | None = Field(description="The agent that produced the result.")
     error: JobError | None
     retry_count: int = Field(description="Retries after model calls that were made.")
     max_retries: int

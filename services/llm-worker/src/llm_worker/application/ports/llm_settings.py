@@ -63,6 +63,9 @@ class TenantLLMSettings:
     def agents_for(self, config_name: str) -> Mapping[AgentType, AgentConfig]:
         """Return the agents of a configuration, using ``default`` for each type that it lacks."""
         chosen = {agent.type: agent for agent in self.agents if agent.name == DEFAULT_AGENTS}
+        for kind in AgentType:  # a type without an agent_configs row uses "<type>-agent", if any
+            if kind not in chosen and (template := f"{kind}-agent") in self.templates:
+                chosen[kind] = AgentConfig(name=DEFAULT_AGENTS, type=kind, template_name=template)
         return chosen | {agent.type: agent for agent in self.agents if agent.name == config_name}
 
 

@@ -197,6 +197,8 @@ class LLMFactory:
         """Return the pooled account for this configuration and key."""
 
         def build(**address: Any) -> _Account:
+            if config.provider not in _MODULES:  # `create` builds this provider's model itself
+                return _Account(address["http"])
             return _Account(_module(config.provider).build_client(**address))
 
         return self._clients.get(config.provider, config.address, key, build)

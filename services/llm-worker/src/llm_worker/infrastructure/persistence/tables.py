@@ -24,7 +24,7 @@ from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 llm_configs = Table(
     "llm_configs",
     metadata,
-    Column("id", UUID, primary_key=True),
+    Column("id", UUID, primary_key=True, server_default=text("gen_random_uuid()")),
     Column("tenant_id", UUID),
     Column("name", Text, nullable=False),
     Column("version", Integer, nullable=False, server_default="1"),
@@ -80,7 +80,7 @@ tenant's row of the same name. Only they may name an environment variable.
 prompt_templates = Table(
     "prompt_templates",
     metadata,
-    Column("id", UUID, primary_key=True),
+    Column("id", UUID, primary_key=True, server_default=text("gen_random_uuid()")),
     Column("tenant_id", UUID),
     Column("name", Text, nullable=False),
     Column("version", Integer, nullable=False, server_default="1"),
@@ -105,7 +105,7 @@ prompt_templates = Table(
 agent_configs = Table(
     "agent_configs",
     metadata,
-    Column("id", UUID, primary_key=True),
+    Column("id", UUID, primary_key=True, server_default=text("gen_random_uuid()")),
     Column("tenant_id", UUID),
     Column("name", Text, nullable=False),
     Column("version", Integer, nullable=False, server_default="1"),
@@ -128,7 +128,7 @@ agent_configs = Table(
         postgresql_where=text("active"),
     ),
     CheckConstraint("length(name) between 1 and 100", name="name"),
-    CheckConstraint("type in ('main', 'fallback', 'followup', 'moderation')", name="type"),
+    CheckConstraint("type ~ '^[a-z][a-z0-9_]*$'", name="type"),
     CheckConstraint("temperature between 0 and 2", name="temperature"),
     CheckConstraint("max_tokens >= 1", name="max_tokens"),
     CheckConstraint("max_retries between 0 and 20", name="max_retries"),

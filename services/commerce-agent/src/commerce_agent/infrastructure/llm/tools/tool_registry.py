@@ -9,6 +9,7 @@ from langchain_core.utils.function_calling import convert_to_openai_tool
 
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.catalogue_tools import catalogue_tools
 from commerce_agent.infrastructure.llm.tools.customer_tools import customer_tools
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import hand_over_tools
@@ -113,24 +114,38 @@ class ToolRegistry:
             *hand_over_tools(executors),
         )
         self._tools = {tool.name: tool for tool in made}
-        self._schemas = {
-            (state, ordered): _schemas(
-                get_tools_for_conversation_state(state, self._tools, ordered=ordered)
-            )
+        self._offered = {
+            (state, ordered): {
+                tool.name: self._tools.get(tool.name) or _bind_executor(tool, executors)
+                for tool in get_tools_for_conversation_state(state, self._tools, ordered=ordered)
+            }
             for state in ConversationState
             for ordered in (False, True)
         }
+        self._schemas = {key: _schemas(tools.values()) for key, tools in self._offered.items()}
 
     def find(self, name: str, state: ConversationState, ordered: bool = False) -> BaseTool | None:
         """Return the named tool if it is offered in this state."""
-        return self._tools[name] if name in _names(state, ordered) else None
+        return self._offered[state, ordered].get(name)
 
     def schemas(self, state: ConversationState, ordered: bool = False) -> list[dict[str, Any]]:
         """Return the tool schemas to send to the model in this state."""
         return self._schemas[state, ordered]
 
     def names(self, state: ConversationState, ordered: bool = False) -> tuple[str, ...]:
-        return _names(state, ordered)
+        return tuple(self._offered[state, ordered])
+
+
+def _bind_executor(tool: BaseTool, executors: Mapping[str, ToolExecutor]) -> BaseTool:
+    """Bind a stand-alone ``@tool`` to the executor of the same name, with strict arguments."""
+
+    async def execute(*args: Any, **arguments: Any) -> Any:
+        return await executors[tool.name](*args, **arguments)
+
+    schema = tool.get_input_schema()
+    if not issubclass(schema, ToolArguments):
+        schema = type(tool.name, (schema, ToolArguments), {})
+    return tool.model_copy(update={"args_schema": schema, "coroutine": execute})
 
 
 _VALIDATION_KEYWORDS = frozenset(
