@@ -1,6 +1,6 @@
 """Hostile crowds: floods, bots that answer bots, races of one message, and strangers' addresses.
 
-Each test carries the number of its class (docs/hostile-input.md).
+Each test carries the number of its class (docs/testing/hostile-input.md).
 """
 
 import asyncio

@@ -1,7 +1,7 @@
 """Hostile bodies: what is sent as content, at the webhook, at the API and in the simulator.
 
-Each test carries the number of its class (docs/hostile-input.md). The webhook keeps every byte and
-what cannot be read is parked for people; the others refuse and change nothing.
+Each test carries the number of its class (docs/testing/hostile-input.md). The webhook keeps every
+byte and what cannot be read is parked for people; the others refuse and change nothing.
 """
 
 import gzip

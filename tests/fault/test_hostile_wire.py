@@ -1,7 +1,7 @@
 """Hostile bytes on the wire: what only a socket can say, said to a gateway process.
 
-Each test carries its class's number (docs/hostile-input.md). At the end the process is the same
-one, no request has cost it a second of CPU, and a good client beside it has noticed nothing.
+Each test carries its class's number (docs/testing/hostile-input.md). At the end the process is the
+same one, no request has cost it a second of CPU, and a good client beside it has noticed nothing.
 """
 
 import asyncio

@@ -1,8 +1,8 @@
 """Every rule of the SPIN model (docs/models/turn.pml), broken by the fault that taught it.
 
 The model says what goes wrong when a rule is taken away; each test here plays that run against the
-product and fails when the code breaks that one rule. The table in docs/models/README.md names, for
-each rule, its place in the code and its test.
+product and fails when the code breaks that one rule. The table in docs/architecture/formal-model.md
+names, for each rule, its place in the code and its test.
 """
 
 import asyncio

@@ -12,7 +12,7 @@ TESTS = "tests/integration/gateway/jobs/test_callbacks.py"
 CALLBACKS = (
     Mutant(
         name="signature-left-out",
-        breaks="a callback is signed by nobody",
+        breaks="a callback is not signed",
         file=SERVICE,
         old="            callback.secrets,\n",
         new="            (),\n",
@@ -21,7 +21,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="attempt-has-an-id-of-its-own",
-        breaks="a receiver cannot know that it was told before",
+        breaks="a receiver cannot detect a duplicate delivery",
         file=SERVICE,
         old="message_id = str(callback.id)",
         new='message_id = f"{callback.id}.{callback.number}"',
@@ -30,7 +30,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="delivery-not-keyed",
-        breaks="the database would take two deliveries of one end",
+        breaks="the database accepts two deliveries for one job result",
         file="shared/persistence/migrations/versions/0004_callbacks.py",
         old="CONSTRAINT uq_webhook_deliveries_tenant_id_job_id UNIQUE (tenant_id, job_id),",
         new="",
@@ -42,7 +42,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="delivered-told-again",
-        breaks="work that comes again tells what was delivered once more",
+        breaks="a repeated task delivers a callback again",
         file=DELIVERIES,
         old="(job_id = :job OR id = :delivery) AND state <> 'delivered'",
         new="(job_id = :job OR id = :delivery) AND state <> ''",
@@ -51,7 +51,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="private-address-called",
-        breaks="a tenant's callback reaches servers behind the platform's own wall",
+        breaks="a tenant's callback reaches a private address",
         file=SENDER,
         old="open_client(self._allow_hosts, timeout",
         new='open_client((*self._allow_hosts, "127.0.0.1"), timeout',
@@ -60,7 +60,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="callback-retry-dropped",
-        breaks="a receiver in trouble is never told",
+        breaks="a failed callback is not retried",
         file=SERVICE,
         old="if result.error is not None and not result.final:",
         new="if False:",
@@ -69,7 +69,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="callback-of-a-receiver-that-wants-no-more",
-        breaks="a receiver that said 410 is told again",
+        breaks="a receiver that returned 410 is called again",
         file=SENDER,
         old='error="The receiver answered 410 (Gone)", final=True',
         new='error="The receiver answered 410 (Gone)", final=False',
@@ -78,7 +78,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="callback-before-its-commit",
-        breaks="a call is made of which nothing is written down yet",
+        breaks="a callback is sent before its attempt is recorded",
         file=DELIVERIES,
         old="body = await _body(tx, delivery)\n            await tx.commit()",
         new="body = await _body(tx, delivery)",
@@ -87,7 +87,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="callback-before-the-end",
-        breaks="a job that is tried again makes the work that tells of its end",
+        breaks="a job that will be retried enqueues its callback",
         file=STATEMENTS,
         old="await tx.enqueue(run_task(job.id, priority=job.priority, delay=delay))",
         new="await tx.enqueue(run_task(job.id, priority=job.priority, delay=delay))\n"
@@ -98,7 +98,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="end-told-to-nobody",
-        breaks="a job ends and the work that tells of it is not made",
+        breaks="a finished job enqueues no callback",
         file=STATEMENTS,
         old="in completions if job.has_callback]",
         new="in completions if False]",
@@ -108,7 +108,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="replay-forgotten",
-        breaks="an attempt that was under way ends the replay that somebody asked for",
+        breaks="an attempt in progress cancels a requested replay",
         file=DELIVERIES,
         old="WHERE tenant_id = :tenant AND id = :id AND round = :round",
         new="WHERE tenant_id = :tenant AND id = :id AND round >= :round",
@@ -117,7 +117,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="attempt-ends-nothing-when-the-next-has-begun",
-        breaks="an answer that came late leaves a delivery pending that nobody has work for",
+        breaks="a late response leaves a delivery pending without a task",
         file=DELIVERIES,
         old="WHERE tenant_id = :tenant AND id = :id AND round = :round",
         new="WHERE tenant_id = :tenant AND id = :id AND round = :round AND attempts = :number",
@@ -126,7 +126,7 @@ CALLBACKS = (
     ),
     Mutant(
         name="lost-callback-not-swept",
-        breaks="a delivery whose work is gone waits for ever",
+        breaks="a delivery whose task is lost is never sent",
         file=f"{AGENT}/infrastructure/persistence/sweeps.py",
         old="WHERE d.state = 'pending' AND d.next_at <",
         new="WHERE d.state = 'failed' AND d.next_at <",

@@ -46,7 +46,7 @@ TENANCY = (
     ),
     Mutant(
         name="row-level-security-off",
-        breaks="the second wall is not there",
+        breaks="row-level security is disabled",
         file=MIGRATION,
         old="ALTER TABLE {table} ENABLE ROW LEVEL SECURITY",
         new="ALTER TABLE {table} DISABLE ROW LEVEL SECURITY",
@@ -55,7 +55,7 @@ TENANCY = (
     ),
     Mutant(
         name="policy-lets-all-pass",
-        breaks="the second wall compares nothing",
+        breaks="the row-level security policy allows every row",
         file=MIGRATION,
         old='f" USING (tenant_id = {TENANT}) WITH CHECK (tenant_id = {TENANT})"',
         new='f" USING (true) WITH CHECK (tenant_id = {TENANT})"',
@@ -64,7 +64,7 @@ TENANCY = (
     ),
     Mutant(
         name="owner-not-bound",
-        breaks="the second wall does not bind the owner of the tables",
+        breaks="row-level security does not apply to the table owner",
         file=MIGRATION,
         old="ALTER TABLE {table} FORCE ROW LEVEL SECURITY",
         new="ALTER TABLE {table} NO FORCE ROW LEVEL SECURITY",
@@ -93,7 +93,7 @@ TENANCY = (
     ),
     Mutant(
         name="tenant-filter-dropped-in-the-messenger",
-        breaks="another tenant's bubble is loaded",
+        breaks="another tenant's outgoing message is loaded",
         file="services/messenger/src/messenger/infrastructure/send_sql.py",
         old="ch.id = s.channel_id\n    WHERE s.tenant_id = :tenant AND s.id = :send",
         new="ch.id = s.channel_id\n    WHERE CAST(:tenant AS uuid) IS NOT NULL AND s.id = :send",
@@ -105,7 +105,7 @@ TENANCY = (
 DOORS = (
     Mutant(
         name="signature-compare-skipped",
-        breaks="anybody may say what WhatsApp said",
+        breaks="a forged WhatsApp webhook is accepted",
         file="shared/security/signatures.py",
         old="return hmac.compare_digest(hmac_sha512(secret, body), signature.strip().lower())",
         new="return True",
@@ -114,7 +114,7 @@ DOORS = (
     ),
     Mutant(
         name="acknowledged-before-the-commit",
-        breaks="WAHA hears 200 for an event that may still be lost",
+        breaks="WAHA gets 200 for an event that may still be lost",
         file="shared/inbox.py",
         old="        if not self._waiting:\n",
         new="        tell(None)\n        if not self._waiting:\n",
@@ -123,7 +123,7 @@ DOORS = (
     ),
     Mutant(
         name="shortcut-takes-forgeries",
-        breaks="an event that comes in one piece needs no signature",
+        breaks="the fast path skips the signature check",
         file=WEBHOOK,
         old="            if signed_by is None:\n                return False\n",
         new="            signed_by = signed_by or to.tenant_id\n",
@@ -132,7 +132,7 @@ DOORS = (
     ),
     Mutant(
         name="shortcut-always-says-yes",
-        breaks="WAHA hears 200 for an event that the database refused",
+        breaks="the fast path returns 200 when the insert failed",
         file=WEBHOOK,
         old="reply(error)",
         new='reply(to.body["body"])',
@@ -165,7 +165,7 @@ DOORS = (
     ),
     Mutant(
         name="inbox-inserts-as-they-came",
-        breaks="two gateways with the same events wait for each other",
+        breaks="two gateways inserting the same events deadlock",
         file="shared/inbox.py",
         old="sorted(rows, key=_LOCK_ORDER)",
         new="rows",
@@ -229,7 +229,7 @@ DOORS = (
     ),
     Mutant(
         name="secret-not-bound-to-its-row",
-        breaks="a sealed secret opens in another channel's row",
+        breaks="an encrypted secret can be decrypted in another channel's row",
         file="shared/security/crypto.py",
         old='return f"{self._tenant_id}|{table}|{column}|{row}".encode()',
         new='return f"{self._tenant_id}|{table}|{column}".encode()',
@@ -241,7 +241,7 @@ DOORS = (
     ),
     Mutant(
         name="draft-not-checked",
-        breaks="the AI names a price that nobody supplied",
+        breaks="the AI states a price that no tool supplied",
         file="services/commerce-agent/src/commerce_agent/domain/services/guardrails/reply_check.py",
         old="if not any((kind, claim.value) in known for kind in claim.kinds):",
         new="if False:",

@@ -12,7 +12,7 @@ RETRY = f"{WORKER}/domain/services/job_retry.py"
 JOBS = (
     Mutant(
         name="validator-off",
-        breaks="whatever a model sends is an answer",
+        breaks="any model response is accepted",
         file=f"{WORKER}/infrastructure/llm/response_validator.py",
         old="    if ended in _REFUSED:\n",
         new="    return ValidationResult(ResponseQuality.VALID)\n    if ended in _REFUSED:\n",
@@ -30,7 +30,7 @@ JOBS = (
     ),
     Mutant(
         name="retry-after-ignored",
-        breaks="a provider that said when is asked before",
+        breaks="a provider is called before its Retry-After has passed",
         file=RETRY,
         old="retry_after = error.retry_after",
         new="retry_after = None",
@@ -56,7 +56,7 @@ JOBS = (
     ),
     Mutant(
         name="outage-excused-by-the-fallback",
-        breaks="a main agent that is away is taken for one that answered badly",
+        breaks="an outage of the main agent is treated as an invalid response",
         file=f"{WORKER}/infrastructure/llm/agent_nodes.py",
         old="except (InvalidResponse, ModelRefused) as error:\n"
         '        return {"error": error.code}',
@@ -78,7 +78,7 @@ JOBS = (
     ),
     Mutant(
         name="stopped-run-takes-the-work-along",
-        breaks="a worker that lost its job deletes the work of the one that does it",
+        breaks="a worker that lost its job deletes the current worker's task",
         file=STATEMENTS,
         old='if (await tx.connection.execute(_IS_OPEN, {"job": job.id})).scalar_one():',
         new="if False:",
@@ -87,7 +87,7 @@ JOBS = (
     ),
     Mutant(
         name="stale-claim-takes-over",
-        breaks="a worker that woke up takes the job from the one that does it",
+        breaks="a stalled worker takes the job from the current one",
         file=STATEMENTS,
         old="if not row.held:",
         new="if False:",
@@ -114,7 +114,7 @@ JOBS = (
     ),
     Mutant(
         name="budget-not-asked",
-        breaks="a tenant whose day's budget is spent goes on",
+        breaks="jobs run after the daily budget is spent",
         file=STATEMENTS,
         old='if row.is_spent and row.over_budget == "refuse":',
         new="if False:",
@@ -123,7 +123,7 @@ JOBS = (
     ),
     Mutant(
         name="budget-not-asked-in-conversations",
-        breaks="a shop's customers are answered by models that it wants to pay no more today",
+        breaks="conversations call models after the daily budget is spent",
         file="services/commerce-agent/src/commerce_agent/application/services/turns/limits.py",
         old="if scene.is_over_budget:",
         new="if False:",
@@ -135,7 +135,7 @@ JOBS = (
     ),
     Mutant(
         name="limited-jobs-all-look",
-        breaks="a thousand jobs behind a limit look every second whether it is their turn",
+        breaks="a thousand jobs waiting on a limit all poll every second",
         file=STATEMENTS,
         old="_AT_LIMIT_DELAY + row.before * _DELAY_PER_JOB_AHEAD",
         new="_AT_LIMIT_DELAY",

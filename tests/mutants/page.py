@@ -1,4 +1,4 @@
-"""docs/mutants.md: who catches whom."""
+"""Generate docs/testing/mutants.md from the list of mutants."""
 
 from collections.abc import Iterator
 
@@ -6,35 +6,35 @@ from tests.mutants.mutant import Mutant
 from tests.mutants.planted import AREAS, PLANTED
 from tests.mutants.scratch import ROOT
 
-PAGE = ROOT / "docs" / "mutants.md"
+PAGE = ROOT / "docs" / "testing" / "mutants.md"
 
 _HEAD = """\
-# Planted faults
+# Mutation tests
 
-Tests that never fail prove nothing. `make mutants` plants one fault at a time into a scratch copy
-of the tree and runs the tests that have to notice. A mutant is caught only when the assertion that
-it names fails: an error on import, a broken fixture or a timeout is no catch. Before anything is
-planted, the same tests must pass in the copy. A mutant whose text is no longer in its file is stale
-and fails the run, and a unit test says so at once.
+`make mutants` checks that the tests detect real bugs. It applies one mutant, a deliberate bug, to a
+scratch copy of the tree and runs the tests that should fail. The mutant is caught only if the named
+assertion fails; an import error, a broken fixture or a timeout does not count. The same tests must
+first pass in the unchanged copy. A mutant whose source text no longer matches is stale, which fails
+the run and a unit test.
 
-Where two walls guard the same thing, a test stands before each of them alone: the tenant filter is
-asked as the owner of the tables, whom row-level security lets pass; the policies are asked in plain
-SQL; the unique indexes are asked by plain inserts.
+Where two layers guard the same thing, each is tested alone. Tenant filters are tested as the table
+owner, whom the row-level security policies let through. The policies and the unique indexes are
+tested with plain SQL.
 
-Rules in the last column are those of the model, [models/README.md](models/README.md). The tables
-are written by `python -m tests.mutants --table`, from the lists in `tests/mutants`.
+The last column names a rule of the [formal model](../architecture/formal-model.md). Regenerate this
+page from `tests/mutants` with `python -m tests.mutants --table`.
 """
 
 
 def page() -> str:
     """The whole page."""
-    return "\n".join([_HEAD, *_tables(), f"{len(PLANTED)} faults are planted.", ""])
+    return "\n".join([_HEAD, *_tables(), f"There are {len(PLANTED)} mutants.", ""])
 
 
 def _tables() -> Iterator[str]:
     for area, mutants in AREAS:
         yield f"## {area}\n"
-        yield "| mutant | what breaks | caught by | rule |"
+        yield "| Mutant | Bug | Caught by | Rule |"
         yield "|---|---|---|---|"
         yield from map(_row, mutants)
         yield ""

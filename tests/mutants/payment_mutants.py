@@ -27,7 +27,7 @@ MONEY = (
     ),
     Mutant(
         name="webhook-believed",
-        breaks="whoever can sign a webhook has paid",
+        breaks="a signed webhook alone marks an order as paid",
         file=f"{SERVICES}/payments/status_sync.py",
         old="                answer = await find_status(gateway, payment)\n",
         new="""                from commerce_agent.application.ports import payment_gateway as port
@@ -54,7 +54,7 @@ MONEY = (
     ),
     Mutant(
         name="evidence-not-asked-for",
-        breaks="the database counts money that no provider spoke of",
+        breaks="the database accepts a payment without a provider's status",
         file=MIGRATION,
         old="ELSIF NEW.captured > OLD.captured AND NOT EXISTS",
         new="ELSIF NEW.captured IS NULL AND NOT EXISTS",
@@ -72,7 +72,7 @@ MONEY = (
     ),
     Mutant(
         name="hold-released-without-asking",
-        breaks="the goods of somebody who is paying are sold to another",
+        breaks="stock is released while its customer is paying",
         file=f"{SERVICES}/orders/reservation_expiry.py",
         old="payment, cancellation = await open_payment(uow, order), order.called_off",
         new="payment, cancellation = None, order.called_off",
@@ -81,7 +81,7 @@ MONEY = (
     ),
     Mutant(
         name="order-cancelled-without-asking",
-        breaks="the goods of somebody who has just paid are sold to another",
+        breaks="an order is cancelled just after it was paid",
         file=f"{SERVICES}/orders/order_service.py",
         old="payment = await open_payment(uow, order)",
         new="payment = None",
@@ -90,7 +90,7 @@ MONEY = (
     ),
     Mutant(
         name="overtaken-answer-counts",
-        breaks="an old denial undoes the payment that came after it",
+        breaks="an outdated failure undoes a later payment",
         file=f"{SERVICES}/payments/status_sync.py",
         old="return payment.status_at, payment.refund_key",
         new="return payment.created_at, payment.refund_key",
@@ -99,7 +99,7 @@ MONEY = (
     ),
     Mutant(
         name="money-counted-again",
-        breaks="a payment that is told twice is there twice",
+        breaks="a payment reported twice is counted twice",
         file=f"{AGENT}/domain/entities/payment.py",
         old="not paid_id or not all(self.paid_ids) or paid_id in self.paid_ids",
         new="not paid_id or not all(self.paid_ids)",
@@ -126,7 +126,7 @@ MONEY = (
     ),
     Mutant(
         name="reservation-read-then-written",
-        breaks="of buyers at the same moment too many get the last units",
+        breaks="concurrent buyers oversell the last units",
         file=STOCK,
         old="            if not await self._update(_RESERVE, variant_id, wanted):\n",
         new="            key = self._key(variant_id)\n"
@@ -138,7 +138,7 @@ MONEY = (
     ),
     Mutant(
         name="lines-not-summed",
-        breaks="of one thing that was added twice only the last is held and paid",
+        breaks="an item added twice is reserved and charged only once",
         file=f"{AGENT}/domain/entities/order.py",
         old="return self.set_quantity(variant_id, existing.quantity + quantity,",
         new="return self.set_quantity(variant_id, quantity,",
@@ -151,7 +151,7 @@ MONEY = (
     ),
     Mutant(
         name="models-yes-counts",
-        breaks="a model that says so has the customer's order placed",
+        breaks="the model's word alone places an order",
         file=f"{AGENT}/infrastructure/llm/tool_calls.py",
         old="            agreed=self.agreed,",
         new="            agreed=turn.asked and turn.asked.question,",

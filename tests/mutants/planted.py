@@ -21,7 +21,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Payment providers", PROVIDERS),
     ("Money and stock", MONEY),
     ("Between tenants", TENANCY),
-    ("The doors", DOORS),
+    ("Webhooks and other input", DOORS),
 )
 
 PLANTED = tuple(mutant for _, mutants in AREAS for mutant in mutants)

@@ -9,7 +9,7 @@ MIDTRANS = "tests/unit/commerce_agent/infrastructure/test_midtrans.py"
 PROVIDERS = (
     Mutant(
         name="payment-signature-not-compared",
-        breaks="anybody may say what Midtrans said",
+        breaks="a forged Midtrans webhook is accepted",
         file=f"{PAYMENT}/midtrans_wire.py",
         old="return any(hmac.compare_digest(each, given.lower()) for each in expected)",
         new="return any(len(each) == len(given) for each in expected)",
@@ -36,7 +36,7 @@ PROVIDERS = (
     ),
     Mutant(
         name="payment-fraud-status-ignored",
-        breaks="a card that somebody has to look at counts as paid",
+        breaks="a card payment under fraud review counts as paid",
         file=f"{PAYMENT}/midtrans_wire.py",
         old='match read_text(payload, "fraud_status"):',
         new='match "accept":',
@@ -54,7 +54,7 @@ PROVIDERS = (
     ),
     Mutant(
         name="payment-token-not-compared",
-        breaks="anybody may say what Xendit said",
+        breaks="a forged Xendit webhook is accepted",
         file=f"{PAYMENT}/xendit_client.py",
         old="hmac.compare_digest(str(self._token).encode(), given)",
         new="bool(given)",

@@ -8,7 +8,7 @@ RULES = "tests/fault/test_model_rules.py"
 QUEUE = (
     Mutant(
         name="backlog-claimed-by-age",
-        breaks="a backlog's oldest rows are leased past the fair pick",
+        breaks="a backlog's oldest rows bypass the fair claim order",
         file="shared/messaging/rows.py",
         old='only_if="(SELECT count(*) FROM candidates) <= :limit"',
         new='only_if="true"',
@@ -20,7 +20,7 @@ QUEUE = (
     ),
     Mutant(
         name="generation-ignored",
-        breaks="work that came meanwhile is deleted with the work that was done",
+        breaks="work that arrived meanwhile is deleted with the finished task",
         file=MIGRATION,
         old="DELETE FROM queue_messages WHERE id = p_id AND generation = p_generation;",
         new="DELETE FROM queue_messages WHERE id = p_id;",
@@ -40,7 +40,7 @@ QUEUE = (
     ),
     Mutant(
         name="row-deleted-before-the-handlers-commit",
-        breaks="the turn's row goes with the lease, not with the reply",
+        breaks="the turn's task is deleted when leased, not with the reply",
         file="services/commerce-agent/src/commerce_agent/application/services/turns/context_loader.py",
         old="await uow.commit()\n        return context",
         new="uow.tx.finish_with_commit(self.claim)\n        await uow.commit()\n"
@@ -51,7 +51,7 @@ QUEUE = (
     ),
     Mutant(
         name="attempts-never-forgiven",
-        breaks="an orderly end does not begin the attempts anew",
+        breaks="a clean finish does not reset the attempt count",
         file="shared/messaging/rows.py",
         old="lease_until = NULL, attempts = 0, published_at = NULL,",
         new="lease_until = NULL, published_at = NULL,",
@@ -61,7 +61,7 @@ QUEUE = (
     ),
     Mutant(
         name="attempts-inherited-by-later-work",
-        breaks="work that came meanwhile pays for the failures of the work before it",
+        breaks="new work inherits the failed attempts of earlier work",
         file=MIGRATION,
         old="SET lease_id = NULL, lease_until = NULL, attempts = 0, published_at = NULL",
         new="SET lease_id = NULL, lease_until = NULL, published_at = NULL",
@@ -71,7 +71,7 @@ QUEUE = (
     ),
     Mutant(
         name="order-ignored",
-        breaks="several bubbles of one conversation are claimable at once",
+        breaks="several messages of one conversation can be claimed at once",
         file="shared/messaging/fair_pick.py",
         old="AND (q.ordering_key IS NULL OR NOT EXISTS (",
         new="AND (true OR NOT EXISTS (",
@@ -81,7 +81,7 @@ QUEUE = (
     ),
     Mutant(
         name="published-mark-kept",
-        breaks="a moved due time keeps the mark of the hint for the earlier one",
+        breaks="a rescheduled task stays marked as published",
         file=MIGRATION,
         old="published_at = NULL,\n            -- a relay",
         new="published_at = q.published_at,\n            -- a relay",
@@ -91,7 +91,7 @@ QUEUE = (
     ),
     Mutant(
         name="early-mark-counts",
-        breaks="a hint from before the due time counts as published when it is due",
+        breaks="a wake-up message sent before the due time counts as published",
         file="shared/messaging/relay.py",
         old="q.published_at IS NULL OR q.published_at < q.available_at OR",
         new="q.published_at IS NULL OR",
@@ -102,7 +102,7 @@ QUEUE = (
     ),
     Mutant(
         name="sweep-blind",
-        breaks="hints that the broker lost are not given again",
+        breaks="wake-up messages that the broker lost are not republished",
         file="shared/messaging/relay.py",
         old="missing = settled - ready",
         new="missing = 0",
@@ -112,7 +112,7 @@ QUEUE = (
     ),
     Mutant(
         name="transient-publish",
-        breaks="a confirmed hint does not survive the broker's restart",
+        breaks="a confirmed wake-up message does not survive a broker restart",
         file="shared/messaging/topology.py",
         old="delivery_mode=DeliveryMode.PERSISTENT",
         new="delivery_mode=DeliveryMode.NOT_PERSISTENT",
@@ -124,7 +124,7 @@ QUEUE = (
     ),
     Mutant(
         name="dead-turn-forgotten",
-        breaks="nobody looks at a conversation whose turn was given up",
+        breaks="a dead-lettered turn does not hand the conversation over",
         file="services/commerce-agent/src/commerce_agent/interface/handlers/routes.py",
         old="handle=turns.handle, give_up=_joined(join, turns.give_up),",
         new="handle=turns.handle,",
@@ -134,7 +134,7 @@ QUEUE = (
     ),
     Mutant(
         name="dead-bubble-stays-pending",
-        breaks="a bubble without a row holds back all behind it",
+        breaks="a dead-lettered message blocks all later ones",
         file="services/messenger/src/messenger/bootstrap.py",
         old="handle=handler.handle, give_up=give_up,",
         new="handle=handler.handle,",

@@ -23,7 +23,7 @@ SENDING = (
     ),
     Mutant(
         name="owner-check-dropped",
-        breaks="the AI's text leaves after a takeover",
+        breaks="the AI's message is sent after a takeover",
         file=MIGRATION,
         old="AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch) THEN",
         new="AND false THEN",
@@ -33,7 +33,7 @@ SENDING = (
     ),
     Mutant(
         name="owner-epoch-ignored",
-        breaks="a reply from before a takeover leaves when the AI owns again",
+        breaks="a reply from before a takeover is sent after the return to the AI",
         file=MIGRATION,
         old="AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch) THEN",
         new="AND (c.owner <> 'ai') THEN",
@@ -52,7 +52,7 @@ SENDING = (
     ),
     Mutant(
         name="one-revoked-refuses-all",
-        breaks="an answer is void because one of its messages was deleted",
+        breaks="a reply is dropped because one of its messages was deleted",
         file=MIGRATION,
         old="ELSIF s.kind = 'ai' AND NOT EXISTS (\n"
         "            SELECT FROM messages m WHERE m.tenant_id = s.tenant_id\n"
@@ -66,7 +66,7 @@ SENDING = (
     ),
     Mutant(
         name="head-of-line-not-asked",
-        breaks="a bubble is called while one before it is open",
+        breaks="a message is sent while an earlier one is still open",
         file=MIGRATION,
         old="outcome := 'blocked';\n            RETURN;",
         new="NULL;",
@@ -77,7 +77,7 @@ SENDING = (
     ),
     Mutant(
         name="no-bubble-too-old",
-        breaks="a restored backup sends what it held",
+        breaks="a restored backup sends its old pending messages",
         file=MIGRATION,
         old="IF s.created_at < platform_now() - interval '1 hour' AND s.released_by IS NULL THEN",
         new="IF false THEN",
@@ -89,7 +89,7 @@ SENDING = (
     ),
     Mutant(
         name="unknown-names-no-claim",
-        breaks="a messenger that woke up makes another's call unknown",
+        breaks="a stalled messenger marks another's call as unknown",
         file=f"{MESSENGER}/infrastructure/send_sql.py",
         old="AND claim_no = :number AND state = 'sending'",
         new="AND claim_no >= :number AND state = 'sending'",
@@ -99,7 +99,7 @@ SENDING = (
     ),
     Mutant(
         name="outcome-names-no-claim",
-        breaks="a messenger that woke up ends another's call",
+        breaks="a stalled messenger ends another's call",
         file=f"{MESSENGER}/infrastructure/send_sql.py",
         old="AND claim_no = :number\n"
         "      AND state IN ('sending', 'unknown')\n    RETURNING ended_at",
@@ -111,7 +111,7 @@ SENDING = (
     ),
     Mutant(
         name="put-back-names-no-claim",
-        breaks="a messenger that woke up makes another's bubble pending during its call",
+        breaks="a stalled messenger resets a message that another is sending",
         file=f"{MESSENGER}/infrastructure/send_sql.py",
         old="AND claim_no = :number\n      AND state IN ('sending', 'unknown')\n    RETURNING id",
         new="AND claim_no >= :number\n      AND state IN ('sending', 'unknown')\n    RETURNING id",
@@ -121,7 +121,7 @@ SENDING = (
     ),
     Mutant(
         name="old-claim-used",
-        breaks="a call is made on what was true before the process slept",
+        breaks="a call is made on an expired claim",
         file=f"{MESSENGER}/application/send_handler.py",
         old="late = self.monotonic() - claimed_at >= self.windows.claim.total_seconds()",
         new="late = False",
@@ -131,7 +131,7 @@ SENDING = (
     ),
     Mutant(
         name="unknown-ended-too-soon",
-        breaks="a bubble is given up while its call may still arrive",
+        breaks="a message is failed while its call may still arrive",
         file=f"{MESSENGER}/application/send_handler.py",
         old="if send.since_claim < self.windows.unknown:",
         new="if False:",
@@ -151,7 +151,7 @@ SENDING = (
     ),
     Mutant(
         name="dead-messengers-bubble-forgotten",
-        breaks="the row of a bubble whose messenger died is deleted",
+        breaks="the task of a message whose messenger died is deleted",
         file=f"{MESSENGER}/application/send_handler.py",
         old="await self._mark_unknown(\n"
         '                    send, send.claim_no, "the messenger that claimed it is gone"\n'
@@ -166,7 +166,7 @@ SENDING = (
     ),
     Mutant(
         name="blind-re-send",
-        breaks="a reply of which nobody knows whether it left is sent again",
+        breaks="a reply with an unknown outcome is sent again",
         file=f"{MESSENGER}/domain.py",
         old='return self.kind == "notice" and not self.resent',
         new="return not self.resent",
@@ -186,7 +186,7 @@ SENDING = (
     ),
     Mutant(
         name="echo-ends-a-running-call",
-        breaks="the next bubble is called while this call still runs",
+        breaks="the next message is sent while this call still runs",
         file="services/commerce-agent/src/commerce_agent/infrastructure/persistence/conversations/outbound_messages.py",
         old="claimed_at < platform_now() - CAST(:window AS interval)",
         new="CAST(:window AS interval) IS NOT NULL",

@@ -10,7 +10,7 @@ TURNS = "tests/integration/commerce_agent/turns/test_turns.py"
 TURN = (
     Mutant(
         name="return-makes-no-work",
-        breaks="what waits is not looked at when the conversation comes back to the AI",
+        breaks="returning a conversation to the AI schedules no turn",
         file=f"{SERVICES}/conversations/return_to_ai.py",
         old="if await uow.messages.first_waiting_since(conversation.id) is not None:",
         new="if False:",
@@ -30,7 +30,7 @@ TURN = (
     ),
     Mutant(
         name="void-reply-makes-no-work",
-        breaks="the messages of a cancelled reply wait, and nobody looks at them",
+        breaks="no turn is scheduled for the messages of a cancelled reply",
         file=MIGRATION,
         old="PERFORM enqueue_task(gen_random_uuid(), p_tenant, 'crm_tasks', 'conversation.turn',\n"
         "                             p_conversation::text, '{}', NULL, NULL, 0, NULL, 0);",
@@ -63,7 +63,7 @@ TURN = (
     ),
     Mutant(
         name="draft-discarded-for-ever",
-        breaks="a customer who goes on writing never gets an answer",
+        breaks="a customer who keeps writing never gets a reply",
         file=f"{SERVICES}/turns/commit.py",
         old="inbound_seq=None if reading.last_draft else reading.inbound_seq,",
         new="inbound_seq=reading.inbound_seq,",
@@ -113,7 +113,7 @@ TURN = (
     ),
     Mutant(
         name="effect-key-dropped",
-        breaks="a tool that is called again under its key does not know its result",
+        breaks="a repeated tool call does not get its earlier result",
         file=f"{PERSISTENCE}/unit_of_work.py",
         old="previous = await self.turns.find_result("
         "effect.turn_id, step=effect.step, call=effect.call)",
@@ -178,7 +178,7 @@ TURN = (
     ),
     Mutant(
         name="history-answered",
-        breaks="what was said hours ago is answered as if it were new",
+        breaks="messages from hours ago are answered as if new",
         file="services/commerce-agent/src/commerce_agent/domain/services/turn_rules.py",
         old="return from_history or now - sent_at > MAX_MESSAGE_AGE",
         new="return from_history",

@@ -1,7 +1,7 @@
-"""A recipe of the guide, followed as it is written: files made, changed and commands run.
+"""Follow a recipe from docs/development literally: create files, apply diffs and run commands.
 
-A step names the file, in back ticks, and shows its text (``python``) or its change (``diff``) right
-below; a command (``sh``) is run where the reader stands, at the root of the tree.
+A step names a file in backticks and then shows its content (``python``) or a change (``diff``). A
+command (``sh``) runs at the root of the tree. ``sql`` blocks are left to the calling test.
 """
 
 import asyncio
@@ -15,6 +15,7 @@ from textwrap import dedent
 from tests.mutants import scratch
 
 ROOT = Path(__file__).parents[2]
+RECIPES = ROOT / "docs/development"
 _BLOCK = re.compile(r"^ *```(?P<kind>\w+)\n(?P<text>.*?)^ *```$", re.MULTILINE | re.DOTALL)
 _FILE = re.compile(r"`((?:shared|services|cli|tests|docs)/[\w./-]+\.\w+)`")
 
@@ -26,17 +27,18 @@ class NotAsWritten(Exception):
 @dataclass(frozen=True, slots=True)
 class Step:
     kind: str
-    """``python``, ``diff`` or ``sh``."""
+    """``python``, ``diff``, ``sql`` or ``sh``."""
     text: str
     file: str | None
     """What it is about: the last file that was named above it."""
 
 
-def recipe(heading: str, *, page: Path = ROOT / "docs/guide.md") -> list[Step]:
-    """The steps below that heading of the third level."""
-    part = page.read_text().partition(f"\n### {heading}\n")[2].partition("\n### ")[0]
+def recipe(name: str, heading: str = "Steps") -> list[Step]:
+    """Read the steps under a second-level heading of docs/development/<name>.md."""
+    page = (RECIPES / f"{name}.md").read_text()
+    part = page.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
     if not part:
-        raise NotAsWritten(f"there is no {heading!r}")
+        raise NotAsWritten(f"{name} has no section {heading!r}")
     return list(_steps(part))
 
 
@@ -85,7 +87,7 @@ async def follow(steps: list[Step], tree: Path, *, patience: float = 120) -> lis
     for step in steps:
         if step.kind == "sh":
             told.append(await _run(step.text, tree, patience))
-        else:
+        elif step.kind != "sql":
             apply(step, tree)
     return told
 

@@ -1,7 +1,8 @@
-"""The guide's recipes for developers, followed literally in a copy of the tree."""
+"""The recipes in docs/development, followed literally in a copy of the tree."""
 
 import asyncio
 import subprocess
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -48,8 +49,8 @@ async def test_a_job_is_answered(path: JobPath) -> None:
     async with await asyncio.start_server(ollama, "127.0.0.1", 0) as server:
         port = server.sockets[0].getsockname()[1]
         url = f"http://127.0.0.1:{port}"
-        name = await path.a_model(provider=ProviderType("ollama"), base_url=url)
-        job = await path.submit("Kapan buka?", config_name=name)
+        await path.db.execute(INSERT.replace("http://127.0.0.1:11434", url))
+        job = await path.submit("Kapan buka?", config_name="llama")
         await path.settle()
     found = await path.job(job)
     assert (found["status"], found["result"]) == ("COMPLETED", "Buka jam delapan.")
@@ -68,48 +69,71 @@ def tree(tmp_path: Path) -> Path:
     return scratch.copy(ROOT, tmp_path / "tree")
 
 
-async def test_a_provider_is_added_as_the_guide_says_and_answers(tree: Path) -> None:
-    steps = recipe("Add a model provider")
+async def test_a_provider_is_added_as_documented_and_answers(tree: Path) -> None:
+    steps = recipe("add-a-model-provider")
     [proved] = await follow(steps, tree)
     assert "2 passed" in proved
     await _is_in_our_style(steps, tree)
 
 
-async def test_that_provider_answers_jobs(tree: Path, postgres: PostgresForTests) -> None:
-    """Through the queue, the database and the worker, with a configuration that names it."""
-    await follow([step for step in recipe("Add a model provider") if step.kind != "sh"], tree)
-    (tree / A_JOB).write_text(A_JOB_OF_THE_NEW_PROVIDER)
+@pytest.mark.parametrize("built_in_create", [False, True])
+async def test_that_provider_answers_jobs(
+    built_in_create: bool, tree: Path, postgres: PostgresForTests
+) -> None:
+    """Through the queue, the database and the worker, with the documented row."""
+    steps = [step for step in recipe("add-a-model-provider") if step.kind != "sh"]
+    [insert] = [step.text for step in steps if step.kind == "sql"]
+    if built_in_create:
+        steps = [step for step in steps if not str(step.file).endswith("llm_factory.py")]
+        steps += recipe("add-a-model-provider", "Building the model in `create()`")
+    await follow(steps, tree)
+    (tree / A_JOB).write_text(f"{A_JOB_OF_THE_NEW_PROVIDER}\nINSERT = {insert!r}\n")
     ended = await scratch.run(tree, [A_JOB], database=address_for_copies(postgres))
     assert (ended.trouble, ended.failures, ended.passed) == (None, (), 2)
 
 
-async def test_a_payment_provider_is_added_as_the_guide_says_and_keeps_all_promises(
-    tree: Path,
-) -> None:
-    steps = recipe("Add a payment provider")
-    [proved] = await follow(steps, tree)
-    assert " passed" in proved
-    assert "failed" not in proved
-    await _is_in_our_style(steps, tree)
+async def test_a_feature_is_added_through_every_layer(tree: Path) -> None:
+    last = max((tree / "shared/persistence/migrations/versions").glob("[0-9]*.py")).name[:4]
 
+    def numbered(text: str) -> str:
+        return text.replace("MMMM", last).replace("NNNN", f"{int(last) + 1:04}")
 
-async def test_a_tool_of_the_agent_is_added_as_the_guide_says_and_is_offered(tree: Path) -> None:
-    steps = recipe("Add a CRM agent tool")
+    steps = [
+        replace(step, text=numbered(step.text), file=step.file and numbered(step.file))
+        for step in recipe("add-a-feature")
+    ]
     [proved] = await follow(steps, tree)
     assert "1 passed" in proved
     await _is_in_our_style(steps, tree)
 
 
-async def test_an_agent_node_is_added_as_the_guide_says_and_runs_in_the_graph(tree: Path) -> None:
-    steps = recipe("Add an agent node")
+async def test_a_payment_provider_is_added_as_documented_and_keeps_all_promises(
+    tree: Path,
+) -> None:
+    steps = recipe("add-a-payment-provider")
     [proved] = await follow(steps, tree)
     assert " passed" in proved
     assert "failed" not in proved
     await _is_in_our_style(steps, tree)
 
 
-async def test_an_endpoint_is_added_as_the_guide_says_and_answers(tree: Path) -> None:
-    steps = recipe("Add a CRM endpoint")
+async def test_a_tool_of_the_agent_is_added_as_documented_and_is_offered(tree: Path) -> None:
+    steps = recipe("add-a-tool")
+    [proved] = await follow(steps, tree)
+    assert "1 passed" in proved
+    await _is_in_our_style(steps, tree)
+
+
+async def test_an_agent_node_is_added_as_documented_and_runs_in_the_graph(tree: Path) -> None:
+    steps = recipe("add-an-agent-node")
+    [proved] = await follow(steps, tree)
+    assert " passed" in proved
+    assert "failed" not in proved
+    await _is_in_our_style(steps, tree)
+
+
+async def test_an_endpoint_is_added_as_documented_and_answers(tree: Path) -> None:
+    steps = recipe("add-an-endpoint")
     [proved] = await follow(steps, tree)
     assert " passed" in proved
     assert "failed" not in proved
@@ -118,7 +142,7 @@ async def test_an_endpoint_is_added_as_the_guide_says_and_answers(tree: Path) ->
 
 async def _is_in_our_style(steps: list[Step], tree: Path) -> None:
     """A recipe is read as an example."""
-    files = sorted({step.file for step in steps if step.file and step.kind != "sh"})
+    files = sorted({step.file for step in steps if step.file and step.kind in ("python", "diff")})
     for command in (["check"], ["format", "--check"]):
         ran = await asyncio.to_thread(
             subprocess.run,

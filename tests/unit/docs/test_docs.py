@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.recipe import recipe
+from tests.support.recipe import RECIPES, recipe
 
 ROOT = Path(__file__).parents[3]
 PAGES = [
@@ -19,17 +19,11 @@ PLACE = re.compile(r"`((?:shared|services|cli|tests|docs|infra|bench)/[\w./-]+)`
 
 MADE = {
     step.file
-    for heading in (
-        "Add a CRM agent tool",
-        "Add a model provider",
-        "Add an agent node",
-        "Add a payment provider",
-        "Add a CRM endpoint",
-    )
-    for step in recipe(heading)
+    for page in RECIPES.glob("add-*.md")
+    for step in recipe(page.stem)
     if step.kind == "python"
 }
-"""What those who follow the guide make."""
+"""Files that the recipes create."""
 
 
 def _anchors(page: Path) -> set[str]:

@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).parents[3]
-PAGE = (ROOT / "docs/hostile-input.md").read_text()
+PAGE = (ROOT / "docs/testing/hostile-input.md").read_text()
 ROWS = {
     int(number): cell
     for number, cell in re.findall(r"^\| (\d+) [^|]*\| (.+) \|$", PAGE, re.MULTILINE)

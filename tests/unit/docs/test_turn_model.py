@@ -7,7 +7,7 @@ from tests.fault.test_turn_model import BUGS, RULES
 
 ROOT = Path(__file__).parents[3]
 MODEL = (ROOT / "docs/models/turn.pml").read_text()
-PAGE = (ROOT / "docs/models/README.md").read_text()
+PAGE = (ROOT / "docs/architecture/formal-model.md").read_text()
 TESTS = (ROOT / "tests/fault/test_model_rules.py").read_text()
 
 ROWS = {

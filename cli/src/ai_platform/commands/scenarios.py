@@ -28,7 +28,8 @@ def play(
 ) -> None:
     """Run the scenarios in a folder on a temporary database, and print the results.
 
-    Exits with 0 if all pass, otherwise with 1. The format is described in docs/scenarios.md.
+    Exits with 0 if all pass, otherwise with 1. The format is described in
+    docs/development/scenarios.md.
     """
     if not run(_play(folder, config, repeat, only, verbose=verbose)):
         raise typer.Exit(1)
