@@ -75,7 +75,7 @@ def _save_file(
         source = path.open("rb")
     except FileNotFoundError:
         return False
-    with source, archive.open(name, compress=False) as member:  # pictures are compressed already
+    with source, archive.open(name, compress=False) as member:  # images are compressed already
         shutil.copyfileobj(source, member, CHUNK_BYTES)
         advance(source.tell())
     return True

@@ -1,4 +1,4 @@
-"""The messenger's process: takes bubbles from ``wa_messages`` and sends them.
+"""The messenger process, which sends the outgoing messages queued on ``wa_messages``.
 
 python -m messenger.worker
 """

@@ -34,7 +34,7 @@ _CLOSED_MODELS = {
     "anthropic": re.compile(r"claude-"),
     "google": re.compile(r"gemini-"),
 }
-"""Names of models that nobody can host: an unknown address can only be a gateway to the vendor."""
+"""Proprietary models: an unknown address that serves one must be a gateway to the vendor."""
 
 
 def prices_of(config: LLMConfig, prompt_tokens: int = 0, at: datetime | None = None) -> Prices:

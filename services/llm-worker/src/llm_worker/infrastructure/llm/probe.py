@@ -95,7 +95,7 @@ async def round_trip(caller: ModelCaller, config: LLMConfig) -> list[Attempt]:
     called = (await ask()).message
     if not config.provider.is_remote:  # the demo model knows the shop's tools only
         return attempts
-    if not called.tool_calls:  # a small model may need to be told
+    if not called.tool_calls:  # a small model may need a forced call
         called = (await ask(must_call=True)).message
     if not called.tool_calls:
         raise NoToolCall
