@@ -17,7 +17,7 @@ ENVIRONMENT := .venv/.synced
 BENCH_ENVIRONMENT := .venv/.synced-bench
 BIN := .venv/bin
 
-.PHONY: help setup run test scenarios fault mutants bench check images-check lock
+.PHONY: help setup run test scenarios fault mutants bench check docs images-check lock
 
 help: ## Show this
 	@grep -hE '^[.a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-12s %s\n", $$1, $$2}'
@@ -54,6 +54,9 @@ check: $(ENVIRONMENT) ## Lint, types, import directions, dependency hygiene, Ope
 	$(BIN)/check-jsonschema --builtin-schema vendor.compose-spec docker-compose.yml
 	$(BIN)/check-jsonschema --builtin-schema vendor.github-workflows .github/workflows/*.yml
 	$(BIN)/zizmor --offline --quiet .github
+
+docs: $(ENVIRONMENT) ## Build the documentation site in build/docs/site; fails on a broken link
+	$(BIN)/python .ci/build_docs.py
 
 images-check: $(ENVIRONMENT) ## Build the four images without Docker and send a message through them
 	nice $(BIN)/pytest -m "" -s tests/images $(ARGS)

@@ -57,6 +57,7 @@ jobs:
           python-version: ${{ matrix.python }}
       - run: make setup
       - run: make check
+      - run: make docs
       - run: npx --yes dclint@3.1.0 --config infra/docker/dclint.yml docker-compose.yml
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server pgbouncer chromium-browser fonts-noto-core fonts-noto-color-emoji
       - run: make test

@@ -1,0 +1,96 @@
+"""Build the documentation site with Zensical, and fail on a broken link or anchor.
+
+The pages are written to be read in the repository, so they are copied to build/docs and adapted:
+
+- README.md becomes the home page, and its table of pages becomes the navigation.
+- A link to a source file points below DOCS_SOURCE_URL, such as https://HOST/REPO/blob/main.
+  Without that variable it becomes plain text with the path as its tooltip.
+- Blocks inside numbered lists get the four spaces of indentation that Python-Markdown needs.
+"""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[1]
+DOCS = ROOT / "docs"
+BUILD = ROOT / "build" / "docs"
+PAGES = BUILD / "pages"
+ROOT_PAGES = {
+    ROOT / "README.md": PAGES / "index.md",
+    ROOT / "CHANGELOG.md": PAGES / "changelog.md",
+    ROOT / "CONTRIBUTING.md": PAGES / "contributing.md",
+}
+RELATIVE_LINK = re.compile(r"\[([^\[\]]*)\]\((?![a-z]+:|#)([^)#\s]+)(#[^)\s]*)?\)")
+
+
+def site_path(source: Path) -> Path | None:
+    """Return the path of a file's copy, or None if the file is not part of the site."""
+    if source.is_relative_to(DOCS) and not source.is_dir():
+        return PAGES / source.relative_to(DOCS)
+    return ROOT_PAGES.get(source)
+
+
+def rewrite_links(text: str, source: Path, copy: Path) -> str:
+    def rewrite(link: re.Match[str]) -> str:
+        label, path, anchor = link.groups("")
+        target = (source.parent / path).resolve()
+        if not target.exists():
+            sys.exit(f"{source.relative_to(ROOT)}: broken link to {path}")
+        if page := site_path(target):
+            return f"[{label}]({os.path.relpath(page, copy.parent)}{anchor})"
+        if base_url := os.environ.get("DOCS_SOURCE_URL"):
+            return f"[{label}]({base_url.rstrip('/')}/{target.relative_to(ROOT)}{anchor})"
+        return f'<abbr title="{target.relative_to(ROOT)}">{label}</abbr>'
+
+    return RELATIVE_LINK.sub(rewrite, text)
+
+
+def indent_list_blocks(text: str) -> str:
+    lines, padding = [], None
+    for line in text.splitlines():
+        if line and not line.startswith(" "):
+            padding = "" if re.match(r"\d\. ", line) else None
+        elif line and padding == "":
+            # The item's first indented line shows whether it uses three spaces or four.
+            padding = None if line.startswith("    ") else " "
+        lines.append(padding + line if padding and line else line)
+    return "\n".join(lines) + "\n"
+
+
+def navigation() -> list[object]:
+    """Turn each row of the README's table of pages into a section."""
+    table = (PAGES / "index.md").read_text().partition("\n## Documentation\n")[2]
+    sections: list[object] = [{"Home": "index.md"}]
+    for title, cell in re.findall(r"^\| (.+?) \| (.+) \|$", table, re.MULTILINE):
+        if pages := [{label: path} for label, path, _ in RELATIVE_LINK.findall(cell)]:
+            sections.append({title: pages})
+    return sections
+
+
+def main() -> int:
+    shutil.rmtree(BUILD, ignore_errors=True)
+    shutil.copytree(DOCS, PAGES)
+    copies = {page: PAGES / page.relative_to(DOCS) for page in DOCS.rglob("*.md")} | ROOT_PAGES
+    for source, copy in copies.items():
+        copy.write_text(indent_list_blocks(rewrite_links(source.read_text(), source, copy)))
+    config = {
+        "site_name": "AI Platform",
+        "docs_dir": PAGES.name,
+        "site_dir": "site",
+        # With directory URLs, models.md and models/README.md would have the same address.
+        "use_directory_urls": False,
+        "theme": {"font": False, "features": ["content.code.copy", "navigation.footer"]},
+        "nav": navigation(),
+    }
+    (BUILD / "mkdocs.yml").write_text(json.dumps(config, indent=2))  # JSON is valid YAML
+    command = [sys.executable, "-m", "zensical", "build", "--strict"]
+    return subprocess.run(command, cwd=BUILD, check=False).returncode  # noqa: S603
+
+
+if __name__ == "__main__":
+    sys.exit(main())
