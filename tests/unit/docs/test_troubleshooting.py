@@ -1,4 +1,4 @@
-"""What the guide tells people in trouble to type and look for is there."""
+"""The commands, codes and settings on the troubleshooting page exist."""
 
 import io
 import re
@@ -18,19 +18,18 @@ from shared.breakers import BreakerSnapshot, WorkerSnapshot
 from shared.messaging.status import QueueStatus
 
 ROOT = Path(__file__).parents[3]
-_PAGE = (ROOT / "docs/guide.md").read_text()
-PART = _PAGE.partition("\n## Troubleshooting\n")[2].partition("\n## ")[0]
+PAGE = (ROOT / "docs/operations/troubleshooting.md").read_text()
 SOURCES = "\n".join(
     path.read_text()
     for root in ("shared", "services", "cli")
     for path in (ROOT / root).rglob("*.py")
     if ".venv" not in path.parts
 )
-COMMANDS = re.findall(r"ai-platform ((?:[a-z-]+(?![\w:-]) ?)+(?: --[a-z]+)*)", PART)
+COMMANDS = re.findall(r"ai-platform ((?:[a-z-]+(?![\w:-]) ?)+(?: --[a-z]+)*)", PAGE)
 CODES = sorted(
-    set(re.findall(r"`([a-z]+(?:_[a-z]+)+)`", PART)) - {"wa_messages", "platform_operator"}
+    set(re.findall(r"`([a-z]+(?:_[a-z]+)+)`", PAGE)) - {"wa_messages", "platform_operator"}
 )
-SETTINGS = sorted(set(re.findall(r"`([A-Z]+(?:_[A-Z]+)+)`", PART)))
+SETTINGS = sorted(set(re.findall(r"`([A-Z]+(?:_[A-Z]+)+)`", PAGE)))
 
 
 def test_there_is_something_to_look_at() -> None:
@@ -55,8 +54,8 @@ def test_every_command_exists(command: str) -> None:
 
 
 def test_options_that_are_named_apart_exist() -> None:
-    assert "`redrive ID` (or `--all --kind job.run`)" in PART
-    assert "# or --all" in PART
+    assert "# or --all --kind job.run" in PAGE
+    assert "# or --all\n" in PAGE
     group = get_command(cli)
     assert isinstance(group, TyperGroup)
     for name, command, options in (
@@ -78,14 +77,14 @@ def test_every_setting_is_one(name: str) -> None:
     assert re.search(rf"^#?{name}=", (ROOT / ".env.example").read_text(), re.MULTILINE)
 
 
-def test_logs_lie_where_the_guide_looks(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_logs_are_where_the_page_says(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("sys.platform", "linux")
     monkeypatch.delenv("XDG_DATA_HOME", raising=False)
-    [place] = re.findall(r"~(/[\w./-]+\.log)", PART)
+    [place] = re.findall(r"~(/[\w./-]+\.log)", PAGE)
     assert DataDir(default_data_dir()).logs / "worker.log" == Path.home() / place[1:]
 
 
-def test_the_status_looks_as_the_guide_shows_it() -> None:
+def test_the_status_looks_as_the_page_shows_it() -> None:
     queues = [
         QueueStatus(
             queue="ai_tasks",
@@ -115,5 +114,5 @@ def test_the_status_looks_as_the_guide_shows_it() -> None:
     console.print(breaker_table([WorkerSnapshot("llm-worker@a:812", [breaker])]))
     shown = [line.rstrip() for line in out.getvalue().rstrip().splitlines()]
 
-    written = PART.partition("$ ai-platform queues status\n")[2].partition("\n```")[0]
+    written = PAGE.partition("$ ai-platform queues status\n")[2].partition("\n```")[0]
     assert written.splitlines() == shown

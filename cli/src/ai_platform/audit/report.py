@@ -63,7 +63,7 @@ class Report:
             console.print(f"… and {more} more; --json shows all.")
         for rule, count in Counter(each.rule for each in self.violations).items():
             console.print(f"[red]{count}[/] × [bold]{rule}[/]: {_PROMISES[rule]}")
-        console.print(f"({scope}; see docs/audit.md for what to do)")
+        console.print(f"({scope}; see docs/operations/audit.md for what to do)")
 
     def _slug(self, violation: Violation) -> str:
         if violation.tenant_id is None:

@@ -48,7 +48,7 @@ async def test_a_broken_promise_is_shown_with_its_rows_and_ends_with_1(
     assert code == 1, told
     for part in ("queue-row-open", await _slug(bad), row, "channel.repair on crm_tasks"):
         assert part in told
-    assert "docs/audit.md" in told
+    assert "docs/operations/audit.md" in told
 
 
 async def test_programs_get_the_same_as_json(test_database: TestDatabase, tmp_path: Path) -> None:

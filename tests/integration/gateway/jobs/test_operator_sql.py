@@ -1,4 +1,4 @@
-"""What the guide tells operators to type, typed."""
+"""The SQL queries on the troubleshooting page work for an operator."""
 
 from pathlib import Path
 from typing import Any
@@ -26,10 +26,10 @@ ORDER BY next_retry_at;
 """
 
 
-def test_the_guide_says_what_is_typed_here() -> None:
-    guide = Path("docs/operations/troubleshooting.md").read_text()
-    assert WITH_RETRIES in guide
-    assert SCHEDULED in guide
+def test_the_page_shows_these_queries() -> None:
+    page = Path("docs/operations/troubleshooting.md").read_text()
+    assert WITH_RETRIES in page
+    assert SCHEDULED in page
 
 
 async def _ask(database: Database, query: str) -> list[Any]:
@@ -39,7 +39,7 @@ async def _ask(database: Database, query: str) -> list[Any]:
         return [*(await session.execute(text(query))).all()]
 
 
-async def test_the_guides_two_queries_show_every_tenants_trouble(
+async def test_the_two_queries_show_every_tenants_trouble(
     database: Database, test_database: TestDatabase
 ) -> None:
     db = test_database
