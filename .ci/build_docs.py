@@ -25,6 +25,8 @@ ROOT_PAGES = {
     ROOT / "CHANGELOG.md": PAGES / "changelog.md",
     ROOT / "CONTRIBUTING.md": PAGES / "contributing.md",
 }
+# The theme breaks long variable names and routes in the middle of a word.
+EXTRA_CSS = ".md-grid { max-width: 80rem } .md-typeset td code { word-break: normal }\n"
 RELATIVE_LINK = re.compile(r"\[([^\[\]]*)\]\((?![a-z]+:|#)([^)#\s]+)(#[^)\s]*)?\)")
 
 
@@ -78,6 +80,7 @@ def main() -> int:
     copies = {page: PAGES / page.relative_to(DOCS) for page in DOCS.rglob("*.md")} | ROOT_PAGES
     for source, copy in copies.items():
         copy.write_text(indent_list_blocks(rewrite_links(source.read_text(), source, copy)))
+    (PAGES / "extra.css").write_text(EXTRA_CSS)
     config = {
         "site_name": "AI Platform",
         "docs_dir": PAGES.name,
@@ -85,6 +88,7 @@ def main() -> int:
         # With directory URLs, models.md and models/README.md would have the same address.
         "use_directory_urls": False,
         "theme": {"font": False, "features": ["content.code.copy", "navigation.footer"]},
+        "extra_css": ["extra.css"],
         "nav": navigation(),
     }
     (BUILD / "mkdocs.yml").write_text(json.dumps(config, indent=2))  # JSON is valid YAML

@@ -47,3 +47,12 @@ def test_links_lead_somewhere(page: Path) -> None:
 def test_named_places_exist(page: Path) -> None:
     for place in PLACE.findall(page.read_text()):
         assert (ROOT / place).exists() or place in MADE, place
+
+
+def test_the_readme_lists_every_page() -> None:
+    """Its table is also the site's navigation. Pages that only forward old links are exempt."""
+    table = (ROOT / "README.md").read_text().partition("\n## Documentation\n")[2]
+    unlisted = set((ROOT / "docs").rglob("*.md")) - {ROOT / path for path in LINK.findall(table)}
+    assert unlisted == {
+        ROOT / "docs" / f"{name}.md" for name in ("architecture", "audit", "deploy", "guide")
+    }
