@@ -17,8 +17,8 @@ _MAX_FAILURES = 8
 RULES = (
     Rule(
         name="callback-missing",
-        promise="A job that has ended and names a callback_url has one delivery, or the work that"
-        " makes it; where that was given up, its dead letter.",
+        promise="A finished job with a callback_url has one delivery, a task that creates it, or a"
+        " dead letter.",
         query=f"""
             WITH made AS (
                 SELECT tenant_id, job_id, count(*) AS count,
@@ -41,8 +41,8 @@ RULES = (
     ),
     Rule(
         name="callback-of-no-end",
-        promise="A delivery tells of its job's end, at the address that the job names, and begins"
-        " after it.",
+        promise="A delivery starts after its job finished, reports that outcome, and goes to the"
+        " job's URL.",
         query=f"""
             WITH begun AS (
                 SELECT tenant_id, delivery_id, min(started_at) AS at
@@ -67,8 +67,7 @@ RULES = (
     ),
     Rule(
         name="callback-open",
-        promise="A delivery that is pending has work, and is tried again by its schedule until that"
-        " is over.",
+        promise="A pending delivery has a task and follows the retry schedule.",
         query=f"""
             SELECT d.tenant_id, ARRAY['delivery:' || d.id] AS ids,
                    CASE WHEN d.next_at > platform_now() + {_MAX_RETRY_DELAY}
@@ -88,8 +87,8 @@ RULES = (
     ),
     Rule(
         name="callback-attempts-wrong",
-        promise="A delivery says what its attempts say: as many, without a gap; delivered only"
-        " with an answer of 2xx, and none begins after that unless somebody replayed it.",
+        promise="A delivery matches its attempts: the same count without gaps, delivered only"
+        " after a 2xx, and no later attempt except a replay.",
         query="""
             WITH made AS (
                 SELECT tenant_id, delivery_id, count(*) AS count, max(number) AS last,
@@ -125,8 +124,8 @@ RULES = (
     ),
     Rule(
         name="event-untold",
-        promise="An endpoint that is switched on has a delivery of every event since it asks for"
-        " it, or the work that makes one.",
+        promise="An active endpoint has a delivery, or a task that creates one, for every event it"
+        " subscribed to.",
         query="""
             SELECT p.tenant_id, ARRAY['endpoint:' || p.id, 'event:' || e.id] AS ids,
                    e.name || CASE WHEN (e.tx, e.id) <= (p.seen_tx, p.seen_id) THEN ' was left out'

@@ -20,7 +20,7 @@ _MERGED = """
 RULES = (
     Rule(
         name="ticket-graph-unguarded",
-        promise="The database lets no ticket leave the graph of its states.",
+        promise="The database enforces the ticket state machine.",
         query="""
             SELECT NULL::uuid AS tenant_id, ARRAY['table:tickets'] AS ids,
                    'the trigger tickets_follow_the_graph is off or gone' AS detail
@@ -32,7 +32,7 @@ RULES = (
     ),
     Rule(
         name="ticket-state-untold",
-        promise="A ticket stands where its history says.",
+        promise="A ticket's status matches its history.",
         query="""
             WITH last AS (
                 SELECT DISTINCT ON (tenant_id, ticket_id) tenant_id, ticket_id, body
@@ -48,8 +48,7 @@ RULES = (
     ),
     Rule(
         name="ticket-history-jumps",
-        promise="Every move of a ticket begins where the one before it ended, and follows the graph"
-        " of states.",
+        promise="Each ticket transition is allowed and starts where the previous one ended.",
         query=f"""
             WITH moves AS (
                 SELECT tenant_id, ticket_id, body->>'before' AS before, body->>'after' AS after,
@@ -64,8 +63,7 @@ RULES = (
     ),
     Rule(
         name="sla-stamp-untold",
-        promise="A ticket was answered, resolved and closed, and a promise broken, when its history"
-        " says so.",
+        promise="A ticket's reply, resolution, closing and breach times match its history.",
         query="""
             SELECT t.tenant_id, ARRAY['ticket:' || t.id] AS ids,
                    concat_ws(' ', s.name, s.what) || ' at ' || s.at || ' is not in its history'
@@ -89,8 +87,7 @@ RULES = (
     ),
     Rule(
         name="sla-clock-wrong",
-        promise="A promise's clock runs exactly while the shop is the one to act, and its breach is"
-        " told.",
+        promise="An SLA clock runs exactly while the shop has to act, and a breach emits an event.",
         query="""
             WITH clocks AS (
                 SELECT t.tenant_id, t.id, 'first_reply' AS promise, t.first_reply_due_at AS due_at,
@@ -105,7 +102,7 @@ RULES = (
                 WHERE t.tenant_id = ANY(:tenants) AND t.resolution_target IS NOT NULL
             )
             SELECT tenant_id, ARRAY['ticket:' || id] AS ids,
-                   CASE WHEN runs AND due_at IS NULL THEN promise || ' stands still'
+                   CASE WHEN runs AND due_at IS NULL THEN promise || ' is stopped'
                         WHEN NOT runs THEN promise || ' runs on'
                         ELSE promise || ' is overdue without a breach event' END AS detail
             FROM clocks
@@ -115,8 +112,8 @@ RULES = (
     ),
     Rule(
         name="owner-untold",
-        promise="A conversation's owner is the one who was told last, and its owner_epoch has"
-        " counted every change.",
+        promise="A conversation's owner matches the last ownership event, and owner_epoch counts"
+        " every change.",
         query=f"""
             WITH last AS (
                 SELECT DISTINCT ON (tenant_id, body->>'conversation_id')
@@ -143,7 +140,7 @@ RULES = (
     ),
     Rule(
         name="label-untold",
-        promise="Whoever put a label on a conversation was told of when it happened.",
+        promise="Every applied label has an event, in this conversation or one merged into it.",
         query=f"""
             WITH told AS (
                 SELECT DISTINCT tenant_id, body->>'conversation_id' AS conversation,

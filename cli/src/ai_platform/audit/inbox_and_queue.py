@@ -5,7 +5,7 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="inbox-event-twice",
-        promise="The same body at the same endpoint is one row of the inbox.",
+        promise="The same body at the same endpoint is stored once.",
         query="""
             SELECT tenant_id, array_agg('inbox:' || id ORDER BY sequence) AS ids,
                    'one delivery was stored ' || count(*) || ' times' AS detail
@@ -15,8 +15,8 @@ RULES = (
     ),
     Rule(
         name="inbox-event-open",
-        promise="Every inbox row is stored, ignored or parked within its bound; work whose retry"
-        " is planned is not late.",
+        promise="Every inbox row is stored, ignored or parked within the time limit, unless a"
+        " retry is scheduled.",
         query="""
             SELECT i.tenant_id, ARRAY['inbox:' || i.id] AS ids,
                    CASE WHEN q.id IS NULL THEN 'received without a queue task'
@@ -32,7 +32,7 @@ RULES = (
     ),
     Rule(
         name="inbox-event-without-reason",
-        promise="What is ignored or parked says why.",
+        promise="An ignored or parked row has a reason.",
         query="""
             SELECT tenant_id, ARRAY['inbox:' || id] AS ids, state || ' without a reason' AS detail
             FROM inbox_events
@@ -42,8 +42,8 @@ RULES = (
     ),
     Rule(
         name="queue-row-open",
-        promise="Every queue row that is due, first in its order and held by nobody alive comes to"
-        " an end within its bound.",
+        promise="Every task that is due, next in order and not leased finishes within the time"
+        " limit.",
         query="""
             SELECT q.tenant_id, ARRAY['queue:' || q.id] AS ids,
                    q.kind || ' on ' || q.queue || ', ' || q.attempts || ' failed attempts' AS detail
@@ -59,8 +59,8 @@ RULES = (
     ),
     Rule(
         name="domain-event-twice",
-        promise="What happens once is told once: a message received, a reply committed, a bubble"
-        " ended, an owner changed.",
+        promise="A received message, committed reply, finished send or owner change emits one"
+        " event.",
         query="""
             WITH told AS (
                 SELECT id, tenant_id, name, CASE

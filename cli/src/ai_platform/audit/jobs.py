@@ -8,8 +8,8 @@ _OPEN = "('QUEUED', 'PROCESSING', 'RETRYING')"
 RULES = (
     Rule(
         name="job-open",
-        promise="A job that has not ended has work that is planned or under way, and ends within"
-        " its bound after its deadline.",
+        promise="An unfinished job has a task, and finishes within the time limit after its"
+        " deadline.",
         query=f"""
             SELECT j.tenant_id, ARRAY['job:' || j.id] AS ids,
                    j.status || CASE WHEN q.id IS NULL THEN ' without a queue task'
@@ -25,7 +25,7 @@ RULES = (
     ),
     Rule(
         name="job-ended-twice",
-        promise="A job has one end, and so one result.",
+        promise="A job finishes once, with one result.",
         query=f"""
             SELECT d.tenant_id, ARRAY['job:' || min(d.body->>'job_id')]
                        || array_agg('event:' || d.id ORDER BY d.id) AS ids,
@@ -37,8 +37,7 @@ RULES = (
     ),
     Rule(
         name="job-state-untold",
-        promise="A job stands where its events say: accepted once, waiting again as often as it"
-        " was tried again, ended as it was told.",
+        promise="A job's status and retry count match its events.",
         query=f"""
             WITH told AS (
                 SELECT d.tenant_id, d.body->>'job_id' AS job_id,
@@ -68,7 +67,7 @@ RULES = (
     ),
     Rule(
         name="job-graph-unguarded",
-        promise="The database lets no job leave the graph of its states.",
+        promise="The database enforces the job state machine.",
         query="""
             SELECT NULL::uuid AS tenant_id, ARRAY['table:jobs'] AS ids,
                    'the trigger jobs_follow_the_graph is off or gone' AS detail
@@ -80,7 +79,7 @@ RULES = (
     Rule(
         name="job-sum-wrong",
         promise="A job's tokens and cost are the sums of its attempts, which are numbered without"
-        " a gap and belong to runs that there were.",
+        " gaps and belong to existing runs.",
         query="""
             WITH made AS (
                 SELECT tenant_id, job_id, count(*) AS count, max(number) AS last, max(run) AS run,
@@ -90,7 +89,7 @@ RULES = (
             )
             SELECT j.tenant_id, ARRAY['job:' || j.id] AS ids,
                    CASE WHEN a.count <> a.last OR a.count <> a.numbers
-                        THEN 'an attempt is missing or stands there twice'
+                        THEN 'an attempt is missing or duplicated'
                         WHEN a.run > j.run THEN 'an attempt of a run that there was not'
                         ELSE 'its attempts took ' || coalesce(a.tokens_in, 0) || ' + '
                              || coalesce(a.tokens_out, 0) || ' tokens and ' || coalesce(a.cost, 0)
@@ -108,9 +107,8 @@ RULES = (
     ),
     Rule(
         name="llm-use-miscounted",
-        promise="What the calls of a tenant's jobs and conversations have used is what counts"
-        " against its budgets: no less, and no more but for conversations of customers who were"
-        " forgotten.",
+        promise="The usage counted against a budget equals that of the tenant's jobs and"
+        " conversations. It may be higher only for erased customers.",
         query="""
             WITH used AS (
                 SELECT tenant_id, tokens_in + tokens_out AS tokens, cost_nanos AS cost
@@ -143,8 +141,7 @@ RULES = (
     ),
     Rule(
         name="job-answered-by-nobody",
-        promise="What is completed was answered: the agent that is named made a call in the last"
-        " run, and a model answered it.",
+        promise="A completed job has a successful model call by the named agent in its last run.",
         query="""
             SELECT j.tenant_id, ARRAY['job:' || j.id] AS ids,
                    'completed by ' || coalesce(j.agent_type, 'nobody')
@@ -158,8 +155,8 @@ RULES = (
     ),
     Rule(
         name="job-excused",
-        promise="The fallback agent answers only a violation, a verdict that could not be read, or"
-        " an invalid answer of the main agent: never an outage.",
+        promise="The fallback agent runs only after a moderation violation, an unreadable verdict"
+        " or an invalid response, never after an outage.",
         query="""
             SELECT j.tenant_id, ARRAY['job:' || j.id] AS ids,
                    'excused although its request was allowed and the main agent gave no invalid'

@@ -5,8 +5,8 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="message-twice",
-        promise="A native id is one message per channel, direction and kind; an inbox row makes at"
-        " most one.",
+        promise="A WhatsApp message id is unique per channel, direction and kind. An inbox row"
+        " creates at most one message.",
         query="""
             SELECT tenant_id, array_agg('message:' || id ORDER BY id) AS ids,
                    'one native id was stored ' || count(*) || ' times' AS detail
@@ -22,8 +22,8 @@ RULES = (
     ),
     Rule(
         name="message-unanswered",
-        promise="A message that waits for the AI has work that is planned or under way; in the end"
-        " it is answered, merged, handed over, revoked or refused.",
+        promise="A message waiting for the AI has a task, and ends up answered, merged, handed"
+        " over, revoked or refused.",
         query="""
             SELECT m.tenant_id, ARRAY['message:' || m.id, 'conversation:' || c.id] AS ids,
                    CASE WHEN q.id IS NULL THEN 'waits for the AI and no turn is planned'
@@ -41,7 +41,7 @@ RULES = (
     ),
     Rule(
         name="message-answered-by-nothing",
-        promise="What counts as answered by the AI, a person or a hand-over has that answer.",
+        promise="A message marked as answered has the matching reply or hand-over.",
         query="""
             SELECT m.tenant_id, ARRAY['message:' || m.id] AS ids,
                    'answered (' || m.answered_how || ') by nothing that leaves' AS detail
@@ -58,8 +58,8 @@ RULES = (
     ),
     Rule(
         name="message-place-twice",
-        promise="What a customer said has a place of its own, no higher than the conversation has"
-        " counted.",
+        promise="Each customer message has a unique sequence number, at most the conversation's"
+        " counter.",
         query="""
             SELECT tenant_id, array_agg('message:' || id ORDER BY id) AS ids,
                    count(*) || ' messages at position ' || seq AS detail
@@ -75,7 +75,7 @@ RULES = (
     ),
     Rule(
         name="message-answered-twice",
-        promise="No two replies that left cover the same message.",
+        promise="No two sent replies cover the same message.",
         query="""
             SELECT t.tenant_id,
                    array_agg(DISTINCT 'reply:' || t.reply_id)
@@ -91,7 +91,7 @@ RULES = (
     ),
     Rule(
         name="reply-without-message",
-        promise="A reply of the AI that was claimed answers the messages that its turn read.",
+        promise="A claimed AI reply covers the messages that its turn read.",
         query="""
             SELECT s.tenant_id, ARRAY['reply:' || s.reply_id] AS ids,
                    'left, and no message counts as answered by it' AS detail

@@ -5,7 +5,7 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="order-sum-wrong",
-        promise="An order's total is what its lines and charges come to.",
+        promise="An order's total is the sum of its lines and fees.",
         query="""
             WITH bought AS (
                 SELECT tenant_id, order_id, sum(unit_price * quantity) AS amount
@@ -26,7 +26,7 @@ RULES = (
     ),
     Rule(
         name="order-graph-unguarded",
-        promise="The database lets no order leave the graph of its states, nor disagree with its"
+        promise="The database enforces the order state machine, and that an order matches its"
         " lines.",
         query="""
             SELECT NULL::uuid AS tenant_id, ARRAY['table:' || wall.on_table] AS ids,
@@ -41,8 +41,7 @@ RULES = (
     ),
     Rule(
         name="order-hold-open",
-        promise="A confirmed order has work that ends its hold, and is paid, expired or cancelled"
-        " by its time.",
+        promise="A confirmed order has an expiry task, and is paid, expired or cancelled on time.",
         query="""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
                    CASE WHEN q.id IS NULL THEN 'holds stock without an expiry task'
@@ -75,7 +74,7 @@ RULES = (
     ),
     Rule(
         name="stock-held-wrong",
-        promise="An order holds the units of its lines exactly while it is confirmed.",
+        promise="An order reserves its units exactly while it is confirmed.",
         query="""
             WITH held AS (
                 SELECT tenant_id, order_id, variant_id, sum(reserved) AS units

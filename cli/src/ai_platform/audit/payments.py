@@ -5,8 +5,8 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="ledger-unbalanced",
-        promise="Every posting comes to zero, and what was captured less what was refunded is what"
-        " pays for orders plus what pays for nothing.",
+        promise="Every posting sums to zero, and captured minus refunded equals allocated plus"
+        " unapplied.",
         query="""
             WITH posted AS (
                 SELECT tenant_id, payment_id,
@@ -40,8 +40,8 @@ RULES = (
     ),
     Rule(
         name="payment-without-evidence",
-        promise="No more money is counted than the provider, asked by us, said to have: under the"
-        " payment's reference, in its environment.",
+        promise="No more money is booked than the provider confirmed for that reference and"
+        " environment.",
         query="""
             WITH said AS (
                 SELECT tenant_id, payment_id, sum(amount) AS amount FROM (
@@ -63,8 +63,7 @@ RULES = (
     ),
     Rule(
         name="transaction-counted-twice",
-        promise="A transaction that was matched to a payment by its id alone is counted for no"
-        " other payment.",
+        promise="A transaction matched by its id alone counts for one payment.",
         query="""
             SELECT e.tenant_id, array_agg(DISTINCT 'payment:' || p.id) AS ids,
                    'all count the transaction ' || e.provider_id AS detail
@@ -78,8 +77,7 @@ RULES = (
     ),
     Rule(
         name="order-paid-wrong",
-        promise="An order is paid exactly when one payment has paid all of it, and something of"
-        " that is left.",
+        promise="An order is paid exactly when one payment covers it and is not fully refunded.",
         query="""
             WITH applied AS (
                 SELECT p.tenant_id, p.order_id, -sum(e.amount) AS kept,
@@ -102,7 +100,7 @@ RULES = (
     ),
     Rule(
         name="payment-open-twice",
-        promise="Of an order at most one payment is open.",
+        promise="An order has at most one open payment.",
         query="""
             SELECT tenant_id, ARRAY['order:' || order_id] AS ids,
                    count(*) || ' pages are open' AS detail
@@ -112,7 +110,7 @@ RULES = (
     ),
     Rule(
         name="payment-unasked",
-        promise="Whatever a provider may still have to say about a payment, it is asked in time.",
+        promise="A payment whose status can still change is polled on time.",
         query="""
             SELECT p.tenant_id, ARRAY['payment:' || p.id] AS ids,
                    'overdue for a status check, without a queue task' AS detail
@@ -126,7 +124,7 @@ RULES = (
     ),
     Rule(
         name="payment-unapplied-untold",
-        promise="Of money that pays for nothing staff know, by a ticket.",
+        promise="Unapplied money has a ticket.",
         query="""
             SELECT p.tenant_id, ARRAY['payment:' || p.id] AS ids,
                    'holds ' || p.unapplied || ' that pay for nothing, and no ticket says so'
@@ -139,7 +137,7 @@ RULES = (
     ),
     Rule(
         name="payment-unconfirmed-untold",
-        promise="Staff have a ticket for every reported payment that could not be confirmed.",
+        promise="A reported payment that could not be confirmed has a ticket.",
         query="""
             SELECT p.tenant_id, ARRAY['payment:' || p.id] AS ids,
                    'was reported as paid and never confirmed, and no ticket says so' AS detail
@@ -152,8 +150,8 @@ RULES = (
     ),
     Rule(
         name="payment-graph-unguarded",
-        promise="The database lets no payment leave the graph of its states, count money without"
-        " evidence, nor disagree with the ledger.",
+        promise="The database enforces the payment state machine, evidence for all money, and"
+        " agreement with the ledger.",
         query="""
             SELECT NULL::uuid AS tenant_id, ARRAY['table:' || wall.on_table] AS ids,
                    'the trigger ' || wall.name || ' is off or gone' AS detail

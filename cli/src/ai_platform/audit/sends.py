@@ -5,7 +5,7 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="send-place-twice",
-        promise="Each bubble of a conversation has a place of its own.",
+        promise="Each send has a unique sequence number in its conversation.",
         query="""
             SELECT tenant_id, array_agg('send:' || id ORDER BY id) AS ids,
                    count(*) || ' messages at position ' || seq AS detail
@@ -15,7 +15,7 @@ RULES = (
     ),
     Rule(
         name="send-missing",
-        promise="No bubble that was committed is gone: there are as many as were counted.",
+        promise="The number of sends matches the conversation's counter.",
         query="""
             SELECT c.tenant_id, ARRAY['conversation:' || c.id] AS ids,
                    count(s.id) || ' messages of ' || c.out_seq AS detail
@@ -27,8 +27,7 @@ RULES = (
     ),
     Rule(
         name="send-open",
-        promise="Every bubble that has not ended has work; when everything has come to rest it has"
-        " ended.",
+        promise="Every unfinished send has a task, and none is unfinished once the system is idle.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
                    s.state || CASE WHEN q.id IS NULL THEN ' without a queue task' ELSE '' END
@@ -43,7 +42,7 @@ RULES = (
     ),
     Rule(
         name="send-overtaken",
-        promise="A bubble is claimed only after every earlier one of its conversation has ended.",
+        promise="A send is claimed only after all earlier ones in its conversation have finished.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || e.id, 'send:' || s.id] AS ids,
                    'message ' || s.seq || ' was claimed before ' || e.seq || ' ended' AS detail
@@ -59,7 +58,7 @@ RULES = (
     ),
     Rule(
         name="send-after-owner-change",
-        promise="No text of the AI is claimed after the conversation got another owner.",
+        promise="No AI message is claimed after the conversation's owner changed.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id, 'event:' || d.id] AS ids,
                    'claimed after ' || d.name AS detail
@@ -79,7 +78,7 @@ RULES = (
     ),
     Rule(
         name="send-after-revocation",
-        promise="No text of the AI is claimed after all that it answers was revoked.",
+        promise="No AI message is claimed after all the messages it answers were revoked.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
                    'claimed after all that it answers was revoked' AS detail
@@ -96,7 +95,7 @@ RULES = (
     ),
     Rule(
         name="send-repeated",
-        promise="Only a notice is repeated when nobody knows whether it left.",
+        promise="After an unknown outcome, only notifications are sent again.",
         query="""
             SELECT tenant_id, ARRAY['send:' || id] AS ids,
                    'a message of kind ' || kind || ' was repeated' AS detail
@@ -105,7 +104,7 @@ RULES = (
     ),
     Rule(
         name="send-to-no-person",
-        promise="Nothing is sent to groups, status, newsletters or the shop's own number.",
+        promise="Nothing is sent to groups, status updates, newsletters or the shop's own number.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id, 'conversation:' || c.id] AS ids,
                    'the conversation is with no person' AS detail

@@ -5,7 +5,7 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="row-of-another-tenant",
-        promise="What names a row without a foreign key names one of its own tenant.",
+        promise="A reference without a foreign key points to a row of the same tenant.",
         query="""
             SELECT m.tenant_id, ARRAY['message:' || m.id, 'inbox:' || i.id] AS ids,
                    'a message came from another tenant''s inbox' AS detail
@@ -70,8 +70,8 @@ RULES = (
     ),
     Rule(
         name="table-without-wall",
-        promise="Every table with tenant_id has forced row-level security whose policies for"
-        " the services' role compare the tenant, or let it read what is the platform's.",
+        promise="Every table with tenant_id has forced row-level security. Its policies limit the"
+        " services to one tenant's rows, and to reading the platform's.",
         query="""
             SELECT NULL::uuid AS tenant_id, ARRAY['table:' || c.relname] AS ids,
                    CASE WHEN NOT c.relrowsecurity THEN 'row-level security is off'

@@ -15,8 +15,8 @@ RULES = (
     ),
     Rule(
         name="turn-left-open",
-        promise="A turn is open only while something waits for the AI or somebody else has the"
-        " conversation; when everything has come to rest none of the AI's is.",
+        promise="A turn is open only while a message waits for the AI, or the AI is not the owner."
+        " Once the system is idle, no AI-owned conversation has an open turn.",
         query="""
             SELECT t.tenant_id, ARRAY['turn:' || t.id, 'conversation:' || c.id] AS ids,
                    'open, and the AI has nothing more to do for it' AS detail
@@ -44,7 +44,7 @@ RULES = (
     ),
     Rule(
         name="turn-replied-twice",
-        promise="A turn has one reply; one that was taken back was cancelled first.",
+        promise="A turn has one reply. A withdrawn reply was cancelled first.",
         query="""
             SELECT tenant_id,
                    array_agg(DISTINCT 'reply:' || reply_id) || ('turn:' || turn_id) AS ids,
@@ -57,7 +57,7 @@ RULES = (
     ),
     Rule(
         name="turn-stale-reply",
-        promise="A reply commits under the conversation's present lease_epoch.",
+        promise="A reply is committed under the conversation's current lease_epoch.",
         query="""
             WITH merged AS (
                 SELECT tenant_id, body->>'conversation_id' AS conversation, max(occurred_at) AS at
@@ -87,7 +87,7 @@ RULES = (
     ),
     Rule(
         name="turn-stale-step",
-        promise="No step of a journal is written under a lease_epoch that a later one had ended.",
+        promise="No journal step is written under a superseded lease_epoch.",
         query="""
             WITH written AS (
                 SELECT s.*, t.conversation_id,
@@ -110,8 +110,7 @@ RULES = (
     ),
     Rule(
         name="effect-twice",
-        promise="(turn, step, call) is the key of a tool's effect: each call of an answer has one"
-        " result, under its own key.",
+        promise="Each tool call has one result, under its own idempotency key (turn, step, call).",
         query="""
             SELECT tenant_id,
                    ARRAY['turn:' || turn_id, 'step:' || step || '.' || call] AS ids,
@@ -121,7 +120,7 @@ RULES = (
             UNION ALL
             SELECT d.tenant_id,
                    ARRAY['turn:' || d.turn_id, 'step:' || d.step || '.' || d.call],
-                   'the result of ' || d.name || ' stands where no answer asked for it'
+                   'the result of ' || d.name || ' has no matching tool call'
             FROM turn_steps d
             LEFT JOIN turn_steps a ON a.tenant_id = d.tenant_id AND a.turn_id = d.turn_id
                  AND a.step = d.step - 1 AND a.kind = 'model'

@@ -57,7 +57,7 @@ async def test_programs_get_the_same_as_json(test_database: TestDatabase, tmp_pa
     report = json.loads(told)
     (violation,) = report["violations"]
     assert (code, report["clean"], report["tenants"]) == (1, False, 2)
-    assert violation["promise"].startswith("Every queue row that is due")
+    assert violation["promise"].startswith("Every task that is due")
     del violation["promise"]
     assert violation == {
         "rule": "queue-row-open",
