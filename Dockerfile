@@ -1,8 +1,8 @@
 # The image of one service, on amd64 and arm64:
 #   docker build --build-arg SERVICE=messenger --tag ai-platform-messenger .
-# BASE_IMAGE is any Debian with Python 3.11 or newer, its venv module and CA certificates. Where
-# packages come from another index than the public one, its address comes as the secrets pip.conf and
-# uv.toml, of which nothing stays in the image.
+# BASE_IMAGE is any Debian with Python 3.11 or newer, its venv module and CA certificates. To use
+# a private package index, pass pip.conf and uv.toml as build secrets. They are not stored in the
+# image.
 ARG BASE_IMAGE=python:3.11-slim-bookworm
 
 FROM ${BASE_IMAGE} AS builder
@@ -21,7 +21,7 @@ RUN case "$SERVICE" in \
     && mkdir /lists && /opt/uv/bin/uv export --quiet --frozen --no-dev --no-annotate \
          --no-emit-project --extra "$SERVICE" --output-file /lists/theirs
 
-# Others' packages are a layer of their own, which a new version of ours leaves as it is.
+# Third-party packages get their own layer, which stays cached when only our code changes.
 FROM builder AS packages
 COPY --from=lists /lists/theirs /lists/theirs
 RUN --mount=type=secret,id=uv.toml,target=/etc/uv/uv.toml \
@@ -43,7 +43,7 @@ COPY --from=packages /opt/packages /opt/packages
 COPY --from=platform /opt/platform /opt/platform
 COPY infra/docker/serve /opt/platform/bin/serve
 ARG SERVICE
-# /dev/shm can be written to where the root file system cannot.
+# /dev/shm is writable even when the root file system is read-only.
 ENV SERVICE=${SERVICE} \
     PATH=/opt/platform/bin:/opt/packages/bin:${PATH} \
     PYTHONPATH=/opt/platform \

@@ -1,6 +1,6 @@
 # AI Platform with the servers it needs, on one machine. See docs/operations/deploy.md.
 #   make .env && docker compose up --build --detach --wait
-# Settings, passwords and keys stand in .env. Any service but the gateway can run several times:
+# Settings, passwords and keys are in .env. Every service except the gateway can be scaled:
 #   docker compose up --detach --scale llm-worker=4
 
 name: ai-platform
@@ -12,13 +12,13 @@ x-service: &service
     REDIS_URL: redis://redis:6379/0
     RABBITMQ_URL: amqp://platform:${RABBITMQ_PASSWORD:?run make .env first}@rabbitmq:5672/ai_platform
     WAHA_SERVER_URL: http://waha:3000
-    # where WAHA delivers, so it must lead to the gateway from inside as well
+    # WAHA sends its webhooks here, so the URL must also work from inside the containers
     PUBLIC_BASE_URL: ${PUBLIC_BASE_URL:-http://gateway:8000}
     HTTP_HOST: 0.0.0.0
     HTTP_PORT: "8000"
     RUN_DIR: /dev/shm/ai-platform
     MEDIA_DIR: /media
-    # the owner may do what row-level security forbids: no service knows the password
+    # the owner role can bypass row-level security, so no service gets its password
     DATABASE_OWNER_PASSWORD: ""
   depends_on:
     migrate: {condition: service_completed_successfully}
@@ -66,7 +66,7 @@ services:
     volumes: ["media:/media:ro"]
     deploy: {resources: {limits: {memory: 512M}}}
 
-  # Brings the schema to the version of the image and ends; the services wait for it. Commands that
+  # Migrates the schema to the image's version and exits; the services wait for it. Commands that
   # need the owner's role run here too: docker compose run --rm migrate ai-platform audit
   migrate:
     <<: *gateway-image
@@ -84,7 +84,7 @@ services:
     healthcheck: {disable: true}
     logging: *logging
 
-  # Backs up and restores (docs/backup.md). It runs only when it is named:
+  # Backup and restore (docs/backup.md). It runs only when named explicitly:
   #   docker compose run --rm -T backup > backup.zip
   backup:
     <<: *gateway-image
@@ -106,14 +106,14 @@ services:
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     healthcheck: {disable: true}
-    # its output is the backup itself
+    # its standard output is the backup itself
     logging: {driver: none}
 
-  # The truth: back this volume up.
+  # The source of truth: back this volume up.
   postgres:
     image: postgres:18
-    # tables are looked at soon, or plans made while they were empty stay for a minute's work;
-    # and no commit waits while a new file of the log is filled with zeros
+    # analyze tables often, or query plans made for empty tables stay in use for a minute;
+    # and do not make commits wait while a new WAL file is zero-filled
     command: [postgres, -c, max_connections=200, -c, autovacuum_naptime=15s, -c, wal_init_zero=off]
     environment:
       POSTGRES_PASSWORD: ${DATABASE_OWNER_PASSWORD}
@@ -127,7 +127,7 @@ services:
     stop_grace_period: 60s
     shm_size: 256M
     healthcheck:
-      # over TCP, where it listens only after init.sql is done
+      # check over TCP, where it listens only after init.sql has finished
       test: [CMD, pg_isready, --host=127.0.0.1, --username=platform_app, --dbname=ai_platform]
       interval: 5s
       timeout: 5s
@@ -136,7 +136,7 @@ services:
     deploy: {resources: {limits: {memory: 2G}}}
     logging: *logging
 
-  # A cache, which may be lost at any time.
+  # A cache: its data can be lost at any time.
   redis:
     image: redis:8
     command: [redis-server, --save, "", --maxmemory, 256mb, --maxmemory-policy, allkeys-lru]
@@ -146,7 +146,7 @@ services:
     deploy: {resources: {limits: {memory: 512M}}}
     logging: *logging
 
-  # Carries hints; the application declares its queues.
+  # Notifies workers of due tasks. The application declares its own queues.
   rabbitmq:
     image: rabbitmq:4
     hostname: rabbitmq
@@ -165,7 +165,7 @@ services:
     deploy: {resources: {limits: {memory: 1G}}}
     logging: *logging
 
-  # WhatsApp. Its volume holds the numbers' sessions: without it each phone must be linked anew.
+  # WhatsApp. Its volume holds the sessions: if it is lost, each phone must be linked again.
   # WhatsApp locks out clients that are a few months old: keep WAHA_IMAGE recent.
   waha:
     image: ${WAHA_IMAGE:-devlikeapro/waha:gows-2026.10.1}
@@ -206,7 +206,7 @@ configs:
 
 networks:
   default: {}
-  # who is not on it does not reach the databases, and nothing on it alone reaches the internet
+  # only containers on this network reach the databases, and it has no route to the internet
   servers: {internal: true}
 
 volumes:

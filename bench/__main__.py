@@ -1,4 +1,4 @@
-"""``python -m bench [scenario…]``: measure against limits and peers; never a verdict."""
+"""``python -m bench [scenario…]``: compare with limits and peers. Results never fail a build."""
 
 import argparse
 import asyncio

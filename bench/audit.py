@@ -1,4 +1,4 @@
-"""What a run under load ends with: one that broke a promise is a failed run, however fast."""
+"""The audit after a load run. A run that violates an invariant fails, however fast it was."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""A long price list: `ai-platform catalog import` into a database that waits for its disk."""
+"""Catalogue import: `ai-platform catalog import` of a large file into a durable database."""
 
 import asyncio
 import csv

@@ -1,20 +1,19 @@
-"""End to end: webhook in, WAHA call out, through real gateway, commerce agent and messenger.
+"""End to end: from webhook to WAHA call, through the real gateway, commerce agent and messenger.
 
-A conversation writes three bubbles, 0.4 s apart. Counted is the time from the moment its last
-webhook was due to be sent until WAHA's ``sendText`` is called with the reply, minus the collect
-window (2 s of quiet) and the model's 200 ms. WAHA and the model are stubs in a process of their
-own. Pacing and typing are 0, except in the rows that say otherwise.
+Each conversation sends three messages, 0.4 s apart. Latency runs from the scheduled time of its
+last webhook until WAHA's ``sendText`` is called with the reply, minus the 2 s message buffer and
+the model's 200 ms. WAHA and the model are stubs in a separate process. Pacing and typing delays are
+0 unless a row says otherwise.
 
-Ten conversations begin each second: with about a tenth of a second of CPU for each, database
-included, what is counted on two cores is not a queue for the CPU; twenty would be one.
+Ten conversations start per second. Each costs about 0.1 s of CPU, database included, so two cores
+are not saturated; at twenty they would be.
 
-The backlog is 20,000 accepted webhooks, ten of each of 2,000 conversations, with no worker running;
-then the workers start. A message is drained when it is stored; the rate is that of the time until
-all are stored and answered, or until the time is up. Memory is flat when the workers hold in the
-second half of the drain what they held in the first, once warm: the first third of the samples
-(imports, connections, prepared statements, the allocator's arenas) is left out.
+The backlog test accepts 20,000 webhooks (ten each from 2,000 conversations), then starts the
+workers. A message counts as drained once it is stored. The rate covers the time until all are
+stored and answered, or until the timeout. Memory is flat if the workers use as much in the second
+half of the drain as in the first. The first third of the samples is warm-up and is dropped.
 
-Each part ends with the auditor: a run that broke a promise is a failed run, however fast.
+Each part ends with an audit. A run that violates an invariant fails, however fast it was.
 """
 
 import asyncio

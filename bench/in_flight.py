@@ -1,13 +1,12 @@
-"""Turns in flight: a thousand that wait for a slow model, in one worker process.
+"""Concurrent turns: a thousand turns waiting for a slow model in one worker process.
 
-Turns arrive evenly, as many a second as keep the wanted number in flight, so the ideal is that each
-is committed exactly the model's delay after it arrived. What is more is the added delay: claim,
-lease, reading, prompt, journal, check and commit, beside everything else that the process does
-then. Arrival and commit are both told by the database's clock. The model is a process of its own.
+Turns arrive at a steady rate that keeps the target number in flight. Ideally each is committed
+exactly the model's delay after it arrives. Anything more is the added delay: claim, lease, reads,
+prompt, journal, check and commit, plus the process's other work. Arrival and commit times come from
+the database's clock. The model runs in a separate process.
 
-Memory is measured apart, with all turns waiting at once: what the process holds then beyond what it
-held before, after a warm-up. With the model in the process there is no HTTP client; with it, each
-turn also has a connection with its buffers.
+Memory is measured separately, as the growth after a warm-up while all turns wait at once. An
+in-process model needs no HTTP client; over HTTP, each turn also holds a connection and its buffers.
 """
 
 import asyncio
@@ -44,7 +43,7 @@ TURNS = 1000
 DELAY = 30.0
 """Seconds that the model takes."""
 WARM_UP = 50
-PATIENCE = 280
+TIMEOUT_SECONDS = 280
 """Seconds that everything of one part may take, the turns included."""
 _LIMITS = (
     "LLM_CHAT_TIMEOUT_SECONDS",
@@ -139,7 +138,7 @@ async def _kib_per_turn(
     settings = {
         "BENCH_MODEL": "http" if http else "waits",
         "BENCH_TRACE": "1" if trace else "0",
-        **dict.fromkeys(_LIMITS, str(PATIENCE)),
+        **dict.fromkeys(_LIMITS, str(TIMEOUT_SECONDS)),
     }
     async with a_worker(db, redis, load, settings) as worker:
 
@@ -155,7 +154,7 @@ async def _kib_per_turn(
         for opened in range(0, load.turns, WARM_UP):  # not all at once: each finds a connection
             more = min(WARM_UP, load.turns - opened)
             await open_conversations(db, shop, more, text=ASKED)
-            await until(partial(all_wait, opened + more), seconds=PATIENCE)
+            await until(partial(all_wait, opened + more), seconds=TIMEOUT_SECONDS)
         during = await worker.tell("memory")
         held = "traced_kib" if trace else "resident_kib"
     await stubs.go_on()
@@ -380,4 +379,4 @@ async def _answered(db: TestDatabase, count: int) -> None:
     async def all_are() -> bool:
         return await _replies(db) >= count
 
-    await until(all_are, seconds=PATIENCE)
+    await until(all_are, seconds=TIMEOUT_SECONDS)

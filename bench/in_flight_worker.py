@@ -1,10 +1,10 @@
-"""``python -m bench.in_flight_worker``: a commerce agent whose memory can be asked for.
+"""``python -m bench.in_flight_worker``: a commerce agent that reports its memory use.
 
-BENCH_MODEL is ``http`` (the shop's model as it is configured) or ``waits`` (a model in this process
-that answers when told). BENCH_TRACE=1 traces allocations, which makes everything slower. Commands
-come as lines on standard input, each answered with a line of JSON: ``waiting``, how many calls that
-model holds; ``memory``, what the process holds, and the same for ``wait`` and ``answer``, which
-make the model hold its calls and let them go.
+BENCH_MODEL is ``http`` (the shop's configured model) or ``waits`` (an in-process model that
+responds on command). BENCH_TRACE=1 traces allocations, which is slower. It reads commands from
+standard input and replies to each with a line of JSON: ``waiting`` gives the number of blocked
+model calls and ``memory`` the memory use. ``wait`` and ``answer`` block and release the model's
+calls, and also report memory.
 """
 
 import asyncio

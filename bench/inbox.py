@@ -1,8 +1,7 @@
-"""The console's list in a shop with 10,000 conversations, by every filter, for those who see all of
-them, their team's or their own.
+"""The console's list of 10,000 conversations, with every filter and visibility level.
 
-What is counted is the list's one statement, from the call to its last row: planned, run, and sent
-over the socket, as the runtime role under row-level security.
+Measures the list's single statement from the call to its last row (planning, execution and
+transfer), as the runtime role under row-level security.
 """
 
 import time

@@ -1,4 +1,4 @@
-"""Ingest: a signed webhook of 1.5 KB, from the request to the answer after its commit."""
+"""Ingest: a signed 1.5 KB webhook, from the request to the response after its commit."""
 
 import asyncio
 import os

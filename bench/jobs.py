@@ -1,16 +1,17 @@
-"""LLM jobs: from ``POST`` to the readable result, beside FastAPI with Celery.
+"""LLM jobs: from ``POST`` to the result, compared with FastAPI and Celery.
 
-A hundred clients; each sends a job with ``?wait=30`` and sends its next one when the result is in
-the answer. Both sides offer that request, so that no polling interval decides who is quicker, and
-call the model by the same client. ``celery_stock`` is the peer with ChatOpenAI as it comes, and
-``celery_polled`` that one with clients that ask every 50 ms, as most are written. The model is a
-stub in a process of its own, which answers at once or after 200 ms, and every job makes one call of
-it. Latencies are told without the stub's. ``floor`` is `bench.peers.least_jobs`.
+A hundred clients each send a job with ``?wait=30``, then the next when the result arrives. Both
+sides support that request and use the same model client, so no polling interval skews the result.
+``celery_stock`` is the peer with an unmodified ChatOpenAI, and ``celery_polled`` is that peer with
+clients that poll every 50 ms. ``floor`` is `bench.peers.least_jobs`. Each job makes one call to a
+stub model in a separate process, which responds at once or after 200 ms. Latencies exclude that
+delay.
 
-CPU is that of all processes that a job passes: gateway, worker, database, broker and cache here;
-uvicorn, Celery's worker, broker and Redis there; load and stub are nobody's. The bare client of the
-model is taken off: the asynchronous call that ours awaits, or ``invoke`` in a single thread for the
-stock client. Memory is the proportional share after all the load.
+CPU covers every process that handles a job: gateway, worker, database, broker and cache for us;
+uvicorn, Celery's worker, broker and Redis for the peer. The load generator and the stub are
+excluded, and the bare model client's cost is subtracted (the async call that we await, or
+single-threaded ``invoke`` for the stock client). Memory is the proportional set size after the
+load.
 """
 
 import asyncio

@@ -1,6 +1,6 @@
-"""Load on an HTTP server: as much as it takes, or at a given pace; latencies with percentiles.
+"""An HTTP load generator, at maximum or fixed rate, that reports latency percentiles.
 
-Requests are complete bytes, made beforehand: signing and encoding are no part of the measurement.
+Requests are prebuilt bytes, so signing and encoding are not measured.
 """
 
 import asyncio

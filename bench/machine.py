@@ -1,4 +1,4 @@
-"""The machine that measures, and what processes cost it."""
+"""A description of the benchmark machine, and the CPU and memory use of processes."""
 
 import os
 import platform

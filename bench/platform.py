@@ -1,4 +1,4 @@
-"""Our services as processes of their own, on a durable database, with one shop on the simulator."""
+"""Our services as separate processes, on a durable database, with one shop on the simulator."""
 
 import os
 import signal

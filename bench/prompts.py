@@ -1,10 +1,10 @@
-"""Prompt economy: what the models of a turn are shown, beside all tools and the last 30 messages.
+"""Prompt size: our prompts compared with sending all tools and the last 30 messages.
 
-The conversations of ``tests/scenarios`` are played with the offline model, and every prompt is
-sized as it was sent. Beside it stands the usual tool agent in the same turns: each step is a
-question to its model, also those that code takes here, and each question carries every tool as
-LangChain describes it, the same instructions, and the last 30 messages with their calls and
-results. Tokens are estimated from characters on both sides.
+It runs ``tests/scenarios`` with the offline model and measures every prompt as sent. The baseline
+is a typical tool agent in the same turns. It calls the model for every step, including those that
+our code handles, and each call carries every tool in LangChain's format, the same instructions, and
+the last 30 messages with their tool calls and results. Tokens are estimated from characters on both
+sides.
 """
 
 from collections import defaultdict

@@ -1,4 +1,4 @@
-"""Queue hop: from a message that is about to be enqueued to its handling, committed."""
+"""Queue latency: from just before a message is enqueued until its handling is committed."""
 
 import asyncio
 import json
@@ -34,7 +34,7 @@ MESSAGES = {
 }
 RATE = 150
 PACED_SECONDS = 8
-_PATIENCE = 120
+_TIMEOUT_SECONDS = 120
 _GOODBYE = 20
 
 
@@ -60,7 +60,7 @@ class End:
 
     async def answer(self) -> Any:
         assert self._process.stdout is not None
-        async with asyncio.timeout(_PATIENCE):
+        async with asyncio.timeout(_TIMEOUT_SECONDS):
             line = await self._process.stdout.readline()
         if not line:
             raise RuntimeError("a queue's end has died; its log tells why")
@@ -82,7 +82,7 @@ class CeleryWorker:
     async def take(self, count: int) -> list[float]:
         self._process.check()
         loop = asyncio.get_running_loop()
-        async with asyncio.timeout(_PATIENCE):
+        async with asyncio.timeout(_TIMEOUT_SECONDS):
             answers = [await loop.sock_recv(self._told, 8) for _ in range(count)]
         return [struct.unpack("d", each)[0] for each in answers]
 

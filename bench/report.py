@@ -1,4 +1,4 @@
-"""What a run measured: rows with their spread and goal, on screen and in a file."""
+"""Benchmark results with their spread and goal, printed and saved to a file."""
 
 import json
 import math

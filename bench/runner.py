@@ -1,4 +1,4 @@
-"""How scenarios are run, one after the other."""
+"""The runner that executes scenarios in sequence."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field

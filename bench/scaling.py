@@ -1,7 +1,7 @@
-"""One llm-worker and two, with the same jobs: what the second one is worth.
+"""Scaling: the throughput of one llm-worker and of two, on the same jobs.
 
-The model takes a second and each worker does eight jobs at once, so that one worker's rate is
-known: eight a second at most. RabbitMQ carries the hints.
+The model takes one second and each worker runs eight jobs at once, so one worker completes at most
+eight per second. RabbitMQ notifies the workers.
 """
 
 from contextlib import AsyncExitStack

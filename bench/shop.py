@@ -1,7 +1,7 @@
-"""A shop on a database, and one worker's objects over it with a model of the bench's choice.
+"""A benchmark shop, and one worker's objects with a model chosen by the benchmark.
 
-The queue rows of turns are made as the store makes them, several shops side by side; what is not
-part of a turn (webhook, store) is left out here.
+Turn tasks are enqueued directly, for several shops at once. Receiving and storing messages is left
+out because it is not part of a turn.
 """
 
 from collections.abc import AsyncIterator

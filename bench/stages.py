@@ -1,4 +1,4 @@
-"""Where the time of one piece of work goes: CPU and wall by stage, each without those inside it."""
+"""CPU and wall time per stage of a task, excluding nested stages."""
 
 import functools
 import inspect

@@ -1,4 +1,4 @@
-"""Start: from a fresh clone to the first answer, and what each service has to load."""
+"""Startup: the time from a fresh clone to the first reply, and what each service loads."""
 
 import json
 import os

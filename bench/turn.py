@@ -1,10 +1,9 @@
-"""Turn overhead: what a turn costs besides its model, which answers at once and calls one tool.
+"""Turn overhead: the cost of a turn whose model responds at once and calls one tool.
 
-A turn here is everything from the claim of its ``conversation.turn`` row to the commit of its
-reply: the claim itself, the lease, reading, three journal steps (an answer with a tool call, the
-tool's result, the draft), the search in the catalogue, the check, and the commit. The store of the
-message before it and the sending after it are not part of it. Turns run one after the other, so
-nothing is shared between two.
+It is measured from the claim of the ``conversation.turn`` task to the commit of the reply: claim,
+lease, reads, three journal steps (tool call, tool result, draft), catalogue search, check and
+commit. Storing the message and sending the reply are excluded. Turns run sequentially, so they
+share no work.
 """
 
 import asyncio

@@ -1,4 +1,4 @@
-"""Signed webhooks of one size, each a message of its own."""
+"""Signed webhooks of equal size, each with a distinct message."""
 
 import itertools
 from collections.abc import Iterator

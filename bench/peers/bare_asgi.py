@@ -1,4 +1,4 @@
-"""The ceiling: an ASGI application that reads the body and says 200. It does nothing else."""
+"""The upper bound: an ASGI application that only reads the body and responds with 200."""
 
 from typing import Any
 

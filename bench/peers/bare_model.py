@@ -1,5 +1,4 @@
-"""The same model in two ways: LangChain's ChatOpenAI as it comes, built once, and our own
-configuration of it."""
+"""Two clients for one model: an unmodified ChatOpenAI, built once, and our configuration of it."""
 
 from langchain_openai import ChatOpenAI
 from pydantic import SecretStr

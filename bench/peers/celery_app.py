@@ -1,5 +1,8 @@
-"""Celery on RabbitMQ as its manual advises for work that must not be lost: quorum queues, confirmed
-publishes, acknowledged after the work. No results are kept. A task tells a socket that it ran."""
+"""Celery on RabbitMQ, configured for durability as its manual advises.
+
+It uses quorum queues, publisher confirms and late acknowledgement, and stores no results. Each task
+reports to a socket that it ran.
+"""
 
 import os
 import socket

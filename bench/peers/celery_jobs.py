@@ -1,11 +1,9 @@
-"""The usual worker for LLM jobs: Celery with RabbitMQ as its broker and Redis for results, threads,
-and a chat model for each configuration that is built once.
+"""A typical LLM job worker: threaded Celery, with RabbitMQ as broker and Redis for results.
 
-What must not be lost is set up as Celery's manual advises: quorum queues, confirmed publishes,
-acknowledged after the work. What would cost and is not needed here is off: events, rate limits.
-Our worker and this one send a model the same messages with the same settings, by one of two
-clients: ``same`` is the very one that our worker awaits, on an event loop that the threads share;
-``stock`` is ChatOpenAI as it comes, in each thread.
+It uses quorum queues, publisher confirms and late acknowledgement, as Celery's manual advises.
+Events and rate limits are off, and each chat model is built once. It sends the same messages and
+settings as our worker, through one of two clients: ``same`` is our worker's client, on an event
+loop shared by the threads; ``stock`` is an unmodified ChatOpenAI in each thread.
 """
 
 import asyncio

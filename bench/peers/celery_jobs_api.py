@@ -1,7 +1,7 @@
-"""The usual API before such a worker: FastAPI hands the job to Celery and reads its result.
+"""A typical API for the Celery worker: FastAPI submits the job and reads its result.
 
-``POST /{client}/jobs?wait=30`` answers when the job has ended, as ours does: ``AsyncResult.get``
-hears of the end over Redis, in one of FastAPI's threads, of which there are enough.
+Like ours, ``POST /{client}/jobs?wait=30`` responds when the job has finished. ``AsyncResult.get``
+waits on Redis in FastAPI's thread pool, which is large enough for all clients.
 """
 
 from collections.abc import AsyncIterator

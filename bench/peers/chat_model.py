@@ -1,4 +1,4 @@
-"""A chat model that answers at once, or after a while: the same for our agent and for its peer."""
+"""A fake chat model with an optional delay, used by both our agent and its peer."""
 
 import asyncio
 from collections.abc import Callable, Sequence

@@ -1,6 +1,8 @@
-"""The floor under any webhook that is stored before it is answered: nothing but the ASGI calls, the
-signature, and one INSERT for all who wait, on one raw connection. No second look at a request (ids,
-metrics, limits, patience, headers), no work for anybody to do, no hash to know a body again by."""
+"""The minimum cost of storing a webhook before responding.
+
+It does only the ASGI calls, the signature check and one batched INSERT on a raw connection. It has
+no request ids, metrics, limits, timeouts, headers, queued tasks or deduplication.
+"""
 
 import asyncio
 import os

@@ -1,9 +1,9 @@
-"""One end of a queue hop as a process: ``python -m bench.peers.hop ENGINE ROLE``.
+"""A producer or worker for the queue benchmark: ``python -m bench.peers.hop ENGINE ROLE``.
 
-Takes orders as JSON lines on its standard input and answers each with one line. A producer sends
-``{"count": n, "rate": per second or 0}`` messages, at most ``IN_FLIGHT`` unanswered; each is
-confirmed or committed. A worker answers ``{"count": n}`` when it has handled so many, with the time
-that each took from being due to being handled, in seconds.
+It reads JSON commands from standard input and replies to each with one line. A producer sends
+``{"count": n, "rate": per second or 0}`` messages, each confirmed or committed, with at most
+``IN_FLIGHT`` outstanding. A worker replies to ``{"count": n}`` once it has handled that many, with
+each one's latency in seconds from due to handled.
 """
 
 import asyncio

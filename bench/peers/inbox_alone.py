@@ -1,7 +1,7 @@
-"""``python -m bench.peers.inbox_alone PORT``: our inbox and a signature, with no HTTP server.
+"""``python -m bench.peers.inbox_alone PORT``: our inbox and signature check, no HTTP server.
 
-The limit of every gateway around that inbox. What is read at once is taken for a request and cut at
-its empty line: nothing is parsed, routed, bounded or counted.
+This is the upper bound for any gateway built on that inbox. Each read is treated as one request and
+split at its blank line, with no parsing, routing, limits or metrics.
 """
 
 import asyncio

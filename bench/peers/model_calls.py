@@ -1,14 +1,11 @@
-"""``python -m bench.peers.model_calls URL CALLS ROUNDS``: what a call of a model costs.
+"""``python -m bench.peers.model_calls URL CALLS ROUNDS``: the CPU cost of a model call.
 
-Prints a line of JSON: CPU milliseconds of this process per call, a list with one value per round
-for each of
+Prints a line of JSON with CPU milliseconds per call, one value per round, for each variant.
+``invoke`` and ``ainvoke`` use the bare client. ``same_call`` is the coroutine that our code finally
+awaits, on the same model object. ``ours`` is that call as jobs make it, through factory, retries,
+budget, circuit breaker, timeout and validation.
 
-- ``invoke``, ``ainvoke``: the bare client, as anyone calls it; the first in one thread;
-- ``same_call``: the coroutine that ours awaits in the end, on the very model that ours asks;
-- ``ours``: that call as the jobs make it, through factory, retries, budget, circuit breaker, time
-  limit and validation.
-
-The ways take turns, a round being one block of each; but for ``invoke`` many calls run at once.
+A round runs one block of each variant. Calls are concurrent, except for single-threaded ``invoke``.
 """
 
 import asyncio

@@ -1,10 +1,10 @@
-"""``python -m bench.peers.stubs DELAY``: a model provider and a WAHA server that cost next to
-nothing, so that what is measured is ours; the tests' fakes keep ledgers and would be the limit.
+"""``python -m bench.peers.stubs DELAY``: minimal stubs of a model provider and a WAHA server.
 
-Prints the two ports and serves until its input ends. The model answers DELAY seconds after each
-request; from ``GET /hold`` to ``GET /go`` it answers nobody, and ``GET /held`` says how many wait.
-Of WAHA's ``sendText`` the arrivals are kept: ``GET /ledger`` answers them as
-``[[chat, text, seconds of CLOCK_MONOTONIC], …]`` and forgets them.
+The tests' fakes record too much and would be the bottleneck. This prints the two ports and serves
+until standard input closes. The model responds DELAY seconds after each request. It blocks from
+``GET /hold`` until ``GET /go``, and ``GET /held`` counts the blocked requests. ``GET /ledger``
+returns and clears the recorded ``sendText`` calls, each as chat, text and seconds of
+CLOCK_MONOTONIC.
 """
 
 import asyncio

@@ -1,5 +1,7 @@
-"""How such a webhook is usually written: FastAPI, a pydantic model, one ORM object and one commit
-per request. It checks the same signature over the same body."""
+"""A typical webhook endpoint: FastAPI, pydantic, one ORM object and one commit per request.
+
+It checks the same signature over the same body as ours.
+"""
 
 import hashlib
 import hmac

@@ -1,9 +1,9 @@
-"""The floor of a job: what its design demands, and nothing else of the product.
+"""The minimum cost of a job: only what the design requires.
 
-A FastAPI route, a worker in another process that calls the model through the resilience stack, and
-our rows: job, work, attempt and two events, with three commits (QUEUED, PROCESSING, COMPLETED).
-Each is one statement on a raw connection, shared by those who come together. There is no key, no
-log line, no metric of requests, no template, budget, fairness, fence or cache, and one tenant.
+It has a FastAPI route, a worker process that calls the model through the resilience stack, and our
+rows (job, task, attempt and two events) in three commits: QUEUED, PROCESSING, COMPLETED. Each
+commit is one batched statement on a raw connection. It has one tenant, and no API key, logging,
+request metrics, template, budget, fairness, fencing or cache.
 """
 
 import os

@@ -1,4 +1,4 @@
-"""Accepts a job, and answers when the worker has told its result."""
+"""The minimal job API: accepts a job and responds when the worker reports its result."""
 
 import asyncio
 import os

@@ -1,4 +1,4 @@
-"""Takes jobs, asks their model, and completes them."""
+"""The minimal job worker: claims jobs, calls the model and completes them."""
 
 import asyncio
 import json

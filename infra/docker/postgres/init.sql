@@ -1,7 +1,7 @@
 -- The roles and the database for Compose's PostgreSQL; elsewhere use `ai-platform database setup`.
--- It needs CREATEROLE and CREATEDB. Run again, it adds what is missing and sets the given passwords:
+-- Needs CREATEROLE and CREATEDB. A second run adds what is missing and sets the given passwords:
 --   DATABASE_OWNER_PASSWORD=… DATABASE_PASSWORD=… psql --file infra/docker/postgres/init.sql
--- What each role is for stands in shared/persistence/roles.py, which makes the same ones.
+-- shared/persistence/roles.py creates the same roles and explains each.
 
 \set ON_ERROR_STOP on
 
@@ -32,12 +32,12 @@ ALTER ROLE platform_owner PASSWORD :'owner_password';
 ALTER ROLE platform_app PASSWORD :'app_password';
 \endif
 
--- without a superuser, only a member of a role can give a database to it
+-- a non-superuser must be a member of a role to make it a database's owner
 SELECT 'GRANT platform_owner TO CURRENT_USER'
 WHERE NOT pg_has_role('platform_owner', 'USAGE')
 \gexec
 
--- C.UTF-8: the same sorting on every server, and no index that a new system library breaks
+-- C.UTF-8 sorts the same on every server, and a system library upgrade cannot break its indexes
 SELECT 'CREATE DATABASE ai_platform OWNER platform_owner TEMPLATE template0 LOCALE ''C.UTF-8'''
 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = 'ai_platform')
 \gexec
