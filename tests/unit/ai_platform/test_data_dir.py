@@ -101,5 +101,5 @@ def test_a_folder_that_somebody_else_put_there_is_refused(
     ours.rmdir()
     (tmp_path / "theirs").mkdir()
     ours.symlink_to(tmp_path / "theirs")
-    with pytest.raises(CommandFailed, match="belongs to somebody else"):
+    with pytest.raises(CommandFailed, match="belongs to another user"):
         runtime_dir(tmp_path / "data")

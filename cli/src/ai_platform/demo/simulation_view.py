@@ -74,7 +74,7 @@ def summary(
     table.add_row(str(len(orders)), "orders placed")
     table.add_row(str(len(paid)), f"of them paid: Rp{sum(paid):,}".replace(",", "."))
     if silent := sum(shopper.mood is ShopperState.WAITED for shopper in people):
-        table.add_row(str(silent), "left because nobody answered", style="red")
+        table.add_row(str(silent), "left without a reply", style="red")
     return table
 
 

@@ -188,7 +188,7 @@ def runtime_dir(data_dir: Path) -> Path:
     path.mkdir(mode=0o700, exist_ok=True)
     status = path.lstat()
     if path.is_symlink() or status.st_uid not in _trusted_owners():
-        raise CommandFailed(f"{path} belongs to somebody else; remove it")
+        raise CommandFailed(f"{path} belongs to another user; remove it")
     path.chmod(0o700)
     return path
 

@@ -132,7 +132,7 @@ class ScenarioPlayer:
         try:
             payment, notifications = await page.act(links[-1], action, amount=amount)
         except SandboxPaymentEnded:
-            self._note(["nobody can pay behind the link any more"])
+            self._note(["the payment link is no longer valid"])
             return
         for body in notifications:
             await self._environment.inbox.accept(

@@ -50,6 +50,6 @@ class PaymentGateways(Protocol):
 
         Raises:
             PaymentAccountNotFound: the shop has no such account.
-            Undecipherable: its key was encrypted under another MASTER_KEY.
+            DecryptionFailed: its key was encrypted under another MASTER_KEY.
         """
         ...

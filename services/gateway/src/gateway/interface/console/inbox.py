@@ -51,7 +51,7 @@ router = APIRouter(include_in_schema=False)
 _PAGE_SIZE = 50
 _MAX_PAGE_SIZE = 200
 _SIDEBAR_ITEMS = 5
-"""How many of the customer's latest orders and tickets the sidebar shows."""
+"""The number of the customer's latest orders and tickets shown in the sidebar."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,10 +22,10 @@ log = structlog.get_logger()
 
 Header: TypeAlias = tuple[bytes, bytes]
 
-REQUESTS = Counter("http_requests_total", "Requests answered", ["method", "route", "status"])
+REQUESTS = Counter("http_requests_total", "HTTP requests handled", ["method", "route", "status"])
 SECONDS = Histogram(
     "http_request_seconds",
-    "Time from request to the end of the answer",
+    "Time from request to end of response",
     ["route"],
     buckets=(0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10),
 )

@@ -17,7 +17,7 @@ CIRCUIT_STATE = Gauge(
 )
 WAITING = Gauge(
     "llm_calls_waiting",
-    "Calls that wait until one of those in flight ends",
+    "Calls waiting for a concurrency slot",
     ["provider", "model"],
 )
 SECONDS = Histogram(

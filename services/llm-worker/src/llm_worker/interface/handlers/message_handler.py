@@ -36,7 +36,7 @@ _DATABASE_ERRORS = (DatabaseUnavailable, Contended)
 _STOPPED = "STOPPED"
 """An outcome, not a job status: the job was cancelled or taken over."""
 
-JOBS = Counter("llm_jobs", "Runs of jobs by how they ended", ["outcome"])
+JOBS = Counter("llm_jobs", "Job runs by outcome", ["outcome"])
 _outcome_counter = cache(JOBS.labels)
 
 Ended: TypeAlias = Mapping[str, Any] | None

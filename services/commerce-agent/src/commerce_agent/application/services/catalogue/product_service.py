@@ -168,7 +168,7 @@ class ProductService:
         removes those whose value is ``None``.
 
         Raises:
-            ProductNotFound, VariantNotFound, ChangedMeanwhile, StockBelowReserved,
+            ProductNotFound, VariantNotFound, VersionConflict, StockBelowReserved,
             CurrencyMismatch, BadProduct, BadText: nothing is changed.
         """
         async with self.uow(tenant_id) as uow:

@@ -24,7 +24,7 @@ class ChannelSecrets:
 
     @classmethod
     def of(cls, tenant: Tenant, keys: KeyRing) -> "ChannelSecrets":
-        """Create the cipher for a tenant. Raises `Undecipherable` if the master key is wrong."""
+        """Create the cipher for a tenant. Raises `DecryptionFailed` if the master key is wrong."""
         return cls(keys.tenant(tenant.id, tenant.wrapped_key))
 
     def seal(self, secret: str, *, column: str, channel_id: ChannelId) -> bytes:

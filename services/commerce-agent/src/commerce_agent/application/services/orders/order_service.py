@@ -160,8 +160,8 @@ class OrderService:
             if quantity == 0:
                 order.remove(variant_id, at=await uow.now())
             else:
-                most = tenant.selling.most_per_line
-                order.set_quantity(variant_id, quantity, most=most, at=await uow.now())
+                limit = tenant.selling.most_per_line
+                order.set_quantity(variant_id, quantity, most=limit, at=await uow.now())
             await uow.commit(journal_step_for(effect, order))
         return order
 

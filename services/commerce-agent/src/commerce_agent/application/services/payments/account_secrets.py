@@ -22,14 +22,14 @@ class PaymentAccountSecrets:
 
     @classmethod
     def of(cls, tenant: Tenant, keys: KeyRing) -> "PaymentAccountSecrets":
-        """Create the cipher for a tenant. Raises `Undecipherable` if the master key is wrong."""
+        """Create the cipher for a tenant. Raises `DecryptionFailed` if the master key is wrong."""
         return cls(keys.tenant(tenant.id, tenant.wrapped_key))
 
     def seal(self, secret: str, *, column: str, account_id: PaymentAccountId) -> bytes:
         return self.cipher.seal(secret, table=TABLE, column=column, row=account_id)
 
     def opened(self, account: PaymentAccount) -> AccountKeys:
-        """Decrypt the account's keys. Raises `Undecipherable` for another key, row or column."""
+        """Decrypt the account's keys. Raises `DecryptionFailed` for another key, row or column."""
         return AccountKeys(
             tenant_id=account.tenant_id,
             account_id=account.id,

@@ -21,19 +21,19 @@ OPENED_BY: Final = "payments"
 _TICKET_TEXTS: Final[Mapping[PaymentIssue, tuple[str, str]]] = {
     PaymentIssue.UNDERPAID: (
         "Order {number}: less was paid than asked",
-        "The order is not paid. Refund the money, or ask the customer to pay anew and refund this.",
+        "The order is not paid. Refund this payment. You can ask the customer to pay again.",
     ),
     PaymentIssue.OVERPAID: (
         "Order {number}: more was paid than asked",
-        "The order is not paid. Refund the money, and ask the customer to pay anew.",
+        "The order is not paid. Refund the money, and ask the customer to pay again.",
     ),
     PaymentIssue.WRONG_CURRENCY: (
         "Order {number}: paid in another currency",
-        "The order is not paid. Refund the money, and ask the customer to pay anew.",
+        "The order is not paid. Refund the money, and ask the customer to pay again.",
     ),
     PaymentIssue.PAID_TWICE: (
         "Order {number}: paid twice",
-        "The second payment pays for nothing: refund it.",
+        "The order was already paid: refund the second payment.",
     ),
     PaymentIssue.PAID_AFTER_CANCELLATION: (
         "Order {number}: paid after it was over",
@@ -50,7 +50,7 @@ _TICKET_TEXTS: Final[Mapping[PaymentIssue, tuple[str, str]]] = {
     ),
     PaymentIssue.WRONG_ENVIRONMENT: (
         "Order {number}: a payment from the wrong environment",
-        "Real and pretended money do not mix; nothing was counted. Check the payment accounts.",
+        "Live and test payments do not mix, so nothing was booked. Check the payment accounts.",
     ),
     PaymentIssue.REVERSED: (
         "Order {number}: the provider took the money back",
@@ -59,7 +59,7 @@ _TICKET_TEXTS: Final[Mapping[PaymentIssue, tuple[str, str]]] = {
     ),
     PaymentIssue.REFUNDED_ELSEWHERE: (
         "Order {number}: refunded at the provider",
-        "Somebody sent money back without this system. Check what becomes of the goods.",
+        "Money was refunded outside this system. Decide what happens to the goods.",
     ),
     PaymentIssue.REFUNDED_TWICE: (
         "Order {number}: refunded by hand and by the provider",
@@ -71,7 +71,7 @@ _TICKET_TEXTS: Final[Mapping[PaymentIssue, tuple[str, str]]] = {
     ),
     PaymentIssue.PROVIDER_SILENT: (
         "Order {number}: the payment provider does not answer",
-        "Nobody knows whether the order is paid. Its goods are kept for a while longer.",
+        "The payment status is unknown. The goods stay reserved for a while longer.",
     ),
     PaymentIssue.PROVIDER_REFUSES: (
         "Order {number}: no payment page could be made",

@@ -124,7 +124,7 @@ class PaymentAccountService:
 
         Raises:
             PaymentAccountNotFound: there is no such account.
-            Undecipherable: they were encrypted under another master key.
+            DecryptionFailed: they were encrypted under another master key.
         """
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
