@@ -168,11 +168,7 @@ class Jobs:
         client = {name: median(calls[each.client]) for name, each in engines.items()}
         load = ", ".join(f"{each:.1f}" for each in os.getloadavg())
         options.notes[self.name] = (
-            f"{CLIENTS} clients; load average at the end {load}. What dominates: ours, the worker, "
-            "of which the model's client is a third; then PostgreSQL's nine rows a job, and the "
-            "gateway, in which no single part has more than a tenth. The added delay is the queue "
-            "for the CPU, in which each of a job's six round trips waits anew. "
-            "Celery's: threads that take turns, and the round trips of its broker and its results."
+            f"{CLIENTS} clients; load average at the end {load}."
         )
         return [
             *_comparisons("jobs", "ours", runs, client, memory, goals=(4, 1 / 4)),
