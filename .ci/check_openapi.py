@@ -6,12 +6,9 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
-from fastapi import FastAPI
 from openapi_spec_validator import OpenAPIV31SpecValidator
 
-from gateway.interface import openapi
-from gateway.interface.routes.api import include_routes
-from shared.version import VERSION
+from gateway.main import create_api
 
 
 def problems(document: dict[str, Any]) -> list[str]:
@@ -24,10 +21,7 @@ def problems(document: dict[str, Any]) -> list[str]:
 
 
 def main() -> None:
-    api = FastAPI(title="AI Platform", version=VERSION)
-    openapi.install(api)
-    include_routes(api)
-    document = api.openapi()
+    document = create_api().openapi()
     for path in sys.argv[1:]:
         Path(path).write_text(json.dumps(document, indent=2))
     sys.exit("\n".join(problems(document)) or None)

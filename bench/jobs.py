@@ -167,9 +167,7 @@ class Jobs:
             ]
         client = {name: median(calls[each.client]) for name, each in engines.items()}
         load = ", ".join(f"{each:.1f}" for each in os.getloadavg())
-        options.notes[self.name] = (
-            f"{CLIENTS} clients; load average at the end {load}."
-        )
+        options.notes[self.name] = f"{CLIENTS} clients; load average at the end {load}."
         return [
             *_comparisons("jobs", "ours", runs, client, memory, goals=(4, 1 / 4)),
             *_comparisons("jobs.rabbitmq", "ours_rabbitmq", runs, client, memory, goals=(3, 1 / 3)),

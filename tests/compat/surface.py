@@ -17,12 +17,10 @@ import sys
 from pathlib import Path
 
 import typer
-from fastapi import FastAPI
 
 from ai_platform.main import cli
 from commerce_agent.domain.value_objects.event_names import EVENTS
-from gateway.interface import openapi
-from gateway.interface.routes.api import include_routes
+from gateway.main import create_api
 from shared.config.settings import PlatformSettings
 from shared.kernel.errors import DomainError
 from shared.kernel.events import DomainEvent
@@ -97,10 +95,7 @@ def parameters(value):
 
 def routes():
     """Return operation → the inputs it accepts and requires, and the fields it returns."""
-    api = FastAPI()
-    openapi.install(api)
-    include_routes(api)
-    document = api.openapi()
+    document = create_api().openapi()
     schemas = document["components"]["schemas"]
     return {
         f"{method.upper()} {path}": _operation(operation, schemas)

@@ -16,7 +16,6 @@ import httpx2
 import pytest
 import pytest_asyncio
 import schemathesis
-from fastapi import FastAPI
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 from schemathesis import GenerationMode
@@ -29,10 +28,8 @@ from schemathesis.specs.openapi.checks import (
 )
 
 from gateway.application.services.llm import configs as llm_configs
-from gateway.interface import openapi
-from gateway.interface.routes.api import include_routes
+from gateway.main import create_api
 from shared.kernel.ids import new_id
-from shared.version import VERSION
 from tests.fault.hostile.house import House, Tenant, a_number, open_house
 from tests.integration.gateway.conftest import a_key
 from tests.support import rows
@@ -62,10 +59,7 @@ WHOLE = settings(
 
 def _document() -> dict[str, Any]:
     """The document alone, without a server; that it is the server's is a test of its own."""
-    api = FastAPI(title="AI Platform", version=VERSION)
-    openapi.install(api)
-    include_routes(api)
-    document: dict[str, Any] = api.openapi()
+    document: dict[str, Any] = create_api().openapi()
     return document
 
 

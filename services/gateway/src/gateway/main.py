@@ -7,7 +7,7 @@ from typing import Any
 
 import uvicorn
 from fastapi import FastAPI
-from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.types import ASGIApp, Lifespan, Receive, Scope, Send
 
 from gateway.bootstrap import build
 from gateway.container import Container
@@ -64,6 +64,16 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
         async with build(settings, asyncio.Event()) as own:
             yield state(own)
 
+    api = create_api(lifespan)
+    webhooks = {
+        webhook_controller.PREFIX: webhook,
+        payment_webhook_controller.PREFIX: payment_webhook,
+    }
+    return _WebhookRouter(webhooks, RequestContext(RequestLimits(StreamGuard(api))))
+
+
+def create_api(lifespan: Lifespan[FastAPI] | None = None) -> FastAPI:
+    """Create the FastAPI application: every route but the webhooks, and the OpenAPI document."""
     api = FastAPI(
         title="AI Platform",
         version=VERSION,
@@ -80,11 +90,7 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
     include_routes(api)
     api.mount("/static", VendoredFiles(), name="static")
     require_key_by_default(api, public_paths=("/openapi.json", "/static"))
-    webhooks = {
-        webhook_controller.PREFIX: webhook,
-        payment_webhook_controller.PREFIX: payment_webhook,
-    }
-    return _WebhookRouter(webhooks, RequestContext(RequestLimits(StreamGuard(api))))
+    return api
 
 
 class _WebhookRouter:

@@ -99,6 +99,7 @@ class Member(Aggregate):
         return self.password_hash is not None
 
     def is_online(self, at: datetime) -> bool:
+        """Deprecated: the platform does not use it."""
         return self.active and self.seen_at is not None and at - self.seen_at < ONLINE_WINDOW
 
     def change(

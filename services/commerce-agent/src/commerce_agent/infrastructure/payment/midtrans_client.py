@@ -54,7 +54,7 @@ _MAX_NAME_LENGTH: Final = 50
 _DUPLICATE_ORDER_ID: Final = re.compile(
     r"order_id.*(sudah digunakan|already|taken|used)", re.IGNORECASE
 )
-_EXPIRED, _UNCHANGEABLE, _NO_FUNDS = 407, 412, 414
+_UNCHANGEABLE, _NO_FUNDS = 412, 414
 
 
 class MidtransClient:

@@ -135,6 +135,7 @@ def link_fact(link: str) -> Fact:
 
 
 def phone_fact(number: str) -> Fact:
+    """Deprecated: the platform does not use it."""
     digits = "".join(character for character in number if character.isdigit())
     return Fact(FactKind.PHONE, normalize_number(digits))
 
