@@ -408,7 +408,11 @@ class AgentConfigResponse(ResponseBody):
 
 
 class CostLimit(RequestBody):
-    amount: str = Field(pattern="An exact decimal amount.", description="Exact.", examples=["2.50"])
+    amount: str = Field(
+        pattern=r"^[0-9]{1,9}(\.[0-9]{1,9})?$",
+        description="An exact decimal amount.",
+        examples=["2.50"],
+    )
     currency: Literal["USD"]
 
     def nanos(self) -> int:
