@@ -278,6 +278,7 @@ def _die() -> None:
 
 
 def _shown(what: str) -> str:
+    what = re.sub(r"(?<=pg_backend_pid\(\) <> )\d+", "…", what)  # differs in each run
     return _ID.sub(" …", " ".join(what.split()))[:_SHOWN].strip()
 
 

@@ -69,7 +69,7 @@ def test_a_child_is_like_a_process_that_was_never_forked(tmp_path: Path) -> None
     second = a_child(tmp_path / "2", "tell", HOME="/nowhere")
     assert (first.wait(), second.wait()) == (7, 7)
     told = [json.loads((tmp_path / n / "child.log").read_text()) for n in ("1", "2")]
-    assert told[0]["environment"] == {"HOME": "/nowhere"}
+    assert told[0]["environment"] == {"HOME": "/nowhere", "AI_PLATFORM_ENV_FILE": ""}
     assert told[0]["threads"] == 1
     assert told[0]["leads_its_session"]
     assert told[0]["random"] != told[1]["random"]

@@ -51,6 +51,8 @@ BODIES: dict[str, Any] = {
     "/ticket-boards": {"name": "X"},
     "/ticket-templates": {"name": "X", "subject": "X"},
     "/whatsapp/send": {"text": "X"},
+    "/pairing-code": {"phone": "+628123456789"},
+    "/passkey": {"id": "X", "rawId": "X", "response": {}},
     "/webhook-endpoints": {"url": "https://example.com"},
     "/replay": {"since": "2026-01-01T00:00:00Z"},
     "/sessions": {"email": "x@example.com", "password": "X"},

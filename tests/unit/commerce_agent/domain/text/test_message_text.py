@@ -16,7 +16,12 @@ from commerce_agent.domain.services.text.message_text import describe, text_for_
     ("content_type", "body", "content", "text"),
     [
         ("text", " Halo ", {}, "Halo"),
-        ("unknown", None, {}, ""),
+        (
+            "unknown",
+            None,
+            {},
+            "[unreadable message: it could not be decrypted, see the shop's phone]",
+        ),
         ("image", "bukti", {"media": {"filename": None}}, "[picture] bukti"),
         ("document", None, {"media": {"filename": "bukti.pdf"}}, "[document: bukti.pdf]"),
         ("voice", None, {"media": {}}, "[voice message]"),
