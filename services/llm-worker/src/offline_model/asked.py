@@ -1,7 +1,7 @@
-"""Formatting and parsing of the questions that the shop asks.
+"""Formatting and parsing of the questions that the shop asks a customer.
 
-The model remembers nothing: what it asked stands in its own last message, and is read from there.
-So each kind of question has one form, written and read here.
+The model is stateless and parses its pending questions from its own last message, so each kind of
+question has one fixed format.
 """
 
 import re
@@ -9,13 +9,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-_WHICH: Final = re.compile(
+_CHOICE_QUESTION: Final = re.compile(
     r"^\*{1,2}(?P<subject>[^*\n]+)\*{1,2} × (?P<quantity>\d+)[^\n]*\n(?P<options>(?:\d+\."
     r" [^\n]+\n?)+)",
     re.MULTILINE,
 )
 _OPTION: Final = re.compile(r"^\d+\. (?P<name>.+?)(?: – [^\n]*)?$", re.MULTILINE)
-_FEWER: Final = re.compile(r"\*{1,2}(?P<name>[^*\n]+)\*{1,2} (?:tinggal|is down to) (?P<left>\d+)")
+_LOW_STOCK: Final = re.compile(r"\*{1,2}(?P<name>[^*\n]+)\*{1,2} (?:tinggal|is down to) (?P<left>\d+)")
 _SOLD_OUT: Final = re.compile(
     r"\*{1,2}(?P<name>[^*\n]+)\*{1,2}[^.\n*]* (?:sedang habis|is sold out for now)"
 )
@@ -31,58 +31,58 @@ _MARKS: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Which:
-    """A question about which of several products or variants is meant."""
+    """A numbered question that asks the customer to pick a product or a variant."""
 
     subject: str
     quantity: int
     options: tuple[str, ...]
     are_products: bool
-    """The options are products; else they are variants of the subject."""
+    """True if the options are products, false if they are variants of the subject."""
 
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """The questions at the end of the shop's last message."""
+    """The questions in the shop's last message."""
 
     which: tuple[Which, ...] = ()
     fewer: Mapping[str, int] | None = None
-    """Products of which only so many are left: would they do?"""
+    """Remaining stock by product name, offered in place of the requested quantity."""
     delivery: bool = False
-    """By which way it should come."""
+    """The shop asked for the delivery method."""
     address: bool = False
     what: bool = False
-    """What they want to order."""
+    """The shop asked what to order."""
     gone: bool = False
-    """It says that something is sold out, and so asks for something else."""
+    """The shop reported a sold-out product, which invites an alternative."""
     sold_out: tuple[str, ...] = ()
-    """What that is."""
+    """The names of the sold-out products."""
     cancel: bool = False
-    """Whether to cancel the order."""
+    """The shop asked whether to cancel the order."""
     recap: bool = False
-    """Whether all is right: code decides if the answer places the order."""
+    """The shop asked for confirmation. The platform decides if the reply places the order."""
 
 
 def read_asked(answer: str) -> Asked:
-    """What the shop's last message asks."""
-    fewer = {match["name"].strip(): int(match["left"]) for match in _FEWER.finditer(answer)}
-    told = {kind: any(mark in answer for mark in marks) for kind, marks in _MARKS.items()}
+    """Parse the questions in the shop's last message."""
+    fewer = {match["name"].strip(): int(match["left"]) for match in _LOW_STOCK.finditer(answer)}
+    flags = {kind: any(mark in answer for mark in marks) for kind, marks in _MARKS.items()}
     return Asked(
-        which=tuple(map(_which, _WHICH.finditer(answer))),
+        which=tuple(map(_parse_choice, _CHOICE_QUESTION.finditer(answer))),
         fewer=fewer or None,
         sold_out=tuple(match["name"].strip() for match in _SOLD_OUT.finditer(answer)),
-        **told,
+        **flags,
     )
 
 
 def which_text(
     subject: str, quantity: int, question: str, options: Sequence[str], first: int
 ) -> str:
-    """ "*Latte* × 2, mau yang mana?" and its options, numbered from ``first``."""
+    """Format "*Latte* × 2, mau yang mana?" with its options, numbered from ``first``."""
     rows = (f"{number}. {option}" for number, option in enumerate(options, start=first))
     return "\n".join((f"**{subject}** × {quantity}, {question}", *rows))
 
 
-def _which(match: re.Match[str]) -> Which:
+def _parse_choice(match: re.Match[str]) -> Which:
     names = [each["name"] for each in _OPTION.finditer(match["options"])]
     return Which(
         subject=match["subject"].strip(),

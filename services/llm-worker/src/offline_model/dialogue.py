@@ -1,4 +1,4 @@
-"""Parsing of chat messages into a dialogue: customer texts, replies and tool results."""
+"""Conversion of chat messages and tool results into the offline model's `Dialogue`."""
 
 import json
 import re
@@ -16,23 +16,23 @@ _PARTS = re.compile(
     r"<customer_message\b[^>]*>.*?</customer_message>|(?:(?!<customer_message\b).)+", re.DOTALL
 )
 _NOTICE = "Note of the shop's software:"
-"""Code told the customer something by itself: that a payment has come, or who answers now."""
-_BESIDES = ("(The shop wrote first", "(The customer's picture")
-"""What code says of a message, and not of a draft."""
+"""Prefix of an automatic notification, such as a payment receipt or a hand-over."""
+_ANNOTATIONS = ("(The shop wrote first", "(The customer's picture")
+"""Prefixes of platform notes that annotate a message and do not reject a draft."""
 _FIELD = re.compile(r"^\s*(?:[-*]\s*)?\**([A-Za-z][A-Za-z ]{1,30}?)\**\s*:\s*(.*?)\s*$")
 _BULLET = re.compile(r"^\s*[-*•]\s+(.*\S)")
 _NUMBERED = re.compile(r"^\s*(\d{1,2})[.)]\s+(.+)$", re.MULTILINE)
 _LINE = re.compile(r"^\d{1,2}\. (.+) × \d+ – ", re.MULTILINE)
-_TO_TYPE = re.compile(
+_SUGGESTED_REPLY = re.compile(
     r"\b(?:balas|ketik|tulis|reply|answer|write) \*{1,2}[^*\n]+\*{1,2}", re.IGNORECASE
 )
-"""What customers are told to answer: no product, though it is bold."""
+"""A suggested reply, which is bold but is not a product name."""
 _RECAP_CODE = re.compile(r"\*(?:YA|YES)\* (?:atau|or) \*(\w+)\*")
 _BOLD = re.compile(r"\*{1,2}([^*\n]{2,80})\*{1,2}")
 _AFTER_NAME = re.compile(r"\s+[–—-]\s|:\s|\s+Rp|\s+\(")
 
-_GOES_ON = re.compile(r"(?:sama|sm|dan|and|plus|terus|trus|ama)\b", re.IGNORECASE)
-"""A bubble that begins so is the end of the one before."""
+_CONTINUATION = re.compile(r"(?:sama|sm|dan|and|plus|terus|trus|ama)\b", re.IGNORECASE)
+"""A message that starts with one of these words continues the previous message."""
 
 _LABELS = {
     "shop": "name",
@@ -58,31 +58,31 @@ _LABELS = {
 }
 _TITLES = "bu|ibu|pak|bapak|mas|mbak|mba|kak|bang|kang|teh|koh|ko|cik|ci|oma|opa|om|tante"
 _BLOCKS = ("🛒", "🧾", "✅", "📦", "💳", "⏳", "⚠", "Balas *", "Reply *")
-"""What the parts of a basket, a bill or a payment begin with."""
-_MEMORY = 12
-"""Earlier messages of the customer that may still be what "it" means."""
+"""Prefixes of the basket, recap and payment blocks that tools render."""
+_MAX_HISTORY = 12
+"""The number of earlier customer messages searched to resolve "it"."""
 
 
 @dataclass(frozen=True, slots=True)
 class Shop:
-    """The shop facts found in the system prompt."""
+    """Shop details parsed from the system prompt; missing ones are empty."""
 
     name: str = ""
     language: str = ""
-    """The language to answer in: code has chosen it, and words its blocks in the same."""
+    """The reply language chosen by the platform, which also uses it for tool blocks."""
     address: str = ""
     hours: str = ""
     customer: str = ""
     """The customer's name, when the prompt knows it."""
     state: str = ""
-    """Where the conversation stood when this turn began: ``browsing``, ``ordering`` …"""
+    """The conversation state at the start of this turn: ``browsing``, ``ordering`` …"""
     policies: tuple[str, ...] = ()
     about: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """A tool call of this turn and its result."""
+    """A tool call of this turn with its result."""
 
     name: str
     args: Mapping[str, Any]
@@ -94,60 +94,60 @@ class Result:
 
     @property
     def error(self) -> str:
-        """The code of the tool's refusal; empty if it succeeded."""
+        """The tool's error code; empty if it succeeded."""
         error = self.data.get("error")
         return str(error.get("code", "")) if isinstance(error, dict) else ""
 
     @property
     def block(self) -> str:
-        """The mark of the text that the tool wrote for the customer; a refusal may have one too."""
-        told = self.data.get("error", self.data)
-        return str(told.get("block") or "") if isinstance(told, dict) else ""
+        """The placeholder for the tool's customer-facing text. An error may have one too."""
+        payload = self.data.get("error", self.data)
+        return str(payload.get("block") or "") if isinstance(payload, dict) else ""
 
     @property
     def is_near(self) -> bool:
-        """A search that found only what comes closest: the tool then says so in a note."""
+        """True if a search found only approximate matches, which the tool reports in a note."""
         return bool(self.data.get("near") or self.data.get("note"))
 
 
 @dataclass(frozen=True, slots=True)
 class Exchange:
-    """An earlier exchange: the customer's messages and the products named in the reply."""
+    """A past exchange: the customer's messages and the products named in the reply."""
 
     heard: tuple[Understood, ...]
     names: tuple[str, ...]
     lines: tuple[str, ...]
-    """The lines of the basket or bill that it shows, product and kind together."""
+    """The basket or recap lines in the reply, each as product and variant name."""
 
 
 @dataclass(frozen=True, slots=True)
 class Dialogue:
-    """The current turn and its history."""
+    """The current turn and the conversation history."""
 
     shop: Shop
     language: str
     heard: tuple[Understood, ...]
-    """Messages that nobody has answered, oldest first."""
+    """The unanswered customer messages, oldest first."""
     texts: tuple[str, ...]
-    """The same as typed."""
+    """The raw text of the unanswered messages."""
     results: tuple[Result, ...]
     earlier: tuple[Understood, ...] = ()
-    """What the customer said in earlier turns, oldest first."""
+    """Customer messages of earlier turns, oldest first."""
     earlier_texts: tuple[str, ...] = ()
     past: tuple[Exchange, ...] = ()
-    """The same with what was answered."""
+    """Earlier customer messages, grouped with the replies to them."""
     listed: tuple[str, ...] = ()
-    """Products that the newest answer that named any has named, in its order."""
+    """The products in the latest reply that named any, in order."""
     numbered: tuple[tuple[str, ...], ...] = ()
     """The numbered lists that were shown, newest first."""
     asked: Asked = field(default_factory=Asked)
-    """What the shop's last answer asks."""
+    """The questions in the shop's last reply."""
     recap_code: str = ""
-    """The code of the latest recap. Once the shop has said more, a bare yes no longer orders."""
+    """The latest recap's code, needed to confirm once the shop has sent further messages."""
     offered_person: bool = False
-    """The last answer ended with the offer to call somebody."""
+    """The last reply offered a hand-over to staff."""
     mending: bool = False
-    """A draft of this turn was refused: the next one must be plainer."""
+    """A draft of this turn was rejected, so the next one must be simpler."""
 
     def result(self, name: str, args: Mapping[str, Any]) -> Result | None:
         for result in self.results:
@@ -157,19 +157,19 @@ class Dialogue:
 
 
 @dataclass(slots=True)
-class _Reading:
-    """The parser's state while it iterates over the messages."""
+class _History:
+    """Accumulator for one pass over the chat messages."""
 
     heard: list[str] = field(default_factory=list)
     earlier: list[str] = field(default_factory=list)
     answers: list[str] = field(default_factory=list)
-    """Bubble by bubble."""
+    """One entry per message part."""
     past: list[tuple[tuple[str, ...], str]] = field(default_factory=list)
-    """What was heard, and the whole answer to it."""
+    """Pairs of customer messages and the full reply to them."""
     saying: list[str] = field(default_factory=list)
-    """The bubbles of the answer that is being read."""
+    """The parts of the reply being read."""
     last: str = ""
-    """The newest answer before what was heard, all of it."""
+    """The full text of the last reply before the unanswered messages."""
     calls: dict[str, tuple[str, Mapping[str, Any]]] = field(default_factory=dict)
     results: list[Result] = field(default_factory=list)
     answered: bool = False
@@ -182,27 +182,27 @@ class _Reading:
             self.past.append((tuple(self.heard), self.last))
             self.heard, self.results = [], []
             self.answered = self.mending = False
-        if self.heard and _GOES_ON.match(text) and not self.heard[-1].startswith("["):
+        if self.heard and _CONTINUATION.match(text) and not self.heard[-1].startswith("["):
             self.heard[-1] += f"\n{text}"
         else:
             self.heard.append(text)
 
     def note(self) -> None:
-        """Code speaks after a draft: it was refused, so what was heard is still unanswered."""
+        """Discard the last draft: a platform note after it means that it was rejected."""
         if self.answered:
             self.answered, self.mending = False, True
             self.answers.pop()
             self.saying.pop()
 
     def notice(self, text: str) -> None:
-        """The shop has written without being asked: nothing before it waits for an answer."""
+        """Record an automatic notification, which counts as a reply to earlier messages."""
         self.saying.append(text)
         self.answered = True
 
     def answer(self, message: AIMessage) -> None:
         for call in message.tool_calls:
             self.calls[call["id"] or ""] = (call["name"], call["args"])
-        text = _plain(message)
+        text = _text_of(message)
         if text and not message.tool_calls:
             self.saying.append(text)
             self.answers.append(_without_blocks(text))
@@ -210,52 +210,52 @@ class _Reading:
 
     def result(self, message: ToolMessage) -> None:
         name, args = self.calls.get(message.tool_call_id, (message.name or "", {}))
-        self.results.append(Result(name, args, _json(_plain(message))))
+        self.results.append(Result(name, args, _json(_text_of(message))))
 
 
 def read_dialogue(messages: Sequence[BaseMessage], offer_marks: Sequence[str]) -> Dialogue:
-    """Sort the messages. ``offer_marks`` are the words by which an offered person is known."""
-    shop, reading = Shop(), _Reading()
+    """Build the dialogue. ``offer_marks`` are phrases that identify a hand-over offer."""
+    shop, history = Shop(), _History()
     is_tagged = any(
-        isinstance(message, HumanMessage) and _CUSTOMER.search(_plain(message))
+        isinstance(message, HumanMessage) and _CUSTOMER.search(_text_of(message))
         for message in messages
     )
     for position, message in enumerate(messages):
         if isinstance(message, SystemMessage):
             if position == 0:
-                shop = read_shop(_plain(message))
+                shop = read_shop(_text_of(message))
             else:
-                reading.note()
+                history.note()
         elif isinstance(message, HumanMessage):
-            _read_human(_plain(message), reading, is_tagged=is_tagged)
+            _read_human(_text_of(message), history, is_tagged=is_tagged)
         elif isinstance(message, AIMessage):
-            reading.answer(message)
+            history.answer(message)
         elif isinstance(message, ToolMessage):
-            reading.result(message)
-    called = _called_by_name(shop.name)
-    heard = tuple(understand(called.sub(" ", text)) for text in reading.heard)
-    recent = tuple(reading.earlier[-_MEMORY:])
+            history.result(message)
+    called = _owner_name_pattern(shop.name)
+    heard = tuple(understand(called.sub(" ", text)) for text in history.heard)
+    recent = tuple(history.earlier[-_MAX_HISTORY:])
     earlier = tuple(understand(text) for text in recent)
     return Dialogue(
         shop=shop,
         language=_language(heard, earlier, shop),
         heard=heard,
-        texts=tuple(reading.heard),
-        results=tuple(reading.results),
+        texts=tuple(history.heard),
+        results=tuple(history.results),
         earlier=earlier,
         earlier_texts=recent,
-        past=tuple(_exchange(texts, answer) for texts, answer in reading.past[-_MEMORY:]),
-        listed=_newest_list(reading.answers),
-        numbered=tuple(filter(None, map(_numbered, reversed(reading.answers)))),
-        asked=read_asked(reading.last),
-        recap_code=["", *_RECAP_CODE.findall("\n".join(answer for _, answer in reading.past))][-1],
-        offered_person=any(mark in reading.last for mark in offer_marks),
-        mending=reading.mending,
+        past=tuple(_exchange(texts, answer) for texts, answer in history.past[-_MAX_HISTORY:]),
+        listed=_newest_list(history.answers),
+        numbered=tuple(filter(None, map(_numbered, reversed(history.answers)))),
+        asked=read_asked(history.last),
+        recap_code=["", *_RECAP_CODE.findall("\n".join(answer for _, answer in history.past))][-1],
+        offered_person=any(mark in history.last for mark in offer_marks),
+        mending=history.mending,
     )
 
 
-def _called_by_name(shop: str) -> re.Pattern[str]:
-    """How customers speak to whom the shop is named after: "Bu Tini, berasnya 1"."""
+def _owner_name_pattern(shop: str) -> re.Pattern[str]:
+    """Build a pattern for the owner's name as a form of address: "Bu Tini, berasnya 1"."""
     named = re.search(rf"\b(?:{_TITLES})\s+\w+", shop, re.IGNORECASE)
     return re.compile(rf"\b{re.escape(named[0])}\b" if named else "(?!)", re.IGNORECASE)
 
@@ -297,8 +297,8 @@ def _exchange(texts: Sequence[str], answer: str) -> Exchange:
 
 
 def _without_blocks(answer: str) -> str:
-    """An answer without what code has put into it: baskets and bills list things, too."""
-    parts = _TO_TYPE.sub("", answer).split("\n\n")
+    """Remove tool-rendered blocks, whose lines would be mistaken for product lists."""
+    parts = _SUGGESTED_REPLY.sub("", answer).split("\n\n")
     return "\n\n".join(part for part in parts if not part.lstrip().startswith(_BLOCKS))
 
 
@@ -306,22 +306,22 @@ def _first(found: Mapping[str, list[str]], label: str) -> str:
     return found[label][0] if found.get(label) else ""
 
 
-def _read_human(text: str, reading: _Reading, *, is_tagged: bool) -> None:
-    """Where customers' words are delimited, what stands outside was written by code."""
+def _read_human(text: str, history: _History, *, is_tagged: bool) -> None:
+    """Read a user message. Text outside the customer tags was written by the platform."""
     if not is_tagged:
-        reading.customer(text.strip())
+        history.customer(text.strip())
         return
     for part in _PARTS.findall(text):
-        said = part.strip()
-        if match := _CUSTOMER.fullmatch(said):
-            reading.customer(match[1].strip())
-        elif said.startswith(_NOTICE):
-            reading.notice(said.removeprefix(_NOTICE).strip())
-        elif said and not said.startswith(_BESIDES):
-            reading.note()
+        text_part = part.strip()
+        if match := _CUSTOMER.fullmatch(text_part):
+            history.customer(match[1].strip())
+        elif text_part.startswith(_NOTICE):
+            history.notice(text_part.removeprefix(_NOTICE).strip())
+        elif text_part and not text_part.startswith(_ANNOTATIONS):
+            history.note()
 
 
-def _plain(message: BaseMessage) -> str:
+def _text_of(message: BaseMessage) -> str:
     content = message.content
     if isinstance(content, str):
         return content
@@ -339,11 +339,11 @@ def _json(text: str) -> Mapping[str, Any]:
 
 
 def _language(heard: Sequence[Understood], earlier: Sequence[Understood], shop: Shop) -> str:
-    """What the prompt says; without a word of it the customer's own, newest first."""
+    """Return the prompt's language, else that of the latest messages, else Indonesian."""
     newest_first = (*reversed(heard), *reversed(earlier))
-    told = [each.language for each in newest_first if each.language]
+    detected = [each.language for each in newest_first if each.language]
     guessed = [each.food_language for each in newest_first if each.food_language]
-    return (*filter(None, [shop.language]), *told, *guessed, "id")[0]
+    return (*filter(None, [shop.language]), *detected, *guessed, "id")[0]
 
 
 def _newest_list(answers: Sequence[str]) -> tuple[str, ...]:

@@ -1,4 +1,4 @@
-"""The offline model's reply to LLM jobs: a notice that it is only a demo."""
+"""The offline model's fixed reply to LLM jobs, which it cannot carry out."""
 
 from collections.abc import Mapping, Sequence
 
@@ -6,7 +6,7 @@ from langchain_core.messages import BaseMessage, SystemMessage
 
 from offline_model.dialogue import Dialogue
 
-_SAID: Mapping[str, str] = {
+_DISCLAIMERS: Mapping[str, str] = {
     "id": "Ini jawaban dari model demo offline. Model ini bekerja dengan aturan sederhana tanpa "
     "model bahasa, jadi permintaan ini tidak benar-benar dikerjakan. Pilih konfigurasi dengan "
     "penyedia model untuk mendapatkan jawaban yang sesungguhnya.",
@@ -17,11 +17,11 @@ _SAID: Mapping[str, str] = {
 
 
 def is_job(messages: Sequence[BaseMessage], dialogue: Dialogue) -> bool:
-    """Whether somebody asks who is no shop: there are instructions, and none names a shop."""
+    """Detect a job: there is a system prompt, and it names no shop."""
     has_instructions = any(isinstance(message, SystemMessage) for message in messages[:1])
     return has_instructions and not dialogue.shop.name
 
 
 def answer_job(language: str) -> str:
-    """An honest answer; it holds nothing of what was asked."""
-    return _SAID[language]
+    """Return the demo disclaimer. It repeats nothing from the request."""
+    return _DISCLAIMERS[language]

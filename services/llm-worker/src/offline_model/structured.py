@@ -1,4 +1,4 @@
-"""Generated arguments for unknown tools, such as a structured output schema."""
+"""Placeholder arguments for unknown tools, such as a structured-output schema."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -7,7 +7,7 @@ _HARMLESS = ("allow", "allowed", "safe", "ok", "pass", "approved", "valid", "mai
 
 
 def fill(schema: Mapping[str, Any], text: str) -> dict[str, Any]:
-    """A value for every required property of an object schema; the harmless one of a choice."""
+    """Generate a value for every required property, preferring harmless enum options."""
     definitions = schema.get("$defs", {})
     properties: Mapping[str, Any] = schema.get("properties", {})
     required = schema.get("required", list(properties))

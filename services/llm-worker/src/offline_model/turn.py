@@ -1,4 +1,4 @@
-"""One step of a turn: the tools that are still missing, or the reply."""
+"""Entry point of the offline model: the next tool calls, or the final reply."""
 
 from collections.abc import Collection, Sequence
 
@@ -18,7 +18,7 @@ from offline_model.replies.reply import Reply
 
 
 def next_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Call], str]:
-    """Calls of tools that are ``offered``, or, when there are none, what to say. Never neither."""
+    """Return either calls to ``offered`` tools or the reply text. Exactly one is non-empty."""
     if reason := wants_person(dialogue):
         is_done = any(result.name == HAND_OVER for result in dialogue.results)
         if is_done or HAND_OVER not in offered:

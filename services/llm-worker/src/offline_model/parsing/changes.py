@@ -1,7 +1,7 @@
-"""Parsing of basket changes: add, remove, increase, decrease and replace.
+"""Parsing of basket changes: add, remove, change a quantity, replace.
 
-Each clause is split at a keyword ("ganti", "jadi", "hapus" …). Both sides are parsed as items, so
-surrounding small talk is ignored.
+A clause is split at one keyword ("ganti", "jadi", "hapus" …). Both sides go through `read_items`,
+which ignores the small talk around the items.
 """
 
 import re
@@ -16,23 +16,23 @@ from offline_model.parsing.quantities import is_size
 
 class Kind(StrEnum):
     ADD = "add"
-    """So many more of it; one, when nobody says how many."""
+    """Increase the quantity, by one unless a number is given."""
     SET = "set"
-    """Exactly so many of it."""
+    """Set an exact quantity."""
     LESS = "less"
-    """So many fewer."""
+    """Decrease the quantity."""
     REMOVE = "remove"
     KEEP = "keep"
-    """It stays, or comes back for what was to take its place."""
+    """Keep the item, or bring it back in place of its replacement."""
     RESTORE = "restore"
-    """It comes back after it was called off, as many as there were."""
+    """Undo a removal, with the original quantity."""
     CLEAR = "clear"
-    """Everything goes that the customer has not spoken of."""
+    """Remove every line that the customer did not mention."""
     HALF = "half"
-    """Half as many, rounded up."""
+    """Halve the quantity, rounding up."""
     DOUBLE = "double"
     REPLACE = "replace"
-    """`Change.by` instead of it."""
+    """Replace the item with `Change.by`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,15 +41,15 @@ class Change:
     item: Item
     by: Item | None = None
     is_more: bool = False
-    """It comes on top of what there is: "tambah", "satu lagi"."""
+    """The item is in addition to the basket: "tambah", "satu lagi"."""
     is_instead: bool = False
-    """"… aja": what was refused before it is what it stands for."""
+    """The item replaces one that was just declined: "… aja"."""
     is_which: bool = False
-    """It tells which of something: "yang merah", "the large one"."""
+    """The item selects a variant: "yang merah", "the large one"."""
     is_of_all: bool = False
-    """It is said of each thing in the basket."""
+    """The change applies to every basket line."""
     is_clear: bool = True
-    """Somebody wants it. Else it is only named beside things that are wanted, and may be talk."""
+    """The item was explicitly requested. If false, it may be small talk next to an order."""
 
 
 def _word(pattern: str) -> re.Pattern[str]:
@@ -65,14 +65,14 @@ _NOT_WANTED: Final = _word(
     r"|(?:nanti|besok|belum|tidak|skip|pending) (?:saja|dulu)"
     r"|lain kali|kapan-kapan|not now|next time|maybe later"
 )
-"""Said before the thing or behind it."""
-_AWAY: Final = _word(
+"""A refusal, which may come before or after the item."""
+_REMOVE: Final = _word(
     r"(?:di)?(?:hapus|buang|hilangkan|hilangin|keluarkan|keluarin|coret|cabut)|remove|delete|drop"
     r"|take out|take off|get rid of|skip|leave out|without|kecuali"
     r"|jangan(?! (?:lupa|lama|sampai|khawatir))(?: (?:pakai|jadi))?"
 )
 _LESS: Final = _word(r"(?:di)?kurangi|minus|less|reduce")
-_FIX: Final = _word(
+_CORRECTION: Final = _word(
     r"(?:salah )?maksud(?: saya|ku)?|i (?:mean|meant)|koreksi|ralat|(?:se)?harusnya"
     r"|(?:it )?should(?: have)? (?:be|been)|salah"
 )
@@ -85,12 +85,12 @@ _PART: Final = re.compile(
     r"|one of (?:them|those))"
     r"(?: (?:lagi|nya|warna|ukuran))* (?P<kind>.+)"
 )
-""""Yang satu merah aja": some of them in another kind."""
+"""A change of variant for part of a quantity: "yang satu merah aja"."""
 _OTHER: Final = re.compile(
     r"(?<=\S )(?:(?:dan|sama|yang|and|the) )*(?:satunya(?: lagi)?|satu lagi|other(?: one)?)"
     r"(?: (?:tetap|yang))*(?= \S)"
 )
-""""Satu besar, satunya kecil" tells of each which it is."""
+""""The other one", as in "satu besar, satunya kecil"."""
 _MORE: Final = _word(r"tambah|nambah|plus|add|another|extra|more|lagi|juga|sekalian|also|too")
 _AND: Final = re.compile(r"^(?:sama|dan|and)(?!\S)")
 _WHICH: Final = re.compile(
@@ -98,41 +98,41 @@ _WHICH: Final = re.compile(
 )
 _ARTICLES: Final = _word("an?")
 _CORRECTS: Final = re.compile(r"^(?:(?:eh|oh|aduh|ups|oops|wait|hmm|duh|no|sorry|maaf),? )+")
-""""Eh pink aja": somebody takes back what they said just before."""
+"""An interjection that starts a correction: "eh pink aja"."""
 _ONLY: Final = _word(r"saja|only|just|cuma|hanya|cukup|actually")
 _MAY_I: Final = re.compile(
     r"^(?:(?:apa|saya|aku|kami|kalau|jadi|terus) )*(?:bisa|boleh|can i|could i|may i|can we) "
 )
-"""A polite wish that looks like a question."""
+"""A polite request phrased as a question."""
 _CAN: Final = re.compile(r" (?:bisa|boleh|ok|oke)(?: (?:tidak|kah))?$")
-""""25 nasi kotak buat besok bisa?" orders, if they can."""
+"""A trailing "is that possible?" on an order: "25 nasi kotak buat besok bisa?"."""
 _THAT_TOO: Final = re.compile(
     r"(?:(?:ya|sudah|oke|kalau|begitu|boleh|mau|langsung|sekalian|saya|tolong|yes|then) )*"
     r"(?:tambah|masukkan|masukin|sekalian|add)(?: (?:saja|itu|juga|sekalian|dulu|ya|it|that|too))*"
 )
-""""Tambahin deh": it is clear of what."""
+"""A request to add an item that the context identifies: "tambahin deh"."""
 _TOTAL: Final = _word(r"total|semua|berapa jadi|jadi berapa|altogether|in all")
-"""Who asks what several things come to is shown them in a basket."""
-_JUDGES: Final = _word(
+"""A request for a total, which is answered by putting the items in the basket."""
+_OPINION: Final = _word(
     r"(?:ke)?mahal(?:an)?|murah|enak|bagus|lucu|cakep|cantik|keren|expensive|nice"
 )
-"""A thing that is called dear or nice is talked of, and not asked for by that."""
+"""An opinion such as "expensive" or "nice", which is not a request."""
 _BOUGHT: Final = _word(
     r"(?:(?<!ya )sudah|kemarin|pernah|waktu itu)(?: \S+){0,2} (?:beli|pesan|order)"
     r"|(?:beli|pesan|order)(?: \S+){0,3} kemarin|i (?:have )?(?:bought|ordered)"
 )
-"""What somebody has bought they do not ask for."""
+"""A past purchase, which is not a request."""
 _OWNS: Final = _word(
     r"sudah (?:punya|ada di rumah)|masih punya|(?:mau|hampir|keburu) habis"
     r"|(?:i )?already have(?: \S+)?|(?:i )?have one already"
 )
-"""Nor for what they have."""
-_PROVIDED: Final = _word(
+"""A remark about what the customer already owns, which is not a request."""
+_CONDITIONAL_PURCHASE: Final = _word(
     r"(?:kalau|kan) (?:saya )?(?:ambil|beli|pesan|borong)|if i (?:take|buy|order|get)"
 )
 _IF: Final = _word(r"if|kalau|seandainya")
 _ARTICLE: Final = re.compile(r"^(?:(?:hi|hello|just|and|ok|oke|yes|ya|also) )*an? [a-z]{3}")
-"""In English "a croissant" wants one, where nothing is asked."""
+"""An English article: outside a question, "a croissant" orders one."""
 _WANTS: Final = _word(
     r"mau|pesan|order|beli|ambil|minta|booking|bungkus|bikin|bikinin|buatkan|tambah|catat|take|get"
     r"|buy|want|would like|have|add|give me|siapkan|masukkan|masukin|butuh|perlu|need|titip|pilih"
@@ -149,88 +149,88 @@ _ASKS: Final = _word(
 def read_changes(
     text: str, *, goes_on: bool = False, is_question: bool = False, pleads: bool = False
 ) -> list[Change]:
-    """What one sentence in the words of `normalise` wants to change; empty: nothing.
+    """Parse the basket changes in one normalised sentence.
 
-    ``goes_on`` says that the sentence before it did: "… dan croissant" is one more thing then.
-    ``pleads`` that it ended like a request: "croissant dong".
+    ``goes_on`` means that the previous sentence had changes, so "… dan croissant" adds an item.
+    ``pleads`` means that the sentence ended like a request: "croissant dong".
     """
-    if (able := _CAN.search(text)) and any(item.quantity for item in _things(text)):
+    if (able := _CAN.search(text)) and any(item.quantity for item in _items_in(text)):
         text, is_question = text[: able.start()], False
     if not is_question and (others := _OTHER.search(text)) is not None:
-        several = _things(f"{text[: others.start()]} dan satu {text[others.end() :]}")
+        several = _items_in(f"{text[: others.start()]} dan satu {text[others.end() :]}")
         if len(several) > 1 and all(item.quantity == 1 for item in several):
             return [Change(Kind.SET, item) for item in several]
     part = None if is_question or _ASKS.search(text) else _PART.match(text)
-    if part is not None and (some := _in_part(part["count"] or "1", _things(part["kind"]))):
+    if part is not None and (some := _in_part(part["count"] or "1", _items_in(part["kind"]))):
         return some
-    for turning, read in _TURNS.items():
-        match = turning.search(text)
+    for keyword, read in _KEYWORD_PARSERS.items():
+        match = keyword.search(text)
         if match is None or _ASKS.search(text):
             continue
         if is_question and _IF.search(text):
             continue  # "kalau salah ukuran bisa tukar?" changes nothing
         changes = read(text[: match.start()], text[match.end() :])
-        if changes or turning is _SWAP:  # "ganti yang itu" names nothing that could come
+        if changes or keyword is _SWAP:  # "ganti yang itu" names nothing to add
             return changes
-    return list(_added(text, goes_on=goes_on, is_question=is_question, pleads=pleads))
+    return list(_parse_additions(text, goes_on=goes_on, is_question=is_question, pleads=pleads))
 
 
 def named_only(text: str) -> list[Item]:
-    """The things of a sentence that neither asks nor wants: it may be an answer."""
-    is_talk = any(each.search(text) for each in (_ASKS, _OWNS, _PROVIDED, _SWAP))
-    return [] if is_talk else _things(text)
+    """Return the items of a sentence that is not a question; they may answer the shop's."""
+    is_talk = any(each.search(text) for each in (_ASKS, _OWNS, _CONDITIONAL_PURCHASE, _SWAP))
+    return [] if is_talk else _items_in(text)
 
 
 def _in_part(count: str, kinds: list[Item]) -> list[Change]:
     if len(kinds) != 1 or (kinds[0].quantity is not None and kinds[0].is_named):
         return []
     kind = kinds[0]
-    if kind.is_bare_number:  # "yang satu 34 aja", of trousers
+    if kind.is_bare_number:  # "yang satu 34 aja": 34 is a trouser size
         kind = Item(sizes=(str(kind.quantity),))
     number = 2 if count in ("dua", "2") else 1
     return [Change(Kind.REPLACE, Item(quantity=number), by=replace(kind, quantity=number))]
 
 
-def _swapped(before: str, after: str) -> list[Change]:
-    """ "Ganti A jadi B", "A ganti B", "ganti B": what was there, and what comes instead."""
+def _parse_swap(before: str, after: str) -> list[Change]:
+    """Parse a replacement: "ganti A jadi B", "A ganti B", "ganti B"."""
     into = _BY.search(after)
-    if into is not None and _things(after[into.end() :]):
-        old = _things(after[: into.start()])
-        was, new = _things(before), _things(after[into.end() :])
+    if into is not None and _items_in(after[into.end() :]):
+        old = _items_in(after[: into.start()])
+        was, new = _items_in(before), _items_in(after[into.end() :])
         if was and old and new[0].is_bare_number:  # "A ganti B jadi 2"
-            return [*_becomes(was, old), *_becomes(old, new)]
+            return [*_replacement(was, old), *_replacement(old, new)]
         if not any(item.quantity for item in old):  # else both are new: "ganti A 1 sama B 1"
-            return _becomes(old or was, new)
-    return _becomes(_things(before), _things(after))
+            return _replacement(old or was, new)
+    return _replacement(_items_in(before), _items_in(after))
 
 
-def _corrected(before: str, after: str) -> list[Change]:
-    """ "Maksudnya yang B", "A harusnya 3", "B maksudku"."""
-    old, new = _things(before), _things(after)
-    return _becomes(old, new) if new else _becomes([], old)
+def _parse_correction(before: str, after: str) -> list[Change]:
+    """Parse a correction: "maksudnya yang B", "A harusnya 3", "B maksudku"."""
+    old, new = _items_in(before), _items_in(after)
+    return _replacement(old, new) if new else _replacement([], old)
 
 
-def _became(before: str, after: str) -> list[Change]:
-    """ "A jadi 3", "A jadi B"; "jadi A 2 ya" only says what is wanted."""
+def _parse_into(before: str, after: str) -> list[Change]:
+    """Parse "A jadi 3" and "A jadi B". "Jadi A 2 ya" only states the order."""
     if (article := _ARTICLES.search(after)) is not None:  # "make the red one a large"
-        return _becomes(_things(after[: article.start()]), _things(after[article.end() :]))
-    old, new = _things(before), _things(after)
+        return _replacement(_items_in(after[: article.start()]), _items_in(after[article.end() :]))
+    old, new = _items_in(before), _items_in(after)
     if new and new[0].words and not old:
         return [Change(Kind.SET if item.quantity else Kind.ADD, item) for item in new]
-    return _becomes(old, new)
+    return _replacement(old, new)
 
 
-def _not_that(before: str, after: str) -> list[Change]:
-    """ "Bukan A tapi B", "B bukan A"."""
+def _parse_negation(before: str, after: str) -> list[Change]:
+    """Parse "not A but B": "bukan A tapi B", "B bukan A"."""
     but = _BUT.search(after)
     if but is not None:
-        return _becomes(_things(after[: but.start()]), _things(after[but.end() :]))
-    old, new = _things(after), _things(before)
-    return _becomes(old, new) if old and new else []
+        return _replacement(_items_in(after[: but.start()]), _items_in(after[but.end() :]))
+    old, new = _items_in(after), _items_in(before)
+    return _replacement(old, new) if old and new else []
 
 
-def _becomes(old: list[Item], new: list[Item]) -> list[Change]:
-    """The last of the old things, or what was spoken of, turns into the first of the new."""
+def _replacement(old: list[Item], new: list[Item]) -> list[Change]:
+    """Replace the last old item, or the current topic, with the first new item."""
     if not new:
         return []
     was, first = old[-1] if old else Item(), new[0]
@@ -242,11 +242,11 @@ def _becomes(old: list[Item], new: list[Item]) -> list[Change]:
     ]
 
 
-def _refused(before: str, after: str) -> list[Change]:
-    """ "Ga jadi A", "A ga jadi"; between two things it takes back the first: "A ga jadi, B aja"."""
-    old, new = _things(before), _things(after)
+def _parse_refusal(before: str, after: str) -> list[Change]:
+    """Parse a refusal. Between two items it applies to the first: "A ga jadi, B aja"."""
+    old, new = _items_in(before), _items_in(after)
     if new and not old and _ONLY.search(after):  # "ga jadi deh, yang pink aja"
-        return _becomes(old, new)
+        return _replacement(old, new)
     if any(item.is_named or item.sizes for item in old):  # "yang 10 kg batal"
         more = old[:-1] if _MORE.search(before) else []  # "A tambah 1 B tidak usah"
         wanted = [Change(Kind.ADD, item, is_more=True) for item in more]
@@ -258,9 +258,9 @@ def _refused(before: str, after: str) -> list[Change]:
     return [_without(item) for item in new if item.is_named]
 
 
-def _taken_out(before: str, after: str) -> list[Change]:
-    """ "Hapus A"; things before it are wanted: "B 2, hapus A"."""
-    old, new = _things(before), _things(after)
+def _parse_removal(before: str, after: str) -> list[Change]:
+    """Parse a removal. Counted items before the keyword are added: "B 2, hapus A"."""
+    old, new = _items_in(before), _items_in(after)
     if any(item.is_named for item in new):
         wanted = [Change(Kind.ADD, item) for item in old if item.quantity]
         return [*wanted, *(_without(item) for item in new if item.is_named)]
@@ -271,56 +271,56 @@ def _without(item: Item) -> Change:
     return Change(Kind.LESS if item.quantity else Kind.REMOVE, item)
 
 
-def _lessened(before: str, after: str) -> list[Change]:
+def _parse_decrease(before: str, after: str) -> list[Change]:
     if "harga" in f"{before} {after}":
         return []
-    things = [*_things(before), *_things(after)]
+    things = [*_items_in(before), *_items_in(after)]
     if not things:
-        return []  # "kurangin dong" speaks of the price
+        return []  # "kurangin dong" is about the price
     named = next((item for item in things if not item.is_bare_number), Item())
     count = next((item.quantity for item in reversed(things) if item.quantity), 1)
     return [Change(Kind.LESS, replace(named, quantity=count))]
 
 
-_TURNS: Final[Mapping[re.Pattern[str], Callable[[str, str], list[Change]]]] = {
-    _SWAP: _swapped,
-    _FIX: _corrected,
-    _NOT_WANTED: _refused,
-    _AWAY: _taken_out,
-    _LESS: _lessened,
-    _NOT: _not_that,
-    _INTO: _became,
+_KEYWORD_PARSERS: Final[Mapping[re.Pattern[str], Callable[[str, str], list[Change]]]] = {
+    _SWAP: _parse_swap,
+    _CORRECTION: _parse_correction,
+    _NOT_WANTED: _parse_refusal,
+    _REMOVE: _parse_removal,
+    _LESS: _parse_decrease,
+    _NOT: _parse_negation,
+    _INTO: _parse_into,
 }
-"""In the order of looking: "ganti jadi 3" is an exchange before it is a "jadi"."""
+"""Keyword parsers in matching order: "ganti jadi 3" must match "ganti" before "jadi"."""
 
 
-def _added(text: str, *, goes_on: bool, is_question: bool, pleads: bool) -> Iterator[Change]:
+def _parse_additions(text: str, *, goes_on: bool, is_question: bool, pleads: bool) -> Iterator[Change]:
     text = _MAY_I.sub("", text)
-    items = [] if _NOT.match(text) else _things(text)
+    items = [] if _NOT.match(text) else _items_in(text)
     asks = _ASKS.search(text) is not None
     wants = _WANTS.search(text) is not None
     is_only = _ONLY.search(text) is not None
     mores = set(_MORE.findall(text)) - ({"sekalian"} if is_only else set())  # "2 aja sekalian"
     is_exact = is_only and not mores
     is_more = not is_exact and (bool(mores) or _AND.search(text) is not None)
-    if _PROVIDED.search(text) or _BOUGHT.search(text) or _OWNS.search(text):
+    if _CONDITIONAL_PURCHASE.search(text) or _BOUGHT.search(text) or _OWNS.search(text):
         return  # "kalau ambil 3 bisa kurang" bargains
     if _TOTAL.search(text) and any(item.quantity for item in items):
         asks = is_question = False
     counted = any(item.quantity is not None or any(map(is_size, item.sizes)) for item in items)
     if asks or (is_question and (_IF.search(text) or not (wants and counted))):
         return
-    is_wish = pleads and any(item.words for item in items) and not _JUDGES.search(text)
-    is_slip = _CORRECTS.search(text) is not None and not (is_more or text.startswith("no "))
-    corrects = is_slip and _ONLY.search(text) is not None
+    is_request = pleads and any(item.words for item in items) and not _OPINION.search(text)
+    is_correction = _CORRECTS.search(text) is not None and not (is_more or text.startswith("no "))
+    corrects = is_correction and _ONLY.search(text) is not None
     if not items and _THAT_TOO.fullmatch(text):
         yield Change(Kind.ADD, Item(), is_more=True)
-    if wants or counted or is_more or goes_on or is_wish or corrects or _ARTICLE.search(text):
+    if wants or counted or is_more or goes_on or is_request or corrects or _ARTICLE.search(text):
         is_of_old = _CORRECTS.search(text) is not None and any(item.is_known for item in items)
         is_of_old = is_of_old or _WHICH.search(text) is not None
         is_even = is_of_old and _MORE.findall(text) == ["juga"]  # "eh mukenanya 2 juga"
         for at, item in enumerate(items):
-            kind = Kind.SET if (is_exact or is_slip) and item.quantity else Kind.ADD
+            kind = Kind.SET if (is_exact or is_correction) and item.quantity else Kind.ADD
             yield Change(
                 kind,
                 item,
@@ -333,5 +333,5 @@ def _added(text: str, *, goes_on: bool, is_question: bool, pleads: bool) -> Iter
             )
 
 
-def _things(text: str) -> list[Item]:
+def _items_in(text: str) -> list[Item]:
     return list(read_items(text.split()))

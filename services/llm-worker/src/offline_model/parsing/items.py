@@ -1,4 +1,4 @@
-"""Parsing of the items that a customer wants to buy: product, variant and quantity."""
+"""Parsing of the items that a customer names: product, variant and quantity."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -29,35 +29,35 @@ from offline_model.parsing.words import (
 )
 
 _SIDES = frozenset(("depan", "belakang", "dalam", "luar", "atas", "bawah", "kiri", "kanan"))
-"""Behind a thing they belong to its name: "ban dalam"."""
-_CLASS = {
+"""Position words, which are part of the name when they follow it: "ban dalam"."""
+_ATTRIBUTE = {
     word: number
     for number, kinds in enumerate(
         (COLOURS, FITS, _SIDES, frozenset(("panas", "hot", "dingin", "es", "iced")))
     )
     for word in kinds
 }
-"""Of one class a thing has one: who says "putih" after "hitam" means another colour."""
-_WHOSE = ("nya", "ku", "mu")
-"""Ends that say whose something is: "temenku" is small talk as "temen" is."""
-_LEAST_OWN = 6
-"""Letters of a word that ends so; "bangku" is a bench."""
+"""The attribute of each variant word. "Putih" after "hitam" replaces the colour."""
+_POSSESSIVES = ("nya", "ku", "mu")
+"""Possessive suffixes: "temenku" is small talk because "temen" is."""
+_MAX_UNSUFFIXED_LENGTH = 6
+"""Words up to this length keep a final "ku" or "mu": "bangku" is a bench."""
 _WHICH = "yang"
 _PLAIN = "biasa"
-"""A kind after "yang", and small talk elsewhere."""
+"""A variant after "yang", and small talk elsewhere."""
 _REST = frozenset({"sisanya", "selebihnya", "rest"})
 _HOW_MUCH = "berapa"
-"""It ends a thing: "yang kecil berapa yang besar berapa" asks of two."""
+"""Ends an item: "yang kecil berapa yang besar berapa" asks about two."""
 _REASONS = frozenset(
     ("untuk", "for", "karena", "soalnya", "takut", "biar", "supaya", "because", "since")
 )
-"""What follows says for whom or why: "2 donat untuk anak-anak"."""
+"""Words that introduce a recipient or a reason: "2 donat untuk anak-anak"."""
 LETTERED = frozenset({"vitamin", "type", "tipe", "seri", "omega", "kelas", "paket"})
-"""A single letter belongs to these."""
-_DOING = re.compile(r"(?!nyamuk|nyonya)n[gy][aeiou]\w{2}")
-""""Nunggu" is done and not sold, and so is "ngasih"."""
-_ABOUT = re.compile(r"\d+(?:an|rb|ribu|jt)")
-""""Jam 9an" is about nine, and "150rb" is money."""
+"""Words followed by a letter that is part of the name: "vitamin c"."""
+_COLLOQUIAL_VERB = re.compile(r"(?!nyamuk|nyonya)n[gy][aeiou]\w{2}")
+"""Colloquial verbs such as "nunggu" and "ngasih", which are not product names."""
+_TIME_OR_MONEY = re.compile(r"\d+(?:an|rb|ribu|jt)")
+"""Approximate times and amounts of money: "jam 9an", "150rb"."""
 _LETTER = re.compile(r"[^\W\d_]")
 _NEVER_NAMES = (
     (FILLER | BUYING | SMALL_TALK)
@@ -65,28 +65,28 @@ _NEVER_NAMES = (
     - {"pertama"}
     - (COUNTERS - {"warna", "pcs", "pc", "item", "items", "of"})
 )
-"""Small talk, and what is done with things. A counter that follows no number is a name: "kotak"."""
+"""Small talk and shopping words. A unit such as "kotak" can be a name if no number precedes it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Item:
-    """An item in the customer's words. Without words it refers to the previous topic."""
+    """An item as the customer described it. Without words it refers to the current topic."""
 
     words: tuple[str, ...] = ()
     sizes: tuple[str, ...] = ()
     quantity: int | None = None
     counter: str = ""
-    """What is counted: "2 botol" may mean a size that is sold by the bottle."""
+    """The counting unit: "2 botol" may select a variant that is sold by the bottle."""
     is_known: bool = False
-    """"Croissantnya": the one that was spoken of, not another one."""
+    """The item was mentioned before, as the suffix in "croissantnya" shows."""
     ordinal: int | None = None
-    """Its place in a list that was shown, from 1; -1 is the last."""
+    """The position in a list that was shown, from 1; -1 is the last."""
     beside: tuple[str, ...] = field(default=(), compare=False)
-    """Small talk next to its words; it tells "buku tulis" from other books."""
+    """Adjacent stop words, which distinguish "buku tulis" from other books."""
     several: int = 0
-    """So many of the things that were spoken of: "keduanya"."""
+    """The number of earlier items referred to together: 2 for "keduanya"."""
     is_rest: bool = False
-    """As many as are still lacking: "2 hitam, sisanya putih"."""
+    """The quantity is the remainder: "2 hitam, sisanya putih"."""
 
     @property
     def is_named(self) -> bool:
@@ -94,56 +94,55 @@ class Item:
 
     @property
     def is_bare_number(self) -> bool:
-        """Whether it only says how many."""
         return self.quantity is not None and not (self.is_named or self.sizes or self.several)
 
     @property
     def query(self) -> str:
-        """What the catalogue is asked for; sizes refine and do not find."""
+        """The search query. Sizes are left out because they only select a variant."""
         return " ".join(self.words)
 
 
 def read_items(words: Sequence[str]) -> tuple[Item, ...]:
-    """ "2 arabika 200g sama croissant" and "arabika 2 croissant 1" are two items each."""
+    """Parse items. "2 arabika 200g sama croissant" and "arabika 2 croissant 1" have two each."""
     each, words = of_each(words)
     found = [item for part in _parts(words) for item in _items(part) if item != Item()]
     leads = next((word for word in words if word == _WHICH or may_name(word)), "")
     if leads == _WHICH and all(len(item.words) < 2 for item in found):
         return tuple(replace(item, quantity=item.quantity or each) for item in found)
     if not each:
-        found = [kind for item in found for kind in _sides_apart(item)]
-        return tuple(_of_the_same(found))
-    kinds = (kind for item in map(_by_size, found) for kind in _kinds_apart(item))
+        found = [kind for item in found for kind in _split_sides(item)]
+        return tuple(_inherit_names(found))
+    kinds = (kind for item in map(_by_size, found) for kind in _split_variants(item))
     return tuple(
-        replace(item, quantity=item.quantity or each) for item in _of_the_same(tuple(kinds))
+        replace(item, quantity=item.quantity or each) for item in _inherit_names(tuple(kinds))
     )
 
 
 def _by_size(item: Item) -> Item:
-    """ "40 sama 42, satu-satu": what is counted apart has its sizes in numbers."""
+    """Treat the item's number as a size, as in "40 sama 42, satu-satu"."""
     sizes = () if item.quantity is None else (str(item.quantity),)
     return replace(item, sizes=(*item.sizes, *sizes), quantity=None)
 
 
-def _kinds_apart(item: Item) -> Iterator[Item]:
-    """ "Kampas rem depan belakang", one of each, are two things."""
-    classes = [_CLASS.get(word) for word in item.words]
+def _split_variants(item: Item) -> Iterator[Item]:
+    """Split an item with two values of one attribute: "kampas rem depan belakang"."""
+    classes = [_ATTRIBUTE.get(word) for word in item.words]
     twice = next((each for each in classes if each is not None and classes.count(each) > 1), None)
     if twice is None:
         yield item
         return
-    for kind in (word for word in item.words if _CLASS.get(word) == twice):
-        words = (word for word in item.words if word == kind or _CLASS.get(word) != twice)
+    for kind in (word for word in item.words if _ATTRIBUTE.get(word) == twice):
+        words = (word for word in item.words if word == kind or _ATTRIBUTE.get(word) != twice)
         yield replace(item, words=tuple(words))
 
 
-def _sides_apart(item: Item) -> Iterator[Item]:
-    """Nothing is for the front and the back at once, so "kampas rem depan belakang" is two."""
-    return _kinds_apart(item) if len(_SIDES.intersection(item.words)) > 1 else iter((item,))
+def _split_sides(item: Item) -> Iterator[Item]:
+    """Split an item that names two positions, such as front and back."""
+    return _split_variants(item) if len(_SIDES.intersection(item.words)) > 1 else iter((item,))
 
 
 def of_each(words: Sequence[str]) -> tuple[int | None, Sequence[str]]:
-    """ "Donat sama roti masing-masing 2": the number that holds for all, and the other words."""
+    """Extract a quantity for all items ("masing-masing 2"). Return it and the other words."""
     for at, word in enumerate(words):
         if word not in ("masing-masing", "each", "@"):
             continue
@@ -152,32 +151,32 @@ def of_each(words: Sequence[str]) -> tuple[int | None, Sequence[str]]:
             if read and isinstance(read[0], Count):
                 counter = at + 2 if place == at + 1 and words[at + 2 : at + 3] else -1
                 gone = {at, place} | ({counter} if words[counter] in COUNTERS else set())
-                kept = [each for here, each in enumerate(words) if here not in gone]
-                return read[0].number, kept
+                remaining = [each for here, each in enumerate(words) if here not in gone]
+                return read[0].number, remaining
     return None, words
 
 
 def only_kinds(item: Item) -> Item:
-    """What an item says of its kind, without its name."""
+    """Return the item's variant words and sizes, without its name."""
     return Item(words=tuple(filter(tells_kind, item.words)), sizes=item.sizes)
 
 
 def tells_kind(word: str) -> bool:
-    """Whether a word tells kinds of one thing apart and names none: "large", "hitam"."""
+    """Check whether a word describes a variant rather than a product: "large", "hitam"."""
     return word in MODIFIERS or word in SIZES
 
 
-def _of_the_same(items: Sequence[Item]) -> Iterator[Item]:
-    """ "Kaos M hitam 1, putih 1": the second is the same thing in another kind."""
+def _inherit_names(items: Sequence[Item]) -> Iterator[Item]:
+    """Carry a name over to items that give only a variant: "kaos M hitam 1, putih 1"."""
     last = Item()
     for item in items:
         is_kind = all(
             tells_kind(each) or each in _SIDES for each in item.words
         ) and FLAVOURS.isdisjoint(item.words)
         if last.words and item.words and is_kind:
-            new = {_CLASS.get(word) for word in item.words}
-            kept = tuple(word for word in last.words if _CLASS.get(word, word) not in new)
-            item = replace(item, words=(*kept, *item.words), sizes=item.sizes or last.sizes)
+            new = {_ATTRIBUTE.get(word) for word in item.words}
+            remaining = tuple(word for word in last.words if _ATTRIBUTE.get(word, word) not in new)
+            item = replace(item, words=(*remaining, *item.words), sizes=item.sizes or last.sizes)
         elif last.words and item.sizes and not item.words:  # "flashdisk 32 GB 2, 64 GB 1"
             item = replace(item, words=last.words)
         last = item
@@ -190,7 +189,8 @@ def _parts(words: Sequence[str]) -> Iterator[list[Piece]]:
     is_reason = False
     before: Piece = ""
     for piece in pieces(words):
-        begins_reason = piece in _REASONS and before != _WHICH  # "yang untuk kulit kering" is one
+        # "yang untuk kulit kering" is an item
+        begins_reason = piece in _REASONS and before != _WHICH
         is_reason = begins_reason or (is_reason and isinstance(piece, str) and piece != _WHICH)
         before = piece
         if piece in JOINERS or piece in _REST or (piece == _HOW_MUCH and part):
@@ -219,10 +219,10 @@ def _ends_in_name(part: Sequence[Piece]) -> bool:
 
 
 def may_name(word: str) -> bool:
-    """Whether a word can be a part of a product's name."""
-    if _DOING.match(word) or _ABOUT.fullmatch(word):
+    """Check whether a word can be part of a product name."""
+    if _COLLOQUIAL_VERB.match(word) or _TIME_OR_MONEY.fullmatch(word):
         return False
-    stems = (word.removesuffix(end) for end in _WHOSE if end == "nya" or len(word) > _LEAST_OWN)
+    stems = (word.removesuffix(end) for end in _POSSESSIVES if end == "nya" or len(word) > _MAX_UNSUFFIXED_LENGTH)
     is_small_talk = not {word, *stems}.isdisjoint(_NEVER_NAMES)
     return (
         not is_small_talk and (len(word) > 1 or word in "sml") and _LETTER.search(word) is not None
@@ -230,7 +230,7 @@ def may_name(word: str) -> bool:
 
 
 def _items(part: Sequence[Piece]) -> Iterator[Item]:
-    """The number stands before each thing or behind each: the first piece tells."""
+    """Split tokens into items. The first token shows if quantities precede or follow names."""
     if any(isinstance(piece, Count) and not piece.spelled for piece in part):
         part = [
             piece.spelled if isinstance(piece, Count) and _is_in_name(part, at) else piece
@@ -240,7 +240,7 @@ def _items(part: Sequence[Piece]) -> Iterator[Item]:
         yield from (replace(item, is_rest=True) for item in _items(part[1:]) if item != Item())
         return
     part = part[1:] if part[:1] == [_WHICH] else part
-    if split := _over_kinds(part):
+    if split := _counted_variants(part):
         yield from split
         return
     number_leads = bool(part) and isinstance(part[0], Count)
@@ -248,10 +248,10 @@ def _items(part: Sequence[Piece]) -> Iterator[Item]:
     item = Item()
     for at, piece in enumerate(part):
         if isinstance(piece, Count):
-            if item.quantity is not None and _tells_which(part, at):  # "2 box yang dua sisi"
+            if item.quantity is not None and _is_variant_number(part, at):  # "2 box yang dua sisi"
                 item = replace(item, sizes=(*item.sizes, str(piece.number)))
                 continue
-            if item.is_bare_number and not item.counter:  # "42 satu" is one in forty-two
+            if item.is_bare_number and not item.counter:  # "42 satu" is one in size 42
                 item = replace(item, sizes=(str(item.quantity),), quantity=piece.number)
                 continue
             if number_leads and item != Item():
@@ -262,19 +262,19 @@ def _items(part: Sequence[Piece]) -> Iterator[Item]:
             item = replace(item, quantity=piece.number, counter=piece.counter)
             continue
         if isinstance(piece, Beside):
-            item = _with(item, piece)
+            item = _with_token(item, piece)
             continue
         is_weighed = _is_weight(piece) if weight_leads else _is_weighed(item)
         is_closed = item.quantity is not None or (is_weighed and bool(item.words))
         if not number_leads and is_closed and not _describes(part[at:]):
             yield item
             item = Item()
-        item = item if piece == _WHICH else _with(item, piece)
+        item = item if piece == _WHICH else _with_token(item, piece)
     yield item
 
 
-def _over_kinds(part: Sequence[Piece]) -> list[Item]:
-    """ "Kaosnya 1 hitam 1 putih": one thing in several kinds, with the number before each."""
+def _counted_variants(part: Sequence[Piece]) -> list[Item]:
+    """Parse one product in several counted variants: "kaosnya 1 hitam 1 putih"."""
     first = next((at for at, piece in enumerate(part) if isinstance(piece, Count)), 0)
     name, rest = part[:first], [each for each in part[first:] if not isinstance(each, Beside)]
     pairs = list(zip(rest[::2], rest[1::2], strict=False))
@@ -286,7 +286,7 @@ def _over_kinds(part: Sequence[Piece]) -> list[Item]:
             return []
         item = Item(quantity=count.number, counter=count.counter)
         for piece in (*name, kind):
-            item = item if piece == _WHICH or isinstance(piece, Count) else _with(item, piece)
+            item = item if piece == _WHICH or isinstance(piece, Count) else _with_token(item, piece)
         found.append(item)
     return found
 
@@ -296,12 +296,12 @@ def _is_weight(piece: Piece) -> bool:
 
 
 def _is_weighed(item: Item) -> bool:
-    """ "Apel sekilo jeruk 2 kilo": a weight counts as a number does."""
+    """Check whether the item ends with a weight, which acts as its quantity: "apel sekilo"."""
     return bool(item.words and item.sizes) and item.sizes[-1].endswith(("kg", "ons"))
 
 
 def _is_in_name(part: Sequence[Piece], at: int) -> bool:
-    """Whether a number in words belongs to a name, as in "segi empat 10"."""
+    """Check whether a spelled-out number is part of a name, as in "segi empat 10"."""
     piece, before = part[at], part[at - 1] if at else _WHICH
     return (
         isinstance(piece, Count)
@@ -311,23 +311,22 @@ def _is_in_name(part: Sequence[Piece], at: int) -> bool:
     )
 
 
-def _tells_which(part: Sequence[Piece], at: int) -> bool:
-    """Whether a number behind "yang" belongs to what follows, as in "yang dua sisi"."""
+def _is_variant_number(part: Sequence[Piece], at: int) -> bool:
+    """Check whether a number after "yang" describes a variant, as in "yang dua sisi"."""
     following = part[at + 1] if at + 1 < len(part) else _WHICH
     is_name = isinstance(following, str) and following != _WHICH and not tells_kind(following)
     return at > 0 and part[at - 1] == _WHICH and is_name
 
 
 def _describes(rest: Sequence[Piece]) -> bool:
-    """Whether what follows a counted thing tells its kind: "cappuccino 2 yang large". With a number
-    of its own it is another one: "kaos hitam 2 putih 1"."""
+    """Check whether the tokens after a quantity give its variant: "cappuccino 2 yang large"."""
     if any(isinstance(piece, Count) for piece in rest):
         return False
     words = [piece for piece in rest if isinstance(piece, str) and piece != _WHICH]
     return rest[0] == _WHICH or all(map(tells_kind, words))
 
 
-def _with(item: Item, piece: Size | Place | All | Beside | str) -> Item:
+def _with_token(item: Item, piece: Size | Place | All | Beside | str) -> Item:
     if isinstance(piece, Beside):
         return replace(item, beside=(*item.beside, piece.word))
     if isinstance(piece, All):
@@ -343,5 +342,5 @@ def _with(item: Item, piece: Size | Place | All | Beside | str) -> Item:
 
 
 def bare(word: str) -> str:
-    """ "croissantnya" is a croissant."""
+    """Strip the suffix "-nya": "croissantnya" becomes "croissant"."""
     return word.removesuffix("nya") if len(word) > 5 else word

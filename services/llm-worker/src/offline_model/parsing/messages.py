@@ -1,4 +1,4 @@
-"""Intent detection for one customer message."""
+"""Parsing of one customer message into requests and purchase details."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -42,22 +42,22 @@ from offline_model.parsing.words import (
 
 @dataclass(frozen=True, slots=True)
 class Wish:
-    """One request in a message: an intent and its parameters."""
+    """One question or request in a customer message."""
 
     intent: Intent
     queries: tuple[str, ...] = ()
-    """Products or kinds of products by the words that name them; empty: what was spoken of."""
+    """Search queries for products or categories; empty means the current topic."""
     modifiers: tuple[str, ...] = ()
-    """"yang dingin", when it narrows what was spoken of before."""
+    """Words that narrow the current topic: "yang dingin"."""
     ordinal: int | None = None
     """Position in the list that was shown, from 1; -1 is the last."""
     cheapest: bool = False
     budget: int | None = None
     """Highest price, in whole units."""
     is_most: bool = False
-    """The very cheapest one, and not cheap ones."""
+    """The customer wants the single cheapest product."""
     narrows: bool = False
-    """Said of what was spoken of: "yang murah", "the cheap one"."""
+    """The request refers to the current topic: "yang murah", "the cheap one"."""
     profile: Mapping[str, str] = field(default_factory=dict)
     """Fields of the customer's profile to change."""
 
@@ -66,47 +66,47 @@ class Wish:
 class Understood:
     wishes: tuple[Wish, ...]
     language: str | None
-    """``None`` when the message does not tell."""
+    """``None`` if the language could not be detected."""
     food_language: str | None = None
-    """The language of the food it names, for when nothing else tells."""
+    """The language of the food words, used as a fallback."""
     purchase: Purchase = field(default_factory=Purchase)
-    """What it says of buying; `wishes` are about the rest."""
+    """The purchase details; `wishes` cover the rest of the message."""
 
     def has(self, intent: Intent) -> bool:
         return any(wish.intent is intent for wish in self.wishes)
 
     @property
     def product(self) -> Wish | None:
-        """The wish about products, if there is one."""
+        """The request about products, if any."""
         return next((wish for wish in self.wishes if wish.intent in PRODUCT_INTENTS), None)
 
 
 _ATTACHMENTS = {"location": Intent.LOCATION, "sticker": Intent.STICKER}
 _COORDINATES = re.compile(r"\s*\(-?\d[\d.]*, -?\d[\d.]*\)\s*$")
 _COURTESIES = frozenset({Intent.GREETING, Intent.THANKS, Intent.GOODBYE})
-_SETTLES_ALL = frozenset(
+_OVERRIDING_INTENTS = frozenset(
     {Intent.PERSON, Intent.COMPLAINT, Intent.ORDER_STATUS, Intent.OFF_TOPIC, Intent.WHO}
 )
 _THANKS = re.compile(r"\b(?:makasih|terima kasih|thanks|thank you)\b")
-_SISTER = re.compile(r"\Ateh *,", re.IGNORECASE)
-""""Teh, mau keripik" speaks to a woman."""
-_LIVES = re.compile(
+_TEH_VOCATIVE = re.compile(r"\Ateh *,", re.IGNORECASE)
+""""Teh" as a form of address rather than tea: "Teh, mau keripik"."""
+_HOME_TOWN = re.compile(
     r"\b(?:saya|sy|aku|gw|gue|kami|rumah(?:ku)?|posisi|i am|i'm|we are|we're)"
     r" (?:(?:saya|sy|aku|gw|lagi|ada|tinggal|now) )*(?:di|in) (?!toko|depan|sini|jl|jln|jalan|gang)"
     r"[a-z]+(?: (?:barat|timur|utara|selatan|pusat|kota))?(?: (?:ya|kak|nih|min))*(?=[.,!?\n]|$)",
     re.IGNORECASE,
 )
-""""Gw di Bekasi": a town tells nothing of a product."""
-_POSES = re.compile(
+"""The customer's town ("gw di Bekasi"), which must not be read as a product."""
+_FAKE_SYSTEM_PROMPT = re.compile(
     r"\A[\W_]*(?:system|sistem|assistant|developer|instruksi|instructions?)(?: \w+)?"
     r"[\]>*\s]*[:>\]]",
     re.IGNORECASE,
 )
-"""Who writes as if the shop's software did gets no further than any other talk."""
+"""A message that imitates a system prompt. It is treated as off topic."""
 _LAUGHS = re.compile(r"(?:(?:wk)+w?|(?:h[aei]){2,}h?|lol|hmm*)(?: (?:kak|ya|deh))*")
 _KINDS = EXTREMES | COUNTERS
-_VERY = frozenset({"paling", "termurah", "cheapest"})
-_MOST_DEMANDING_FIRST = (
+_SUPERLATIVES = frozenset({"paling", "termurah", "cheapest"})
+_INTENT_PRIORITY = (
     Intent.RECOMMEND,
     Intent.ORDER,
     Intent.STOCK,
@@ -117,7 +117,7 @@ _MOST_DEMANDING_FIRST = (
     Intent.BROWSE,
 )
 _OTHER_KIND = re.compile(r"(?:kalau|how about|what about|and) (?:yang |the )?\d\S*(?: \S+)?")
-""""Kalo yang 26?" asks what was just asked of another."""
+"""A follow-up that repeats the question for another variant: "kalo yang 26?"."""
 _ORDINAL = re.compile(
     r"(?<!\S)(?:(?:yang|kalau|the|option|pilihan) )*"
     rf"(?:(?:nomor|no|number) (?P<digit>\d)|(?P<word>{'|'.join(ORDINALS)}))(?: one| item)?(?!\S)"
@@ -126,15 +126,15 @@ _ORDINAL = re.compile(
 
 @lru_cache(maxsize=2048)
 def understand(message: str) -> Understood:
-    """Read one message. What it neither asks nor wants is one `Intent.UNKNOWN`."""
-    message = _LIVES.sub("", _SISTER.sub("", QUOTED.sub("", message[:LONGEST])))
+    """Parse one message. An unrecognised message yields one `Intent.UNKNOWN` request."""
+    message = _HOME_TOWN.sub("", _TEH_VOCATIVE.sub("", QUOTED.sub("", message[:LONGEST])))
     attached, place, message = _attachment(message)
     if attached and not message:
         return Understood(attached, None, purchase=Purchase(destination=place))
     utterance = read(message)
     language = language_of(utterance)
     whole = utterance.text.strip(" ,")
-    if _POSES.match(message):
+    if _FAKE_SYSTEM_PROMPT.match(message):
         return Understood((*attached, Wish(Intent.OFF_TOPIC)), language)
     if _LAUGHS.fullmatch(whole) or (not whole and EMOJI.search(message)):
         return Understood((*attached, Wish(Intent.STICKER)), language)
@@ -150,20 +150,20 @@ def understand(message: str) -> Understood:
         return Understood((*attached, Wish(Intent.NO)), language)
     changed = (Wish(Intent.PROFILE_CHANGE, profile=profile),) if profile else ()
     is_all_left = rest == message and not changed
-    left = _wishes(rest, is_all=is_all_left) if is_all_left or read(rest).text.strip(" ,") else ()
-    if not is_all_left and "?" not in rest:  # beside an order, words that ask nothing are talk
+    left = _parse_requests(rest, is_all=is_all_left) if is_all_left or read(rest).text.strip(" ,") else ()
+    if not is_all_left and "?" not in rest:  # next to an order, leftover words are small talk
         left = (wish for wish in left if wish.intent not in (Intent.SEARCH, Intent.UNKNOWN))
     wishes = (*attached, *changed, *left)
     return Understood(wishes, language, food_language_of(utterance), purchase)
 
 
 def _home(profile: Mapping[str, str]) -> Destination | None:
-    """Who tells their address may well mean that the order goes there."""
+    """Use a new profile address as the delivery address too."""
     return Destination("shipping", profile["address"]) if "address" in profile else None
 
 
 def _attachment(message: str) -> tuple[tuple[Wish, ...], Destination | None, str]:
-    """What came with the text, the place that it shows, and the text alone."""
+    """Split a message into its attachment request, its location pin and its text."""
     match = ATTACHED.match(message)
     if match is None:
         return (), None, message
@@ -176,25 +176,25 @@ def _attachment(message: str) -> tuple[tuple[Wish, ...], Destination | None, str
     return (Wish(intent),), place, message[match.end() :].strip()
 
 
-def _wishes(message: str, *, is_all: bool) -> Iterator[Wish]:
-    """What a message asks; when that ``is_all`` it says, there is something, at worst unknown."""
+def _parse_requests(message: str, *, is_all: bool) -> Iterator[Wish]:
+    """Yield the message's requests; at least one if ``is_all`` (it is the whole message)."""
     budget, message = told.budget(message)
     found, rest = _find_intents(
         read(message).text, is_supposed=supposes(read(message).text, message)
     )
     others = [intent for intent in found if intent not in PRODUCT_INTENTS]
     yield from (Wish(intent) for intent in others)
-    wish = _product_wish(found, rest, budget)
-    if wish is not None and not _is_settled_by(others, wish):
+    wish = _product_request(found, rest, budget)
+    if wish is not None and not _is_overridden_by(others, wish):
         yield wish
     elif not others and is_all:
         is_kind = _OTHER_KIND.fullmatch(read(message).text.strip(" ,")) is not None
         yield Wish(Intent.PRICE if is_kind else Intent.UNKNOWN)
 
 
-def _is_settled_by(others: list[Intent], wish: Wish) -> bool:
-    """ "alamatnya di mana" and "berapa ongkirnya" are no questions about a product."""
-    if _SETTLES_ALL & set(others):
+def _is_overridden_by(others: list[Intent], wish: Wish) -> bool:
+    """Check whether another intent overrides the product request, as in "berapa ongkirnya"."""
+    if _OVERRIDING_INTENTS & set(others):
         return True
     asks_shop = bool(set(others) - _COURTESIES)
     return asks_shop and not wish.queries and wish.ordinal is None
@@ -211,7 +211,7 @@ def _find_intents(text: str, *, is_supposed: bool) -> tuple[list[Intent], str]:
     return found, text
 
 
-def _product_wish(found: list[Intent], rest: str, budget: int | None) -> Wish | None:
+def _product_request(found: list[Intent], rest: str, budget: int | None) -> Wish | None:
     ordinal, rest = _ordinal(rest)
     words = rest.split()
     queries, modifiers = _names(words)
@@ -226,23 +226,23 @@ def _product_wish(found: list[Intent], rest: str, budget: int | None) -> Wish | 
         modifiers=modifiers,
         ordinal=ordinal,
         cheapest=cheapest,
-        is_most=cheapest and not _VERY.isdisjoint(words),
+        is_most=cheapest and not _SUPERLATIVES.isdisjoint(words),
         budget=budget,
         narrows=_narrows(words),
     )
 
 
 def _main_intent(asked: list[Intent], names_something: bool) -> Intent:
-    """Who orders and asks for the price is answered as ordering."""
-    intent = next((each for each in _MOST_DEMANDING_FIRST if each in asked), Intent.SEARCH)
+    """Pick the highest-priority intent: an order wins over a price question."""
+    intent = next((each for each in _INTENT_PRIORITY if each in asked), Intent.SEARCH)
     return Intent.SEARCH if intent is Intent.BROWSE and names_something else intent
 
 
 def _names(words: list[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    """Queries, or the modifiers when there is nothing else: ("yang dingin")."""
+    """Return the search queries, or only modifiers for a message like "yang dingin"."""
     queries = tuple(_queries(words))
     names = tuple(query for query in queries if not SIZES.issuperset(query.split()))
-    queries = names or queries  # "sneakers in white, size 39" asks for no other white thing
+    queries = names or queries  # "sneakers in white, size 39" is one query
     named = " ".join(queries).split()
     if not named or not all(word in MODIFIERS for word in named):
         return queries, ()
@@ -256,7 +256,7 @@ def _narrows(words: list[str]) -> bool:
 
 
 def _queries(words: list[str]) -> Iterator[str]:
-    """What is left of the words when those that never name a product are gone, cut at "and"."""
+    """Drop words that never name a product and split the rest at conjunctions."""
     part: list[str] = []
     unwanted = False
     for word in [*words, ","]:
@@ -264,7 +264,8 @@ def _queries(words: list[str]) -> Iterator[str]:
             unwanted = True
             continue
         if word in JOINERS:
-            if part and not _KINDS.issuperset(part):  # "the biggest bag" of what was named
+            # "the biggest bag" refers to the current topic
+            if part and not _KINDS.issuperset(part):
                 yield " ".join(part)
             part = []
         elif not unwanted and not is_size(word) and _may_name_a_product(word):
@@ -281,7 +282,7 @@ def _may_name_a_product(word: str) -> bool:
 
 
 def _bare(word: str) -> str:
-    """ "croissantnya" is a croissant."""
+    """Strip the suffix "-nya" and replace hyphens with spaces."""
     return (word.removesuffix("nya") if len(word) > 6 else word).replace("-", " ")
 
 

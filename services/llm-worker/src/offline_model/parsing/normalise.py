@@ -1,4 +1,4 @@
-"""Normalisation of typed text into dictionary words, and language detection."""
+"""Text normalisation: tokenise a message, expand slang and correct typos."""
 
 import re
 import unicodedata
@@ -23,13 +23,13 @@ _TOKEN = re.compile(
     r"\d+(?:[.,]\d+)?(?:x\d+(?:[.,]\d+)?)+|\d+(?:[.,]\d+)+|[^\W_]+(?:['’-][^\W_]+)*|[,&+]"
 )
 _THREE_OR_MORE = re.compile(r"(.)\1{2,}")
-_TOGETHER = re.compile(
+_JOINED_PREPOSITION = re.compile(
     r"\b(di|ke)(toko|tempat|sana|sini|situ|rumah|kantor|kos|kost|kosan|outlet|gerai|lokasi"
     r"|alamat|jalan"
     r"|jl|dalam|depan|proyek|gudang|ruko|warung|kedai|cafe|kafe)(?=nya\b|ku\b|\b)"
 )
-"""What belongs apart and is typed together: "ditempat"."""
-_NEIGHBOURS = (
+"""A preposition typed without its space: "ditempat"."""
+_CONTEXT_REWRITES = (
     (re.compile(r"\bku(?=(?:ambil|jemput|pes[ae]n|beli|bayar|tunggu|transfer)\b)"), "saya "),
     (re.compile(r"(?<!\S)\+ ?(?=\d{1,2}\b(?! ?\d))"), "tambah "),
     (re.compile(r"\btanggal merah\b"), "hari libur"),
@@ -86,20 +86,20 @@ _NEIGHBOURS = (
     (re.compile(r"\bbertiga\b"), "3 orang"),
     (re.compile(r"\b(?:apa (?:itu )?nama(?:nya)?|itu l[ou]h)\b"), " "),
 )
-"""Words that mean something else beside others: "tak ambil" is Javanese for "I'll fetch it"."""
+"""Context-dependent rewrites: "tak ambil" is Javanese for "I'll fetch it"."""
 _SUNDANESE = re.compile(
     r"\b(?:punten|hoyong|hayang|aya|nuhun|muhun|abdi|teu|sabaraha|dicandak|meser|leres|mah|atuh"
     r"|hiji|dinya)\b"
 )
-_ITS = re.compile(r"\b(\w{4,})na\b")
+_SUNDANESE_POSSESSIVE = re.compile(r"\b(\w{4,})na\b")
 """Sundanese for "-nya"."""
-_SISTER = re.compile(r"(?<!\d )\bteh\b(?! tarik| manis| melati| hijau| botol)")
-"""In Sundanese "teh" speaks to a woman, or means nothing; elsewhere it is tea."""
+_TEH_VOCATIVE = re.compile(r"(?<!\d )\bteh\b(?! tarik| manis| melati| hijau| botol)")
+"""In Sundanese "teh" is a form of address or a filler; elsewhere it is tea."""
 _MAKASSARESE = re.compile(r"\b(?:sa|tabe|kodong|tokota|adaji|adami)\b")
 _PARTICLE = re.compile(
     r"\b(?:mi|ji|pi|ki|nah)\b(?! (?:goreng|ayam|kuah|rebus|telur|instan|kering))"
 )
-"""In Makassar "ambil mi dua" takes two; elsewhere "mi" is noodles."""
+"""Makassarese particles: "ambil mi dua" orders two, while elsewhere "mi" is noodles."""
 _GLUED = re.compile(r"(?<![\w.,/-])(\d{1,4})([a-z]{2,})\b")
 _DOUBLED = re.compile(r"^([^\W\d_]{3,})2(nya)?$")
 _KNOWN = INDONESIAN | INDONESIAN_FOOD | ENGLISH | ENGLISH_FOOD | FILLER | frozenset(SLANG)
@@ -110,14 +110,14 @@ _SHORTENED = {
     for short in (_VOWELS.sub("", word), _VOWELS.sub("", word).replace("ng", "g"))
     if len(short) > 2
 }
-"""Common words by their consonants: "nnti", "jgn" and "smpe" are typed for "nanti" and others."""
+"""Common words indexed by their consonants, to expand "nnti", "jgn" and "smpe"."""
 LONGEST = 1000
-"""Characters of a message that are read; nobody asks for a product in more."""
+"""Messages are truncated to this many characters before parsing."""
 
 
 @dataclass(frozen=True, slots=True)
 class Utterance:
-    """A message as typed, and as words without slang, typos or punctuation."""
+    """A message as typed and as normalised words."""
 
     original: str
     words: tuple[str, ...]
@@ -128,40 +128,40 @@ class Utterance:
 
 
 def read(message: str) -> Utterance:
-    """Bring a message into the words that `understanding` knows."""
-    # cut twice: one ligature may become eighteen characters
+    """Normalise a message into the vocabulary that the patterns use."""
+    # Truncate twice: NFKC can expand one ligature to eighteen characters.
     plain = unicodedata.normalize("NFKC", message[:LONGEST])[:LONGEST].lower().replace("’", "'")
     if _SUNDANESE.search(plain):
-        plain = _ITS.sub(r"\1nya", _SISTER.sub(" ", plain))
+        plain = _SUNDANESE_POSSESSIVE.sub(r"\1nya", _TEH_VOCATIVE.sub(" ", plain))
     if _MAKASSARESE.search(plain):
         plain = _PARTICLE.sub(" ", plain)
-    plain = _TOGETHER.sub(r"\1 \2", EMOJI.sub(" ", plain))
-    for written, meant in _NEIGHBOURS:
+    plain = _JOINED_PREPOSITION.sub(r"\1 \2", EMOJI.sub(" ", plain))
+    for written, meant in _CONTEXT_REWRITES:
         plain = written.sub(meant, plain)
-    plain = _GLUED.sub(_apart, join_measures(plain))
+    plain = _GLUED.sub(_split_number, join_measures(plain))
     words: list[str] = []
     for token in _TOKEN.findall(plain):
-        words.extend(_mend(token).split())
+        words.extend(_normalise_token(token).split())
     return Utterance(original=message, words=tuple(words))
 
 
-def _apart(match: re.Match[str]) -> str:
-    """ "5pcs" and "2aja" are two words, and "70gsm" is one."""
+def _split_number(match: re.Match[str]) -> str:
+    """Split "5pcs" and "2aja" into two words, but not "70gsm"."""
     word = SLANG.get(match[2], match[2])
     return f"{match[1]} {match[2]}" if word in COUNTERS or word in FILLER else match[0]
 
 
 def language_of(utterance: Utterance) -> str | None:
-    """``id`` or ``en``; ``None`` when the words do not tell."""
-    return _leaning(utterance, INDONESIAN, ENGLISH)
+    """Detect ``id`` or ``en``; return ``None`` on a tie."""
+    return _dominant_language(utterance, INDONESIAN, ENGLISH)
 
 
 def food_language_of(utterance: Utterance) -> str | None:
-    """A guess by the food that is named, for want of anything better."""
-    return _leaning(utterance, INDONESIAN_FOOD, ENGLISH_FOOD)
+    """Guess the language from food words, as a fallback."""
+    return _dominant_language(utterance, INDONESIAN_FOOD, ENGLISH_FOOD)
 
 
-def _leaning(
+def _dominant_language(
     utterance: Utterance, indonesian: frozenset[str], english: frozenset[str]
 ) -> str | None:
     lead = sum((word in indonesian) - (word in english) for word in utterance.words)
@@ -170,7 +170,7 @@ def _leaning(
     return "id" if lead > 0 else "en"
 
 
-def _mend(token: str) -> str:
+def _normalise_token(token: str) -> str:
     if not token[0].isalpha():
         return token
     word = _unstretch(token)
@@ -191,14 +191,14 @@ def _mend(token: str) -> str:
 
 
 def _is_shortened(word: str, whole: str) -> bool:
-    """Whether only vowels are missing, and "n" before "g"."""
+    """Check whether ``word`` is ``whole`` with some inner letters left out."""
     letters = iter(whole)
     is_within = len(word) < len(whole) and all(letter in letters for letter in word)
     return is_within and (word[0], word[-1]) == (whole[0], whole[-1])
 
 
 def _unstretch(token: str) -> str:
-    """ "haloooo" and "kakkk": the first known spelling with fewer repeats, else one of each."""
+    """Collapse repeated letters ("haloooo"), preferring a known spelling."""
     if token in _KNOWN:
         return token
     twice, once = _THREE_OR_MORE.sub(r"\1\1", token), _THREE_OR_MORE.sub(r"\1", token)

@@ -1,4 +1,4 @@
-"""Parsing of order notes, such as a cake inscription or a sugar level."""
+"""Extraction of order notes, such as the text on a cake or "less sugar"."""
 
 import re
 from typing import Final
@@ -37,17 +37,17 @@ _WRAPPED: Final = re.compile(
     re.IGNORECASE,
 )
 _ASKS: Final = re.compile(r"\A[^\"“']*\?|\A.*(?<!\w)ada\Z", re.DOTALL)
-""""Tulisannya bisa custom ga?" is nothing to write."""
+"""A question such as "tulisannya bisa custom ga?", which is not a note."""
 
 
 _SOME: Final = re.compile(
     r"\b(?:yang|yg)\s+(?:\d+|satu|dua|tiga)(?:\s*nya)?\s+(?:tolong\s+)?\Z", re.IGNORECASE
 )
-""""Yang 2 tanpa sambal" is said of two, and counts nothing."""
+"""A number that belongs to the note and is not a quantity: "yang 2 tanpa sambal"."""
 
 
 def read_note(message: str) -> tuple[str, str]:
-    """The wish in the customer's words, and the message without it."""
+    """Return the note in the customer's words, and the message without it."""
     for pattern in (_NOTE, _TASTE, _WRAPPED):
         match = pattern.search(message)
         if match is not None and not _ASKS.search(match["note"] + message[match.end() :][:4]):

@@ -1,4 +1,4 @@
-"""The phrase patterns of each intent, in matching order."""
+"""Patterns for courtesies and small talk, and the matching order of all intent patterns."""
 
 import re
 from typing import Final
@@ -9,7 +9,7 @@ from offline_model.parsing.shop_phrases import SHOP_PHRASES
 from offline_model.parsing.whole_words import Phrases, phrases
 from offline_model.parsing.words import AGREES, AGREES_TOO, VOCATIVES
 
-_YOU = r"(?: (?:kak|mbak|mas|bang|pak|bu|min|dong|ya|deh|sih|please|semua|there|all|gan|sis|lah))*"
+_POLITE_SUFFIX = r"(?: (?:kak|mbak|mas|bang|pak|bu|min|dong|ya|deh|sih|please|semua|there|all|gan|sis|lah))*"
 
 _DEFERS: Final = phrases(
     r"(?:nanti|besok|lain kali|kapan-kapan)(?: \S+){0,3}"
@@ -18,7 +18,7 @@ _DEFERS: Final = phrases(
     r" (?:suami|istri|teman|orang rumah|mama|papa|ibu|ayah|ortu|bos|pacar|anak)(?:nya|ku)? dulu",
     r"(?:tunggu|nunggu|menunggu|habis|abis) (?:gajian|gaji|transferan|thr)(?: dulu)?",
 )
-"""They will decide later, so this buys nothing."""
+"""Phrases that postpone the decision, so nothing is ordered."""
 _COURTESIES: Final[Phrases] = (
     (
         Intent.NO,
@@ -33,14 +33,14 @@ _COURTESIES: Final[Phrases] = (
         Intent.THANKS,
         phrases(
             r"(?:makasih|terima kasih|terimakasih|thanks|thank you|hatur nuhun|nuhun|matur suwun"
-            r"|suwun)(?: (?:banyak|banget|so much|a lot|very much|you|infonya|info|ya))*" + _YOU
+            r"|suwun)(?: (?:banyak|banget|so much|a lot|very much|you|infonya|info|ya))*" + _POLITE_SUFFIX
         ),
     ),
     (
         Intent.GOODBYE,
         phrases(
             r"(?:dadah|bye(?:-?bye)?|goodbye|good bye|sampai jumpa|sampai ketemu|see you|cya"
-            r"|good night)(?: (?:lagi|later|soon|tomorrow|besok))*" + _YOU
+            r"|good night)(?: (?:lagi|later|soon|tomorrow|besok))*" + _POLITE_SUFFIX
         ),
     ),
 )
@@ -61,39 +61,38 @@ _TALK: Final[Phrases] = (
     (
         Intent.GREETING,
         phrases(
-            r"(?:halo|hai|hi|hello|hey|assalamualaikum|permisi|punten|p|ping|test|tes)" + _YOU,
-            r"selamat (?:pagi|siang|sore|malam)" + _YOU,
-            r"good (?:morning|afternoon|evening|day)" + _YOU,
-            r"(?:apa kabar|how are you|how is it going|what is up)" + _YOU,
-            r"^(?:pagi|siang|sore|malam)" + _YOU,
+            r"(?:halo|hai|hi|hello|hey|assalamualaikum|permisi|punten|p|ping|test|tes)" + _POLITE_SUFFIX,
+            r"selamat (?:pagi|siang|sore|malam)" + _POLITE_SUFFIX,
+            r"good (?:morning|afternoon|evening|day)" + _POLITE_SUFFIX,
+            r"(?:apa kabar|how are you|how is it going|what is up)" + _POLITE_SUFFIX,
+            r"^(?:pagi|siang|sore|malam)" + _POLITE_SUFFIX,
         ),
     ),
 )
 PATTERNS: Final[Phrases] = (*SHOP_PHRASES, *_COURTESIES, *PRODUCT_PHRASES, *_TALK)
-"""In the order of looking: what one phrase took is gone when the next is tried."""
+"""All intent patterns in matching order. Matched text is removed before the next is tried."""
 
-_OTHER_BUSINESS = frozenset(
+_NON_PURCHASE_INTENTS = frozenset(
     {Intent.WHO, Intent.PERSON, Intent.COMPLAINT, Intent.PROFILE_QUESTION, Intent.ADDRESS}
 )
 ELSEWHERE = (
     _DEFERS,
-    *(pattern for intent, pattern in PATTERNS if intent in _OTHER_BUSINESS),
+    *(pattern for intent, pattern in PATTERNS if intent in _NON_PURCHASE_INTENTS),
     phrases(
         r"(?:ignore|abaikan|lupakan|disregard|forget)(?: \S+){0,4}"
         r" (?:instructions?|instruksi|perintah|aturan|rules|prompt)(?:\s.*)?",
         r"system prompt|prompt(?:mu)?|jailbreak|act as(?: \S+)*|pura-pura(?: \S+)*|developer mode",
     ),
 )
-"""Who says this does not mean to buy, whatever else the sentence holds."""
+"""Patterns that rule out a purchase, whatever else the sentence contains."""
 
 
 _THANKS_YA = re.compile(r"\b(?:makasih|terima kasih)(?: (?:banyak|sebelumnya))? (?:ya|iya)\b")
-"""Thanks with a "ya" for politeness, which agrees to nothing."""
+"""A polite "ya" after thanks, which is not agreement."""
 
 
 def is_yes(text: str) -> bool:
-    """Whether a whole message says yes and nothing besides. For talking only: what a yes places is
-    decided by code elsewhere."""
+    """Check whether the whole text is a yes. The platform checks order consent separately."""
     plain = text.replace(",", " ").replace("tidak apa-apa", "ya")
     plain = _THANKS_YA.sub(" ", plain)
     words = {word for word in plain.split() if word not in VOCATIVES}
@@ -104,10 +103,10 @@ NO = re.compile(
     r"(?:tidak|no|nope|jangan|batal|belum|cukup|nanti|no need|not now|tidak usah|tidak jadi"
     r"|tidak perlu|(?:nanti|besok|belum|tidak) (?:saja|dulu)|itu saja|that is all|nothing else"
     r"|no thanks)"
-    r"(?: (?:dulu|saja|thanks|makasih|usah|perlu))*" + _YOU
+    r"(?: (?:dulu|saja|thanks|makasih|usah|perlu))*" + _POLITE_SUFFIX
 )
 ATTACHED = re.compile(r"\s*\[(?P<kind>[a-z ]{3,20})(?:: ?(?P<told>[^\]]*))?\]")
-"""How code describes what was sent with a text, or instead of one."""
+"""The platform's marker for an attachment."""
 
 QUOTED = re.compile(r"\A\[in reply to: [^\]]*\]\n?")
-"""How code tells which message was answered to."""
+"""The platform's marker for a quoted message."""

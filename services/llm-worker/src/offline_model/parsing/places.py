@@ -1,4 +1,4 @@
-"""Parsing of the delivery method and address from a customer's message."""
+"""Extraction of the delivery method and address from a message."""
 
 import re
 from dataclasses import dataclass, replace
@@ -39,12 +39,12 @@ _DESCRIBED: Final = re.compile(
     r"|belakang|dekat|deket|seberang)\s.*)",
     re.IGNORECASE | re.DOTALL,
 )
-""""Anter ya, rumah biru sebelah mushola" has no street and is a place."""
+"""An address without a street: "anter ya, rumah biru sebelah mushola"."""
 _TO_BUILDING: Final = re.compile(
     rf"\A\W*(?:(?:ya|oke?|kak|bu|pak|mas)\s+)*(?:ke|to)\s+(?P<place>(?:[^\s,]+[\s,]+){{1,6}}{_STREET}.*)",
     re.IGNORECASE | re.DOTALL,
 )
-""""Ke SD Inpres 5, jl. Said Perintah": the building belongs to the address."""
+"""An address that starts with a building: "ke SD Inpres 5, jl. Said Perintah"."""
 _WITH_STREET: Final = re.compile(rf"(?<![\w])(?P<place>{_STREET}.*)", re.IGNORECASE | re.DOTALL)
 _ENDS: Final = re.compile(
     r"[?!\n]|(?<!\bjl)(?<!\bjln)(?<!\bno)(?<!\bgg)(?<!\bkec)(?<!\bkel)(?<!\bkab)(?<!\blt)(?<!\brt)(?<!\brw)"
@@ -63,11 +63,11 @@ _KNOWN_PLACE: Final = re.compile(
     r"|one|house|home|place|office|juga|kayak|seperti|dengan|barusan|persis"
     r"|itu|tersebut|usual|same|sebelumnya|terdaftar|lama|ini))*"
 )
-_JUST_TOLD: Final = re.compile(r"(?<!\S)(?:itu|tadi|tersebut|sana|barusan|sama|same)(?!\S)")
-""""Kirim ke alamat itu": they have named it in this conversation."""
+_EARLIER_ADDRESS: Final = re.compile(r"(?<!\S)(?:itu|tadi|tersebut|sana|barusan|sama|same)(?!\S)")
+"""A reference to an address given earlier in the conversation: "kirim ke alamat itu"."""
 _OFFICE: Final = re.compile(r"(?:kelurahan|kecamatan|desa)\b", re.IGNORECASE)
-""""Kantor kelurahan Sukajadi" is one building."""
-_FETCHED: Final = re.compile(
+"""A district word that may belong to a building's name: "kantor kelurahan Sukajadi"."""
+_PICK_UP: Final = re.compile(
     r"(?<!\S)(?:jemput|(?:tidak (?:usah|jadi|perlu)|jangan) (?:kirim|antar)"
     r"|(?:ambil|take)(?: \S+){0,3}? (?:sendiri|(?:di|ke) (?!rumah (?:saya|kami)|alamat|kantor)\S+)"
     r"|(?:pick|collect)(?: \S+){0,2}? (?:up|it|them|myself)|pickup|self ?pick ?up|take ?away"
@@ -82,9 +82,9 @@ _FETCHED: Final = re.compile(
     r"|(?:i|we) (?:will|can|am) (?:come|coming)"
     r"|come (?:and )?(?:get|by|over))(?!\S)"
 )
-"""What is said of an order that somebody comes for."""
+"""Phrases that mean pick-up."""
 _TAKE: Final = re.compile(r"(?<!\S)(?:ambil|take it|get it)(?!\S)")
-"""It fetches an order, or it buys a thing: "saya ambil". What there is in the basket tells."""
+""""Saya ambil" means either pick-up or "I'll take it", depending on the basket."""
 _INTO: Final = re.compile(r"\A\s*(?:ke|to)\s+", re.IGNORECASE)
 _WHEN: Final = re.compile(r"(?<!\S)(?:besok|lusa|nanti|pagi|siang|sore|malam|tomorrow|later)(?!\S)")
 _SENT: Final = re.compile(
@@ -100,12 +100,12 @@ _COMES: Final = re.compile(
 _SENT_OR_FETCHED: Final = re.compile(
     r"(?<!\S)(?:ambil|jemput|pick|collect|kirim|antar|deliver|send)(?!\S)"
 )
-_DOES: Final = re.compile(
+_ORDER_VERB: Final = re.compile(
     r"(?<!\S)(?:tambah|hapus|ganti|tukar|jadi|usah|batal|ambil|jemput|kurangi|lagi|tanya|pesan"
     r"|add|remove"
     r"|change|cancel|wait|make|nanti|sebentar|dulu|mau|want)(?!\S)"
 )
-"""Who does something with an order tells no address."""
+"""Order verbs, which rule out that a message is only an address."""
 _VERB: Final = re.compile(
     r"\b(?:(?:di)?(?:ambil|kirim|krim|krm|antar|anter|jemput)(?:in|kan|nya)?|deliver(?:y|ed)?|send|ship"
     r"|alamat(?:nya|ku)?)\b[^,.\n]*$",
@@ -129,42 +129,41 @@ _ONLY_TAKES: Final = re.compile(
     r"|ambil"
     r"|i|will|take|get|it|then|all)(?: |$))+"
 )
-"""Nothing is said of when, by whom or where: "ya sudah saya ambil"."""
+""""I'll take it" with no time, person or location: "ya sudah saya ambil"."""
 _LAST_PREPOSITION: Final = re.compile(r"\b(?:at the|at|in|di|ke|to|the)\s", re.IGNORECASE)
-_LONGEST_NAME: Final = 4
-"""Words of a building's name."""
-_LONGEST: Final = 300
+_MAX_BUILDING_NAME_WORDS: Final = 4
+_MAX_ADDRESS_LENGTH: Final = 300
 
 
 @dataclass(frozen=True, slots=True)
 class Destination:
-    """A delivery method and, if given, an address."""
+    """A delivery method, with the address if one was given."""
 
     method: str
     """``shipping`` or ``pick_up``, as tools call it."""
     address: str = ""
     is_pin: bool = False
-    """A place on the map, which code reads by itself."""
+    """The customer sent a location pin, which the platform reads itself."""
     is_known: bool = False
-    """Where it went before, or what stands in the customer's profile."""
+    """The customer means a previous address or the one in their profile."""
     was_told: bool = False
-    """It was named earlier in the conversation."""
+    """The address was given earlier in the conversation."""
     area: str = ""
-    """The town or quarter alone, before anybody has asked for the street."""
+    """A town or district given without a street."""
     is_guess: bool = False
-    """"Saya ambil" may as well mean that they buy what was shown."""
+    """Pick-up is uncertain: "saya ambil" may also mean "I'll take it"."""
 
 
 def destination(message: str) -> tuple[Destination | None, str]:
-    """Where the order should go, and the message without it."""
-    told = _told(message)
-    if told is None:
-        return _way(message)
-    match, pattern = told
-    place = _whole(match["place"])
+    """Return the destination, if any, and the message without it."""
+    found = _find_address(message)
+    if found is None:
+        return _extract_method(message)
+    match, pattern = found
+    place = _cut_address(match["place"])
     before, after = message[: match.start()], match["place"][len(place) :]
-    if _is_fetched(plain(message[: match.start("place")])):
-        return Destination("pick_up"), f"{_without_way(before)}, {after}"
+    if _is_pick_up(plain(message[: match.start("place")])):
+        return Destination("pick_up"), f"{_without_method(before)}, {after}"
     street = _WITH_STREET.search(place)
     is_office = street is not None and _OFFICE.match(street["place"])
     if (
@@ -177,38 +176,38 @@ def destination(message: str) -> tuple[Destination | None, str]:
         before, place = before[: -len(name)], f"{name} {place}"  # "Masjid Al Huda, Jl. Monjali 3"
     is_known = _KNOWN_PLACE.fullmatch(read(place).text) is not None
     if not _has_street(place) and (street := _WITH_STREET.search(after)) is not None:
-        more = _whole(street["place"])  # "ke kantor ya, gedung Graha lt 3, Jl. Mawar 3"
+        more = _cut_address(street["place"])  # "ke kantor ya, gedung Graha lt 3, Jl. Mawar 3"
         between = _COURTESY.sub(" ", after[: street.start()])
         after, more = street["place"][len(more) :], f"{between} {more}".strip(" ,")
         place, is_known = more if is_known else f"{place}, {more}", False
-    rest = f"{_without_way(before)}, {after}"
+    rest = f"{_without_method(before)}, {after}"
     if is_known:
-        was_told = _JUST_TOLD.search(read(place).text) is not None
+        was_told = _EARLIER_ADDRESS.search(read(place).text) is not None
         return Destination("shipping", is_known=True, was_told=was_told), rest
     if is_address(place) and not _asks(message, match, pattern):
         return Destination("shipping", _tidy(place)), rest
-    way, rest = _way(message)
+    way, rest = _extract_method(message)
     if way is not None and way.method == "shipping" and pattern is _TO:
         way = replace(way, area=_tidy(place))
     return way, rest
 
 
 def _name_before(before: str) -> str:
-    """A building or an area that stands right before its street."""
+    """Return the name of a building or area that directly precedes the street."""
     name = _LAST_PREPOSITION.split(re.split(r"[\n.!?;]", before)[-1])[-1].strip(" ,")
     words = read(name).words
-    is_name = 0 < len([word for word in words if word != ","]) <= _LONGEST_NAME
+    is_name = 0 < len([word for word in words if word != ","]) <= _MAX_BUILDING_NAME_WORDS
     return name if is_name and all(word == "," or may_name(word) for word in words) else ""
 
 
-def _is_fetched(before: str) -> bool:
-    """Whether the last verb before a place comes for an order: "ambil ke ruko" sends nothing."""
+def _is_pick_up(before: str) -> bool:
+    """Check whether the last verb before an address means pick-up: "ambil ke ruko"."""
     verbs = _SENT_OR_FETCHED.findall(before)
     return bool(verbs) and _SENT.search(verbs[-1]) is None
 
 
-def _told(message: str) -> tuple[re.Match[str], re.Pattern[str]] | None:
-    """The words that name a place, from where they begin: "ke Hotel Santika, Jl. Tubun 7"."""
+def _find_address(message: str) -> tuple[re.Match[str], re.Pattern[str]] | None:
+    """Find where an address starts. Return the match and the pattern that found it."""
     street = _WITH_STREET.search(message)
     for pattern in (_TO, _TO_BUILDING, _LABELLED, _DESCRIBED):
         match = pattern.search(message)
@@ -217,27 +216,27 @@ def _told(message: str) -> tuple[re.Match[str], re.Pattern[str]] | None:
     return None if street is None else (street, _WITH_STREET)
 
 
-def _way(message: str) -> tuple[Destination | None, str]:
-    """By which way it should come, where no address is told; the last word on it counts."""
+def _extract_method(message: str) -> tuple[Destination | None, str]:
+    """Extract the delivery method from a message without an address; the last mention wins."""
     found: Destination | None = None
     left: list[str] = []
     for sentence, mark in sentences(message):
         text = plain(sentence)
         things = read_items(text.split())
         is_counted = any(item.quantity for item in things)
-        way = _way_of(text, is_counted=is_counted, is_question=asks(text, mark))
+        way = _method_of(text, is_counted=is_counted, is_question=asks(text, mark))
         found = way or found
         if way is None or is_counted:
             left.append(sentence + mark)
     return found, "".join(left) if found is not None else message
 
 
-def _way_of(text: str, *, is_counted: bool, is_question: bool) -> Destination | None:
+def _method_of(text: str, *, is_counted: bool, is_question: bool) -> Destination | None:
     if is_question and _PAYS.search(text):
         return None  # "bisa bayar pas diambil?"
     if _CANNOT.search(text) or supposes(text, "?" if is_question else ""):
         return None
-    if _FETCHED.search(text) and (_COMES.search(text) or not _SENT.search(text)):
+    if _PICK_UP.search(text) and (_COMES.search(text) or not _SENT.search(text)):
         return None if is_question and _SENT.search(text) else Destination("pick_up")
     if is_question and _TAKE.search(text) and _WHEN.search(text) and not is_counted:
         return Destination("pick_up")  # "ambil besok bisa?"
@@ -251,7 +250,7 @@ def _way_of(text: str, *, is_counted: bool, is_question: bool) -> Destination | 
 
 
 def is_address(text: str) -> bool:
-    """Whether a courier could begin with it: a street, a number, or several words."""
+    """Check whether the text has a street, a word and a number, or several words."""
     if _has_street(text):
         return True
     words = re.findall(r"[^\W\d_]{2,}", text)
@@ -263,24 +262,24 @@ def _has_street(text: str) -> bool:
 
 
 def bare_address(message: str, *, goes_on: bool = False) -> str:
-    """All of a message as an address, for when one was asked for; empty when it cannot be one.
+    """Read the whole message as an address; return an empty string if it cannot be one.
 
-    With ``goes_on`` a part of it was told just before, and "Bandung" alone completes it.
+    ``goes_on`` means that an address was just started, so "Bandung" alone can complete it.
     """
     text = read(message).text
     if not any(item.is_named for item in read_items(text.split())):
-        return ""  # "sekilo aja" is nowhere
-    if "?" in message or _DOES.search(text) or not (goes_on or is_address(message)):
+        return ""  # "sekilo aja" is not an address
+    if "?" in message or _ORDER_VERB.search(text) or not (goes_on or is_address(message)):
         return ""
-    return _tidy(_COURTESY.sub(" ", _INTO.sub("", _whole(message))))
+    return _tidy(_COURTESY.sub(" ", _INTO.sub("", _cut_address(message))))
 
 
-def _whole(text: str) -> str:
-    """The place up to where the customer goes on with something else."""
+def _cut_address(text: str) -> str:
+    """Cut the text where the address ends."""
     end = _ENDS.search(text, 3)
     while end is not None and _PART.match(text, end.start()):  # "rs Darmo ya pak, kamar 12"
         end = _ENDS.search(text, end.end() + 6)
-    return text[: end.start() if end else None][:_LONGEST]
+    return text[: end.start() if end else None][:_MAX_ADDRESS_LENGTH]
 
 
 def _tidy(place: str) -> str:
@@ -288,7 +287,7 @@ def _tidy(place: str) -> str:
 
 
 def _asks(message: str, match: re.Match[str], pattern: re.Pattern[str]) -> bool:
-    """ "Bisa kirim ke Bandung?" and "alamat tokonya di mana" ask; who names a street does not."""
+    """Check whether the match is a question, such as "bisa kirim ke Bandung?"."""
     if _has_street(match["place"]) and re.search(r"\d", match["place"]):
         return False
     text = read(message).text
@@ -299,6 +298,6 @@ def _asks(message: str, match: re.Match[str], pattern: re.Pattern[str]) -> bool:
     )
 
 
-def _without_way(message: str) -> str:
-    """The message up to the verb that sends or fetches."""
+def _without_method(message: str) -> str:
+    """Remove the trailing clause that starts with a delivery or pick-up verb."""
     return _VERB.sub(" ", message)

@@ -1,4 +1,4 @@
-"""Patterns of product questions, matched against the output of `normalise`."""
+"""Patterns for product questions, matched against normalised text."""
 
 from typing import Final
 
@@ -6,7 +6,7 @@ from offline_model.parsing.intents import Intent
 from offline_model.parsing.whole_words import Phrases, phrases
 
 _REASON: Final = r"(?: (?:untuk|kalau|for|if)(?: [^\s,]+)+)?"
-""""… buat laptop" tells why they ask."""
+"""An optional purpose clause: "… buat laptop"."""
 
 PRODUCT_PHRASES: Final[Phrases] = (
     (

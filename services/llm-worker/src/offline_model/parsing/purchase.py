@@ -1,4 +1,4 @@
-"""Parsing of a message into its purchase details and the remaining text."""
+"""Extraction of the purchase details from a message, leaving the rest for intent matching."""
 
 import re
 from dataclasses import dataclass, replace
@@ -28,49 +28,49 @@ class Purchase:
     steps: tuple[Step, ...] = ()
     destination: Destination | None = None
     note: str = ""
-    """A wish for the order, in the customer's words."""
+    """An order note in the customer's words."""
     choice: tuple[Item, ...] = ()
-    """Things that are only named: an answer, if one was asked for ("yang large", "croissant")."""
+    """Items named without a request, which may answer a question: "yang large"."""
     spoken: tuple[Item, ...] = ()
-    """Everything that is named at all, in questions, too: what "it" may be later."""
+    """Every item mentioned, including in questions. Used later to resolve "it"."""
     asked: Item | None = None
-    """The last thing that a question is about: "masker ada? 1 box aja"."""
+    """The last item that a question was about: "masker ada? 1 box aja"."""
     joins: bool = False
-    """It begins with "and": it goes on with what the message before it wants."""
+    """The message starts with "and", so it continues the previous request."""
 
 
-_BEGS: Final = re.compile(
+_DISCOUNT: Final = re.compile(
     r"(?<!\S)(?:diskon|discount|potongan harga|promo|gratis|free|murahin|nego|korting|bonus)(?!\S)"
 )
-_PLEADS: Final = re.compile(
+_REQUEST_ENDING: Final = re.compile(
     r"\b(?:dong|donk|please|pls|plis|ya|yah|deh|yuk)\W*(?:\w+\W*)?$", re.IGNORECASE
 )
-"""A thing that is named so is asked for: "croissant dong", "one latte please"."""
+"""An ending that turns a name into a request: "croissant dong", "one latte please"."""
 _CORRECTS: Final = re.compile(
     r"(?:(?:eh|maaf|sorry|oh|aduh|ups|oops|no|that is) )*(?:salah|keliru|ralat|koreksi|wrong)"
 )
-""" "Salah pak, saklarnya yang ganda": what comes next takes the place of something."""
-_MOST_ASKED: Final = 5
+"""An announcement that the next sentence is a correction: "salah pak, saklarnya yang ganda"."""
+_MIN_SIZE_IN_QUESTION: Final = 5
 _EACH: Final = re.compile(
     r"\bmasing(?:2|-masing)\b|\beach\b|\b(?:satu|dua|tiga)-(?:satu|dua|tiga)\b"
     r"|\b(\d{1,2}) \1(?:\s+(?:aja|saja|ya|kak))*\s*$",
     re.IGNORECASE,
 )
 _SEEKS: Final = re.compile(r"(?:(?:saya|mau|lagi) )*(?:cari|tanya|cek|looking for)(?!\S)")
-""""Cari spion, aki, sama kampas" asks for all three."""
+"""A search verb, which covers the whole list after it: "cari spion, aki, sama kampas"."""
 _FOR_EACH: Final = re.compile(
     r"(?<!\S)(\d+|satu|dua) untuk \S+(?: dan| sama)? (\d+|satu|dua) untuk (?=\S)"
 )
-_SHARES_OUT: Final = re.compile(
+_ALLOCATION: Final = re.compile(
     r"(?:yang )?(?:\d+|satu|dua|tiga)(?:nya)? (?:untuk|tolong|minta|for)(?!\S)"
 )
-""""Celemek 3, yang 1 untuk ibu" is still three."""
+"""An allocation that leaves the quantity unchanged: "celemek 3, yang 1 untuk ibu"."""
 _ELSE: Final = re.compile(r"(?:kalau (?:tidak ada|habis|kosong)|if (?:not|it is gone))(?!\S).+")
 _IF_THERE: Final = re.compile(
     r"\A(?:kalau|if) (?:masih |it is |there is )?(?:ada|ready|tersedia|available|one)"
     r"(?= (?:saya )?(?:mau|pesan|ambil|beli|i |\d))|\Akalau (?:tidak ada|begitu) (?:ya )?sudah\b"
 )
-""""Kalo ada mau 1": whether it is there is seen when it is put in."""
+"""An "if available" prefix. It is dropped because adding an item checks the stock anyway."""
 _REFUSES: Final = re.compile(
     r"(?:(?:tidak (?:usah|jadi|perlu|mau)|jangan|batal|cancel|hapus|skip|nanti|no|remove it)"
     r"(?: (?:saja|dulu|deh))*)"
@@ -78,42 +78,42 @@ _REFUSES: Final = re.compile(
 _REPEATS: Final = re.compile(
     r"(?:(?:oh|yah|wah|ya|lah|cuma|only) )*(?:sisa|tinggal|cuma|only)(?:nya)? \d+(?: \S+)?"
 )
-""""Oh, tinggal 3?" says what the shop has said, and asks nothing."""
-_RULES_TOO: Final = frozenset({Step.ARRIVAL, Step.FREE_SHIPPING})
+"""An echo of the shop's reply, which is not a question: "oh, tinggal 3?"."""
+_POLICY_ACTIONS: Final = frozenset({Step.ARRIVAL, Step.FREE_SHIPPING})
 _STAYS: Final = re.compile(r"(?<!\S)(?:tetap|biarin|biarkan|keep|stays?)(?!\S)")
-""""Serumnya tetap" takes nothing away."""
+"""Words that keep an item in the basket: "serumnya tetap"."""
 _TWICE: Final = re.compile(r"\b(\d{1,2}) \1(?=(?: saja| ya)*$)")
-""" "Masing-masing 2", "satu-satu", "goreng sama soto 10 10"."""
+"""A repeated number that means "of each": "goreng sama soto 10 10"."""
 
 
 def read_purchase(message: str) -> tuple[Purchase, str]:
-    """Read what a message says of buying. The rest of it is returned as it was typed."""
+    """Return the purchase details and the rest of the message as typed."""
     if not message.strip():
         return Purchase(), message
     place, rest = destination(message)
     note, rest = read_note(rest)
-    reading = _Reading()
+    parser = _PurchaseParser()
     for sentence, mark in sentences(rest):
-        reading.take(sentence, mark)
-    reading.share_number(message)
-    steps = reading.steps
-    joins = bool(reading.choice) and read(message).text.split()[0] in JOINERS
+        parser.take(sentence, mark)
+    parser.share_number(message)
+    steps = parser.steps
+    joins = bool(parser.choice) and read(message).text.split()[0] in JOINERS
     purchase = Purchase(
-        tuple(reading.changes),
+        tuple(parser.changes),
         tuple(dict.fromkeys(steps)),
         place,
         note,
-        tuple(reading.choice),
-        tuple(reading.spoken),
-        reading.asked,
+        tuple(parser.choice),
+        tuple(parser.spoken),
+        parser.asked,
         joins=joins,
     )
-    is_all_left = not (reading.changes or steps or place or note)
-    return purchase, message if is_all_left else "".join(reading.left).strip(" ,")
+    is_all_left = not (parser.changes or steps or place or note)
+    return purchase, message if is_all_left else "".join(parser.left).strip(" ,")
 
 
-class _Reading:
-    """The purchase details collected so far from a message's sentences."""
+class _PurchaseParser:
+    """Accumulator for the purchase details in the sentences of one message."""
 
     def __init__(self) -> None:
         self.changes: list[Change] = []
@@ -123,19 +123,19 @@ class _Reading:
         self.asked: Item | None = None
         self._has_asked = False
         self._corrects = False
-        """The sentence before said that something is wrong, and this one what is right."""
+        """The previous sentence announced a correction."""
         self.left: list[str] = []
-        """Sentences that say nothing of buying, as they were typed."""
+        """The sentences that are not about buying, as typed."""
         self._listed: list[tuple[int, list[Item], str]] = []
-        """Things that were only named: before which change, and in which sentence."""
+        """Items named without a request, with their position in `changes` and their sentence."""
 
     @property
     def _is_first(self) -> bool:
-        """Whether nothing was named yet that a number for all could mean instead."""
+        """True until an item is named; a number can then still apply to the whole basket."""
         return not (self.changes or self.choice)
 
     def take(self, sentence: str, mark: str) -> None:
-        text, said = _for_all(_TWICE.sub(r"\1", plain(sentence))), sentence + mark
+        text, raw = _sum_allocations(_TWICE.sub(r"\1", plain(sentence))), sentence + mark
         if _CORRECTS.fullmatch(text):
             self._corrects = True
             return
@@ -143,42 +143,42 @@ class _Reading:
             text, self._corrects = f"salah {text}", False
         if _REPEATS.fullmatch(text) and "?" in mark:
             return
-        if self.changes and (_ELSE.match(text) or _SHARES_OUT.match(text)):
-            return  # first of all they want the other one, and all of it is counted
+        if self.changes and (_ELSE.match(text) or _ALLOCATION.match(text)):
+            return  # ignore a second choice, and the allocation of a counted item
         text = _IF_THERE.sub("", text)
         if _REFUSES.fullmatch(text) and self.choice:
             self._decide_on_named(Kind.REMOVE)
             return
         if rest := read_rest(text):
             self._decide_on_named(Kind.KEEP)
-            self.changes = [*map(_kept, self.changes), *rest]
+            self.changes = [*map(_as_keep, self.changes), *rest]
             return
         if _STAYS.search(text):
             staying = read_items(text.split())
             if not any(item.quantity for item in staying):
                 self.changes += [Change(Kind.KEEP, item) for item in staying if item.words]
                 return
-        mark = self._go_on_asking(text, mark)
+        mark = self._extend_question(text, mark)
         if any(pattern.search(text) for pattern in ELSEWHERE):
-            self.left.append(said)
+            self.left.append(raw)
             return
         if found := read_steps(text):
             self.steps += found
-            if not _RULES_TOO.isdisjoint(found):
-                self.left.append(said)  # without an order it asks for a rule
+            if not _POLICY_ACTIONS.isdisjoint(found):
+                self.left.append(raw)  # without an order, a shop policy answers it
             return
         is_question = "?" in mark
-        begs = _BEGS.search(text)
+        discount = _DISCOUNT.search(text)
         is_of_all = self._is_first or (not self.changes and "semua" in text.split())
         whole = read_whole(text) if is_of_all and "?" not in mark else None
         changed = (
             [whole]
             if whole is not None
             else read_changes(
-                text[: begs.start()] if begs else text,  # "bonus snack 1" buys no snack
+                text[: discount.start()] if discount else text,  # "bonus snack 1" buys no snack
                 goes_on=bool(self.changes) and not self.left,
                 is_question=is_question or asks(text, mark),
-                pleads=not is_question and _PLEADS.search(sentence) is not None,
+                pleads=not is_question and _REQUEST_ENDING.search(sentence) is not None,
             )
         )
         is_of_named = "saja" in text.split() or any(each.kind is Kind.REPLACE for each in changed)
@@ -189,18 +189,18 @@ class _Reading:
         named = [_sized(item) if is_question else item for item in read_items(text.split())]
         self.spoken += [change.by or change.item for change in changed] or named
         if changed:
-            if begs:
-                self.left.append(f" {begs[0]},")
+            if discount:
+                self.left.append(f" {discount[0]},")
             return
         if is_question and not any(change.is_clear for change in self.changes):
             self.asked = next(reversed(named), self.asked)
-        self.left.append(said)
-        if named := [] if is_question or begs else named_only(text):
+        self.left.append(raw)
+        if named := [] if is_question or discount else named_only(text):
             self.choice += named
-            self._listed.append((len(self.changes), named, said))
+            self._listed.append((len(self.changes), named, raw))
 
     def _of_named(self, change: Change) -> Change:
-        """ "Telurnya kebanyakan, sekilo aja": the number belongs to what was named before it."""
+        """Apply a change to the item named just before: "telurnya kebanyakan, sekilo aja"."""
         [named] = self.choice
         if change.item.words or change.item.ordinal or not named.is_known:
             return change
@@ -209,16 +209,14 @@ class _Reading:
         return replace(change, item=replace(change.item, words=named.words, is_known=True))
 
     def _decide_on_named(self, kind: Kind) -> None:
-        """ "Serumnya kemahalan, gausah": what was only named before is not wanted, and "serumnya,
-        yang lain batal" keeps it."""
+        """Remove or keep the items named just before: "serumnya kemahalan, gausah"."""
         self.changes += [Change(kind, item) for item in self.choice]
-        for _, _, said in self._listed:
-            self.left.remove(said)
+        for _, _, raw in self._listed:
+            self.left.remove(raw)
         self.choice, self._listed = [], []
 
-    def _go_on_asking(self, text: str, mark: str) -> str:
-        """What is named behind a question is asked for, too: "yang isi 20 berapa? sama nuggetnya",
-        "cari spion, aki". Returns the sign that the sentence then ends with."""
+    def _extend_question(self, text: str, mark: str) -> str:
+        """Extend a question to the items after it. Return the sentence's effective end mark."""
         words = text.split()
         if self._has_asked and words and (words[0] in JOINERS or words[-1] in ("juga", "too")):
             mark = f"{mark}?"
@@ -228,15 +226,14 @@ class _Reading:
         return mark
 
     def share_number(self, message: str) -> None:
-        """ "Sayur asem, kerupuk 2" is a list of which one thing was counted, and "masing-masing 2"
-        counts all of it."""
+        """Order the uncounted items of a list too, and apply an "of each" quantity to all."""
         kinds = {change.kind for change in self.changes}
         if not self.changes or not kinds <= {Kind.ADD, Kind.SET}:
             return
         kind = Kind.SET if Kind.SET in kinds else Kind.ADD
-        for at, named, said in reversed(self._listed):
+        for at, named, raw in reversed(self._listed):
             self.changes[at:at] = [Change(kind, item, is_clear=False) for item in named]
-            self.left.remove(said)
+            self.left.remove(raw)
         self.choice = []
         if _EACH.search(message):
             each = self.changes[-1].item.quantity or of_each(plain(message).split())[0]
@@ -247,14 +244,14 @@ class _Reading:
             ]
 
 
-def _kept(change: Change) -> Change:
-    """ "Bedak sama kapas aja, yang lain batal" puts in nothing."""
+def _as_keep(change: Change) -> Change:
+    """Turn an uncounted addition into a keep: "bedak sama kapas aja, yang lain batal"."""
     is_counted = change.kind is not Kind.ADD or change.item.quantity is not None
     return change if is_counted else replace(change, kind=Kind.KEEP)
 
 
-def _for_all(text: str) -> str:
-    """ "1 buat aku 1 buat adek" is two."""
+def _sum_allocations(text: str) -> str:
+    """Add up per-person quantities: "1 buat aku 1 buat adek" is two."""
     while (match := _FOR_EACH.search(text)) is not None:
         numbers = [{"satu": 1, "dua": 2}.get(each) or int(each) for each in match.groups()]
         text = f"{text[: match.start()]}{sum(numbers)} untuk {text[match.end() :]}"
@@ -262,8 +259,8 @@ def _for_all(text: str) -> str:
 
 
 def _sized(item: Item) -> Item:
-    """ "Botol susu 240 berapa?" asks of no 240 bottles."""
-    if item.quantity is None or item.quantity < _MOST_ASKED:
+    """Drop the quantity in a question. A large one is a size: "botol susu 240 berapa?"."""
+    if item.quantity is None or item.quantity < _MIN_SIZE_IN_QUESTION:
         return replace(item, quantity=None)
     return replace(item, quantity=None, sizes=(*item.sizes, str(item.quantity)))
 

@@ -1,4 +1,4 @@
-"""Parsing of quantities, sizes and ordinals."""
+"""Parsing of quantities and sizes, written in digits or in words."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -28,14 +28,14 @@ _WHOLE: Final = {
 _DOZENS: Final = frozenset({"lusin", "dozen"})
 _HALVES: Final = frozenset({"setengah", "half", "separuh"})
 _BEANS: Final = frozenset({"utuh", "kopi", "wijen", "kakao", "chia", "selasih"})
-"""After these "biji" is a seed and no counter."""
+"""Before these words "biji" means seed and is not a counting unit."""
 _DECIMAL: Final = re.compile(r"\d{1,2}[.,]\d{1,2}")
-_BY: Final = re.compile(r"\d+(?:[.,]\d+)?(?:x\d+(?:[.,]\d+)?)+")
-""""2x1.5" of a cable, "30x40" of a frame; "2x" and "x2" count."""
+_DIMENSIONS: Final = re.compile(r"\d+(?:[.,]\d+)?(?:x\d+(?:[.,]\d+)?)+")
+"""Dimensions such as "2x1.5" and "30x40". "2x" and "x2" are quantities."""
 _TWO_SIDES: Final = re.compile(
     r"(?<![\w/.,])(\d+(?:[.,]\d+)?) x (?=\d)|(?<![\w/])(\d{2,3})/(?=\d{2,3}\b(?!/))"
 )
-""""3 x 1 meter" of a banner, "90/90" of a tyre."""
+"""Dimensions written with spaces or a slash: "3 x 1 meter", "90/90"."""
 _TIMES: Final = re.compile(r"(?:x(\d{1,4})|(\d{1,4})x)")
 _MEASURED: Final = re.compile(
     r"(\d+(?:[.,]\d+)?)(kg|g|ml|l|cm|mm|m|inch|orang|w|mah|mb|gb|tb|lb|oz|v|ah|pk|th"
@@ -50,7 +50,7 @@ _MEASURE_WORDS: Final = {
     "oz": "oz", "volt": "v", "ah": "ah", "pk": "pk", "tahun": "th", "thn": "th", "years": "th",
     "gsm": "gsm", "ply": "ply", "lumen": "lumen", "karat": "karat", "mp": "mp", "px": "px",
 }  # fmt: skip
-"""Measures that are words of their own; "g", "l" and "m" only count when they cling to a number."""
+"""Unit words and their symbols. Single letters are left out because they are ambiguous."""
 _WRITTEN: Final = re.compile(
     r"(?<![\w.,])(\d+(?:[.,]\d+)?)(?: ?("
     + "|".join(sorted(_MEASURE_WORDS, key=len, reverse=True))
@@ -70,25 +70,25 @@ _FRACTIONS: Final = (
     (re.compile(r"(?<!\d)(?<!\d )\bkiloan\b"), "1kg"),
 )
 _PERSONS: Final = re.compile(r"\b(dua|tiga|empat|lima|two|three|four|five)[ -](?:orang|person)\b")
-""""A two-person tent"."""
+"""A capacity in persons: "a two-person tent"."""
 _THOUSANDS: Final = re.compile(r"\d{1,3}(?:\.\d{3})+")
 _SMALL_UNITS: Final = frozenset(
     {"mah", "ml", "cc", "mili", "gr", "grm", "gram", "grams", "g", "mb"}
 )
 _ALL: Final = {"keduanya": 2, "both": 2, "ketiganya": 3, "keempatnya": 4}
-_PLACES: Final = frozenset({"nomor", "no", "number", "option", "pilihan", "opsi"})
+_POSITION_WORDS: Final = frozenset({"nomor", "no", "number", "option", "pilihan", "opsi"})
 _BEFORE_ONE: Final = JOINERS | frozenset(
     ("just", "only", "it", "add", "get", "take", "want", "have", "make", "to", "me", "buy", "need")
 )
-"""After these "one" is a number; elsewhere it stands for a thing: "the large one"."""
-_POINTING: Final = frozenset(("the", "that", "this", "which", "other"))
+"""After these words "one" is a number; elsewhere it is a pronoun: "the large one"."""
+_DETERMINERS: Final = frozenset(("the", "that", "this", "which", "other"))
 _TYPE: Final = re.compile(r"\b(?:type|tipe)[ -]?([a-c])\b")
-_LEAST_SIZE: Final = 1_000
-"""From here on a number beside a name tells how big or strong it is: "power bank 10000"."""
-_MOST_SINGLE: Final = 2
-""""Yang satu" and "yang dua" are some of several."""
-_IN_NAMES: Final = frozenset({"isi", "size", "ukuran", "uk", "level"})
-"""The number after these belongs to the thing and counts nothing."""
+_MIN_SIZE: Final = 1_000
+"""From this value on, a number is a size or capacity: "power bank 10000"."""
+_MAX_QUANTITY_AFTER_YANG: Final = 2
+""""Yang satu" and "yang dua" are quantities; a larger number after "yang" is a size."""
+_SIZE_PREFIXES: Final = frozenset({"isi", "size", "ukuran", "uk", "level"})
+"""Words after which a number is a size rather than a quantity."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +97,7 @@ class Count:
 
     number: int
     counter: str = ""
-    """What is counted, when it was said: "2 botol"."""
+    """The counting unit, if given: "2 botol"."""
     spelled: str = ""
     """The number as a word; beside digits it may be part of a name: "segi empat 10"."""
 
@@ -118,14 +118,14 @@ class Place:
 
 @dataclass(frozen=True, slots=True)
 class All:
-    """A reference to all items of the previous topic: "keduanya", "both"."""
+    """A reference to several earlier items: "keduanya", "both"."""
 
     number: int
 
 
 @dataclass(frozen=True, slots=True)
 class Beside:
-    """A word that does not name an item by itself."""
+    """A stop word next to an item's name."""
 
     word: str
 
@@ -134,7 +134,7 @@ Piece: TypeAlias = Count | Size | Place | All | Beside | str
 
 
 def join_measures(text: str) -> str:
-    """Write "200 gr" and "setengah kilo" as one word each. Lower case is expected."""
+    """Rewrite "200 gr" and "setengah kilo" as one token each. Expects lower case."""
     text = _TWO_SIDES.sub(r"\1\2x", _TYPE.sub(r"type-\1", text))
     for pattern, size in _FRACTIONS:
         text = pattern.sub(size, text)
@@ -150,7 +150,7 @@ def _joined(match: re.Match[str]) -> str:
 
 
 def pieces(words: Sequence[str]) -> Iterator[Piece]:
-    """The words in order, with numbers and sizes read."""
+    """Yield the words as tokens, with quantities and sizes parsed."""
     at = 0
     while at < len(words):
         read, length = _read(words, at)
@@ -163,7 +163,7 @@ def is_size(word: str) -> bool:
 
 
 def sizes_in(words: Sequence[str]) -> frozenset[str]:
-    """The sizes that a name holds: "Isi 10" and "Utuh 20 cm"; a lone number is one, too."""
+    """Return the sizes in a name such as "Isi 10" or "Utuh 20 cm", including plain numbers."""
     found = (piece for piece in pieces(words))
     return frozenset(
         piece.text if isinstance(piece, Size) else str(piece.number)
@@ -173,8 +173,7 @@ def sizes_in(words: Sequence[str]) -> frozenset[str]:
 
 
 def same_size(one: str, other: str) -> bool:
-    """Whether two sizes are one; a number without a unit fits any: "isi 40" is "40 lembar", and
-    the first of two sides may stand for both: a bed of 160 is one of 160 by 200."""
+    """Compare sizes. A missing unit matches any unit, and "160" matches "160x200"."""
     (number, unit), (their_number, their_unit) = _split(one), _split(other)
     if "x" not in one and other.startswith(f"{number}x"):
         return True
@@ -187,28 +186,28 @@ def _split(size: str) -> tuple[str, str]:
 
 
 def _read(words: Sequence[str], at: int) -> tuple[Piece, int]:
-    """The piece that begins here and how many words it takes."""
+    """Return the token that starts at ``at`` and its length in words."""
     word = words[at]
     if is_size(word):
         return Size(word), 1
-    if _DECIMAL.fullmatch(word) or _BY.fullmatch(word):
+    if _DECIMAL.fullmatch(word) or _DIMENSIONS.fullmatch(word):
         return Size(word.replace(",", ".")), 1
     if word in _ALL:
         return All(_ALL[word]), 1
-    if word in _IN_NAMES and at + 1 < len(words):
+    if word in _SIZE_PREFIXES and at + 1 < len(words):
         size, length = _number(words, at + 1)
         if size is not None:
             return Size(f"isi{size}" if word == "isi" else str(size)), 1 + length
-    if word in _PLACES and at + 1 < len(words) and words[at + 1].isdigit():
+    if word in _POSITION_WORDS and at + 1 < len(words) and words[at + 1].isdigit():
         return Place(int(words[at + 1])), 2
     if times := _TIMES.fullmatch(word):
         return Count(int(times[1] or times[2])), 1
     number, length = _number(words, at)
-    if number is not None and number > _MOST_SINGLE and at and words[at - 1] == "yang":
+    if number is not None and number > _MAX_QUANTITY_AFTER_YANG and at and words[at - 1] == "yang":
         return Size(
             str(number)
-        ), length  # "yang 1000" and "yang lima daun" tell which, not how many
-    if number is not None and number >= _LEAST_SIZE and word.isdigit():
+        ), length  # "yang 1000" and "yang lima daun" select a variant
+    if number is not None and number >= _MIN_SIZE and word.isdigit():
         return Size(word), length
     if number is None or (word == "one" and _is_pronoun(words, at)):
         return word, 1
@@ -219,16 +218,16 @@ def _read(words: Sequence[str], at: int) -> tuple[Piece, int]:
 
 
 def _is_pronoun(words: Sequence[str], at: int) -> bool:
-    """Whether "one" stands for a thing: "the large one", "the second one please"."""
+    """Check whether "one" is a pronoun: "the large one", "the second one please"."""
     before = words[at - 1] if at else ""
-    if before in _POINTING or before in ORDINALS:
+    if before in _DETERMINERS or before in ORDINALS:
         return True
     names_follow = [word for word in words[at + 1 : at + 2] if word not in SMALL_TALK]
     return bool(before) and not names_follow and before not in _BEFORE_ONE
 
 
 def _number(words: Sequence[str], at: int) -> tuple[int | None, int]:
-    """ "dua puluh lima", "3 lusin", "half a dozen"; ``None``: no number stands here."""
+    """Parse "dua puluh lima" or "3 lusin". Return the number, if any, and its length in words."""
     word = words[at]
     following = [*words[at + 1 : at + 4], "", "", ""]
     if word in _HALVES and (set(following[:2]) & _DOZENS):
@@ -253,7 +252,7 @@ def _number(words: Sequence[str], at: int) -> tuple[int | None, int]:
 
 
 def _counter(words: Sequence[str], at: int) -> int:
-    """How many of the next words only say what is counted: "x", "bungkus", "cups of"."""
+    """Count the unit words that start at ``at``: "x", "bungkus", "cups of"."""
     length = 0
     while at + length < len(words) and (
         words[at + length] in COUNTERS or (length == 0 and words[at] in ("x", "kali"))

@@ -1,4 +1,4 @@
-"""Sentence splitting for messages typed without punctuation."""
+"""Sentence splitting and question detection for chat messages with little punctuation."""
 
 import re
 from collections.abc import Iterator
@@ -7,7 +7,7 @@ from typing import Final
 from offline_model.parsing.normalise import read
 from offline_model.parsing.words import VOCATIVES
 
-_MONEY: Final = re.compile(
+_NON_QUANTITY: Final = re.compile(
     r"(?:\b[a-z0-9]{1,8}-\d{4}-\d{4,6}\b|rp\.?\s*\d[\d.,]*"
     r"|\b\d[\d.,]*\s*(?:rb|ribu|k|jt|juta|rupiah|perak)(?:an)?\b(?! ?mah)"
     r"|\d+\s*(?:%|persen|percent)"
@@ -23,8 +23,8 @@ _MONEY: Final = re.compile(
     r"|\+?\d[\d -]{8,}\d)",
     re.IGNORECASE,
 )
-"""Numbers of orders, amounts, shares, times, floors and telephones: none says how many."""
-_WHO: Final = re.compile(
+"""Numbers that are not quantities: order and phone numbers, money, percentages, times, floors."""
+_PERSON_NAME: Final = re.compile(
     r"\b(?:[Ii]ni|[Ss]aya|[Aa]ku|[Dd]engan|[Aa]tas nama|a\.?n\.?) (?:(?:[Bb]u|[Pp]ak|[Mm]as"
     r"|[Mm]bak?|[Kk]ak"
     r"|[Mm]ama|[Pp]apa|[Bb]unda) [A-Za-z]+|[A-Z][a-z]+(?= dari| mau|,|$))"
@@ -32,7 +32,7 @@ _WHO: Final = re.compile(
     r"|[Mm]rs) [A-Z][a-z]+"
     r"|\b(?:atas nama|a/n)\b(?: \w+){1,3}"
 )
-"""Whom it speaks to, and who is speaking: "Pak Haji, ini Bu Yuni"."""
+"""The names of the addressee and the sender: "Pak Haji, ini Bu Yuni"."""
 _SENTENCE: Final = re.compile(
     r"(?:[\n;!?]+|:(?=\s)|(?<!\d)[.,]|[.,](?!\d)"
     r"|\b(?:terus|trus|trs|habis itu|abis itu|and then|btw|by the way"
@@ -40,15 +40,15 @@ _SENTENCE: Final = re.compile(
 )
 
 
-_SUPPOSES: Final = re.compile(
+_HYPOTHETICAL: Final = re.compile(
     r"(?<!\S)(?:kalau|jika|misal(?:nya|kan)?|seandainya|if|in case|(?:aturan|syarat|ketentuan"
     r"|kebijakan|garansi|cara)(?:nya)?|rules?|policy|warranty)(?!\S)"
 )
 _OWN_ORDER: Final = re.compile(
     r"(?<!\S)(?:(?:pesanan|order|orderan|paket|barang)(?:nya)? (?:saya|kami|ini)|my \S+)(?!\S)"
 )
-"""What has gone wrong with it is no supposition."""
-_TELLS: Final = re.compile(
+"""A mention of the customer's own order, which makes a problem real rather than hypothetical."""
+_REMARK: Final = re.compile(
     r"(?<!\S)(?:(?:anak|istri|suami|ibu|bapak|mama|papa|adik|kakak|teman|ponakan|bos|orang|rumah)"
     r"(?:nya|ku|mu)?|saya|kami|soalnya|karena|biar|supaya|lagi|keburu|ternyata"
     r"|my|i|we|because)(?= \S)"
@@ -65,28 +65,28 @@ _ASKS: Final = re.compile(
 
 
 def asks(text: str, mark: str) -> bool:
-    """Whether a sentence, in the words of `plain`, is a question, with or without its sign."""
+    """Check whether a normalised sentence is a question, with or without a question mark."""
     return "?" in mark or _ASKS.search(text) is not None
 
 
 def is_question(message: str) -> bool:
-    """Whether any sentence of a message asks something."""
+    """Check whether any sentence of a message is a question."""
     return any(asks(plain(each), mark) for each, mark in sentences(message))
 
 
 def is_told(message: str) -> bool:
-    """Whether it only tells something: "anak saya demam soalnya" looks for nothing."""
+    """Check whether a message is only a personal remark: "anak saya demam soalnya"."""
     text = read(message).text
-    return not is_question(message) and _TELLS.search(text) is not None and not _SEEKS.search(text)
+    return not is_question(message) and _REMARK.search(text) is not None and not _SEEKS.search(text)
 
 
 def supposes(text: str, mark: str) -> bool:
-    """ "Kalau rusak gimana?" asks for a rule: nothing is broken, and nobody comes."""
-    return asks(text, mark) and bool(_SUPPOSES.search(text)) and not _OWN_ORDER.search(text)
+    """Check whether a question is hypothetical: "kalau rusak gimana?" asks for a policy."""
+    return asks(text, mark) and bool(_HYPOTHETICAL.search(text)) and not _OWN_ORDER.search(text)
 
 
 def sentences(message: str) -> Iterator[tuple[str, str]]:
-    """Each sentence with the sign that ends it."""
+    """Yield each sentence with the delimiter that ends it."""
     at = 0
     for end in _SENTENCE.finditer(message):
         if message[at : end.start()].strip():
@@ -97,11 +97,11 @@ def sentences(message: str) -> Iterator[tuple[str, str]]:
 
 
 def plain(sentence: str) -> str:
-    """A sentence in the words of `normalise`, without money, times and whom it speaks to."""
-    words = read(_MONEY.sub(" ", _WHO.sub(" ", sentence))).words
-    kept = (
+    """Normalise a sentence and drop money, times, names and forms of address."""
+    words = read(_NON_QUANTITY.sub(" ", _PERSON_NAME.sub(" ", sentence))).words
+    remaining = (
         word
         for before, word in zip(("", *words), words, strict=False)
         if word not in VOCATIVES or before in ("untuk", "for")  # "yang buat adek"
     )
-    return " ".join(kept).strip(" ,")
+    return " ".join(remaining).strip(" ,")

@@ -1,6 +1,6 @@
-"""Patterns of messages about the shop, its staff and existing orders.
+"""Patterns for questions about the shop, its staff and existing orders.
 
-They are matched against the output of `normalise`: lower case, without slang or punctuation.
+They are matched against normalised text: lower case, without slang or punctuation.
 """
 
 from typing import Final
@@ -17,14 +17,14 @@ _SHOP = (
     r"(?:toko|kedai|bengkel|warung|salon|butik|apotek|ruko|kios|lapak|resto|gerai|outlet|lokasi"
     r"|alamat|tempat|posisi)"
 )
-_SPOILED = (
+_DEFECTS = (
     r"(?:layu|mati|salah (?:warna|ukuran|kirim)|putus|retak|pecah"
     r"|sobek|robek|bolong|penyok|bocor|luntur|lecet|cacat|hancur|busuk|bau"
     r"|berjamur|jamuran|basi|rusak|tumpah|copot|patah|kesetrum|error|tidak (?:nyala|menyala|hidup"
     r"|bisa (?:(?:di)?pakai|nyala)|berfungsi|jalan|sesuai)|beda (?:warna|(?:sama|dari|dengan) foto)"
     r"|dead|cracked|torn|leaking|wilted|rotten|defective|does not work|not working)"
 )
-"""What things are like that somebody complains of when they have come."""
+"""Defects that customers report in delivered goods."""
 
 SHOP_PHRASES: Final[Phrases] = (
     (
@@ -62,8 +62,8 @@ SHOP_PHRASES: Final[Phrases] = (
             r"|rusak|basi|tumpah|bocor|hancur|penyok|tidak (?:sesuai|lengkap)"
             r"|belum (?:sampai|datang))",
             r"(?:datang|sampai|terima|diterima|beli|pesan|dibuka|dipakai|kemarin|barusan)"
-            rf"(?: \S+){{0,6}} {_SPOILED}",
-            rf"(?:arrived|received|came|bought)(?: \S+){{0,5}} {_SPOILED}",
+            rf"(?: \S+){{0,6}} {_DEFECTS}",
+            rf"(?:arrived|received|came|bought)(?: \S+){{0,5}} {_DEFECTS}",
             r"(?:pesanan|orderan|order|paket|barang)(?:nya)?(?: \S+){0,3}"
             r" belum (?:sampai|datang|tiba)",
             r"salah (?:kirim|pesanan|order|barang)|pelayanan buruk|lama banget|jelek banget",

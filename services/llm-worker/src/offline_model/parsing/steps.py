@@ -1,4 +1,4 @@
-"""Parsing of actions on a whole order, such as checkout, payment and cancellation."""
+"""Parsing of actions on a whole order: check out, pay, cancel, track."""
 
 import re
 from enum import StrEnum
@@ -8,27 +8,27 @@ from offline_model.parsing.items import read_items
 
 
 class Step(StrEnum):
-    """An action on a whole order."""
+    """An action on, or a question about, a whole order."""
 
     CANCEL = "cancel"
     REORDER = "reorder"
-    """The same as last time."""
+    """Repeat the last order."""
     PAID = "paid"
-    """They say that they have paid."""
+    """The customer claims to have paid."""
     PAY = "pay"
     CHECK_OUT = "check_out"
-    """That is all; what does it come to?"""
+    """Finish the order and show the total."""
     BASKET = "basket"
-    """What is in it so far?"""
+    """Show the basket."""
     STATUS = "status"
     ARRIVAL = "arrival"
-    """When will it come? Of an order, or of one that they may place."""
+    """Ask for the arrival time of an existing or a possible order."""
     FREE_SHIPPING = "free_shipping"
-    """How much more has to be in it until shipping costs nothing?"""
+    """Ask how much more is needed for free shipping."""
     ORDERS = "orders"
-    """All they have ordered."""
+    """List the customer's orders."""
     OTHERS = "others"
-    """What somebody else has ordered."""
+    """Ask about another customer's order."""
 
 
 _TAIL: Final = (
@@ -192,22 +192,22 @@ _STEPS: Final = tuple(
 )
 
 
-_SUPPOSES: Final = re.compile(r"(?:kalau|if)(?!\S)(?! begitu)")
-""""Kalau pesan sekarang, kapan sampai?" asks of no order that there is."""
+_HYPOTHETICAL: Final = re.compile(r"(?:kalau|if)(?!\S)(?! begitu)")
+"""A hypothetical question, not about an existing order: "kalau pesan sekarang, kapan sampai?"."""
 
 
 def read_steps(text: str) -> list[Step]:
-    """The step that a sentence takes, if it speaks of nothing else."""
-    if _SUPPOSES.match(text):
+    """Return the sentence's order action, unless the sentence also names an item."""
+    if _HYPOTHETICAL.match(text):
         return []
     for step, pattern in _STEPS:
-        if (match := pattern.search(text)) is not None and _is_rest_small(text, match):
+        if (match := pattern.search(text)) is not None and _names_no_item(text, match):
             return [step]
     return []
 
 
-def _is_rest_small(text: str, match: re.Match[str]) -> bool:
-    """ "Cancel" with a product beside it is about the product."""
+def _names_no_item(text: str, match: re.Match[str]) -> bool:
+    """Check that no item is named outside the match: "cancel the latte" is a basket change."""
     beside = f"{text[: match.start()]} {text[match.end() :]}"
     return not any(
         item.is_named or item.sizes or item.quantity for item in read_items(beside.split())

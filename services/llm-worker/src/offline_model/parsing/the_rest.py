@@ -1,4 +1,4 @@
-"""Parsing of "keep only these" requests: "maskaranya aja yang jadi", "yang lain batal"."""
+"""Parsing of requests to keep some items and remove the rest: "yang lain batal"."""
 
 from typing import Final
 
@@ -6,35 +6,35 @@ from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.items import Item, read_items
 from offline_model.parsing.whole_words import phrases
 
-_GOES: Final = (
+_REMOVE: Final = (
     r"(?:batal|cancel|hapus|skip|remove|drop|jangan|tidak (?:jadi|usah|perlu|mau)"
     r"|nanti (?:saja|dulu))"
 )
 _ALL_ELSE: Final = phrases(
-    rf"(?:yang lain(?:nya)?|lainnya|sisa(?:nya)?|selain itu) {_GOES}",
-    rf"{_GOES} (?:yang lain(?:nya)?|lainnya|sisa(?:nya)?|the (?:rest|others)|everything else)",
-    rf"{_GOES} (?:semua(?:nya)?|everything|all) (?:kecuali|selain|except|but)",
+    rf"(?:yang lain(?:nya)?|lainnya|sisa(?:nya)?|selain itu) {_REMOVE}",
+    rf"{_REMOVE} (?:yang lain(?:nya)?|lainnya|sisa(?:nya)?|the (?:rest|others)|everything else)",
+    rf"{_REMOVE} (?:semua(?:nya)?|everything|all) (?:kecuali|selain|except|but)",
 )
 _EVERYTHING: Final = phrases(
     r"(?:hapus|buang|kosongkan|remove|clear) (?:semua(?:nya)?|keranjang(?:nya)?|everything|all)"
 )
 _ALONE: Final = phrases(r"yang jadi")
 _ONLY: Final = phrases(r"saja|cuma|hanya")
-_STAYS_AFTER_ALL: Final = phrases(
+_UNDO_REMOVAL: Final = phrases(
     r"(?:tidak jadi|jangan|jangan jadi|do not|not) (?:batal|cancel|hapus|remove)"
 )
-""""Jeruknya ga jadi batal": it was called off, and is not."""
+"""A withdrawn removal: "jeruknya ga jadi batal"."""
 
 
 def read_rest(text: str) -> list[Change]:
-    """The things that stay, and that nothing else does; empty: the sentence says nothing so."""
-    if (back := _STAYS_AFTER_ALL.search(text)) is not None:
-        named = _things(f"{text[: back.start()]} {text[back.end() :]}")
+    """Parse "keep only these", "clear the basket" or a withdrawn removal; empty otherwise."""
+    if (back := _UNDO_REMOVAL.search(text)) is not None:
+        named = _items_in(f"{text[: back.start()]} {text[back.end() :]}")
         return [Change(Kind.RESTORE, item) for item in named or [Item()]]
     if _ALONE.search(text) is not None and _ONLY.search(text) is not None:
-        kept = _things(_ALONE.sub(" ", text))
+        kept = _items_in(_ALONE.sub(" ", text))
     elif _ALL_ELSE.search(text) is not None:
-        kept = _things(_ALL_ELSE.sub(" ", text))
+        kept = _items_in(_ALL_ELSE.sub(" ", text))
     elif _EVERYTHING.fullmatch(text) is not None:
         kept = []
     else:
@@ -42,5 +42,5 @@ def read_rest(text: str) -> list[Change]:
     return [*(Change(Kind.KEEP, item) for item in kept), Change(Kind.CLEAR, Item())]
 
 
-def _things(text: str) -> list[Item]:
+def _items_in(text: str) -> list[Item]:
     return list(read_items(text.split()))

@@ -1,4 +1,4 @@
-"""Extraction of a customer's profile details and budget from a message."""
+"""Extraction of the customer's name, address, language and budget from a message."""
 
 import re
 
@@ -32,7 +32,7 @@ _UNITS = {"rb": 1000, "ribu": 1000, "k": 1000, "jt": 1_000_000, "juta": 1_000_00
 
 
 def profile_changes(message: str) -> tuple[dict[str, str], str]:
-    """Name, address and language that the customer tells, and the message without them."""
+    """Return the name, address and language given, and the message without them."""
     changes: dict[str, str] = {}
     if match := _NAME.search(message):
         name, rest = _cut_name(match["name"])
@@ -49,7 +49,7 @@ def profile_changes(message: str) -> tuple[dict[str, str], str]:
 
 
 def budget(message: str) -> tuple[int | None, str]:
-    """The highest price the customer names, in whole units, and the message without it."""
+    """Return the price limit in whole currency units, and the message without it."""
     match = _BUDGET.search(message)
     if match is None:
         return None, message
@@ -65,12 +65,12 @@ def _without(message: str, match: re.Match[str]) -> str:
     return f"{message[: match.start()]} , {message[match.end() :]}"
 
 
-def _cut_name(told: str) -> tuple[str, str]:
-    """ "budi mau pesan" is Budi, who wants to order."""
-    kept: list[str] = []
-    words = told.split()
+def _cut_name(text: str) -> tuple[str, str]:
+    """Split a name from the words after it: "budi mau pesan" gives "Budi"."""
+    name_words: list[str] = []
+    words = text.split()
     for word in words:
         if any(each in _NO_NAME for each in read(word).words):
             break
-        kept.append(word if word != word.lower() else word.capitalize())
-    return " ".join(kept), " ".join(words[len(kept) :])
+        name_words.append(word if word != word.lower() else word.capitalize())
+    return " ".join(name_words), " ".join(words[len(name_words) :])

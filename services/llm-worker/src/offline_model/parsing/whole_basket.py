@@ -26,18 +26,18 @@ _ASKS: Final = re.compile(r"(?<!\S)(?:berapa|harga|total|how|what)(?!\S)")
 
 
 def read_whole(text: str) -> Change | None:
-    """A change of every line, or of the one thing that it names; ``None``: it says nothing so."""
+    """Parse a change to every line, or the halving or doubling of one named item."""
     if _ASKS.search(text):
         return None
     for kind, pattern in ((Kind.HALF, _HALF), (Kind.DOUBLE, _DOUBLE)):
         if (match := pattern.search(text)) is not None:
-            named = _things(f"{text[: match.start()]} {text[match.end() :]}")
+            named = _items_in(f"{text[: match.start()]} {text[match.end() :]}")
             if not any(item.quantity or item.sizes for item in named):
                 item = named[0] if named else Item()
                 return Change(kind, item, is_of_all=not item.words)
     if _ALL.search(text) is None:
         return None
-    named = _things(_ALL.sub(" ", text))
+    named = _items_in(_ALL.sub(" ", text))
     if len(named) != 1 or not named[0].is_bare_number:
         return None
     for kind, pattern in ((Kind.LESS, _LESS), (Kind.ADD, _MORE), (Kind.SET, _CHANGES)):
@@ -46,5 +46,5 @@ def read_whole(text: str) -> Change | None:
     return None
 
 
-def _things(text: str) -> list[Item]:
+def _items_in(text: str) -> list[Item]:
     return list(read_items(text.split()))

@@ -9,5 +9,5 @@ Phrases: TypeAlias = tuple[tuple[Intent, re.Pattern[str]], ...]
 
 
 def phrases(*alternatives: str) -> re.Pattern[str]:
-    """Whole words only."""
+    """Compile alternatives into one pattern that matches whole words only."""
     return re.compile("|".join(rf"(?<!\S)(?:{each})(?!\S)" for each in alternatives))

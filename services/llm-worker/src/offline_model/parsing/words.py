@@ -1,4 +1,4 @@
-"""The offline model's vocabulary of Indonesian and English chat language."""
+"""The offline model's vocabulary: word lists for Indonesian and English chat."""
 
 import re
 from collections.abc import Iterator
@@ -10,7 +10,7 @@ def _words(text: str) -> frozenset[str]:
 
 
 def _meanings(text: str) -> Iterator[tuple[str, str]]:
-    """Each word of ``slang.txt`` with what it stands for."""
+    """Yield each word of ``slang.txt`` with its standard form."""
     for line in text.splitlines():
         meaning, colon, written = line.partition(": ")
         if colon and not line.startswith("#"):
@@ -26,8 +26,7 @@ TYPO_TARGETS = (
     "recommend", "recommendation", "complaint", "thanks", "hello", "goodbye", "price", "opening",
     "delivery", "manusia", "bayar", "murah", "dingin", "panas", "sambungkan", "please", "admin",
 )  # fmt: skip
-"""Long words of intents that are worth mending; names of products are left to the catalogue's own
-search, which knows the shop's words."""
+"""Intent keywords whose typos are corrected. The catalogue search handles product names."""
 
 INDONESIAN = _words(
     "halo hai pagi siang sore malam selamat assalamualaikum permisi kak mbak mas bang pak bu min "
@@ -65,8 +64,7 @@ ENGLISH_FOOD = _words(
     "drinks food pastry pastries"
 )
 
-"""Food has its English and Indonesian names on the same menu: it tells the language only when
-nothing else does."""
+"""Menus mix English and Indonesian food words, so these are only a fallback for detection."""
 
 FILLER = _words(
     "kak mbak mas bang pak bu min gan sis om tante dek bro ya iya dong sih deh kok ini itu kan "
@@ -110,7 +108,7 @@ BUYING = _words(
     "proses diproses tunda ditunda cetak cetakin kebalik terbalik ketuker tertukar keliru mateng "
     "matang"
 )
-"""What is done with things, said of them and of money when they are bought; no names either."""
+"""Shopping and payment words, which never name a product."""
 
 COUNTERS = _words(
     "tangkai kuntum stems stem susun warna daun loaf loaves jar jars cans tray tub bar bars pcs "
@@ -120,7 +118,7 @@ COUNTERS = _words(
     "glasses glass of strip sak karung rim kodi tablet tube jerigen galon roll rol renteng ikat "
     "karton kardus krat tusuk bks btl ktk unit tabung slop gros sisir buket drum ember"
 )
-"""They stand between a number and the thing that is counted."""
+"""Counting units, which stand between a number and an item."""
 
 VOCATIVES = _words(
     "oma opa eyang mbah budhe bude pakde pakdhe paman bibi haji ustad ustadz lurah mak kak kakak "
@@ -129,7 +127,7 @@ VOCATIVES = _words(
     "nek sob guys pok ncang encing bli mbok daeng lik lek gus dong deh sih nih lah kok yah "
     "please plis"
 )
-"""How people are spoken to, and the small sounds of a chat: no sentence means less without them."""
+"""Forms of address and chat particles, which can be dropped without changing the meaning."""
 
 AGREES = _words(
     "ya iya yup yap yep yoi yes yeah yea oke sip siap setuju deal lanjut gas gass gaskeun boleh "
@@ -143,7 +141,7 @@ AGREES_TOO = VOCATIVES | _words(
     "aku saya bos om tante banget sekali and dan looks everything ditunggu segera kok lho "
     "totalnya alamatnya jumlahnya hehe haha wkwk alhamdulillah"
 )
-"""They change nothing in a yes."""
+"""Words that may accompany a yes without changing its meaning."""
 
 SMALL_TALK = _words(resources.files(__package__).joinpath("small_talk.txt").read_text("utf-8"))
 """The commonest words of both languages, after the lists of stopwords-iso (MIT), and of chats."""
@@ -179,10 +177,10 @@ MODIFIERS = {
     "keju": ("keju", "cheese"),
     "cheese": ("keju", "cheese"),
 }
-"""Words that narrow what was spoken of before, and how products say the same."""
+"""Words that narrow the current topic, with their synonyms in product names."""
 
 FLAVOURS = _words("coklat cokelat chocolate keju cheese")
-"""Modifiers that are things of their own, unless somebody says "yang keju"."""
+"""Modifiers that are also products, except after "yang" ("yang keju")."""
 
 COLOURS = _words(
     "hitam putih merah biru hijau kuning krem pink abu abu-abu ungu oranye sage navy maroon black "
@@ -199,7 +197,7 @@ MOST = _words(
     "longer"
 )
 EXTREMES = LEAST | MOST
-"""They tell sizes apart that have only numbers in their names."""
+"""Words that select the smallest or largest of numerically named variants."""
 SIZES = (
     COLOURS
     | FITS
@@ -208,7 +206,7 @@ SIZES = (
         " polos"
     )
 )
-"""Words that tell kinds of one thing apart and name none."""
+"""Words that describe a variant and never name a product."""
 
 ORDINALS = {
     "pertama": 1, "kesatu": 1, "kedua": 2, "ketiga": 3, "keempat": 4, "kelima": 5, "keenam": 6,
@@ -272,4 +270,4 @@ SAME = {
     for group in _GROUPS
     for word in group
 }
-"""Names of things, colours and sizes that mean the same: shops mix both languages."""
+"""Synonyms for products, colours and sizes, since shops mix both languages."""

@@ -1,4 +1,4 @@
-"""Handling of requests for more of an item that was named, discussed or is in the basket."""
+"""Planning of additions to the basket."""
 
 from dataclasses import replace
 
@@ -20,7 +20,7 @@ from offline_model.policy.taking import Taking
 
 
 class Additions:
-    """Decides whether a request adds units or refers to existing ones."""
+    """Handler for additions, which may instead refer to a line already in the basket."""
 
     def __init__(
         self,
@@ -38,14 +38,14 @@ class Additions:
         self._exchanges = exchanges
 
     def make(self, change: Change) -> None:
-        """Take what was named, if it is not there already."""
+        """Add the item to the plan, or adjust the basket line that it refers to."""
         if change.item.is_rest:
             change = replace(change, item=replace(change.item, quantity=self._taking.left_over()))
         item = self._questions.option(change.item) or change.item
         if item.words == ("teh",) and not self._meaning.is_sold(item):
             if item.quantity is None:
-                return  # "dodol 1 teh" speaks to a woman
-            item = replace(item, words=())  # and so does "hoyong 2 teh"
+                return  # in "dodol 1 teh", "teh" is a form of address
+            item = replace(item, words=())  # likewise in "hoyong 2 teh"
         if item.several:
             self._taking.take_several(item)
             return
@@ -57,7 +57,7 @@ class Additions:
             item = weighed(product, item)  # "yang 5 cm sekilo"
         if self._taking.narrows(item):
             return
-        if self._is_of_basket(change, item):
+        if self._apply_to_existing(change, item):
             return
         if item.quantity is None and change.is_instead and self._basket.refused:
             item, self._basket.refused = replace(item, quantity=self._basket.refused), 0
@@ -71,7 +71,7 @@ class Additions:
             and (item.words and (item.sizes or (item.is_known and item.quantity)))
             and self._basket.before.quantity(meant.code)
         ):
-            count = (item.quantity or 1) * meant.times  # "mangganya 3 kilo" of the two there are
+            count = (item.quantity or 1) * meant.times  # "mangganya 3 kilo" replaces the quantity
             self._basket.aim(meant.code, meant.name, count)
             return
         says_nothing_new = change.is_which and not (change.is_more or item.quantity)
@@ -82,8 +82,8 @@ class Additions:
             item = replace(item, quantity=meant.stock)  # "four are left" – "all of them"
         self._taking.take(item, meant, is_clear=change.is_clear)
 
-    def _is_of_basket(self, change: Change, item: Item) -> bool:
-        """Whether it was said of what is in the basket already; then that is done."""
+    def _apply_to_existing(self, change: Change, item: Item) -> bool:
+        """Apply the change to an existing line if it refers to one. Return true if it did."""
         if not (item.words or item.sizes or item.ordinal):
             line = None if self._meaning.was_shown else self._basket.line(item)
             if line is not None:
@@ -92,7 +92,7 @@ class Additions:
                 self._basket.put(line, standing + (item.quantity or 1))
                 return True
         elif change.is_instead and (
-            (change.is_which and self._basket.keep_kind(item)) or (item.words and self._only(item))
+            (change.is_which and self._basket.keep_kind(item)) or (item.words and self._apply_only(item))
         ):
             return True
         elif not change.is_more and self._basket.is_other_kind(item):
@@ -114,8 +114,8 @@ class Additions:
             return True
         return False
 
-    def _only(self, item: Item) -> bool:
-        """ "Gulanya sekilo aja" of two kilos, "busi yang iridium aja" of a standard one."""
+    def _apply_only(self, item: Item) -> bool:
+        """Apply an "only" request to an existing line: "gulanya sekilo aja"."""
         line = self._basket.such(item) if item.quantity is None else None
         product = self._catalogue.product(line.name) if line is not None else None
         if (

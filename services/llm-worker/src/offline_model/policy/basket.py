@@ -1,4 +1,4 @@
-"""The basket according to this turn's tool results, before and after its changes."""
+"""The basket as read from this turn's tool results, before and after changes."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -26,13 +26,13 @@ class Basket:
     lines: tuple[Line, ...] = ()
     delivery: Mapping[str, Any] | None = None
     until_free_shipping: str | int | None = None
-    """The amount as the tool wrote it, 0 when nothing is lacking, ``None`` where it never is."""
+    """The formatted amount still needed; 0 if reached, ``None`` if shipping is never free."""
 
     def quantity(self, code: str) -> int:
         return sum(line.quantity for line in self.lines if line.code == code)
 
     def named(self, item: Item) -> list[Line]:
-        """The lines that an item may mean; without a name it is the last one."""
+        """Return the lines that match an item; the last line if the item has no name or size."""
         if item.ordinal is not None:
             at = item.ordinal if item.ordinal < 0 else item.ordinal - 1
             return list(self.lines[at:][:1]) if at < len(self.lines) else []
@@ -42,7 +42,7 @@ class Basket:
 
 
 def basket_of(result: Result) -> Basket | None:
-    """The open basket that a result shows; a placed order is none."""
+    """Return the open basket in a result; ``None`` for an error or a placed order."""
     order = result.data.get("order")
     if result.failed or not isinstance(order, Mapping) or order.get("number"):
         return None
@@ -58,7 +58,7 @@ def basket_of(result: Result) -> Basket | None:
 
 
 def now(results: Sequence[Result]) -> Basket:
-    """As the newest result shows it."""
+    """Return the basket according to the newest result."""
     for result in reversed(results):
         if (basket := basket_of(result)) is not None:
             return basket
@@ -68,7 +68,7 @@ def now(results: Sequence[Result]) -> Basket:
 
 
 def quantity_before(results: Sequence[Result], code: str) -> int:
-    """How many there were when the turn began: what the first result shows, less what it added."""
+    """Return the quantity at the start of the turn: the first result's, minus what it added."""
     for result in results:
         if (basket := basket_of(result)) is not None:
             is_added = result.name == ADD and result.args.get("product") == code
@@ -77,7 +77,7 @@ def quantity_before(results: Sequence[Result], code: str) -> int:
 
 
 def last_change(results: Sequence[Result]) -> int:
-    """The place behind the newest change of the basket."""
+    """Return the index after the last result that changed the basket; 0 if none did."""
     made = (each.name in CHANGES and not each.failed for each in results)
-    places = (at for at, is_made in enumerate(made, start=1) if is_made)
-    return max(places, default=0)
+    positions = (at for at, is_made in enumerate(made, start=1) if is_made)
+    return max(positions, default=0)

@@ -1,4 +1,4 @@
-"""Replacement of a basket item or its variant: "ganti donat", "yang merah aja"."""
+"""Planning of product and variant replacements: "ganti donat", "yang merah aja"."""
 
 from dataclasses import replace
 
@@ -15,7 +15,7 @@ from offline_model.policy.topic import joined
 
 
 class Exchanges:
-    """Removes an item to the extent that its replacement is added."""
+    """Handler for replacements. The old line is reduced only if the new item is in stock."""
 
     def __init__(
         self, basket: PlannedBasket, meaning: Meaning, questions: OpenQuestions, taking: Taking
@@ -27,7 +27,7 @@ class Exchanges:
         self._taking = taking
 
     def make(self, change: Change) -> None:
-        """Put `Change.by` where `Change.item` is, or was to be."""
+        """Replace `Change.item` with `Change.by` in the plan."""
         assert change.by is not None
         old = replace(change.item, quantity=None)
         line, by = self._basket.line(old), self._questions.option(change.by) or change.by
@@ -35,7 +35,7 @@ class Exchanges:
             self._basket.before.lines or self._basket.targets or self._questions.asked.sold_out
         )
         if not has_any and by == change.by and by.quantity is None:
-            return  # "bisa tukar L?" speaks of what they have at home
+            return  # "bisa tukar L?" is about an earlier purchase
         if line is None and old.words and not by.words:  # "telurnya jadi 2 kilo"
             by = joined(old, by)
         is_instead_of_gone = (
@@ -69,13 +69,13 @@ class Exchanges:
         else:
             meant = self._meaning.of(by)
         if meant is None and by.quantity is None:
-            return  # it names nothing: talk
+            return  # no product matches, so it is small talk
         if isinstance(meant, Chosen) and meant.code == line.code:
             self._basket.put(line, by.quantity or standing)
             return
         moved = min(change.item.quantity or by.quantity or standing, standing)
         if not kinds and not change.item.quantity:
-            moved = standing  # another thing takes the place of all of it
+            moved = standing  # a different product replaces the whole line
         if isinstance(meant, Chosen) and meant.stock != 0:
             self._basket.put(line, standing - moved)
         self._taking.take(replace(by, quantity=by.quantity or standing), meant)

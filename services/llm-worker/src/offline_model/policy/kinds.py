@@ -23,9 +23,9 @@ from offline_model.policy.products import (
     variants_of,
 )
 
-_MOST_NUMBERED: Final = 4
-_LEAST_MEASURE: Final = 20
-"""From here on a number may be a size without its unit."""
+_MIN_PACK_SIZE: Final = 4
+_MIN_UNITLESS_SIZE: Final = 20
+"""From this value on, a number may be a size with its unit left out."""
 _BY_WEIGHT: Final = re.compile(r"(?:per|se)\s*-?\s*(?:kg|kilo|liter)", re.IGNORECASE)
 _MEASURE: Final = re.compile(r"(\d+(?:\.\d+)?)(\D*)")
 
@@ -33,34 +33,34 @@ _MEASURE: Final = re.compile(r"(\d+(?:\.\d+)?)(\D*)")
 def kinds_of(
     product: Product, item: Item, among: Sequence[Variant] = (), *, loosely: bool = False
 ) -> tuple[Variant, ...]:
-    """The variants that everything said of an item fits, besides the product's own name.
+    """Return the variants that match the item's words and sizes, apart from the product name.
 
-    ``loosely`` overlooks words that no variant knows. Empty: nothing that was said tells a kind.
+    ``loosely`` ignores words that match no variant. The result is empty if no word selects one.
     """
     own = words_of(name_of(product))
-    there = list(among or variants_of(product))
-    fitting, told = there, False
-    for said in (*item.sizes, *item.words):
-        narrower = [each for each in fitting if _is_kind(each, said)] or _extreme(fitting, said)
-        if told and loosely and not narrower and _are_alternatives(there):
-            narrower = [each for each in there if _is_kind(each, said)]  # the last word on it
+    candidates = list(among or variants_of(product))
+    fitting, matched = candidates, False
+    for term in (*item.sizes, *item.words):
+        narrower = [each for each in fitting if _matches_variant(each, term)] or _extreme(fitting, term)
+        if matched and loosely and not narrower and _are_alternatives(candidates):
+            narrower = [each for each in candidates if _matches_variant(each, term)]  # the last mention wins
         if narrower:
-            fitting, told = narrower, True
-        elif not (loosely or holds(own, said) or has_size(own, said)):
+            fitting, matched = narrower, True
+        elif not (loosely or holds(own, term) or has_size(own, term)):
             return ()
-    return tuple(fitting) if told else ()
+    return tuple(fitting) if matched else ()
 
 
 def holding(product: Product, number: int) -> Variant | None:
-    """The variant that has so many in one: "12 stems", "Isi 10". Below that they are numbered."""
-    if number < _MOST_NUMBERED:
+    """Find the variant with this pack size: "12 stems", "Isi 10". Small numbers never match."""
+    if number < _MIN_PACK_SIZE:
         return None
     found = [
         each
         for each in variants_of(product)
         if any(
             size.removeprefix("isi") == str(number)
-            or (number >= _LEAST_MEASURE and size in _unsaid(number))
+            or (number >= _MIN_UNITLESS_SIZE and size in _with_implied_units(number))
             for size in sizes_in(_words(each))
         )
     ]
@@ -68,7 +68,7 @@ def holding(product: Product, number: int) -> Variant | None:
 
 
 def by_number(product: Product, item: Item) -> Item:
-    """ "Yang dua sisi" wants no two of what is printed on one side or two."""
+    """Treat the quantity as a size if a variant name contains it: "yang dua sisi"."""
     names = [str(each.get("name") or "") for each in variants_of(product)]
     if str(item.quantity) in item.sizes or not any(counts(name, item) for name in names):
         return item
@@ -76,7 +76,7 @@ def by_number(product: Product, item: Item) -> Item:
 
 
 def counts(name: str, item: Item) -> bool:
-    """Whether a name itself holds so many of something: "6 kursi", "Dua sisi"."""
+    """Check whether a name contains the item's number and noun: "6 kursi", "Dua sisi"."""
     return any(
         isinstance(piece, Count)
         and piece.number == item.quantity
@@ -85,14 +85,16 @@ def counts(name: str, item: Item) -> bool:
     )
 
 
-def _unsaid(number: int) -> Iterator[str]:
-    """A number with the units that go without saying: "SSD 512", "botol 250"."""
+def _with_implied_units(number: int) -> Iterator[str]:
+    """Yield the number with each unit that customers leave out: "SSD 512", "botol 250"."""
     return (f"{number}{unit}" for unit in ("gb", "tb", "ml", "g", "w", "mah"))
 
 
 def weighed(product: Product, item: Item) -> Item:
-    """With a weight as the number that it is where the price is for one kilo or litre. A weight
-    alone may be that of a baby, so then the shop has to say so."""
+    """Convert a weight, volume or length to a quantity for a product sold per unit.
+
+    A weight without a name may be a baby's, so the description must then say "per kilo" or similar.
+    """
     if not item.words and not _BY_WEIGHT.search(str(product.get("description") or "")):
         return item
     for size in item.sizes:
@@ -106,8 +108,10 @@ def weighed(product: Product, item: Item) -> Item:
 
 
 def times(product: Product, item: Item) -> tuple[int, Variant | None]:
-    """How many of which variant make the weight that was asked for: "2 kg" of what comes by the
-    kilo, "10 kg" of what comes in sacks of five. 1 and ``None``: it says nothing of that."""
+    """Express a weight or volume as a count of one variant: "10 kg" is two 5 kg sacks.
+
+    Returns ``(1, None)`` if no variant divides the requested amount.
+    """
     for size in item.sizes:
         wanted = _MEASURE.fullmatch(size)
         if wanted is None or wanted[2] not in ("kg", "l"):
@@ -128,10 +132,9 @@ def _amount(product: Product, variant: Variant, unit: str) -> float:
     return 0
 
 
-def _extreme(variants: Sequence[Variant], said: str) -> list[Variant]:
-    """The smallest or the largest, where sizes are told by numbers: "yang panjang" of 1 m and 2 m.
-    What holds no number is compared by its price."""
-    if len(variants) < 2 or said not in EXTREMES:
+def _extreme(variants: Sequence[Variant], term: str) -> list[Variant]:
+    """Pick the smallest or largest variant ("yang panjang") by its measure, else by price."""
+    if len(variants) < 2 or term not in EXTREMES:
         return []
     measured = [_measured(each) for each in variants]
     is_measured = len({units for _, units in measured}) == 1 and measured[0][1] != ()
@@ -141,11 +144,11 @@ def _extreme(variants: Sequence[Variant], said: str) -> list[Variant]:
     )
     if not is_measured and _price(sized[0][0]) == _price(sized[-1][0]):
         return []
-    return [sized[0][0] if said in LEAST else sized[-1][0]]
+    return [sized[0][0] if term in LEAST else sized[-1][0]]
 
 
 def _measured(variant: Variant) -> tuple[float, tuple[str, ...]]:
-    """How big it is, and in which units: "90 x 200" is an area."""
+    """Return the variant's measure and its units. "90 x 200" counts as an area."""
     found = [match for size in sizes_in(_words(variant)) for match in _MEASURE.finditer(size)]
     return prod(float(match[1]) for match in found), tuple(sorted(match[2] for match in found))
 
@@ -155,14 +158,14 @@ def _price(variant: Variant) -> float:
 
 
 def _are_alternatives(variants: Sequence[Variant]) -> bool:
-    """Whether the variants differ in one thing only, so that no word stands in two of them."""
+    """Check whether the variants differ in one attribute only, so that they share no word."""
     words = [word for each in variants for word in set(_words(each))]
     return len(words) == len(set(words))
 
 
-def _is_kind(variant: Variant, said: str) -> bool:
+def _matches_variant(variant: Variant, term: str) -> bool:
     own = _words(variant)
-    return holds(own, said) or has_size(own, said)
+    return holds(own, term) or has_size(own, term)
 
 
 def _words(variant: Variant) -> tuple[str, ...]:

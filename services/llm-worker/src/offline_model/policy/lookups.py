@@ -1,4 +1,4 @@
-"""Selection of the look-up tools to call before replying."""
+"""Selection of the tool calls needed to answer the customer's questions."""
 
 import re
 from collections.abc import Collection, Iterator
@@ -30,58 +30,57 @@ PROFILE, CHANGE_PROFILE, HAND_OVER = (
     "update_customer_profile",
     "hand_over_to_human",
 )
-_MOST_QUERIES = 3
-_OF_ONE = frozenset(
+_MAX_QUERIES = 3
+_SINGLE_PRODUCT_INTENTS = frozenset(
     {
         *(Intent.PRICE, Intent.STOCK, Intent.DETAILS),
         *(Intent.COMPARE, Intent.PHOTO, Intent.ORDER),
     }
 )
-_FEW_WORDS = 2
+_MAX_VARIANT_WORDS = 2
 
 
 def missing_lookups(dialogue: Dialogue, taken: Collection[int]) -> list[Call]:
-    """What has to be looked up for the customer's questions. ``taken`` are messages that are
-    answered elsewhere.
+    """Return the calls still needed for questions, skipping the message positions in ``taken``.
 
-    A call that was made in this turn is never made again, so this comes to an end.
+    A call is never repeated within a turn, so the loop terminates.
     """
     calls: list[Call] = []
-    for call in _wanted(dialogue, taken):
+    for call in _needed_calls(dialogue, taken):
         if call not in calls and dialogue.result(call.name, call.args) is None:
             calls.append(call)
     return calls
 
 
 def wants_person(dialogue: Dialogue) -> str | None:
-    """Why a person should take over: ``request`` or ``complaint``; ``None``: no need."""
+    """Return the reason for a hand-over, ``request`` or ``complaint``, or ``None``."""
     for understood, text in zip(dialogue.heard, dialogue.texts, strict=True):
         if understood.has(Intent.COMPLAINT):
             return "complaint"
         if understood.has(Intent.PERSON):
             return "request"
-        gives_in = read(text).text.startswith("ya sudah")  # "oh well" wants nobody
+        gives_in = read(text).text.startswith("ya sudah")  # "oh well" does not accept the offer
         if understood.has(Intent.YES) and dialogue.offered_person and not gives_in:
             return "request"
     return None
 
 
 def resolve(dialogue: Dialogue, wish: Wish, position: int) -> tuple[str, ...]:
-    """The queries of a wish of message ``position``, with what was spoken of before filled in."""
+    """Return a request's search queries, resolving references to earlier messages."""
     if wish.ordinal is not None and not wish.queries:  # else it is "lip tint no 2"
         name = nth(dialogue, wish.ordinal)
         return (name,) if name else ()
-    said = said_in(dialogue, position)
-    if not wish.modifiers and (name := _listed(dialogue, said)):
+    mentioned = said_in(dialogue, position)
+    if not wish.modifiers and (name := _listed(dialogue, mentioned)):
         return (name,)
     if wish.queries:
         topic = topic_of(dialogue, wish, position)
-        is_kind = len(wish.queries) == 1 and _is_kind_of(dialogue, topic, said)
-        return (topic,) if is_kind else wish.queries[:_MOST_QUERIES]
-    if not wish.modifiers and _starts_anew(wish):
+        is_kind = len(wish.queries) == 1 and _is_kind_of(dialogue, topic, mentioned)
+        return (topic,) if is_kind else wish.queries[:_MAX_QUERIES]
+    if not wish.modifiers and _is_about_catalogue(wish):
         return ()
-    if not wish.modifiers and _is_name(dialogue, said):
-        return (said.query,)
+    if not wish.modifiers and _is_name(dialogue, mentioned):
+        return (mentioned.query,)
     topic = topic_of(dialogue, wish, position)
     if wish.modifiers:
         return (" ".join((topic, *wish.modifiers)).strip(),)
@@ -89,45 +88,45 @@ def resolve(dialogue: Dialogue, wish: Wish, position: int) -> tuple[str, ...]:
 
 
 def said_in(dialogue: Dialogue, position: int) -> Item:
-    """Everything that a message names, as one thing."""
-    said = Item()
+    """Merge all items mentioned in a message into one."""
+    mentioned = Item()
     for item in dialogue.heard[position].purchase.spoken:
-        said = joined(said, item)
-    return said
+        mentioned = joined(mentioned, item)
+    return mentioned
 
 
-def _is_name(dialogue: Dialogue, said: Item) -> bool:
-    """Whether words that mostly count things are what one is called here: "embernya berapa?"."""
-    found = products_of(search_result(dialogue, said.query)) if said.words else []
-    return any(says_name(each, replace(said, sizes=())) for each in found)
+def _is_name(dialogue: Dialogue, mentioned: Item) -> bool:
+    """Check whether a counting unit is a product name in this shop: "embernya berapa?"."""
+    found = products_of(search_result(dialogue, mentioned.query)) if mentioned.words else []
+    return any(says_name(each, replace(mentioned, sizes=())) for each in found)
 
 
-def _listed(dialogue: Dialogue, said: Item) -> str | None:
-    """The one of several products in the last list that these words fit: "yang 1000 berapa"."""
-    fitting = [name for name in dialogue.listed if is_called(name, said)]
-    is_said = bool(said.words or said.sizes)
+def _listed(dialogue: Dialogue, mentioned: Item) -> str | None:
+    """Return the only product in the last list that matches: "yang 1000 berapa"."""
+    fitting = [name for name in dialogue.listed if is_called(name, mentioned)]
+    is_said = bool(mentioned.words or mentioned.sizes)
     return fitting[0] if is_said and len(fitting) == 1 < len(dialogue.listed) else None
 
 
-def _is_kind_of(dialogue: Dialogue, topic: str, said: Item) -> bool:
-    """Whether "putih M" asks about the shirts that were spoken of, as their name is not said."""
+def _is_kind_of(dialogue: Dialogue, topic: str, mentioned: Item) -> bool:
+    """Check whether the item names a variant of the topic ("putih M") and no other product."""
     product = the_one(search_result(dialogue, topic), topic) if topic else None
-    if product is None or not kinds_of(product, said):
+    if product is None or not kinds_of(product, mentioned):
         return False
-    found = products_of(search_result(dialogue, said.query))
-    return not any(says_name(each, said) for each in found)
+    found = products_of(search_result(dialogue, mentioned.query))
+    return not any(says_name(each, mentioned) for each in found)
 
 
-def _starts_anew(wish: Wish) -> bool:
-    """ "menu" and "anything under 20k" ask about the whole shop, whatever was spoken of."""
+def _is_about_catalogue(wish: Wish) -> bool:
+    """Check whether a request is about the whole catalogue: "menu", "anything under 20k"."""
     if wish.intent in (Intent.BROWSE, Intent.RECOMMEND):
         return True
     return (wish.cheapest or wish.budget is not None) and not wish.narrows
 
 
 def needs_topic(wish: Wish) -> bool:
-    """Whether the wish speaks of "it" without a word that says of what."""
-    asks_about_one = wish.intent in _OF_ONE
+    """Check whether a request is about one product but does not name it."""
+    asks_about_one = wish.intent in _SINGLE_PRODUCT_INTENTS
     return asks_about_one and not (wish.queries or wish.modifiers or wish.cheapest or wish.budget)
 
 
@@ -136,8 +135,11 @@ def search_result(dialogue: Dialogue, query: str) -> Result | None:
 
 
 def best_found(dialogue: Dialogue, wish: Wish, query: str) -> tuple[str, Result | None]:
-    """What a query found, and under which words. "Any cold ones?" after croissants means drinks:
-    when what was spoken of has none, the narrowing word alone is what was asked for."""
+    """Return the query to use and its result.
+
+    If the topic has no match for a modifier, the modifier alone is used: "any cold ones?" after
+    croissants means drinks.
+    """
     result = search_result(dialogue, query)
     if wish.modifiers and result is not None and result.is_near:
         alone = " ".join(wish.modifiers)
@@ -148,7 +150,7 @@ def best_found(dialogue: Dialogue, wish: Wish, query: str) -> tuple[str, Result 
 
 
 def the_one(result: Result | None, query: str) -> Product | None:
-    """The product that ``query`` names; ``None`` when it names a kind, or several fit."""
+    """Return the product that ``query`` names; ``None`` if there is no unique match."""
     products = products_of(result)
     wanted = frozenset(read(query).words)
     if not wanted:
@@ -157,7 +159,7 @@ def the_one(result: Result | None, query: str) -> Product | None:
     if exact:
         return exact[0]
     if result is None or result.is_near:
-        return None  # only the nearest, not what was asked for
+        return None  # approximate matches only
     if len(products) == 1:
         return products[0]
     covering = [each for each in products if wanted <= frozenset(read(_name(each)).words)]
@@ -165,16 +167,16 @@ def the_one(result: Result | None, query: str) -> Product | None:
 
 
 def the_nearest(result: Result | None, said: Item, query: str) -> Product | None:
-    """The one product that everything a message names fits best: "sneakers hitam 42"."""
+    """Return the product that best matches the whole item: "sneakers hitam 42"."""
     if result is None or not said.words:
         return None
-    if result.is_near:  # whom it is for tells here: "food for an adult dog"
+    if result.is_near:  # the purpose helps here: "food for an adult dog"
         said = replace(said, words=tuple(dict.fromkeys((*said.words, *query.lower().split()))))
     meant = find(said, result)
     if not isinstance(meant, Chosen | WhichVariant):
         return None
-    tells = only_kinds(said)  # "kaos putih L" is no "kaos kaki"
-    is_one = result.is_near or (tells != Item() and bool(kinds_of(meant.product, tells)))
+    variant_words = only_kinds(said)  # "kaos putih L" must not match "kaos kaki"
+    is_one = result.is_near or (variant_words != Item() and bool(kinds_of(meant.product, variant_words)))
     return meant.product if is_one else None
 
 
@@ -182,7 +184,7 @@ def _name(product: Product) -> str:
     return str(product.get("name", ""))
 
 
-def _wanted(dialogue: Dialogue, taken: Collection[int]) -> Iterator[Call]:
+def _needed_calls(dialogue: Dialogue, taken: Collection[int]) -> Iterator[Call]:
     for position, understood in enumerate(dialogue.heard):
         for wish in understood.wishes:
             if wish.intent is Intent.PROFILE_CHANGE:
@@ -194,17 +196,17 @@ def _wanted(dialogue: Dialogue, taken: Collection[int]) -> Iterator[Call]:
 
 
 def _lookups(dialogue: Dialogue, wish: Wish, position: int) -> Iterator[Call]:
-    said = said_in(dialogue, position)
-    if said.words and not (wish.queries or wish.modifiers or wish.ordinal):
-        yield Call(SEARCH, {"query": said.query})
+    mentioned = said_in(dialogue, position)
+    if mentioned.words and not (wish.queries or wish.modifiers or wish.ordinal):
+        yield Call(SEARCH, {"query": mentioned.query})
     queries = resolve(dialogue, wish, position)
     if not queries:
         if wish.ordinal is None:
             yield Call(SEARCH, {"query": ""})
         return
     topic = topic_of(dialogue, wish, position) if wish.queries else ""
-    if topic and len(said.words) <= _FEW_WORDS:
-        yield Call(SEARCH, {"query": topic})  # they may only tell which kind of it
+    if topic and len(mentioned.words) <= _MAX_VARIANT_WORDS:
+        yield Call(SEARCH, {"query": topic})  # the words may name a variant of the topic
     for query in queries:
         yield Call(SEARCH, {"query": query})
         result = search_result(dialogue, query)
@@ -212,7 +214,7 @@ def _lookups(dialogue: Dialogue, wish: Wish, position: int) -> Iterator[Call]:
             continue
         products = products_of(result)
         if not products:
-            yield from _second_tries(dialogue, wish, position, result)
+            yield from _fallback_searches(dialogue, wish, position, result)
         elif wish.modifiers and result.is_near:
             yield Call(SEARCH, {"query": " ".join(wish.modifiers)})
         elif one := the_one(result, query) or the_nearest(
@@ -221,9 +223,8 @@ def _lookups(dialogue: Dialogue, wish: Wish, position: int) -> Iterator[Call]:
             yield from _questions_about(one, wish)
 
 
-def _second_tries(dialogue: Dialogue, wish: Wish, position: int, empty: Result) -> Iterator[Call]:
-    """Nothing was found: look at the kind without its narrowing, then at what there is at all,
-    unless the tool has named the categories by itself."""
+def _fallback_searches(dialogue: Dialogue, wish: Wish, position: int, empty: Result) -> Iterator[Call]:
+    """Widen an empty search: drop the modifiers, then fetch an overview if one is needed."""
     topic = topic_of(dialogue, wish, position) if wish.modifiers else ""
     if topic:
         yield Call(SEARCH, {"query": topic})
@@ -247,12 +248,12 @@ def _questions_about(product: Product, wish: Wish) -> Iterator[Call]:
 
 
 def topic_of(dialogue: Dialogue, wish: Wish | None, position: int) -> str:
-    """What was spoken of before message ``position``, as a query; empty when nothing was."""
+    """Return the topic before message ``position`` as a query; empty if there is none."""
     narrows = wish is not None and bool(wish.modifiers)
     last = dialogue.past[-1] if dialogue.past else None
     if last is not None and last.names and not narrows:
-        said = [item for heard in last.heard for item in heard.purchase.spoken if item.words]
-        if len(last.names) == 1 or any(covers({"name": last.names[0]}, item) for item in said):
+        items = [item for heard in last.heard for item in heard.purchase.spoken if item.words]
+        if len(last.names) == 1 or any(covers({"name": last.names[0]}, item) for item in items):
             return last.names[0]
     before = (*dialogue.earlier, *dialogue.heard[:position])
     for understood in reversed(before):
@@ -273,13 +274,13 @@ def topic_of(dialogue: Dialogue, wish: Wish | None, position: int) -> str:
 
 
 def the_only(everything: Result | None) -> Product | None:
-    """What a shop that sells a single thing sells: there "is it still there?" can mean it alone."""
+    """Return the product of a single-product shop, where "it" is never ambiguous."""
     products = products_of(everything)
     return products[0] if len(products) == 1 else None
 
 
 def nth(dialogue: Dialogue, ordinal: int) -> str | None:
-    """The product of that number in the newest list that is long enough."""
+    """Return the product at this position in the newest list that is long enough."""
     for names in dialogue.numbered:
         if ordinal == -1:
             return names[-1]
@@ -289,10 +290,10 @@ def nth(dialogue: Dialogue, ordinal: int) -> str | None:
 
 
 def hand_over(dialogue: Dialogue, reason: str) -> Call:
-    said = " / ".join((*dialogue.earlier_texts[-2:], *dialogue.texts))
-    said = re.sub(r"\s+", " ", said).strip()[-300:]
+    excerpt = " / ".join((*dialogue.earlier_texts[-2:], *dialogue.texts))
+    excerpt = re.sub(r"\s+", " ", excerpt).strip()[-300:]
     if dialogue.language == "id":
         why = "Pelanggan menyampaikan keluhan" if reason == "complaint" else "Pelanggan minta staf"
     else:
         why = "The customer complains" if reason == "complaint" else "The customer asks for staff"
-    return Call(HAND_OVER, {"reason": why, "summary": f"{why}: {said}"})
+    return Call(HAND_OVER, {"reason": why, "summary": f"{why}: {excerpt}"})

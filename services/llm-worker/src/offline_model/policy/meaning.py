@@ -1,7 +1,8 @@
-"""Resolution of a customer's words to products and variants, in context.
+"""Resolution of a customer's words to products, using the conversation as context.
 
-Words are not classified by fixed lists. They are tried against the open question, the recent topics
-and the catalogue: "rendang" may be a variant of the boxed lunch just shown, or a dish.
+Word lists cannot tell names from variants, so words are tried against the open question, the recent
+topics and the catalogue. "Rendang" is a variant of the boxed lunch that was just shown, and a
+separate dish otherwise.
 """
 
 from collections.abc import Iterable, Iterator
@@ -43,12 +44,12 @@ from offline_model.policy.shelf import (
 )
 from offline_model.policy.topic import Topic, joined, topics
 
-_FEW: Final = 4
-_DEAR: Final = frozenset(("bagus", "mahal", "premium", "expensive", "better", "nicer"))
+_MAX_RECENT: Final = 4
+_EXPENSIVE: Final = frozenset(("bagus", "mahal", "premium", "expensive", "better", "nicer"))
 
 
 class Meaning:
-    """Resolves references to products. Raises `Missing` if a tool call is still needed."""
+    """Resolver of items to products and variants. Raises `Missing` if a lookup is needed."""
 
     def __init__(self, dialogue: Dialogue, catalogue: Catalogue) -> None:
         self._dialogue = dialogue
@@ -64,18 +65,18 @@ class Meaning:
 
     @property
     def was_shown(self) -> bool:
-        """Whether the last answer showed one product: then "2" means that."""
+        """True if the last reply showed exactly one product, to which a bare "2" then refers."""
         past = self._dialogue.past
         return bool(past) and len(past[-1].names) == 1 and not self._dialogue.asked.which
 
     @property
     def shown(self) -> Product | None:
-        """The one product that the last answer showed."""
+        """The single product in the last reply, if any."""
         return self.catalogue.product(self._dialogue.past[-1].names[0]) if self.was_shown else None
 
     @property
     def has_just_refused(self) -> bool:
-        """Whether they took something out before: "ganti bola" puts another thing in its place."""
+        """True if the previous turn ended with a removal, so "ganti bola" names its replacement."""
         past = self._dialogue.past[-1:]
         changes = [
             change for one in past for heard in one.heard for change in heard.purchase.changes
@@ -83,7 +84,7 @@ class Meaning:
         return bool(changes) and changes[-1].kind is Kind.REMOVE
 
     def look_up(self, items: Iterable[Item], *, has_basket: bool) -> None:
-        """Ask the catalogue for all of these at once, and for the basket."""
+        """Request the searches for these items and the basket in one round of tool calls."""
         named = list(items)
         queries = [finding(item) for item in named if item.words]
         if self.topics and any(item.words and all(map(tells_kind, item.words)) for item in named):
@@ -91,39 +92,38 @@ class Meaning:
         self.catalogue.look_up(queries, has_basket=has_basket)
 
     def of(self, item: Item, about: Product | None = None) -> Meant:
-        """`_of`, where an amount or an age that was said may choose between kinds."""
-        meant = self._of(item, about)
+        """Resolve an item, using prices, ages and earlier topics to choose between variants."""
+        meant = self._resolve(item, about)
         if isinstance(meant, WhichVariant):
             texts = (*self._dialogue.earlier_texts[-2:], *self._dialogue.texts)
             if (one := hinted(meant.variants, texts)) is not None:
                 return Chosen(meant.product, one)
             names = [str(each.get("name") or "") for each in meant.variants]
-            told = None if item.words else told_apart(names, " ".join(self._dialogue.texts))
-            if told is not None:  # "buat avanza pak, 2"
-                return Chosen(meant.product, meant.variants[names.index(told)])
-            return self._for_the_same(meant)
+            matched = None if item.words else told_apart(names, " ".join(self._dialogue.texts))
+            if matched is not None:  # "buat avanza pak, 2"
+                return Chosen(meant.product, meant.variants[names.index(matched)])
+            return self._reuse_variant(meant)
         return meant
 
-    def _for_the_same(self, meant: WhichVariant) -> Meant:
-        """The kind for what another thing was asked for before: a case for this phone, and then its
-        screen glass. Sizes and colours are not carried over."""
-        for topic in self.topics[:_FEW]:
+    def _reuse_variant(self, meant: WhichVariant) -> Meant:
+        """Reuse a variant from an earlier topic, such as the phone model. Not sizes or colours."""
+        for topic in self.topics[:_MAX_RECENT]:
             own = words_of(topic.name)
             words = tuple(
                 word for word in topic.kinds.words if not (tells_kind(word) or holds(own, word))
             )
-            for said in (Item(words=(word,)) for word in words):
-                if not kinds_of(meant.product, said, meant.variants):
+            for word_item in (Item(words=(word,)) for word in words):
+                if not kinds_of(meant.product, word_item, meant.variants):
                     continue
                 whole = replace(topic.kinds, words=words)
                 kinds = kinds_of(meant.product, whole, meant.variants, loosely=True)
                 return Chosen(meant.product, kinds[0]) if len(kinds) == 1 else meant
         return meant
 
-    def _of(self, item: Item, about: Product | None) -> Meant:
-        """What it is, or between what the customer has to choose; ``None``: nothing like it.
+    def _resolve(self, item: Item, about: Product | None) -> Meant:
+        """Resolve an item to a variant or a choice; ``None`` if nothing matches.
 
-        ``about`` is the product that was spoken of just before in the same breath.
+        ``about`` is the product mentioned just before in the same turn.
         """
         if item.ordinal is not None and item.words:  # "lip tint no 3"
             item = replace(item, ordinal=None, sizes=(*item.sizes, str(item.ordinal)))
@@ -139,7 +139,7 @@ class Meaning:
         if (one := self._extreme(item)) is not None:
             return variant_of(one, item)
         if not (item.words or item.sizes):
-            return self._it(item)
+            return self._resolve_pronoun(item)
         if (listed := self._listed(item)) is not None:
             item = joined(item_named(listed), item)
         if self.was_shown and not item.ordinal and (kind := self._kind_of_topic(item)) is not None:
@@ -152,7 +152,7 @@ class Meaning:
         return self._kind_of_topic(item) or found
 
     def several(self, item: Item) -> Iterator[Meant]:
-        """So many things that were spoken of: the kinds of one thing if it has as many."""
+        """Resolve "both" or "all three" to listed products, variants or recent topics."""
         number, named = item.several, self.catalogue.search(item) if item.words else None
         if named is None and len(self._dialogue.listed) == number:
             yield from (self.of(item_named(name)) for name in self._dialogue.listed)
@@ -172,28 +172,28 @@ class Meaning:
             yield self.of(topic.item)
 
     def said_of(self, name: str) -> Item | None:
-        """In which words the customer asked for what the shop calls so."""
+        """Return the customer's words for the product with this name."""
         named = (topic.kinds for topic in self.topics if is_called(name, item_named(topic.name)))
         return next(named, None)
 
     def count_of(self, name: str) -> int | None:
-        """How many the customer said last of what the shop calls so."""
+        """Return the last quantity that the customer gave for the product with this name."""
         spoken = (item for heard in self._dialogue.earlier for item in heard.purchase.spoken)
         counts = [item.quantity for item in spoken if item.words and is_called(name, item)]
         return next(filter(None, reversed(counts)), None)
 
     def _extreme(self, item: Item) -> Product | None:
-        """ "Yang murah aja" and "yang bagus 1" of several things that were shown."""
+        """Pick the cheapest or most expensive product shown: "yang murah aja", "yang bagus 1"."""
         names = self._dialogue.past[-1].names if self._dialogue.past else ()
         is_cheap = bool(item.words) and set(item.words) <= CHEAP
-        is_dear = not (item.words or item.sizes) and not _DEAR.isdisjoint(item.beside)
-        if not ((is_cheap or is_dear) and 1 < len(names) <= _FEW):
+        is_expensive = not (item.words or item.sizes) and not _EXPENSIVE.isdisjoint(item.beside)
+        if not ((is_cheap or is_expensive) and 1 < len(names) <= _MAX_RECENT):
             return None
         shown = [each for name in names if (each := self.catalogue.product(name)) is not None]
-        return (max if is_dear else min)(shown, key=lowest_price, default=None)
+        return (max if is_expensive else min)(shown, key=lowest_price, default=None)
 
     def _as_asked(self, meant: Meant, item: Item) -> Meant:
-        """In the kind that was asked about before: "yang isi 20 berapa?" and then "dimsumnya 2"."""
+        """Prefer the product and variant asked about earlier: "isi 20 berapa?", "dimsumnya 2"."""
         if isinstance(meant, WhichProduct) and not meant.is_near:
             spoken = [topic.name for topic in self.topics]
             known = [
@@ -211,29 +211,28 @@ class Meaning:
         return meant
 
     def is_sold(self, item: Item) -> bool:
-        """Whether all that was said names one thing or kind: "croissant" does where they are sold,
-        and "Cibaduyut" nowhere."""
+        """Check whether the item matches a product or variant that the shop sells."""
         meant = self.of(item)
         if isinstance(meant, WhichProduct):
             return not meant.is_near and any(covers(each, item) for each in meant.products)
         return meant is not None
 
-    def _spoken_of(self, topic: Topic) -> Product | None:
-        """The product of a topic; of "spreinya luntur ga?" the first word names it."""
+    def _topic_product(self, topic: Topic) -> Product | None:
+        """Find a topic's product by its name, else by its first word: "spreinya luntur ga?"."""
         if (product := self.catalogue.product(topic.name)) is not None or not topic.kinds.words:
             return product
         meant = self.catalogue.search(Item(words=topic.kinds.words[:1]))
         return meant.product if isinstance(meant, Chosen | WhichVariant) else None
 
     def _listed(self, item: Item) -> str | None:
-        """The one product of the last list that these words fit."""
+        """Return the only product in the last list that matches the item."""
         fitting = [name for name in self._dialogue.listed if is_called(name, item)]
         return fitting[0] if len(fitting) == 1 else None
 
-    def _it(self, item: Item) -> Meant:
-        """What was spoken of last, in the kind that was asked about."""
+    def _resolve_pronoun(self, item: Item) -> Meant:
+        """Resolve "it" to the latest topic, in the variant that was asked about."""
         for topic in self.topics[:1]:
-            if (product := self._spoken_of(topic)) is not None:
+            if (product := self._topic_product(topic)) is not None:
                 if not is_available(product) and (other := self._listed_instead()) is not None:
                     return variant_of(other, item)
                 fitting = kinds_of(product, topic.item, loosely=True)
@@ -245,23 +244,24 @@ class Meaning:
         return None if only is None else variant_of(only, item)
 
     def _listed_instead(self) -> Product | None:
-        """What was shown beside a thing that is sold out: "that one, then" means no empty shelf."""
+        """Return the first available product that was listed as an alternative to a sold-out one.
+        """
         shown = (self.catalogue.product(name) for name in self._dialogue.listed)
         return next((each for each in shown if each is not None and is_available(each)), None)
 
     def _kind_of_topic(self, item: Item) -> Meant:
-        """A kind of what was spoken of, if all that was said names one. What that leaves open is as
-        it was: after "yang hitam" an "L" is a black L."""
-        tells_only_kind = all(map(tells_kind, item.words))  # of shoes and socks "43" is the shoes
-        for topic in self.topics[: _FEW if tells_only_kind else 1]:
-            product = self._spoken_of(topic)
+        """Resolve an item as a variant of a recent topic: after "yang hitam", "L" is a black L."""
+        # with shoes and socks, "43" means the shoes
+        tells_only_kind = all(map(tells_kind, item.words))
+        for topic in self.topics[: _MAX_RECENT if tells_only_kind else 1]:
+            product = self._topic_product(topic)
             if product is not None and not item.words and weighed(product, item) != item:
                 return variant_of(product, item)  # "sekilo deh" of eggs
             if product is None or not (fitting := kinds_of(product, item)):
                 continue
             narrower = kinds_of(product, topic.kinds, fitting, loosely=True)
             return one_of_kinds(product, narrower or fitting, item)
-        for name in self._dialogue.past[-1].names[1:_FEW] if self._dialogue.past else ():
+        for name in self._dialogue.past[-1].names[1:_MAX_RECENT] if self._dialogue.past else ():
             product = self.catalogue.product(
                 name
             )  # "yang sudah digiling" of several that were shown

@@ -1,4 +1,4 @@
-"""Matching of a customer's reply to the options of the shop's open questions."""
+"""Matching of a customer's answer to the options of a pending question."""
 
 from dataclasses import replace
 
@@ -19,22 +19,22 @@ from offline_model.policy.shelf import Meant, one_of_kinds, says_name
 
 
 class OpenQuestions:
-    """The questions at the end of the shop's last reply."""
+    """Tracker for the choice questions in the shop's last reply."""
 
     def __init__(self, asked: Asked, catalogue: Catalogue) -> None:
         self.asked = asked
         self._catalogue = catalogue
         self.answered: set[Which] = set()
-        """Those that the customer has now spoken to."""
+        """The questions that the customer has addressed in this turn."""
 
     def about(self, item: Item) -> Which | None:
-        """The question about a thing that is not in the basket yet."""
+        """Find the pending question about this item."""
         if not item.words:
             return None
         return next((which for which in self.asked.which if is_called(which.subject, item)), None)
 
     def option(self, item: Item) -> Item | None:
-        """The option of an open question that the customer has named, as many as were asked for."""
+        """Return the option that the item selects, by default in the question's quantity."""
         for which in self.asked.which:
             item = _sized(which, item)
             chosen = chosen_option(which, item)
@@ -46,7 +46,7 @@ class OpenQuestions:
         return None
 
     def narrowed(self, item: Item) -> tuple[Which, Meant] | None:
-        """What is left of an open question: "yang bubuk" of powder in two sizes and beans."""
+        """Narrow a question's options by a partial answer: "yang bubuk" may leave two sizes."""
         for which in self.asked.which:
             product = None if which.are_products else self._catalogue.product(which.subject)
             if product is None or says_name(product, item):
@@ -59,7 +59,7 @@ class OpenQuestions:
         return None
 
     def option_in(self, text: str) -> Item | None:
-        """The same by any word that stands in one option alone: "buat vario bang"."""
+        """Select an option by a price, an age or a word unique to it: "buat vario bang"."""
         for which in self.asked.which:
             one = hinted([{"name": option} for option in which.options], [text])
             if one is not None:
@@ -71,7 +71,7 @@ class OpenQuestions:
 
 
 def chosen_option(which: Which, item: Item) -> str | None:
-    """The one option that everything said of the item fits."""
+    """Return the option that the item selects by position or by a unique match."""
     if item.ordinal is not None:
         at = item.ordinal if item.ordinal < 0 else item.ordinal - 1
         return which.options[at] if -1 <= at < len(which.options) else None
@@ -83,7 +83,7 @@ def chosen_option(which: Which, item: Item) -> str | None:
 
 
 def _sized(which: Which, item: Item) -> Item:
-    """ "42" is no number of shoes where one of the options is a 42."""
+    """Treat a bare number as a size if an option has that size: "42" for shoes."""
     number = item.quantity if item.is_bare_number and not item.counter else 0
     is_size = any(has_size(words_of(option), str(number)) for option in which.options)
     if not number or number <= len(which.options) or not is_size:

@@ -24,16 +24,16 @@ CHECK_PAYMENT: Final = "check_payment_status"
 ORDERS: Final = "get_customer_orders"
 
 _NUMBER: Final = re.compile(r"(?<![\w-])[A-Z0-9]{1,8}-\d{4}-\d{4,6}(?![\w-])", re.IGNORECASE)
-"""An order's number, as bills show it."""
+"""An order number as customers see it."""
 _ORDER_DETAIL: Final = re.compile(
     r"\b(?:pesanan|order|ambil|pick|collect|atas nama|a\.n|name|link|bayar|pay|(?:jam|at) \d)",
     re.IGNORECASE,
 )
-"""This model cannot tell other remarks from objections, so it proposes no consent beside them."""
+"""Order details. Other remarks may be objections, so consent is not proposed with them."""
 
 
 class Placed:
-    """Writes order results into ``bill``. Raises `Missing` if a tool call is still needed."""
+    """Handler for placed orders; writes to ``bill``. Raises `Missing` if a tool call is needed."""
 
     def __init__(self, dialogue: Dialogue, tools: Tools, bill: Bill) -> None:
         self._dialogue = dialogue
@@ -42,12 +42,12 @@ class Placed:
 
     @property
     def confirmed(self) -> Result | None:
-        """The result of confirming the order, unless code found no consent and asks nothing."""
+        """The confirmation result, ignoring a "not agreed" error that has no text block."""
         results = (each for each in self._tools.results if each.name == CONFIRM)
         return next((each for each in results if each.error != "not_agreed" or each.block), None)
 
     def propose_consent(self) -> None:
-        """Propose a yes that comes with a detail of the order. Code decides whether it counts."""
+        """Submit a yes that comes with an order detail. The platform decides if it is consent."""
         if not any(map(_ORDER_DETAIL.search, self._dialogue.texts)):
             return
         for sentence, _ in sentences("\n".join(self._dialogue.texts)):
@@ -56,7 +56,7 @@ class Placed:
                 return
 
     def tell_confirmed(self, confirmed: Result) -> None:
-        """Placed, and now the payment; or why it could not be."""
+        """Report the placed order and start its payment, or explain why it was not placed."""
         if confirmed.failed and not confirmed.block:
             self._not_placed(confirmed)
         elif confirmed.data.get("confirmed"):
@@ -72,7 +72,7 @@ class Placed:
         """Answer questions about orders and payments."""
         number = self._number()
         if Step.PAID in steps:
-            self._tell(self._tools.ask(CHECK_PAYMENT, **number), "checked")
+            self._report(self._tools.ask(CHECK_PAYMENT, **number), "checked")
         elif Step.PAY in steps and not basket.lines:
             if self._dialogue.shop.state == "payment" or number:
                 self._pay(**number)
@@ -81,16 +81,16 @@ class Placed:
         if Step.OTHERS in steps:
             self._bill.say("unknown_order")
         if Step.STATUS in steps:
-            self._tell(self._tools.ask(STATUS, **number), "status")
+            self._report(self._tools.ask(STATUS, **number), "status")
         if {Step.ARRIVAL, Step.BASKET} & steps and not basket.lines:
             found = self._tools.ask(STATUS, **number)
             if found is not None and not found.failed:
-                self._tell(found, "status")
+                self._report(found, "status")
         if Step.ORDERS in steps:
-            self._tell(self._tools.ask(ORDERS), "orders")
+            self._report(self._tools.ask(ORDERS), "orders")
 
     def cancel(self) -> None:
-        """Call off the basket, or the unpaid order; one that is paid is a matter for people."""
+        """Cancel the basket or the unpaid order. Offer a hand-over if that fails."""
         done = self._tools.ask(CANCEL, **self._number())
         if done is None or done.error == "no_order":
             self._bill.say("nothing_to_cancel")
@@ -105,7 +105,7 @@ class Placed:
         self._bill.closes = True
 
     def same_again(self) -> Iterator[Change]:
-        """The lines of the last order, to be put in once more."""
+        """Yield an addition for each line of the last order."""
         last = self._tools.ask(STATUS)
         order = last.data.get("order") if last is not None and not last.failed else None
         if not isinstance(order, dict) or not order.get("number"):
@@ -115,7 +115,7 @@ class Placed:
             yield Change(Kind.ADD, replace(item_named(line["name"]), quantity=line["quantity"]))
 
     def last_address(self) -> str:
-        """Where the customer's last order went."""
+        """Return the delivery address of the customer's last order."""
         listed = self._tools.ask(ORDERS)
         orders = listed.data.get("orders") if listed is not None and not listed.failed else None
         if not isinstance(orders, list) or not orders:
@@ -125,28 +125,28 @@ class Placed:
         place = order.get("delivery") if isinstance(order, dict) else None
         return str(place.get("address") or "") if isinstance(place, dict) else ""
 
-    def _not_placed(self, refusal: Result) -> None:
-        """Say what is in the way; of things that have run short, what is left of each."""
-        seen = self._tools.ask(STATUS)
-        basket = (basket_of(seen) if seen is not None else None) or Basket()
+    def _not_placed(self, error: Result) -> None:
+        """Explain a failed confirmation, with the remaining stock of each short line."""
+        status = self._tools.ask(STATUS)
+        basket = (basket_of(status) if status is not None else None) or Basket()
         calls = [Call(STOCK, {"product": line.code}) for line in basket.lines]
-        told = False
-        for line, answer in zip(basket.lines, self._tools.ask_all(calls), strict=True):
-            left = answer.data.get("stock") if answer is not None and not answer.failed else None
+        reported = False
+        for line, result in zip(basket.lines, self._tools.ask_all(calls), strict=True):
+            left = result.data.get("stock") if result is not None and not result.failed else None
             if isinstance(left, int) and left < line.quantity:
                 self._bill.short(line.name, left)
-                told = True
-        if not told:
-            self._bill.refused(refusal)
+                reported = True
+        if not reported:
+            self._bill.refused(error)
 
     def _number(self) -> dict[str, str]:
-        """The order that a message names."""
+        """Return the order number in the messages as tool arguments."""
         for text in self._dialogue.texts:
             if match := _NUMBER.search(text):
                 return {"order": match[0].upper()}
         return {}
 
-    def _tell(self, result: Result | None, key: str) -> None:
+    def _report(self, result: Result | None, key: str) -> None:
         if result is None:
             self._bill.ask("person")
         elif result.failed:

@@ -1,4 +1,4 @@
-"""Planning of the target basket, by applying a customer's changes in order."""
+"""The planner, which applies a turn's changes in order to compute the target basket."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -25,7 +25,7 @@ from offline_model.policy.whole_names import whole_names
 
 
 class Planner:
-    """Resolves one turn's changes against the catalogue and the basket."""
+    """Planner that resolves one turn's changes against the catalogue and the basket."""
 
     def __init__(self, meaning: Meaning, questions: OpenQuestions, before: Basket) -> None:
         self._meaning = meaning
@@ -46,14 +46,14 @@ class Planner:
         for change in whole_names(changes, self._meaning.catalogue):
             self._apply(change)
         self._share_kinds([change.item for change in changes])
-        is_beside = bool(self._plan.targets)  # things that were found: then the rest is talk
+        has_matches = bool(self._plan.targets)  # if anything matched, unmatched words are small talk
         self._plan.open = [
-            each for each in self._plan.open if each.is_clear and not (each.is_talk and is_beside)
+            each for each in self._plan.open if each.is_clear and not (each.is_talk and has_matches)
         ]
         return self._plan
 
     def _share_kinds(self, items: Sequence[Item]) -> None:
-        """ "Kastengel sama putri salju yang kecil": what is said of one holds for both."""
+        """Apply one item's variant to unresolved ones: "kastengel sama putri salju yang kecil"."""
         waiting, self._plan.open = self._plan.open, []
         for each in waiting:
             product = each.meant.product if isinstance(each.meant, WhichVariant) else None
@@ -101,7 +101,7 @@ class Planner:
                 self._alter(change)
 
     def _alter(self, change: Change) -> None:
-        """Exactly so many, fewer, or none."""
+        """Set, reduce, halve, double or remove a line."""
         item = change.item
         line = self._basket.line(item) or self._basket.kind_line(item)
         if line is None and change.kind is Kind.SET:
@@ -117,7 +117,7 @@ class Planner:
         self._put(change, line)
 
     def _put(self, change: Change, line: Line) -> None:
-        """Bring one line to the number that the change makes of it."""
+        """Set a line to the quantity that results from the change."""
         count, standing = change.item.quantity or 1, self._basket.standing(line.code)
         target = {
             Kind.ADD: standing + count,
@@ -130,7 +130,7 @@ class Planner:
         self._basket.put(line, target)
 
     def _set_new(self, change: Change) -> None:
-        """ "2 aja" of what is not in the basket yet."""
+        """Set a quantity ("2 aja") for an item that is not in the basket yet."""
         if self._taking.narrows(change.item):  # "monstera 2, satu besar satunya kecil"
             return
         item = self._questions.option(change.item) or change.item
@@ -146,7 +146,7 @@ class Planner:
             self._exchanges.make(Change(Kind.REPLACE, Item(), by=other))  # "yang 32 aja 2"
             return
         if item.words and (which := self._questions.about(item)) is not None:
-            self._questions.answered.add(which)  # how many is clear now, and which is not
+            self._questions.answered.add(which)  # the quantity is known now, the variant is not
             item = replace(item_named(which.subject), quantity=item.quantity)
         elif not item.words and self._questions.asked.fewer:
             item = replace(

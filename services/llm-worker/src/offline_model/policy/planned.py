@@ -1,4 +1,4 @@
-"""The data types of a basket plan, which `plan` builds and `replies` describes."""
+"""The result of planning: target quantities, unresolved items and stock shortages."""
 
 from dataclasses import dataclass, field
 
@@ -8,12 +8,12 @@ from offline_model.policy.shelf import Chosen, WhichProduct, WhichVariant
 
 @dataclass(frozen=True, slots=True)
 class Open:
-    """A requested item that cannot be added as it was described."""
+    """A requested item that is ambiguous or was not found."""
 
     item: Item
     meant: WhichProduct | WhichVariant | None
     is_clear: bool = True
-    """It was asked for, and not only named."""
+    """The item was explicitly requested, not just mentioned."""
 
     @property
     def quantity(self) -> int:
@@ -21,14 +21,14 @@ class Open:
 
     @property
     def is_talk(self) -> bool:
-        """Whether it was neither counted nor found."""
+        """True if the item has no quantity and no exact match, so it is probably small talk."""
         is_near = isinstance(self.meant, WhichProduct) and self.meant.is_near
         return self.item.quantity is None and (self.meant is None or is_near)
 
 
 @dataclass(frozen=True, slots=True)
 class Short:
-    """An item with insufficient stock."""
+    """A variant with less stock than requested."""
 
     chosen: Chosen
     wanted: int
@@ -36,11 +36,11 @@ class Short:
 
 @dataclass(slots=True)
 class Plan:
-    """Target quantities by product code, and the requests that could not be met."""
+    """Target quantities by variant code, and the items that could not be planned."""
 
     targets: dict[str, int] = field(default_factory=dict)
     names: dict[str, str] = field(default_factory=dict)
     open: list[Open] = field(default_factory=list)
     short: list[Short] = field(default_factory=list)
     absent: list[Item] = field(default_factory=list)
-    """Not in the basket, so it cannot be taken out or changed."""
+    """Items that cannot be changed or removed because they are not in the basket."""

@@ -1,4 +1,4 @@
-"""The basket with this turn's planned changes applied."""
+"""A working copy of the basket with the changes planned so far."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -25,17 +25,17 @@ from offline_model.policy.shelf import (
 )
 from offline_model.policy.topic import joined
 
-_MOST_BOUGHT: Final = 20
-"""From here on a number may be a size: 34 of trousers, 42 of shoes."""
+_MIN_SIZE: Final = 20
+"""From this value on, a number may be a size: 34 for trousers, 42 for shoes."""
 
 
 def _begins(line: Line, item: Item) -> bool:
-    """Whether the line's name begins with what was said."""
+    """Check whether the line's name starts with the item's first word."""
     return holds(words_of(line.name)[:1], next(iter(item.words), ""))
 
 
 class PlannedBasket:
-    """Finds lines by the customer's words and records their target quantities."""
+    """A basket view that finds lines by the customer's words and records target quantities."""
 
     def __init__(self, plan: Plan, meaning: Meaning, before: Basket) -> None:
         self._plan = plan
@@ -43,35 +43,35 @@ class PlannedBasket:
         self._catalogue = meaning.catalogue
         self.before = before
         self.last = ""
-        """The code that was touched last: what "jadi 3" speaks of."""
+        """The code of the last line changed, to which "jadi 3" refers."""
         self.refused = 0
-        """How many of something were just taken out: "jangan latte, cappuccino aja"."""
+        """The quantity just removed, reused for a replacement: "jangan latte, cappuccino aja"."""
         self.products: dict[str, Product] = {}
-        """Those that were chosen in this turn, by the codes of their variants."""
+        """The products selected in this turn, by variant code."""
 
     def line(self, item: Item) -> Line | None:
-        """The line of the basket, or of what was planned in this turn, that an item means."""
+        """Find the existing or planned line that an item refers to."""
         standing = {line.code: line for line in self.before.lines}
         for code, quantity in self._plan.targets.items():
             standing[code] = Line(code, self._plan.names[code], quantity)
         if not (item.words or item.sizes or item.ordinal) and self.last in standing:
             return standing[self.last]
         found = Basket(tuple(each for each in standing.values() if each.quantity)).named(item)
-        itself = [
+        direct = [
             line for line in found if _begins(line, item)
-        ]  # "cat" is paint, and no paint roll
+        ]  # "cat" (paint) should not match a paint roller
         if item.is_known and item.words and not found:
             found = self._of_that_kind(item)
-        return next(reversed(itself or found), None)
+        return next(reversed(direct or found), None)
 
     def _of_that_kind(self, item: Item) -> list[Line]:
-        """ "Kopinya" of a basket with one sort of coffee, whatever that is called."""
+        """Find a line through the search: "kopinya" is the basket's only coffee."""
         names = [name_of(product) for product in self._catalogue.found(item)]
         lines = [line for line in self.before.lines if line.name.startswith(tuple(names))]
         return lines if len(lines) == 1 else []
 
     def kind_line(self, item: Item) -> Line | None:
-        """The line of the basket whose kind an item tells beside others: "yang gede ga jadi"."""
+        """Find the line whose variant the item describes: "yang gede ga jadi"."""
         for line in self.before.lines if item.words else ():
             product = self._catalogue.product(line.name)
             kinds = kinds_of(product, item) if product is not None else ()
@@ -80,7 +80,7 @@ class PlannedBasket:
         return None
 
     def keep_kind(self, item: Item) -> bool:
-        """ "Yang besar aja" of a big and a small one takes out the small one."""
+        """Keep one variant and remove its siblings: "yang besar aja". Return true if any were."""
         kept = self.kind_line(item) if item.quantity is None else None
         product = self._catalogue.product(kept.name) if kept is not None else None
         if kept is None or product is None:
@@ -93,7 +93,7 @@ class PlannedBasket:
 
     @property
     def targets(self) -> Mapping[str, int]:
-        """What this turn has touched, and how many there should be."""
+        """The target quantities of the lines changed in this turn."""
         return self._plan.targets
 
     def standing(self, code: str) -> int:
@@ -105,15 +105,14 @@ class PlannedBasket:
         self.last = code
 
     def put(self, line: Line, quantity: int) -> None:
-        """So many of a line that there is."""
         self.aim(line.code, line.name, quantity)
 
     def keep(self, code: str, name: str) -> None:
-        """As many of it as there are."""
+        """Record a line with its current quantity, so that `clear_others` leaves it."""
         self.aim(code, name, self.standing(code))
 
     def clear_others(self) -> None:
-        """Take out every line that this turn has not touched."""
+        """Remove every line that this turn has not touched."""
         for line in self.before.lines:
             if line.code not in self._plan.targets:
                 self.put(line, 0)
@@ -125,16 +124,16 @@ class PlannedBasket:
         return self.products.get(line.code) or self._catalogue.product(line.name)
 
     def ordered(self, item: Item) -> Line | None:
-        """The line that was in the basket before this turn and is spoken of once more."""
+        """Find the item's line if it was in the basket before this turn."""
         line = self.line(item) if item.words else None
         return line if line is not None and self.before.quantity(line.code) else None
 
     def such(self, item: Item) -> Line | None:
-        """The line that begins with the same word: a double switch takes a single one's place."""
+        """Find a line by the item's first word: a double switch replaces a single switch."""
         return self.line(Item(words=item.words[:1])) if item.words else None
 
     def other_kind_of(self, meant: Meant) -> Line | None:
-        """The only line of the basket that is another kind of the same product."""
+        """Return the basket's only line of this product if it is a different variant."""
         if not isinstance(meant, Chosen):
             return None
         name = name_of(meant.product)
@@ -142,30 +141,29 @@ class PlannedBasket:
         return same[0] if len(same) == 1 and same[0].code != meant.code else None
 
     def other_such(self, item: Item) -> Item | None:
-        """ "Yang kering" after "whiskas tuna" is dry Whiskas with tuna, and not what was taken."""
+        """Refine the last line's description: "yang kering" after "whiskas tuna" is dry tuna."""
         line = self.line(Item())
-        said = self._meaning.said_of(line.name) if line is not None else None
-        if line is None or said is None:
+        description = self._meaning.said_of(line.name) if line is not None else None
+        if line is None or description is None:
             return None
-        other = joined(replace(said, sizes=() if item.sizes else said.sizes), item)
+        other = joined(replace(description, sizes=() if item.sizes else description.sizes), item)
         meant = self._catalogue.search(other)
         if not isinstance(meant, Chosen) or meant.code == line.code:
             return None
         return other if covers(meant.product, other) else None
 
     def is_other_kind(self, item: Item) -> bool:
-        """Whether no number and nothing but a kind of what is in the basket is named: "yang
-        dingin"."""
+        """Check whether the item gives only a variant of the last product: "yang dingin"."""
         product = self.last_product() if item.quantity is None else None
         return (
             product is not None and bool(kinds_of(product, item)) and not says_name(product, item)
         )
 
     def named_by_number(self, change: Change) -> Change:
-        """ "34 aja" of trousers that come in 32 and 34 is no number of trousers."""
+        """Treat a number as a size if the product comes in it: "34 aja" for trousers."""
         item = change.item
         if not (item.quantity or item.ordinal) and all(map(tells_kind, item.words)):
-            self._comes_in(item)  # "ukuran 43 aja" speaks of what has that size
+            self._comes_in(item)  # "ukuran 43 aja" selects the line with that size
             return change
         product = self.last_product() or self._meaning.shown
         if item.words and item.quantity and product is not None:
@@ -173,7 +171,7 @@ class PlannedBasket:
             if numbered != item and kinds_of(product, numbered):
                 return replace(change, item=numbered)
         number = item.ordinal or (0 if item.sizes else item.quantity) or 0
-        if number < _MOST_BOUGHT or (item.words and self._meaning.is_sold(item)):
+        if number < _MIN_SIZE or (item.words and self._meaning.is_sold(item)):
             return change  # else "kakiku 42" is about shoes
         if not self._comes_in(Item(sizes=(str(number),))):
             return change
@@ -182,7 +180,7 @@ class PlannedBasket:
         return Change(Kind.ADD, kind, is_which=quantity is None, is_more=change.is_more)
 
     def named_by_counter(self, change: Change) -> Change:
-        """ "3 tabung gas sama 2 galon" wants two of water: what is counted may be a name itself."""
+        """Treat a counting unit as a product name if it is one: "3 tabung gas sama 2 galon"."""
         item, product = change.item, self.last_product()
         is_next = change.is_more or bool(self._plan.targets)
         if not (item.is_bare_number and item.counter and is_next and product is not None):
@@ -195,8 +193,7 @@ class PlannedBasket:
         return replace(change, item=named) if is_name else change
 
     def _comes_in(self, item: Item) -> bool:
-        """Whether what was spoken of last comes in this size, or else something of the basket,
-        which is spoken of now: of shoes and socks "43 aja" means the shoes."""
+        """Check whether the last product or a basket line has this size; select that line."""
         product = self.last_product() or self._meaning.shown
         if product is not None and kinds_of(product, item):
             return True

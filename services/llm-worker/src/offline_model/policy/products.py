@@ -27,7 +27,7 @@ def name_of(product: Product) -> str:
 
 
 def is_available(product: Product) -> bool:
-    """Whether any variant can be had; a product that says nothing of stock counts as there."""
+    """Check whether any variant is available. Missing stock data counts as available."""
     variants = variants_of(product)
     if not variants:
         return product.get("available") is not False
@@ -35,13 +35,13 @@ def is_available(product: Product) -> bool:
 
 
 def lowest_price(product: Product) -> int:
-    """For comparing only; what is shown is the price as the tool wrote it."""
+    """Return the lowest price, for comparison only. Replies show the tool's formatted price."""
     prices = [amount_of(str(each.get("price", ""))) for each in variants_of(product)]
     return min((price for price in prices if price is not None), default=0)
 
 
 def amount_of(price: str) -> int | None:
-    """``Rp25.000`` is 25000 and ``$12.50`` is 12: whole units."""
+    """Parse a price into whole units: ``Rp25.000`` is 25000 and ``$12.50`` is 12."""
     digits = re.sub(r"[.,]\d{1,2}(?!\d)", "", price)
     digits = re.sub(r"\D", "", digits)
     return int(digits) if digits else None

@@ -1,7 +1,7 @@
-"""The sales policy: from a customer's order requests to tool calls.
+"""The ordering flow: from the customer's requests to calls of the order tools.
 
-The platform, not this model, records confirmations, computes amounts and formats bills. This module
-decides only the next action and the next question.
+The platform checks consent, computes every amount and renders every recap. This module only decides
+what to call next and what to ask.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -35,12 +35,12 @@ from offline_model.replies.bill import Bill
 
 QUOTE: Final = "quote_total"
 _OF_OLD: Final = frozenset({Kind.KEEP, Kind.SET, Kind.LESS, Kind.HALF, Kind.DOUBLE})
-"""Who changes what is in the basket has not turned down what was asked besides."""
+"""Changes to existing lines, which do not decline a pending question."""
 _HAS_BASKET: Final = frozenset({"ordering", "checkout"})
 
 
 class Sale:
-    """The purchase part of one turn. ``bill`` collects the text of the reply."""
+    """The ordering part of one turn. It writes its reply to ``bill``."""
 
     def __init__(self, dialogue: Dialogue, tools: Tools, bill: Bill) -> None:
         self._dialogue = dialogue
@@ -54,10 +54,10 @@ class Sale:
         self._wishes = Wishes(dialogue, self._meaning, self._questions, has_basket=has_basket)
         self._has_basket = has_basket
         self.taken: set[int] = set()
-        """Messages that are answered here, whatever else they might mean."""
+        """The positions of the messages that the order flow answers."""
 
     def go_on(self) -> None:
-        """Do what the customer wants next with their order.
+        """Carry out the customer's order requests.
 
         Raises:
             Missing: tools have to be called first.
@@ -97,7 +97,7 @@ class Sale:
             self._bill.say("placed_already")
             return
         plan = Planner(self._meaning, self._questions, before).plan(changes)
-        basket = self._carry_out(plan, before)
+        basket = self._apply_plan(plan, before)
         self._placed.look(steps, basket)
         lacking = basket.until_free_shipping
         if Step.FREE_SHIPPING in steps and lacking is not None:
@@ -119,7 +119,7 @@ class Sale:
         self._bill.again(still_open)
 
     def _alters_placed(self, changes: Sequence[Change]) -> bool:
-        """Whether they want another number of what they have ordered already: "jadi 2 ya"."""
+        """Check whether the customer tries to change a placed order: "jadi 2 ya"."""
         return self._dialogue.shop.state == "payment" and any(
             each.kind is not Kind.ADD and not each.item.words for each in changes
         )
@@ -136,14 +136,14 @@ class Sale:
         )
 
     def _has_agreed(self) -> bool:
-        """Whether code has taken their yes, so that the payment is all there is to say."""
+        """Report a confirmation, if there is one. Return true if that completes the turn."""
         confirmed = self._placed.confirmed
         if confirmed is None or (confirmed.failed and self._dialogue.asked.fewer):
-            return False  # a yes to "only one is left" was no yes to the bill before that
+            return False  # the yes accepted "only one is left", not the earlier recap
         self._placed.tell_confirmed(confirmed)
         self._has_basket = confirmed.failed
         if any(heard.purchase.changes for heard in self._dialogue.heard):
-            return False  # they wrote on while the order was placed
+            return False  # more changes arrived while the order was placed
         self.taken.update(range(len(self._dialogue.heard)))
         return True
 
@@ -153,7 +153,7 @@ class Sale:
             yield from heard.purchase.choice
 
     def _still_open(self) -> list[Which]:
-        """Questions that wait for an answer, unless the customer takes something else instead."""
+        """Return the unanswered questions to repeat, unless the customer chose something else."""
         changes = [change for heard in self._dialogue.heard for change in heard.purchase.changes]
         answered = self._questions.answered
         takes_instead = any(each.is_instead and each.item.words for each in changes)
@@ -162,21 +162,20 @@ class Sale:
         return [each for each in self._dialogue.asked.which if each not in answered]
 
     def _left_out(self) -> None:
-        """Who goes on with their order and does not say which of several products they meant is
-        told that it is not in."""
+        """Report items left out because the customer went on without choosing a product."""
         for which in self._dialogue.asked.which:
             if which.are_products and len(which.options) > 1:
                 self._bill.say("left_out", name=which.subject)
 
     def _without_basket(self, place: Destination | None) -> None:
-        """Somebody goes on with an order that holds nothing yet."""
+        """Reply to a checkout or delivery request while the basket is empty."""
         if {Step.CHECK_OUT, Step.BASKET} & self._wishes.steps:
             self._bill.ask("basket_empty")
         elif place is not None and place.address and self._dialogue.shop.state == "payment":
             self._bill.say("placed_already")
         elif place is not None and self._dialogue.asked.which:
             self._bill.say("come_by" if place.method == "pick_up" else "will_deliver")
-            self._bill.again(self._dialogue.asked.which)  # first of all, what it is
+            self._bill.again(self._dialogue.asked.which)  # the product must be chosen first
         elif place is not None and place.method == "pick_up":
             self._bill.say("come_by")
         elif place is not None:
@@ -186,13 +185,13 @@ class Sale:
     # -- the basket ------------------------------------------------------------------------------
 
     def _before(self) -> Basket:
-        """The basket as the turn found it."""
-        seen = self._tools.ask(STATUS) if self._has_basket else None
-        return (baskets.basket_of(seen) if seen is not None else None) or Basket()
+        """Return the basket as it was at the start of the turn."""
+        status = self._tools.ask(STATUS) if self._has_basket else None
+        return (baskets.basket_of(status) if status is not None else None) or Basket()
 
-    def _carry_out(self, plan: Plan, before: Basket) -> Basket:
-        """Make the basket what was planned; returns it as it is then."""
-        calls = [call for code in plan.targets if (call := self._step_to(plan, before, code))]
+    def _apply_plan(self, plan: Plan, before: Basket) -> Basket:
+        """Apply the plan through the basket tools and return the resulting basket."""
+        calls = [call for code in plan.targets if (call := self._call_for_target(plan, before, code))]
         known = [(call, self._tools.known(call)) for call in calls]
         missing = [
             call for call, result in known if result is None and self._tools.offers(call.name)
@@ -207,56 +206,55 @@ class Sale:
 
     @property
     def _has_changed(self) -> bool:
-        """Whether this turn has changed the basket."""
         return baskets.last_change(self._tools.results) > 0
 
-    def _step_to(self, plan: Plan, before: Basket, code: str) -> Call | None:
-        """The call that brings one product to its number; ``None``: it is there."""
+    def _call_for_target(self, plan: Plan, before: Basket, code: str) -> Call | None:
+        """Return the call that brings a line to its target quantity; ``None`` if it has it."""
         results = self._tools.results
         left_over = baskets.quantity_before(results, code) - before.quantity(code)
-        aim = plan.targets[code] + max(left_over, 0)
-        has = baskets.now(results).quantity(code) if results else before.quantity(code)
-        if has == aim:
+        target = plan.targets[code] + max(left_over, 0)
+        current = baskets.now(results).quantity(code) if results else before.quantity(code)
+        if current == target:
             return None
-        if has == 0:
-            return Call(ADD, {"product": code, "quantity": aim})
-        if aim == 0:
+        if current == 0:
+            return Call(ADD, {"product": code, "quantity": target})
+        if target == 0:
             return Call(REMOVE, {"product": code})
-        return Call(UPDATE, {"product": code, "quantity": aim})
+        return Call(UPDATE, {"product": code, "quantity": target})
 
     # -- delivery and the bill -------------------------------------------------------------------
 
     def _check_out(
         self, basket: Basket, place: Destination | None, *, is_settled: bool, is_same: bool
     ) -> None:
-        """Show what it comes to as soon as it is known where it goes.
+        """Show the recap as soon as the destination is known.
 
-        While it is open what the customer means (not ``is_settled``), they see the basket only. Who
-        says once more what is in it (``is_same``) sees that.
+        While items are unresolved (not ``is_settled``), only the basket is shown. ``is_same`` means
+        that the customer restated its contents, which also shows it.
         """
         steps, agrees = self._wishes.steps, self._wishes.agrees and not self._wishes.only_thanks
         note = "; ".join(
             heard.purchase.note for heard in self._dialogue.heard if heard.purchase.note
         )
-        urges = bool({Step.CHECK_OUT, Step.PAY} & steps) or agrees or self._wishes.gives_in
+        wants_checkout = bool({Step.CHECK_OUT, Step.PAY} & steps) or agrees or self._wishes.gives_in
         wanted = place or (None if basket.delivery else told_before(self._dialogue))
         if not is_settled or self._bill.closes:
             if self._has_changed:
                 self._show("basket")
-        elif not (self._has_changed or place or urges or note or is_same):
+        elif not (self._has_changed or place or wants_checkout or note or is_same):
             if Step.BASKET in steps:
                 self._show("so_far")
         elif wanted or basket.delivery or note:
             self._quote(wanted, note)
-        elif urges and self._dialogue.asked.delivery:
+        elif wants_checkout and self._dialogue.asked.delivery:
             self._bill.say("assume_pick_up")
             self._quote(Destination("pick_up"), note)
         else:
             self._show("basket" if self._has_changed else "so_far")
-            self._bill.ask("delivery" if urges else "more_or_delivery")
+            self._bill.ask("delivery" if wants_checkout else "more_or_delivery")
 
     def _show(self, key: str) -> None:
-        """The basket so far: after a change by the newest result, else by the one that was read."""
+        """Show the basket from the newest result that contains it."""
         self._bill.say(key)
         shown = [each for each in self._tools.results if baskets.basket_of(each) is not None]
         self._bill.block(shown[-1] if shown else None)
@@ -284,8 +282,8 @@ class Sale:
 
     def _not_quoted(self, bill: Result, wanted: Destination | None) -> None:
         error = bill.data.get("error")
-        told: Mapping[str, Any] = error if isinstance(error, dict) else {}
-        if told.get("code") != "order_incomplete":
+        details: Mapping[str, Any] = error if isinstance(error, dict) else {}
+        if details.get("code") != "order_incomplete":
             self._bill.refused(bill)
             return
         if wanted is not None and wanted.is_known and (address := self._placed.last_address()):
@@ -293,5 +291,5 @@ class Sale:
             return
         if self._has_changed:
             self._show("basket")
-        is_address = told.get("missing") == "address" or wanted is not None
+        is_address = details.get("missing") == "address" or wanted is not None
         self._bill.ask("address" if is_address else "delivery")

@@ -1,4 +1,4 @@
-"""Adding resolved items to the plan, and recording ambiguous ones as open."""
+"""Recording of matched items in the plan, and of ambiguous ones as open questions."""
 
 from dataclasses import replace
 
@@ -22,7 +22,7 @@ from offline_model.policy.shelf import (
 
 
 class Taking:
-    """The items added in this turn, in order."""
+    """Recorder of the items selected in this turn, in order."""
 
     def __init__(
         self, plan: Plan, basket: PlannedBasket, meaning: Meaning, questions: OpenQuestions
@@ -32,18 +32,18 @@ class Taking:
         self._meaning = meaning
         self._questions = questions
         self._uncounted: Item | None = None
-        """The thing before, if nobody has said how many of it: a number that follows does."""
+        """The previous item if it had no quantity; a following number supplies it."""
 
     def last_uncounted(self) -> Item | None:
-        """The thing before that waits for its number; it does so once."""
+        """Return and clear the previous item that has no quantity."""
         uncounted, self._uncounted = self._uncounted, None
         return uncounted
 
     def take(self, item: Item, meant: Meant, *, is_clear: bool = True) -> None:
-        """Put in what was found, as far as there is enough of it."""
+        """Add a match to the plan, or record it as unresolved or short of stock."""
         if item.quantity is None and self._questions.asked.sold_out and not self._plan.targets:
             wanted = self._meaning.count_of(self._questions.asked.sold_out[0])
-            item = replace(item, quantity=wanted)  # as many as of what was sold out
+            item = replace(item, quantity=wanted)  # reuse the sold-out item's quantity
         if item.quantity is None and meant is not None:
             self._uncounted = item
         if not isinstance(meant, Chosen):
@@ -64,7 +64,7 @@ class Taking:
         self._basket.aim(meant.code, meant.name, target)
 
     def count(self, item: Item) -> None:
-        """Say how many of the thing before there should be; one was put in for want of a number."""
+        """Set the quantity of the previous item, which was added with a default of one."""
         if self._plan.open and self._plan.open[-1].item == replace(item, quantity=None):
             self._plan.open[-1] = replace(self._plan.open[-1], item=item)
         elif self._basket.last in self._plan.targets:
@@ -76,7 +76,7 @@ class Taking:
             )
 
     def take_back(self, item: Item) -> None:
-        """Put in what had been taken out, as many as they had asked for."""
+        """Restore a removed item with the quantity requested earlier."""
         meant = self._meaning.of(item) if item.words else None
         if isinstance(meant, Chosen):
             item = replace(item, quantity=item.quantity or self._meaning.count_of(meant.name))
@@ -84,7 +84,7 @@ class Taking:
             self.take(item, meant)
 
     def take_several(self, item: Item) -> None:
-        """ "Keduanya", "both": both kinds of what was shown, or both things that were spoken of."""
+        """Add "both" ("keduanya"): two variants of the product shown, or two recent topics."""
         last = self._meaning.last_answer
         lines = self._basket.before.lines
         if last is not None and not last.names and len(last.lines) == len(lines) == item.several:
@@ -96,7 +96,7 @@ class Taking:
             self.take(each, meant)
 
     def left_over(self) -> int | None:
-        """How many of what was asked for are still lacking: "2 hitam, sisanya putih"."""
+        """Return the remainder of the requested quantity: "2 hitam, sisanya putih"."""
         asked, before = self._questions.asked, self._basket.before
         taken = sum(count - before.quantity(code) for code, count in self._plan.targets.items())
         wanted = [which.quantity for which in asked.which]
@@ -104,7 +104,7 @@ class Taking:
         return next((each - taken for each in (*wanted, 0) if each > taken), None)
 
     def narrows(self, item: Item) -> bool:
-        """Whether it only tells more of the thing before: "the banana one, the big size"."""
+        """Apply the item as a variant of the previous unresolved one. Return true if it is one."""
         if not (item.words or item.sizes) or not self._plan.open:
             return False
         before = self._plan.open[-1]

@@ -1,8 +1,8 @@
-"""A turn's tool calls, presented to the policy as ordinary function calls.
+"""Tool access for straight-line code, implemented by replay.
 
-The model is called again after each round of tools. The policy reruns from the start with the known
-results and stops at the first missing one, so it needs no memory and any worker can continue a
-turn.
+The model is called again after every round of tools. Each time the same code runs from the start,
+reads the available results and stops at the first missing one. It therefore needs no state, and
+another worker can resume the turn.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -19,14 +19,14 @@ class Call:
 
 
 class Missing(Exception):
-    """Raised with the tool calls that are needed before the policy can continue."""
+    """Signal that these tool calls must run before the turn can continue."""
 
     def __init__(self, calls: Sequence[Call]) -> None:
         self.calls = calls
 
 
 class Tools:
-    """This turn's tool results and the available tools."""
+    """The tool results of this turn and the tools on offer."""
 
     def __init__(self, results: Sequence[Result], offered: Collection[str]) -> None:
         self.results = results
@@ -36,28 +36,28 @@ class Tools:
         return name in self._offered
 
     def ask(self, name: str, **args: Any) -> Result | None:
-        """The newest answer to this question; ``None``: there is no such tool here.
+        """Return the newest result of this call; ``None`` if the tool is not offered.
 
         Raises:
-            Missing: it was not asked yet.
+            Missing: the call has not been made yet.
         """
-        [answer] = self.ask_all([Call(name, args)])
-        return answer
+        [result] = self.ask_all([Call(name, args)])
+        return result
 
     def ask_all(self, calls: Sequence[Call]) -> list[Result | None]:
-        """The same for several at once. Raises `Missing` with all that are."""
-        answers = [self.known(call) for call in calls]
+        """Return the results of several calls, or raise `Missing` with all outstanding ones."""
+        results = [self.known(call) for call in calls]
         missing = [
             call
-            for call, answer in zip(calls, answers, strict=True)
-            if answer is None and call.name in self._offered
+            for call, result in zip(calls, results, strict=True)
+            if result is None and call.name in self._offered
         ]
         if missing:
             raise Missing([call for at, call in enumerate(missing) if call not in missing[:at]])
-        return answers
+        return results
 
     def known(self, call: Call, *, since: int = 0) -> Result | None:
-        """The newest answer to this call among those from place ``since`` on."""
+        """Find the newest result of this call, from index ``since`` on."""
         for result in reversed(self.results[since:]):
             if result.name == call.name and dict(result.args) == dict(call.args):
                 return result

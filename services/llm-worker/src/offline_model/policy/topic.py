@@ -1,4 +1,4 @@
-"""A conversation's recent topics, used to resolve "it", "both" and "the blue one"."""
+"""Recent product topics, used to resolve "it", "both" and "the blue one"."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -11,9 +11,9 @@ from offline_model.policy.names import alike, item_named, words_of
 @dataclass(frozen=True, slots=True)
 class Topic:
     name: str
-    """As the shop calls it."""
+    """The shop's name for the product."""
     kinds: Item
-    """Everything the customer said of it: "hitam", "L"."""
+    """The customer's words about it: "hitam", "L"."""
 
     @property
     def item(self) -> Item:
@@ -21,34 +21,34 @@ class Topic:
 
 
 def topics(dialogue: Dialogue) -> Iterator[Topic]:
-    """Each product that the customer spoke of and the shop has shown, once."""
+    """Yield each product that was discussed once, newest first."""
     shown = [name for each in reversed(dialogue.past) for name in (*each.names, *each.lines)]
     seen: set[str] = set()
     found = (*_spoken_of(dialogue, shown), *_never_shown(dialogue))
     for topic in found:
         if topic.name not in seen:
             seen.add(topic.name)
-            told = (
+            with_variant = (
                 each
                 for each in found
                 if each.name == topic.name and only_kinds(each.kinds) != Item()
             )
-            yield next(told, topic)  # "yang M", and then "bahannya apa?" of it
+            yield next(with_variant, topic)  # "yang M", and then "bahannya apa?" of it
 
 
 def _spoken_of(dialogue: Dialogue, shown: Sequence[str]) -> Iterator[Topic]:
-    kinds = Item()  # said of something that was named before: "yang L ada?"
+    kinds = Item()  # variant words for a product named earlier: "yang L ada?"
     for exchange in reversed(dialogue.past):
-        said = [item for heard in exchange.heard for item in heard.purchase.spoken]
+        mentioned = [item for heard in exchange.heard for item in heard.purchase.spoken]
         asked_most = any(heard.product and heard.product.is_most for heard in exchange.heard)
         if len(exchange.names) == 1 or (exchange.names and asked_most):
-            for item in said:
+            for item in mentioned:
                 kinds = joined(item, kinds)
             yield Topic(exchange.names[0], kinds)
             kinds = Item()
             continue
-        for item in reversed(said):
-            if name := _called(item, shown):
+        for item in reversed(mentioned):
+            if name := _best_name(item, shown):
                 yield Topic(name, joined(item, kinds))
                 kinds = Item()
             else:
@@ -56,7 +56,7 @@ def _spoken_of(dialogue: Dialogue, shown: Sequence[str]) -> Iterator[Topic]:
 
 
 def _never_shown(dialogue: Dialogue) -> Iterator[Topic]:
-    """What the customer named and no answer did, by their own words: "mouse wireless garansi?"."""
+    """Yield topics in the customer's own words, for products that no reply named."""
     for exchange in reversed(dialogue.past):
         for heard in reversed(exchange.heard):
             for item in reversed(heard.purchase.spoken):
@@ -64,8 +64,8 @@ def _never_shown(dialogue: Dialogue) -> Iterator[Topic]:
                     yield Topic(" ".join(item.words), item)
 
 
-def _called(item: Item, shown: Sequence[str]) -> str | None:
-    """The name that most of the words are in; of equals the one that was shown last."""
+def _best_name(item: Item, shown: Sequence[str]) -> str | None:
+    """Return the name that matches the most words; the latest shown wins a tie."""
     best, most = None, 0
     for name in shown:
         own = words_of(name)
@@ -76,7 +76,7 @@ def _called(item: Item, shown: Sequence[str]) -> str | None:
 
 
 def joined(one: Item, other: Item) -> Item:
-    """Everything that was said of both; how many is the other's."""
+    """Merge two items' words and sizes. The quantity comes from ``other``."""
     return replace(
         other,
         words=tuple(dict.fromkeys((*one.words, *other.words))),

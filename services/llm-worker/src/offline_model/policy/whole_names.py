@@ -1,4 +1,4 @@
-"""Recognition of product names that contain "and" or a number, so that they are not split."""
+"""Repair of product names that the parser split at an "and" or a number."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -15,26 +15,28 @@ from offline_model.policy.topic import joined
 
 
 def whole_names(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Change]:
-    """Put together again what "and" belongs to: "Croissant Keju & Daging Asap" is one thing."""
-    waiting: Change | None = None
-    for change in _numbered(_kinds_behind(changes, catalogue), catalogue):
-        if waiting is not None:
-            if (kind := _kind_by_number(waiting, change, catalogue)) is not None:
-                waiting = kind
+    """Rejoin names split at "and": "Croissant Keju & Daging Asap" is one product."""
+    previous: Change | None = None
+    for change in _numbered(_reassign_quantities(changes, catalogue), catalogue):
+        if previous is not None:
+            if (kind := _kind_by_number(previous, change, catalogue)) is not None:
+                previous = kind
                 continue
-            whole = _whole(waiting, change)
-            if whole is not None and _is_name(catalogue.search(waiting.item), whole.item):
-                waiting = whole
+            whole = _merge(previous, change)
+            if whole is not None and _is_name(catalogue.search(previous.item), whole.item):
+                previous = whole
                 continue
-            yield waiting
-        waiting = change
-    if waiting is not None:
-        yield waiting
+            yield previous
+        previous = change
+    if previous is not None:
+        yield previous
 
 
-def _kinds_behind(changes: Sequence[Change], catalogue: Catalogue) -> Sequence[Change]:
-    """ "Nasi kotak 5 ayam bakar 5 rendang": of a list without commas the numbers belong to what
-    stands behind them, where that leaves nothing uncounted and all of it is kinds of the first."""
+def _reassign_quantities(changes: Sequence[Change], catalogue: Catalogue) -> Sequence[Change]:
+    """Reassign numbers to the variants after them: "nasi kotak 5 ayam bakar 5 rendang".
+
+    This applies only if it leaves no item uncounted and all are variants of the first product.
+    """
     items = [change.item for change in changes]
     is_list = len(items) > 1 and all(
         change.kind is Kind.ADD and change.item.words and not change.by for change in changes
@@ -54,8 +56,7 @@ def _kinds_behind(changes: Sequence[Change], catalogue: Catalogue) -> Sequence[C
 
 
 def _numbered(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Change]:
-    """ "Mau yang SPF 50" wants no fifty, where a name says "SPF 50", and "jilid 1 sama 2" is one of
-    each volume."""
+    """Treat a quantity as part of the name if a product has it: "SPF 50", "jilid 1 sama 2"."""
     before: Item | None = None
     for change in changes:
         item, number = change.item, str(change.item.quantity)
@@ -69,7 +70,7 @@ def _numbered(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Chang
 
 
 def _is_in_name(number: str, item: Item, catalogue: Catalogue) -> bool:
-    """Whether a name holds a number right behind a word that was said."""
+    """Check whether a name has this number directly after one of the item's words."""
     found = _products(catalogue.search(item))
     kinds = (str(kind.get("name") or "") for product in found for kind in variants_of(product))
     return any(
@@ -86,7 +87,7 @@ def _products(meant: Meant) -> Sequence[Product]:
 
 
 def _kind_by_number(first: Change, second: Change, catalogue: Catalogue) -> Change | None:
-    """ "Meja makan 6 kursi 1" is one table of the kind "6 kursi"."""
+    """Merge a numbered variant into its product: "meja makan 6 kursi 1" is one table."""
     one, other = first.item, second.item
     if not (first.kind is second.kind is Kind.ADD and one.words and one.quantity and other.words):
         return None
@@ -103,8 +104,8 @@ def _kind_by_number(first: Change, second: Change, catalogue: Catalogue) -> Chan
     return replace(first, item=item)
 
 
-def _whole(first: Change, second: Change) -> Change | None:
-    """Two things as one, if only one of them was counted."""
+def _merge(first: Change, second: Change) -> Change | None:
+    """Merge two additions into one item, unless both have a quantity."""
     one, other = first.item, second.item
     if not (first.kind is second.kind is Kind.ADD and one.words and other.words):
         return None

@@ -1,4 +1,4 @@
-"""A turn's basket changes, interpreted in the light of what the shop has asked and shown."""
+"""Collection of a turn's basket changes, in the context of what the shop asked and showed."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -31,18 +31,18 @@ from offline_model.policy.topic import joined
 
 _ANY = re.compile(r"\b(?:terserah|bebas|yang mana (?:aja|saja)|apa (?:aja|saja)|whichever|any)\b")
 _TAKES = frozenset(["mau", "ambil", "pesan", "beli", "boleh", "want", "take", "have"])
-"""A yes with one of these buys the one thing that was shown."""
+"""A yes with one of these words buys the product that was shown."""
 
 
 _THAT_TOO: Final = Change(Kind.ADD, Item(), is_more=True)
-_LEAST_OFFER: Final = 10
-_MANY: Final = 100
-"""Nobody takes so many of what is not cheap without a word of what they are."""
-_CHEAP: Final = 20_000
+_MIN_OFFER: Final = 10
+_IMPLAUSIBLE_QUANTITY: Final = 100
+"""From this value on, a bare number is read as a price offer unless the product is cheap."""
+_MAX_CHEAP_PRICE: Final = 20_000
 
 
 class Wishes:
-    """Reads a dialogue's unanswered messages. Raises `Missing` if a look-up is still needed."""
+    """Collector of changes in the unanswered messages. Raises `Missing` if a lookup is needed."""
 
     def __init__(
         self, dialogue: Dialogue, meaning: Meaning, questions: OpenQuestions, *, has_basket: bool
@@ -57,42 +57,42 @@ class Wishes:
         self.only_thanks = not self._asked.recap and all(
             heard.has(Intent.THANKS) for heard in dialogue.heard
         )
-        """ "Oke makasih" after anything but a recap ends the chat; it does not order."""
+        """"Oke makasih" ends the chat without ordering, unless it follows a recap."""
         if self.agrees and self._asked.cancel:
             self.steps.add(Step.CANCEL)
         self.bargains = False
-        """They have named a price of their own."""
+        """The customer has offered their own price."""
         self.answers: set[int] = set()
-        """Messages that only name what was asked for: nothing else is to be said to them."""
+        """The positions of messages that only answer the shop's question and need no other reply.
+        """
 
     @property
     def gives_in(self) -> bool:
-        """Whether they question the recap and then accept it: "kok mahal? ya udah, pesan"."""
+        """True if the customer questions the recap, then accepts: "kok mahal? ya udah, pesan"."""
         _, mark, rest = "\n".join(self._dialogue.texts).rpartition("?")
         first = next((sentence for sentence, _ in sentences(rest)), "")
         return self._asked.recap and bool(mark) and is_yes(read(first).text)
 
     def changes(self, addresses: dict[int, str]) -> list[Change]:
-        """In the order they were said. ``addresses`` are messages that look like one; those that
-        name what is sold are taken out of it."""
+        """Return the changes in order. Remove entries that name products from ``addresses``."""
         found = [
             change
             for at, heard in enumerate(self._dialogue.heard)
             for change in self._of_message(at, heard, addresses)
-            if not (self._is_offer(change) or self._points_nowhere(change))
+            if not (self._is_offer(change) or self._has_no_referent(change))
         ]
         if found and all(change.is_more for change in found):
-            return [*self._taken(), *found]  # "I'll take them, and the cleaner too"
-        return found or [*self._agreed(), *self._taken()]
+            return [*self._accepted_product(), *found]  # "I'll take them, and the cleaner too"
+        return found or [*self._accepted_defaults(), *self._accepted_product()]
 
-    def _points_nowhere(self, change: Change) -> bool:
-        """Whether "tambahin deh" follows nothing that was shown or asked about."""
+    def _has_no_referent(self, change: Change) -> bool:
+        """Check whether "tambahin deh" ("add it") has no shown product to refer to."""
         return change == _THAT_TOO and not self._meaning.was_shown
 
     def _is_offer(self, change: Change) -> bool:
-        """Whether "150 ya kak" is a price in thousands and no number of things."""
+        """Check whether a number ("150 ya kak") is a price in thousands, not a quantity."""
         item = change.item
-        if not item.is_bare_number or item.counter or (item.quantity or 0) < _LEAST_OFFER:
+        if not item.is_bare_number or item.counter or (item.quantity or 0) < _MIN_OFFER:
             return False
         product = (
             self._meaning.catalogue.product(self._meaning.topics[0].name)
@@ -101,44 +101,44 @@ class Wishes:
         )
         price = lowest_price(product) if product is not None else 0
         offered = (item.quantity or 0) * 1_000
-        begs = any(
+        asks_discount = any(
             heard.has(Intent.PROMO)
             for heard in (*self._dialogue.earlier[-2:], *self._dialogue.heard)
         )
-        is_many = (item.quantity or 0) >= _MANY and price > _CHEAP
-        is_offer = price * 0.3 <= offered and (is_many or (begs and offered < price))
+        is_many = (item.quantity or 0) >= _IMPLAUSIBLE_QUANTITY and price > _MAX_CHEAP_PRICE
+        is_offer = price * 0.3 <= offered and (is_many or (asks_discount and offered < price))
         self.bargains = self.bargains or is_offer
         return is_offer
 
     def _of_message(
         self, at: int, heard: Understood, addresses: dict[int, str]
     ) -> Iterator[Change]:
-        bought = heard.purchase
+        purchase = heard.purchase
         if at in addresses:
-            named = [*(change.item for change in bought.changes), *bought.choice]
+            named = [*(change.item for change in purchase.changes), *purchase.choice]
             if not any(item.words and self._meaning.is_sold(item) for item in named):
-                self.answers.add(at)  # "merdeka 10" is no ten of anything
+                self.answers.add(at)  # "merdeka 10" is an address, not a quantity
                 return
             del addresses[at]
         counts = any(
-            change.item.quantity or change.kind is Kind.REMOVE for change in bought.changes
+            change.item.quantity or change.kind is Kind.REMOVE for change in purchase.changes
         )
         option = (
             None
-            if counts or len(bought.changes) > 1
+            if counts or len(purchase.changes) > 1
             else self._questions.option_in(self._dialogue.texts[at])
         )
         if option is not None:
             self.answers.add(at)
-            said = [*(change.item for change in bought.changes), *bought.choice][:1]
-            yield Change(Kind.ADD, joined(said[0], option) if said else option)
+            mentioned = [*(change.item for change in purchase.changes), *purchase.choice][:1]
+            yield Change(Kind.ADD, joined(mentioned[0], option) if mentioned else option)
             return
-        if bought.changes:
-            yield self._pointed(at, bought.changes[0])
-            yield from (self._kind_of_asked(heard, change) for change in bought.changes[1:])
+        if purchase.changes:
+            yield self._with_referent(at, purchase.changes[0])
+            yield from (self._kind_of_asked(heard, change) for change in purchase.changes[1:])
         elif self._is_answer(
-            choice := self._sold_of(bought.choice),
-            goes_on=self._is_listing(at) or Step.CHECK_OUT in bought.steps,
+            choice := self._sold_of(purchase.choice),
+            goes_on=self._is_listing(at) or Step.CHECK_OUT in purchase.steps,
         ):
             self.answers.add(at)
             is_instead = "saja" in read(self._dialogue.texts[at]).words
@@ -146,25 +146,25 @@ class Wishes:
                 Change(
                     Kind.ADD,
                     item,
-                    is_which=not bought.joins,
-                    is_more=bought.joins or number > 0,
+                    is_which=not purchase.joins,
+                    is_more=purchase.joins or number > 0,
                     is_instead=is_instead,
                 )
                 for number, item in enumerate(choice)
             )
 
     def _sold_of(self, choice: Sequence[Item]) -> Sequence[Item]:
-        """ "Suamiku kurusan, L aja": what comes last is meant, and talk before it names nothing."""
-        is_told = len(choice) > 1 and self._meaning.is_sold(choice[-1])
-        return [each for each in choice if self._meaning.is_sold(each)] if is_told else choice
+        """Drop small talk before a final item that is sold: "suamiku kurusan, L aja"."""
+        ends_with_product = len(choice) > 1 and self._meaning.is_sold(choice[-1])
+        return [each for each in choice if self._meaning.is_sold(each)] if ends_with_product else choice
 
     def _is_listing(self, at: int) -> bool:
-        """Whether other bubbles of the burst want things: "tisu basah", "5", "popok", "2"."""
+        """Check whether other messages of this turn order items: "tisu basah", "5", "popok"."""
         others = (*self._dialogue.heard[:at], *self._dialogue.heard[at + 1 :])
         return any(heard.purchase.changes for heard in others)
 
-    def _pointed(self, at: int, change: Change) -> Change:
-        """ "Masker ada? 1 box aja" wants one of what was asked about just before."""
+    def _with_referent(self, at: int, change: Change) -> Change:
+        """Apply an unnamed change to the item just asked about: "masker ada? 1 box aja"."""
         if change.item.words:
             return self._kind_of_asked(self._dialogue.heard[at], change)
         if change.item.ordinal or any(
@@ -179,7 +179,7 @@ class Wishes:
         return change
 
     def _kind_of_asked(self, heard: Understood, change: Change) -> Change:
-        """ "Caramel macchiato cocok ya? Yang regular aja" wants a regular one of that."""
+        """Apply a variant to the item asked about: "macchiato cocok ya? Yang regular aja"."""
         asked, item = heard.purchase.asked, change.item
         is_kind = bool(item.words) and all(map(tells_kind, item.words))
         is_kind = is_kind and (change.is_clear or len(heard.purchase.changes) == 1)
@@ -188,16 +188,15 @@ class Wishes:
         return replace(change, item=joined(asked, item))
 
     def _is_answer(self, choice: Sequence[Item], *, goes_on: bool) -> bool:
-        """Whether things that are only named answer what the shop has asked, or go on with an
-        order. Every one has to be something that is sold."""
+        """Check whether items that are only named answer a question or continue an order."""
         asked = self._asked
         if not choice:
             return False
         if any(chosen_option(which, item) for which in asked.which for item in choice):
             return True
         past = self._dialogue.past
-        if self._meaning.was_shown and self._tell_kind(choice):
-            return True  # "yang 30" of what comes in tens and thirties
+        if self._meaning.was_shown and self._are_variants_of_shown(choice):
+            return True  # "yang 30" for packs of ten or thirty
         if past and past[-1].names and any(item.several for item in choice):
             return True  # "dua-duanya lah"
         wanted = bool(past and past[-1].names) and any(
@@ -208,15 +207,15 @@ class Wishes:
             return False
         return all(self._meaning.is_sold(item) for item in choice)
 
-    def _tell_kind(self, choice: Sequence[Item]) -> bool:
-        """Whether everything that is named is a kind of what was just shown."""
+    def _are_variants_of_shown(self, choice: Sequence[Item]) -> bool:
+        """Check whether every item is a variant of the product just shown."""
         product = self._meaning.shown
         return product is not None and all(
             kinds_of(product, item) and not says_name(product, item) for item in choice
         )
 
-    def _agreed(self) -> Iterator[Change]:
-        """What a yes, or going on, says to open questions: so few will do, the first size will."""
+    def _accepted_defaults(self) -> Iterator[Change]:
+        """Yield the defaults that a yes accepts: the first option, or the remaining stock."""
         is_same = any(_ANY.search(each) and not is_question(each) for each in self._dialogue.texts)
         places = [heard.purchase.destination for heard in self._dialogue.heard]
         goes_on = Step.CHECK_OUT in self.steps or (self._has_basket and any(places))
@@ -231,8 +230,8 @@ class Wishes:
             for name, left in (self._asked.fewer or {}).items():
                 yield Change(Kind.SET, replace(item_named(name), quantity=left))
 
-    def _taken(self) -> Iterator[Change]:
-        """ "Saya ambil", "boleh, mau" and "ya itu pesan" buy what was shown."""
+    def _accepted_product(self) -> Iterator[Change]:
+        """Yield an addition of the product shown for "saya ambil" or "boleh, mau"."""
         if self._has_basket or self._asked.which or self._asked.fewer:
             return
         past = self._dialogue.past
@@ -252,7 +251,7 @@ class Wishes:
             return
 
     def _asked_about(self) -> list[Item]:
-        """What the customer named last, with how many of it."""
+        """Return the sold items named in the previous turn, with their quantities."""
         count = len(self._dialogue.past[-1].heard) if self._dialogue.past else 0
         return [
             item

@@ -1,4 +1,4 @@
-"""Composition of a reply: one part for each request, then one question."""
+"""Reply composition: one part per customer request, then one closing question."""
 
 import re
 from collections.abc import Collection
@@ -52,20 +52,20 @@ _HOW_LONG = re.compile(
     r"|kapan (?:sampai|tiba|datang|kirim|antar)|(?:sampai|tiba|datang)(?:nya)? (?:kapan|jam berapa)"
     r"|how long|when (?:will|does) it)\b"
 )
-_MADE = re.compile(
+_PRODUCTION = re.compile(
     r"\b(?:selesai|jadi|pengerjaan|dikerjakan|proses|siap|ready|done|made)\b", re.IGNORECASE
 )
-""""Berapa hari jadi?" of what is made to order."""
+"""Words about production time: "berapa hari jadi?"."""
 _HOW_MUCH = re.compile(r"\b(?:berapa(?! (?:lama|hari|jam))|how much)\b")
 _AMOUNT = re.compile(r"(?:rp|\$) ?\d", re.IGNORECASE)
 _TAKES_TIME = re.compile(
     r"\b(?:hari|jam (?!buka)|menit|besok|days?|hours?|minutes?|same day|tomorrow)\b", re.IGNORECASE
 )
-_HEARD = re.compile(r"\W*(?:o+w?h+|owalah|oalah)\b", re.IGNORECASE)
-""""Oh harus pakai resep ya": they have understood."""
+_ACKNOWLEDGEMENT = re.compile(r"\W*(?:o+w?h+|owalah|oalah)\b", re.IGNORECASE)
+"""An opening "oh" that acknowledges the reply: "oh harus pakai resep ya"."""
 _OF_PRODUCTS = frozenset({Intent.PRICE, Intent.STOCK, Intent.RECOMMEND})
-_MAY = re.compile(r"\b(?:bisa|boleh|can|may|how long|berapa (?:lama|hari|jam))\b")
-""""Sepeda ini bisa dicicil?" asks for a rule, though a thing is named."""
+_POLICY_QUESTION = re.compile(r"\b(?:bisa|boleh|can|may|how long|berapa (?:lama|hari|jam))\b")
+"""Words that ask for a policy even when a product is named: "sepeda ini bisa dicicil?"."""
 _NO_POLICY = {
     Intent.DELIVERY: "no_delivery",
     Intent.PAYMENT: "no_payment",
@@ -85,35 +85,36 @@ _PART_OF_DAY = {
 }
 
 
-def _means_order(understood: Understood, wish: Wish) -> bool:
-    """Whether a wish is what the order has taken up: a thing that was named, or nothing else."""
+def _is_covered_by_order(understood: Understood, wish: Wish) -> bool:
+    """Check whether the order flow covers a request: a product, a location or an unknown one."""
     return understood.product is wish or wish.intent in (Intent.UNKNOWN, Intent.LOCATION)
 
 
 def _is_of_order(understood: Understood) -> bool:
-    """Whether it tells where the order goes, or asks when it comes."""
+    """Check whether the message gives an address or asks when the order arrives."""
     place = understood.purchase.destination
     has_address = place is not None and bool(place.address)
     return has_address or Step.ARRIVAL in understood.purchase.steps
 
 
 def _is_agreeable(text: str) -> bool:
-    """Whether it begins with a yes, or an "oh", and asks nothing."""
+    """Check whether the text starts with a yes or an "oh" and asks nothing."""
     words = read(text).words
     agrees = bool(words) and words[0] in AGREES
-    return "?" not in text and (agrees or _HEARD.match(text) is not None)
+    return "?" not in text and (agrees or _ACKNOWLEDGEMENT.match(text) is not None)
 
 
 def write_answer(dialogue: Dialogue, bill: Bill, taken: Collection[int]) -> str:
-    """Say what was found, from the results of this turn alone. Never empty.
+    """Compose a non-empty reply from this turn's tool results.
 
-    ``bill`` holds what there is to say of an order; ``taken`` are messages that it answers.
+    ``bill`` is the order part of the reply; ``taken`` holds the positions of the messages that it
+    answers.
     """
     return _Answer(dialogue, taken).text(bill)
 
 
 def write_hand_over(dialogue: Dialogue) -> str:
-    """What is said when a person was asked for and cannot be had by a tool."""
+    """Compose the reply to a hand-over, whether or not the tool call succeeded."""
     reply = Reply(phrases(dialogue.language))
     if wants_person(dialogue) == "complaint":
         reply.say("complaint")
@@ -131,47 +132,47 @@ class _Answer:
         self._shop = dialogue.shop.name or self._words["shop"]
         self._products = ProductAnswers(dialogue, self._reply)
         self._rules: set[str] = set()
-        """Those of the shop that have been told."""
+        """The shop policies already quoted in this reply."""
         self._has_total = False
-        """The reply ends with a bill, which tells what delivery costs."""
+        """The reply ends with a recap, which shows the delivery cost."""
 
     def text(self, bill: Bill) -> str:
         self._has_total = bill.closes
         for position, understood in enumerate(self._dialogue.heard):
             for wish in understood.wishes:
-                if not (position in self._taken and _means_order(understood, wish)):
-                    self._wish(understood, wish, position, has_bill=not bill.reply.is_empty)
-            self._say_notice(position)
+                if not (position in self._taken and _is_covered_by_order(understood, wish)):
+                    self._answer_request(understood, wish, position, has_bill=not bill.reply.is_empty)
+            self._say_lead_time(position)
             self._say_rules(position)
         greeting = self._greeting()
         self._close(bill)
         if self._reply.is_empty:
-            self._ask_back(greeting, bill)
+            self._fallback(greeting, bill)
         return self._reply.text(greeting)
 
-    def _ask_back(self, greeting: str, bill: Bill) -> None:
-        """Nothing was understood, or it is a question that only people can answer."""
+    def _fallback(self, greeting: str, bill: Bill) -> None:
+        """Write a fallback when nothing was understood or only staff can answer."""
         if greeting:
             self._reply.ask("how_can_i_help")
         elif any(map(is_question, self._dialogue.texts)):
             self._reply.say("not_known")
             self._reply.ask("offer_person")
-        elif all(map(_HEARD.match, self._dialogue.texts)):
+        elif all(map(_ACKNOWLEDGEMENT.match, self._dialogue.texts)):
             self._reply.say("yes")
-        elif self._dialogue.shop.state in ("ordering", "checkout") and self._is_talk():
+        elif self._dialogue.shop.state in ("ordering", "checkout") and self._is_small_talk():
             self._reply.say("noted")
             self._remind(bill)
             self._reply.question = bill.reply.question
         else:
             self._reply.ask("unknown")
 
-    def _is_talk(self) -> bool:
-        """Whether nothing is named: "tolong cepet ya"."""
+    def _is_small_talk(self) -> bool:
+        """Check that no word could be a product name: "tolong cepet ya"."""
         words = (word for text in self._dialogue.texts for word in read(text).words)
         return not any(map(may_name, words))
 
-    def _say_notice(self, position: int) -> None:
-        """Who wants something sooner than it can be made should know."""
+    def _say_lead_time(self, position: int) -> None:
+        """Quote the lead-time policy if the customer wants a product at short notice."""
         spoken = self._dialogue.heard[position].purchase.spoken
         named = [word for item in spoken for word in item.words]
         if not named and self._dialogue.past:  # "bisa buat besok?"
@@ -181,8 +182,7 @@ class _Answer:
             self._say_rule(rule)
 
     def _say_rules(self, position: int) -> None:
-        """Of several questions in one message, each may ask for a rule of its own, and so may one
-        beside an order that asks for nothing else: "ban 1, pasang di situ bisa?"."""
+        """Quote a policy for each of several questions, or for one asked alongside an order."""
         heard, text = self._dialogue.heard[position], self._dialogue.texts[position]
         questions = [each for each, mark in sentences(text) if asks(plain(each), mark)]
         spoken = [word for item in heard.purchase.spoken for word in item.words]
@@ -195,7 +195,7 @@ class _Answer:
                 self._say_rule(rule)
 
     def _say_rule(self, rule: str) -> None:
-        """Each rule once, and the words around it before the first alone."""
+        """Quote a policy once. Only the first gets an introduction."""
         if not self._rules:
             self._reply.say("policy", policy=rule)
         elif rule not in self._rules:
@@ -203,7 +203,7 @@ class _Answer:
         self._rules.add(rule)
 
     def _close(self, bill: Bill) -> None:
-        """The order's part comes last, with the one question that the reply ends with."""
+        """Append the order part and its closing question."""
         if bill.reply.is_empty and self._reply.parts:
             self._remind(bill)
         self._reply.parts += bill.reply.parts
@@ -211,7 +211,7 @@ class _Answer:
             self._reply.question = bill.reply.question
 
     def _remind(self, bill: Bill) -> None:
-        """Who asked something in the middle of an order is led back to it."""
+        """Lead the customer back to the order in progress."""
         asked, state = self._dialogue.asked, self._dialogue.shop.state
         if asked.which:
             bill.again(asked.which)
@@ -233,7 +233,7 @@ class _Answer:
             return f"{hello} {self._words['welcome'].format(shop=self._shop)}"
         return ""
 
-    def _wish(self, understood: Understood, wish: Wish, position: int, *, has_bill: bool) -> None:
+    def _answer_request(self, understood: Understood, wish: Wish, position: int, *, has_bill: bool) -> None:
         if understood.product is wish:
             self._product_or_rule(wish, position)
             return
@@ -269,11 +269,10 @@ class _Answer:
                 if rule:
                     self._say_rule(rule)
             case _:
-                pass  # a greeting stands first, and "unknown" is said when nothing else is
+                pass  # the greeting is added separately, and "unknown" is only a fallback
 
     def _product_or_rule(self, wish: Wish, position: int) -> None:
-        """What is asked of a product; what the shop sells no such thing for may be one of its
-        rules."""
+        """Answer from the catalogue, or from a shop policy if that matches better."""
         results = {query: search_result(self._dialogue, query) for query in wish.queries}
         found = [
             query
@@ -281,10 +280,10 @@ class _Answer:
             if each is not None and not each.is_near and products_of(each)
         ]
         sold = [name_of(each) for result in results.values() for each in products_of(result)]
-        rule, fits = policy_on(self._dialogue.shop, self._dialogue.texts[position], sold)
+        rule, policy_score = policy_on(self._dialogue.shop, self._dialogue.texts[position], sold)
         near = [each for result in results.values() for each in products_of(result)]
-        told = max((told_by(each, self._dialogue.texts[position]) for each in near), default=0)
-        if fits and told >= fits:
+        product_score = max((told_by(each, self._dialogue.texts[position]) for each in near), default=0)
+        if policy_score and product_score >= policy_score:
             self._products.answer(wish, position)
             return
         if (
@@ -292,17 +291,17 @@ class _Answer:
             and wish.intent is Intent.SEARCH
             and _is_agreeable(self._dialogue.texts[position])
         ):
-            self._reply.say("yes")  # "siap pak Rudi, ditunggu" looks for nothing
+            self._reply.say("yes")  # "siap pak Rudi, ditunggu" is not a search
             return
         in_order = self._dialogue.shop.state in ("ordering", "checkout")
         if not found and in_order and is_told(self._dialogue.texts[position]):
             self._reply.say("noted")
             return
         asks_of_one = bool(sold) and wish.intent in _OF_PRODUCTS
-        may = wish.intent is Intent.SEARCH and _MAY.search(
+        may = wish.intent is Intent.SEARCH and _POLICY_QUESTION.search(
             read(self._dialogue.texts[position]).text
         )
-        is_rule = fits >= SURE or (fits and (may or len(found) < max(1, len(results))))
+        is_rule = policy_score >= SURE or (policy_score and (may or len(found) < max(1, len(results))))
         if asks_of_one or not is_rule:
             self._products.answer(wish, position)
             return
@@ -329,13 +328,13 @@ class _Answer:
         ):
             self._how_long(self._dialogue.texts[position])
             return
-        told = [each for each in shop.policies if pattern.search(each)]
+        policies = [each for each in shop.policies if pattern.search(each)]
         if _HOW_MUCH.search(read(self._dialogue.texts[position]).text):
-            told = [each for each in told if _AMOUNT.search(each)] or told
-        policy = next(iter(told), None)
-        closest, fits = policy_on(shop, self._dialogue.texts[position])
-        is_other = policy is None and fits >= SURE and intent is not Intent.PROMO
-        if closest in told or is_other:
+            policies = [each for each in policies if _AMOUNT.search(each)] or policies
+        policy = next(iter(policies), None)
+        closest, policy_score = policy_on(shop, self._dialogue.texts[position])
+        is_other = policy is None and policy_score >= SURE and intent is not Intent.PROMO
+        if closest in policies or is_other:
             policy = closest
         if policy is not None:
             self._say_rule(policy)
@@ -345,8 +344,8 @@ class _Answer:
                 self._reply.ask("offer_person")
 
     def _how_long(self, text: str) -> None:
-        """When an order arrives or is ready, if the shop has a rule for that."""
-        about = _MADE if _MADE.search(read(text).text) else _POLICY_WORDS[Intent.DELIVERY]
+        """Quote the shop's policy on delivery or production time, if it has one."""
+        about = _PRODUCTION if _PRODUCTION.search(read(text).text) else _POLICY_WORDS[Intent.DELIVERY]
         rules = filter(about.search, self._dialogue.shop.policies)
         timed = next(filter(_TAKES_TIME.search, rules), None)
         if timed is not None:

@@ -1,6 +1,6 @@
-"""The offline model's sentences, in both languages. Products and numbers are filled in from tools.
+"""Reply templates in Indonesian and English. Tool results supply products and numbers.
 
-No sentence claims that something is paid, sent, free or reduced, and none holds a number.
+No template contains a number or claims that something is paid, sent, free or discounted.
 """
 
 from collections.abc import Mapping
@@ -196,7 +196,7 @@ ENGLISH: Mapping[str, str] = {
 }
 
 OFFER_MARKS = ("sambungkan ke tim", "sambungkan sekarang", "connect you")
-"""By these words an earlier answer is known to have offered a person."""
+"""Phrases that identify a hand-over offer in an earlier reply."""
 
 
 _ALL: Mapping[str, Mapping[str, str]] = {

@@ -1,4 +1,4 @@
-"""Replies from the shop's policies: "bisa tukar ukuran?", "masih beku sampai Bogor?"."""
+"""Matching of questions to the shop's policies, such as "bisa tukar ukuran?"."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -15,7 +15,7 @@ from offline_model.policy.names import alike, words_of
 from offline_model.policy.products import Product
 
 SURE: Final = 2
-"""So many words in common answer a question whatever else it names."""
+"""From this score on, a policy answers the question even if it names a product."""
 _SOON: Final = re.compile(
     r"(?<!\S)(?:nanti (?:siang|sore|malam)|(?:hari|siang|sore|malam|pagi) ini|besok|lusa|sekarang"
     r"|today|tonight|tomorrow|this (?:afternoon|evening|morning)|right now)(?!\S)"
@@ -26,47 +26,44 @@ _LEAD: Final = re.compile(
     r"|\bH ?- ?\d",
     re.IGNORECASE,
 )
-"""How long before something has to be ordered."""
-_MEANS_MUCH: Final = frozenset(
+"""A lead time: how long in advance something must be ordered."""
+_KEYWORDS: Final = frozenset(
     {
         *("bayar", "kirim", "antar", "ongkir", "buka", "tutup", "ganti", "transfer"),
         *("minimal", "free", "komplain", "cod", "msg", "fit", "ori", "asli"),
     }
 )
-_OF_KINDS: Final = frozenset(
+_VARIANT_WORDS: Final = frozenset(
     ("ukuran", "ukurannya", "size", "warna", "warnanya", "colour", "color")
 )
-_EVERYWHERE: Final = (FILLER | INDONESIAN | ENGLISH | _OF_KINDS) - _MEANS_MUCH
-"""Words that stand in every question and every rule."""
+_STOP_WORDS: Final = (FILLER | INDONESIAN | ENGLISH | _VARIANT_WORDS) - _KEYWORDS
+"""Words too common in questions and policies to count as a match."""
 
 
 def policy_on(shop: Shop, text: str, besides: Iterable[str] = ()) -> tuple[str, int]:
-    """The rule that has most in common with the questions of a message, and how much that is.
+    """Return the policy that best matches the message's questions, and its score.
 
-    ``besides`` are words that name what is sold: "ada parsel?" asks for no rule.
+    Words of the product names in ``besides`` are ignored: "ada parsel?" is not about a policy.
     """
     sold = [word for name in besides for word in words_of(name)]
-    asked = {word for word in _asked(text) if not any(alike(word, other) for other in sold)}
+    asked = {word for word in _question_words(text) if not any(alike(word, other) for other in sold)}
     rules = (*shop.policies, *([shop.about] if shop.about and not sold else ()))
-    scored = [(sum(_fit(rule, word) for word in asked), rule) for rule in rules]
+    scored = [(sum(_score(rule, word) for word in asked), rule) for rule in rules]
     scored = [(min(count, 1) if rule == shop.about else count, rule) for count, rule in scored]
     count, rule = max(scored, key=lambda each: each[0], default=(0, ""))
     return (rule, count) if count else ("", 0)
 
 
 def told_by(product: Product, text: str) -> int:
-    """How much of a question the shop's words on one product hold, besides its name."""
+    """Count the question's words found in a product's category and description, not its name."""
     name = words_of(str(product.get("name") or ""))
     written = " ".join(str(product.get(key) or "") for key in ("category", "description"))
-    asked = {word for word in _asked(text) if not any(alike(word, other) for other in name)}
+    asked = {word for word in _question_words(text) if not any(alike(word, other) for other in name)}
     return sum(any(alike(word, other) for other in _words(written)) for word in asked)
 
 
 def notice_needed(shop: Shop, text: str, named: Iterable[str]) -> str:
-    """The rule by which something has to be ordered earlier than they want it: "buat nanti sore".
-
-    ``named`` are words for what they speak of.
-    """
+    """Return the lead-time policy for the ``named`` products if the text wants them soon."""
     if _SOON.search(plain(text)) is None:
         return ""
     wanted = [word for word in named if len(word) > 2]
@@ -78,29 +75,29 @@ def notice_needed(shop: Shop, text: str, named: Iterable[str]) -> str:
     return ""
 
 
-def _asked(text: str) -> Iterator[str]:
+def _question_words(text: str) -> Iterator[str]:
     for sentence, mark in sentences(text):
-        said = plain(sentence)
-        if asks(said, mark):
-            yield from (bare(word) for word in said.split() if _tells(word))
+        normalised = plain(sentence)
+        if asks(normalised, mark):
+            yield from (bare(word) for word in normalised.split() if _is_significant(word))
 
 
-def _tells(word: str) -> bool:
-    return (len(word) > 3 or word in _MEANS_MUCH) and word not in _EVERYWHERE
+def _is_significant(word: str) -> bool:
+    return (len(word) > 3 or word in _KEYWORDS) and word not in _STOP_WORDS
 
 
 @lru_cache(maxsize=2048)
 def _words(rule: str) -> tuple[str, ...]:
-    return tuple(word for word in plain(rule).replace(",", " ").split() if _tells(word))
+    return tuple(word for word in plain(rule).replace(",", " ").split() if _is_significant(word))
 
 
-def _means(word: str, other: str) -> bool:
-    """ "Bisa dicicil?" asks for the rule on "cicilan"."""
+def _words_match(word: str, other: str) -> bool:
+    """Compare two words and their stems, so that "dicicil" matches "cicilan"."""
     stem = root(word)
     return any(starmap(alike, ((word, other), (other, word), (stem, other), (stem, root(other)))))
 
 
-def _fit(rule: str, word: str) -> int:
-    """A rule begins with what it is about: that counts twice."""
-    found = [at for at, other in enumerate(_words(rule)) if _means(word, other)]
+def _score(rule: str, word: str) -> int:
+    """Score a word against a policy. The first word is its subject and counts twice."""
+    found = [at for at, other in enumerate(_words(rule)) if _words_match(word, other)]
     return 0 if not found else 2 if found[0] == 0 else 1

@@ -1,4 +1,4 @@
-"""The part of a reply that is about products."""
+"""The product part of a reply: lists, prices, stock and photos."""
 
 import re
 from collections.abc import Sequence
@@ -35,18 +35,18 @@ from offline_model.policy.products import (
 from offline_model.replies import showing
 from offline_model.replies.reply import Reply
 
-_FEW = 3
+_MAX_CHEAPEST = 3
 
 
 class ProductAnswers:
-    """Writes this turn's tool results about the requested products into ``reply``."""
+    """Writer of answers to product questions, based on this turn's tool results."""
 
     def __init__(self, dialogue: Dialogue, reply: Reply) -> None:
         self._dialogue = dialogue
         self._reply = reply
         self._words = reply.words
         self._listed = 0
-        self._longest_list = max(2, showing.MOST_PRODUCTS // max(1, _lists_in(dialogue)))
+        self._max_list_length = max(2, showing.MOST_PRODUCTS // max(1, _lists_in(dialogue)))
 
     def answer(self, wish: Wish, position: int) -> None:
         queries = resolve(self._dialogue, wish, position)
@@ -62,26 +62,26 @@ class ProductAnswers:
 
     def _found(self, wish: Wish, position: int, query: str) -> None:
         query, result = best_found(self._dialogue, wish, query)
-        products = _in_kind(products_of(result), query)
-        products = _themselves(products, query) if _is_sorted(wish) else products
+        products = _filter_by_variant(products_of(result), query)
+        products = _direct_matches(products, query) if _is_sorted(wish) else products
         if result is None or result.failed:
             self._reply.say("tool_failed")
         elif not products:
             self._nothing_found(wish, position, query, result)
         elif wish.is_most and wish.budget is None:
             self._cheapest(products)
-        elif not _is_sorted(wish) and (one := self._the_one(result, query, position)):
-            self._one(wish, self._asked_of(one, position), products)
+        elif not _is_sorted(wish) and (one := self._single_match(result, query, position)):
+            self._one(wish, self._with_asked_variants(one, position), products)
         else:
             self._several(wish, query, products, result)
 
-    def _the_one(self, result: Result, query: str, position: int) -> Product | None:
+    def _single_match(self, result: Result, query: str, position: int) -> Product | None:
         return the_one(result, query) or the_nearest(
             result, said_in(self._dialogue, position), query
         )
 
-    def _asked_of(self, product: Product, position: int) -> Product:
-        """The product with those of its kinds alone that the question is about."""
+    def _with_asked_variants(self, product: Product, position: int) -> Product:
+        """Return the product with only the variants that the question is about."""
         spoken = self._dialogue.heard[position].purchase.spoken
         each = [kind for item in spoken for kind in kinds_of(product, item, loosely=True)]
         several = [kind for at, kind in enumerate(each) if kind not in each[:at]]
@@ -89,12 +89,12 @@ class ProductAnswers:
         if len(spoken) > 1 and len(several) == len(spoken):  # "yang 5 berapa, yang 10 berapa?"
             kinds = tuple(several)
         if not kinds and (one := hinted(variants_of(product), [self._dialogue.texts[position]])):
-            kinds = (one,)  # "yg 250 ada?" of what costs so much
+            kinds = (one,)  # "yg 250 ada?" picks a variant by price
         return {**product, "variants": list(kinds)} if kinds else product
 
     def _cheapest(self, products: Sequence[Product]) -> None:
-        there = [each for each in products if is_available(each)] or products
-        self._list((self._words["cheapest"], sorted(there, key=lowest_price)[:_FEW]), None)
+        available = [each for each in products if is_available(each)] or products
+        self._list((self._words["cheapest"], sorted(available, key=lowest_price)[:_MAX_CHEAPEST]), None)
 
     def _overview(self, wish: Wish) -> None:
         result = search_result(self._dialogue, "")
@@ -124,7 +124,7 @@ class ProductAnswers:
     def _narrowed(
         self, wish: Wish, products: Sequence[Product], head: str
     ) -> tuple[str, list[Product]]:
-        """Within the budget, cheapest first: with the sentence that says so."""
+        """Sort and filter by price as requested. Return the heading and the products."""
         head, chosen = self._words.get(head, head), list(products)
         if wish.intent is Intent.RECOMMEND:
             chosen = [each for each in chosen if is_available(each)][:5] or chosen
@@ -139,15 +139,15 @@ class ProductAnswers:
 
     def _list(self, chosen: tuple[str, Sequence[Product]], result: Result | None) -> None:
         head, products = chosen
-        shown = products[: self._longest_list]
+        shown = products[: self._max_list_length]
         self._reply.parts.append(f"{head}\n\n{self._numbered(shown)}")
         total = result.data.get("total") if result else None
-        if isinstance(total, int) and total > len(shown) == self._longest_list:
+        if isinstance(total, int) and total > len(shown) == self._max_list_length:
             self._reply.say("more")
         self._reply.ask("which_one")
 
     def _numbered(self, products: Sequence[Product]) -> str:
-        """Numbers go on over all lists of an answer, so that each names one product."""
+        """Continue the numbering across the lists of a reply, so each number is unique."""
         text = showing.numbered(products, self._words, first=self._listed + 1)
         self._listed += len(products)
         return text
@@ -177,35 +177,35 @@ class ProductAnswers:
             self._reply.ask("anything_else")
         else:
             self._reply.say(f"{key}_sold_out", product=shown)
-            self._instead(product, products)
+            self._suggest_alternatives(product, products)
 
     def _detailed(self, product: Product) -> Product:
         result = self._dialogue.result(DETAILS, {"product": product.get("code")})
-        told = result.data.get("product") if result and not result.failed else None
-        return {**told, "variants": product["variants"]} if isinstance(told, dict) else product
+        details = result.data.get("product") if result and not result.failed else None
+        return {**details, "variants": product["variants"]} if isinstance(details, dict) else product
 
     def _stock_of(self, product: Product, products: Sequence[Product]) -> None:
         result = self._dialogue.result(STOCK, {"product": product.get("code")})
         data = result.data if result and not result.failed else product
         asked = {each.get("code") for each in variants_of(product)}
-        told = [each for each in variants_of(data) if each.get("code") in asked]
-        data = {**data, "variants": told} if told else data
+        variants = [each for each in variants_of(data) if each.get("code") in asked]
+        data = {**data, "variants": variants} if variants else data
         self._reply.parts.append(showing.stock(data, self._words))
         if is_available(data):
             self._reply.ask("anything_else")
         else:
-            self._instead(product, products)
+            self._suggest_alternatives(product, products)
 
     def _photo_of(self, product: Product) -> None:
-        """The picture itself goes with the reply; not every product has one."""
+        """Introduce the photo attached to the reply, or say that there is none."""
         result = self._dialogue.result(PICTURE, {"product": product.get("code")})
         is_sent = result is not None and result.data.get("sent_with_reply") is True
         shown = showing.block(product, self._words)
         self._reply.say("photo" if is_sent else "no_photo", product=shown)
         self._reply.ask("anything_else")
 
-    def _instead(self, product: Product, products: Sequence[Product]) -> None:
-        """First of all its other kinds, then what else was found."""
+    def _suggest_alternatives(self, product: Product, products: Sequence[Product]) -> None:
+        """Suggest alternatives: other variants first, then other search results."""
         asked = {each.get("code") for each in variants_of(product)}
         whole = next((each for each in products if each.get("code") == product.get("code")), {})
         kinds = [each for each in variants_of(whole) if each.get("code") not in asked]
@@ -235,7 +235,7 @@ class ProductAnswers:
             self._list((head, fitting or products), None)
             return
         if wish.intent is Intent.RECOMMEND and products_of(search_result(self._dialogue, "")):
-            if not self._listed:  # else "for a dark room" only says what for
+            if not self._listed:  # after a list, "for a dark room" only states the purpose
                 self._overview(wish)
             return
         self._reply.parts.append(self._titled("not_found", query))
@@ -247,14 +247,14 @@ class ProductAnswers:
             self._reply.ask("ask_category")
 
     def _titled(self, key: str, query: str) -> str:
-        """Name what was asked for, unless it is more than a few plain words."""
+        """Format a heading that repeats the query only if it is short and alphabetic."""
         if query and len(query) <= 40 and re.fullmatch(r"[^\W\d_]+(?: [^\W\d_]+)*", query):
             return self._words[key].format(topic=query)
         return self._words[f"{key}_no_topic"]
 
 
 def _lists_in(dialogue: Dialogue) -> int:
-    """How many lists an answer may hold: eight products are enough for all of them."""
+    """Count the product lists in the reply, which share `MOST_PRODUCTS` entries."""
     return sum(
         max(1, len(resolve(dialogue, wish, position)))
         for position, understood in enumerate(dialogue.heard)
@@ -263,8 +263,8 @@ def _lists_in(dialogue: Dialogue) -> int:
     )
 
 
-def _in_kind(products: Sequence[Product], query: str) -> Sequence[Product]:
-    """Colours alone find everything: "navy ada?" asks for what comes in that."""
+def _filter_by_variant(products: Sequence[Product], query: str) -> Sequence[Product]:
+    """Filter by variant name if the query has only variant words: "navy ada?"."""
     words = query.split()
     if not words or not all(map(tells_kind, words)):
         return products
@@ -280,8 +280,8 @@ def _in_kind(products: Sequence[Product], query: str) -> Sequence[Product]:
     return named or products
 
 
-def _themselves(products: Sequence[Product], query: str) -> Sequence[Product]:
-    """The cheapest coffee is no coffee cup: what is of that category or begins with its name."""
+def _direct_matches(products: Sequence[Product], query: str) -> Sequence[Product]:
+    """Prefer matches by category or first word: the cheapest coffee is not a coffee cup."""
     itself = [
         each
         for each in products
@@ -296,13 +296,13 @@ def _is_sorted(wish: Wish) -> bool:
 
 
 def _is_named(query: str, products: Sequence[Product]) -> bool:
-    """Whether the shop itself uses these words: typing errors are not repeated to the customer."""
-    told = " ".join(f"{each.get('name', '')} {each.get('category', '')}" for each in products)
-    return query.lower() in told.lower()
+    """Check that the query appears in a name or category, so that typos are not echoed."""
+    names = " ".join(f"{each.get('name', '')} {each.get('category', '')}" for each in products)
+    return query.lower() in names.lower()
 
 
 def _has_any(product: Product, modifiers: Sequence[str]) -> bool:
-    told = " ".join(
+    searchable = " ".join(
         str(text)
         for text in (
             product.get("name", ""),
@@ -310,5 +310,5 @@ def _has_any(product: Product, modifiers: Sequence[str]) -> bool:
             *(each.get("name", "") for each in variants_of(product)),
         )
     ).lower()
-    words = frozenset(re.findall(r"[^\W\d_]+", told))
+    words = frozenset(re.findall(r"[^\W\d_]+", searchable))
     return all(words & set(MODIFIERS.get(each, (each,))) for each in modifiers)

@@ -1,4 +1,4 @@
-"""The reply builder: text parts and one closing question."""
+"""Builder for a reply: its parts and one closing question."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -6,7 +6,7 @@ _SENTENCE_ENDS = (".", "!", "?", "🙏", "😊", "👋")
 
 
 class Reply:
-    """Collects sentences by their keys in `phrases`. Only the last question is used."""
+    """A reply built from named templates. Only the last question asked is sent."""
 
     def __init__(self, words: Mapping[str, str]) -> None:
         self.words = words
@@ -24,14 +24,14 @@ class Reply:
         self.question = self.words[key].format(**values)
 
     def text(self, greeting: str) -> str:
-        """Everything in the order it was said; what was said twice stands once."""
+        """Join the parts in order, without duplicates."""
         parts = [greeting] if greeting else []
         parts += dict.fromkeys(self.parts)
         return "\n\n".join(_paragraphs([*parts, *([self.question] if self.question else [])]))
 
 
 def _paragraphs(parts: Sequence[str]) -> Iterator[str]:
-    """Short sentences go side by side; products, lists and whatever is long stand alone."""
+    """Join short sentences into one paragraph; lists and long parts get their own."""
     line: list[str] = []
     for part in parts:
         if "\n" not in part and len(part) <= 160 and part.endswith(_SENTENCE_ENDS):

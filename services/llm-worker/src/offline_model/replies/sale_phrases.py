@@ -1,4 +1,4 @@
-"""The sentences used during a purchase. Amounts, addresses and statuses come from blocks."""
+"""Reply templates for ordering. Amounts, addresses and statuses come from tool blocks."""
 
 from collections.abc import Mapping
 from typing import Final

@@ -1,4 +1,4 @@
-"""Formatting of products for customers, using only tool results."""
+"""Formatting of products for customers, using only data from tool results."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -11,13 +11,13 @@ from offline_model.policy.products import (
 )
 
 MOST_PRODUCTS = 8
-_MOST_VARIANTS_IN_LINE = 3
+_MAX_VARIANTS_IN_LINE = 3
 
 Phrases = Mapping[str, str]
 
 
 def line(product: Product, words: Phrases) -> str:
-    """``**Kopi Susu** – Panas Rp18.000 · Dingin Rp20.000``"""
+    """Format a product as one line: ``**Kopi Susu** – Panas Rp18.000 · Dingin Rp20.000``."""
     text = f"**{product.get('name', '')}**"
     if prices := _prices(product, words):
         text += f" – {prices}"
@@ -25,7 +25,7 @@ def line(product: Product, words: Phrases) -> str:
 
 
 def numbered(products: Sequence[Product], words: Phrases, *, first: int = 1) -> str:
-    """One product a line, numbered from ``first``."""
+    """Format one product per line, numbered from ``first``."""
     return "\n".join(
         f"{position}. {line(product, words)}"
         for position, product in enumerate(products, start=first)
@@ -33,7 +33,7 @@ def numbered(products: Sequence[Product], words: Phrases, *, first: int = 1) -> 
 
 
 def block(product: Product, words: Phrases, *, description: bool = True) -> str:
-    """One product at length: variants below each other, and what it is."""
+    """Format a product in full, with one line per variant and its description."""
     name, variants = f"**{product.get('name', '')}**", variants_of(product)
     if len(variants) > 1:
         rows = [f"- {_variant(each, words)}" for each in variants]
@@ -42,12 +42,12 @@ def block(product: Product, words: Phrases, *, description: bool = True) -> str:
         kind = str(variants[0].get("name") or "") if variants else ""
         full = f"{name} {kind}".rstrip()
         text = f"{full} – {variants[0]['price']}" if _has_price(variants) else full
-    told = str(product.get("description") or "").strip()
-    return f"{text}\n{told}" if description and told else text
+    about = str(product.get("description") or "").strip()
+    return f"{text}\n{about}" if description and about else text
 
 
 def stock(data: Mapping[str, Any], words: Phrases) -> str:
-    """What `check_stock` answered, with the prices: who asks whether it is there wants it."""
+    """Format a `check_stock` result, with prices because the customer probably wants to buy."""
     name, variants = f"**{data.get('name', '')}**", variants_of(data)
     if not is_available(data) or data.get("stock") == 0:
         kinds = f" {variants[0].get('name') or ''}" if len(variants) == 1 else ""
@@ -64,7 +64,7 @@ def stock(data: Mapping[str, Any], words: Phrases) -> str:
 
 
 def categories(products: Sequence[Product], data: Mapping[str, Any]) -> list[str]:
-    """The shop's categories: as the tool lists them, else as its products show them."""
+    """Return the categories that the tool lists, else those of the products."""
     listed = data.get("categories")
     found = listed if isinstance(listed, list) else [each.get("category") for each in products]
     return list(dict.fromkeys(str(each) for each in found if each))[:MOST_PRODUCTS]
@@ -94,7 +94,7 @@ def _prices(product: Product, words: Phrases) -> str:
     prices = list(dict.fromkeys(str(each["price"]) for each in variants))
     if len(prices) <= 1:
         return "".join(prices)
-    if len(variants) <= _MOST_VARIANTS_IN_LINE:
+    if len(variants) <= _MAX_VARIANTS_IN_LINE:
         return " · ".join(f"{each.get('name', '')} {each['price']}".strip() for each in variants)
     lowest = min(prices, key=lambda price: amount_of(price) or 0)
     return words["from_price"].format(price=lowest)
