@@ -6,11 +6,11 @@ import pytest
 
 from offline_model.dialogue import Shop
 from offline_model.parsing.items import Item
-from offline_model.policy.hints import hinted
-from offline_model.policy.kinds import kinds_of, weighed
+from offline_model.policy.matching import Match, VariantChoice, variant_of
 from offline_model.policy.names import alike, item_named
-from offline_model.policy.shelf import Chosen, WhichVariant, variant_of
-from offline_model.replies.policies import policy_on
+from offline_model.policy.variant_hints import hinted_variant
+from offline_model.policy.variants import as_quantity, find_variants
+from offline_model.replies.policies import find_policy
 
 
 def _product(name: str, *variants: str) -> dict[str, Any]:
@@ -34,20 +34,20 @@ ROSES = _product("Buket Mawar", "5 tangkai", "12 tangkai", "20 tangkai")
     ],
 )
 def test_words_tell_kinds_of_one_thing(said: str, names: list[str]) -> None:
-    assert [each["name"] for each in kinds_of(SHIRT, item_named(said))] == names
+    assert [each["name"] for each in find_variants(SHIRT, item_named(said))] == names
 
 
 def test_so_many_stems_are_one_bouquet_and_two_are_two() -> None:
     twelve, two = (variant_of(ROSES, Item(words=("mawar",), quantity=n)) for n in (12, 2))
-    assert isinstance(twelve, Chosen)
+    assert isinstance(twelve, Match)
     assert (twelve.variant["name"], twelve.takes_number) == ("12 tangkai", True)
-    assert isinstance(two, WhichVariant)
+    assert isinstance(two, VariantChoice)
 
 
 @pytest.mark.parametrize(("size", "quantity"), [("2kg", 2), ("20m", 20), ("15cm", None)])
 def test_a_weight_or_a_length_counts_what_is_sold_by_one(size: str, quantity: int | None) -> None:
     item = Item(words=("jeruk",), sizes=(size,))
-    assert weighed(_product("Jeruk", ""), item).quantity == quantity
+    assert as_quantity(_product("Jeruk", ""), item).quantity == quantity
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ def test_a_weight_or_a_length_counts_what_is_sold_by_one(size: str, quantity: in
 )
 def test_an_amount_or_an_age_chooses_a_kind(text: str, name: str | None) -> None:
     jumper = _product("Jumper", "0-3 bulan", "3-6 bulan", "6-12 bulan")
-    found = hinted(jumper["variants"], [text])
+    found = hinted_variant(jumper["variants"], [text])
     assert (found and found["name"]) == name
 
 
@@ -79,6 +79,6 @@ def test_other_words_are_not() -> None:
 
 def test_a_rule_of_the_shop_answers_what_it_is_about() -> None:
     shop = Shop(policies=("Tukar ukuran bisa dalam 3 hari.", "Garansi lem satu bulan."))
-    assert policy_on(shop, "kalau kekecilan bisa tukar ukuran?")[0] == shop.policies[0]
-    assert policy_on(shop, "ada garansi ga?")[0] == shop.policies[1]
-    assert policy_on(shop, "ada sandal?") == ("", 0)
+    assert find_policy(shop, "kalau kekecilan bisa tukar ukuran?")[0] == shop.policies[0]
+    assert find_policy(shop, "ada garansi ga?")[0] == shop.policies[1]
+    assert find_policy(shop, "ada sandal?") == ("", 0)

@@ -2,11 +2,11 @@
 
 import pytest
 
+from offline_model.parsing.destinations import destination
 from offline_model.parsing.items import Item, read_items
 from offline_model.parsing.normalise import read
-from offline_model.parsing.places import destination
+from offline_model.parsing.order_actions import OrderAction
 from offline_model.parsing.purchase import read_purchase
-from offline_model.parsing.steps import Step
 
 
 def _told(item: Item | None) -> str:
@@ -89,23 +89,23 @@ def test_changes_of_the_basket_are_read(text: str, changes: list[str]) -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "step"),
+    ("text", "action"),
     [
-        ("udah itu aja kak, totalnya berapa?", Step.CHECK_OUT),
-        ("that's all, thanks", Step.CHECK_OUT),
-        ("checkout dong", Step.CHECK_OUT),
-        ("batalin pesanannya ya", Step.CANCEL),
-        ("udah bayar ya kak", Step.PAID),
-        ("i paid", Step.PAID),
-        ("link bayarnya mana", Step.PAY),
-        ("pesanan saya sampai mana?", Step.STATUS),
-        ("where's my order?", Step.STATUS),
-        ("pesan yang sama kayak kemarin", Step.REORDER),
-        ("what's in my cart", Step.BASKET),
+        ("udah itu aja kak, totalnya berapa?", OrderAction.CHECK_OUT),
+        ("that's all, thanks", OrderAction.CHECK_OUT),
+        ("checkout dong", OrderAction.CHECK_OUT),
+        ("batalin pesanannya ya", OrderAction.CANCEL),
+        ("udah bayar ya kak", OrderAction.PAID),
+        ("i paid", OrderAction.PAID),
+        ("link bayarnya mana", OrderAction.PAY),
+        ("pesanan saya sampai mana?", OrderAction.STATUS),
+        ("where's my order?", OrderAction.STATUS),
+        ("pesan yang sama kayak kemarin", OrderAction.REORDER),
+        ("what's in my cart", OrderAction.BASKET),
     ],
 )
-def test_steps_of_an_order_are_read(text: str, step: Step) -> None:
-    assert read_purchase(text)[0].steps == (step,)
+def test_steps_of_an_order_are_read(text: str, action: OrderAction) -> None:
+    assert read_purchase(text)[0].actions == (action,)
 
 
 @pytest.mark.parametrize(

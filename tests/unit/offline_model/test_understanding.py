@@ -3,7 +3,7 @@
 import pytest
 
 from offline_model.parsing.intents import Intent
-from offline_model.parsing.messages import understand
+from offline_model.parsing.messages import parse_message
 
 I = Intent  # noqa: E741
 
@@ -128,7 +128,9 @@ TABLE = [
 
 @pytest.mark.parametrize(("text", "expected"), TABLE, ids=[text for text, _ in TABLE])
 def test_a_message_is_understood(text: str, expected: list[tuple[Intent, tuple[str, ...]]]) -> None:
-    assert [(wish.intent, wish.queries) for wish in understand(text).wishes] == expected
+    assert [
+        (request.intent, request.queries) for request in parse_message(text).requests
+    ] == expected
 
 
 @pytest.mark.parametrize(
@@ -142,9 +144,9 @@ def test_a_message_is_understood(text: str, expected: list[tuple[Intent, tuple[s
     ],
 )
 def test_a_follow_up_narrows_what_was_spoken_of(text: str, modifiers: tuple[str, ...]) -> None:
-    wish = understand(text).product
-    assert wish is not None
-    assert (wish.queries, wish.modifiers) == ((), modifiers)
+    request = parse_message(text).product
+    assert request is not None
+    assert (request.queries, request.modifiers) == ((), modifiers)
 
 
 @pytest.mark.parametrize(
@@ -158,9 +160,9 @@ def test_a_follow_up_narrows_what_was_spoken_of(text: str, modifiers: tuple[str,
     ],
 )
 def test_a_place_in_the_list_is_understood(text: str, ordinal: int) -> None:
-    wish = understand(text).product
-    assert wish is not None
-    assert wish.ordinal == ordinal
+    request = parse_message(text).product
+    assert request is not None
+    assert request.ordinal == ordinal
 
 
 @pytest.mark.parametrize(
@@ -175,15 +177,15 @@ def test_a_place_in_the_list_is_understood(text: str, ordinal: int) -> None:
     ],
 )
 def test_a_budget_is_an_amount(text: str, budget: int | None) -> None:
-    wish = understand(text).product
-    assert wish is not None
-    assert wish.budget == budget
+    request = parse_message(text).product
+    assert request is not None
+    assert request.budget == budget
 
 
 def test_cheap_is_an_order_and_no_product() -> None:
-    wish = understand("yang paling murah apa?").product
-    assert wish is not None
-    assert (wish.cheapest, wish.queries) == (True, ())
+    request = parse_message("yang paling murah apa?").product
+    assert request is not None
+    assert (request.cheapest, request.queries) == (True, ())
 
 
 @pytest.mark.parametrize(
@@ -199,19 +201,21 @@ def test_cheap_is_an_order_and_no_product() -> None:
     ],
 )
 def test_what_customers_tell_of_themselves_is_kept(text: str, profile: dict[str, str]) -> None:
-    wishes = understand(text).wishes
-    assert [(wish.intent, dict(wish.profile)) for wish in wishes] == [(I.PROFILE_CHANGE, profile)]
+    requests = parse_message(text).requests
+    assert [(request.intent, dict(request.profile)) for request in requests] == [
+        (I.PROFILE_CHANGE, profile)
+    ]
 
 
 def test_a_name_ends_where_the_wish_begins() -> None:
-    understood = understand("nama saya budi mau pesan croissant 2")
-    assert [dict(wish.profile) for wish in understood.wishes] == [{"name": "Budi"}]
-    assert [change.item.words for change in understood.purchase.changes] == [("croissant",)]
+    parsed = parse_message("nama saya budi mau pesan croissant 2")
+    assert [dict(request.profile) for request in parsed.requests] == [{"name": "Budi"}]
+    assert [change.item.words for change in parsed.purchase.changes] == [("croissant",)]
 
 
 @pytest.mark.parametrize("text", ["alamat saya apa ya", "nama saya siapa?"])
 def test_asking_for_ones_own_data_changes_nothing(text: str) -> None:
-    assert all(not wish.profile for wish in understand(text).wishes)
+    assert all(not request.profile for request in parse_message(text).requests)
 
 
 @pytest.mark.parametrize(
@@ -226,7 +230,7 @@ def test_asking_for_ones_own_data_changes_nothing(text: str) -> None:
     ],
 )
 def test_the_language_is_told_by_its_small_words(text: str, language: str | None) -> None:
-    assert understand(text).language == language
+    assert parse_message(text).language == language
 
 
 @pytest.mark.parametrize(
@@ -244,5 +248,5 @@ def test_the_language_is_told_by_its_small_words(text: str, language: str | None
     ],
 )
 def test_hostile_text_is_read_quickly(text: str) -> None:
-    understood = understand(text)
-    assert understood.wishes or understood.purchase.changes
+    parsed = parse_message(text)
+    assert parsed.requests or parsed.purchase.changes

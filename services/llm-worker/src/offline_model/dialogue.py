@@ -8,8 +8,8 @@ from typing import Any
 
 from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, SystemMessage, ToolMessage
 
-from offline_model.asked import Asked, read_asked
-from offline_model.parsing.messages import Understood, understand
+from offline_model.parsing.messages import ParsedMessage, parse_message
+from offline_model.pending_questions import PendingQuestions, parse_questions
 
 _CUSTOMER = re.compile(r"<customer_message\b[^>]*>(.*?)</customer_message>", re.DOTALL)
 _PARTS = re.compile(
@@ -114,7 +114,7 @@ class Result:
 class Exchange:
     """A past exchange: the customer's messages and the products named in the reply."""
 
-    heard: tuple[Understood, ...]
+    incoming: tuple[ParsedMessage, ...]
     names: tuple[str, ...]
     lines: tuple[str, ...]
     """The basket or recap lines in the reply, each as product and variant name."""
@@ -126,12 +126,12 @@ class Dialogue:
 
     shop: Shop
     language: str
-    heard: tuple[Understood, ...]
+    incoming: tuple[ParsedMessage, ...]
     """The unanswered customer messages, oldest first."""
     texts: tuple[str, ...]
     """The raw text of the unanswered messages."""
     results: tuple[Result, ...]
-    earlier: tuple[Understood, ...] = ()
+    earlier: tuple[ParsedMessage, ...] = ()
     """Customer messages of earlier turns, oldest first."""
     earlier_texts: tuple[str, ...] = ()
     past: tuple[Exchange, ...] = ()
@@ -140,13 +140,13 @@ class Dialogue:
     """The products in the latest reply that named any, in order."""
     numbered: tuple[tuple[str, ...], ...] = ()
     """The numbered lists that were shown, newest first."""
-    asked: Asked = field(default_factory=Asked)
+    asked: PendingQuestions = field(default_factory=PendingQuestions)
     """The questions in the shop's last reply."""
     recap_code: str = ""
     """The latest recap's code, needed to confirm once the shop has sent further messages."""
     offered_person: bool = False
     """The last reply offered a hand-over to staff."""
-    mending: bool = False
+    is_retry: bool = False
     """A draft of this turn was rejected, so the next one must be simpler."""
 
     def result(self, name: str, args: Mapping[str, Any]) -> Result | None:
@@ -160,43 +160,43 @@ class Dialogue:
 class _History:
     """Accumulator for one pass over the chat messages."""
 
-    heard: list[str] = field(default_factory=list)
+    incoming: list[str] = field(default_factory=list)
     earlier: list[str] = field(default_factory=list)
     answers: list[str] = field(default_factory=list)
     """One entry per message part."""
     past: list[tuple[tuple[str, ...], str]] = field(default_factory=list)
     """Pairs of customer messages and the full reply to them."""
-    saying: list[str] = field(default_factory=list)
+    reply_parts: list[str] = field(default_factory=list)
     """The parts of the reply being read."""
     last: str = ""
     """The full text of the last reply before the unanswered messages."""
     calls: dict[str, tuple[str, Mapping[str, Any]]] = field(default_factory=dict)
     results: list[Result] = field(default_factory=list)
     answered: bool = False
-    mending: bool = False
+    is_retry: bool = False
 
     def customer(self, text: str) -> None:
         if self.answered:
-            self.earlier.extend(self.heard)
-            self.last, self.saying = "\n\n".join(self.saying), []
-            self.past.append((tuple(self.heard), self.last))
-            self.heard, self.results = [], []
-            self.answered = self.mending = False
-        if self.heard and _CONTINUATION.match(text) and not self.heard[-1].startswith("["):
-            self.heard[-1] += f"\n{text}"
+            self.earlier.extend(self.incoming)
+            self.last, self.reply_parts = "\n\n".join(self.reply_parts), []
+            self.past.append((tuple(self.incoming), self.last))
+            self.incoming, self.results = [], []
+            self.answered = self.is_retry = False
+        if self.incoming and _CONTINUATION.match(text) and not self.incoming[-1].startswith("["):
+            self.incoming[-1] += f"\n{text}"
         else:
-            self.heard.append(text)
+            self.incoming.append(text)
 
     def note(self) -> None:
         """Discard the last draft: a platform note after it means that it was rejected."""
         if self.answered:
-            self.answered, self.mending = False, True
+            self.answered, self.is_retry = False, True
             self.answers.pop()
-            self.saying.pop()
+            self.reply_parts.pop()
 
     def notice(self, text: str) -> None:
         """Record an automatic notification, which counts as a reply to earlier messages."""
-        self.saying.append(text)
+        self.reply_parts.append(text)
         self.answered = True
 
     def answer(self, message: AIMessage) -> None:
@@ -204,7 +204,7 @@ class _History:
             self.calls[call["id"] or ""] = (call["name"], call["args"])
         text = _text_of(message)
         if text and not message.tool_calls:
-            self.saying.append(text)
+            self.reply_parts.append(text)
             self.answers.append(_without_blocks(text))
             self.answered = True
 
@@ -233,24 +233,24 @@ def read_dialogue(messages: Sequence[BaseMessage], offer_marks: Sequence[str]) -
         elif isinstance(message, ToolMessage):
             history.result(message)
     called = _owner_name_pattern(shop.name)
-    heard = tuple(understand(called.sub(" ", text)) for text in history.heard)
+    incoming = tuple(parse_message(called.sub(" ", text)) for text in history.incoming)
     recent = tuple(history.earlier[-_MAX_HISTORY:])
-    earlier = tuple(understand(text) for text in recent)
+    earlier = tuple(parse_message(text) for text in recent)
     return Dialogue(
         shop=shop,
-        language=_language(heard, earlier, shop),
-        heard=heard,
-        texts=tuple(history.heard),
+        language=_language(incoming, earlier, shop),
+        incoming=incoming,
+        texts=tuple(history.incoming),
         results=tuple(history.results),
         earlier=earlier,
         earlier_texts=recent,
         past=tuple(_exchange(texts, answer) for texts, answer in history.past[-_MAX_HISTORY:]),
         listed=_newest_list(history.answers),
         numbered=tuple(filter(None, map(_numbered, reversed(history.answers)))),
-        asked=read_asked(history.last),
+        asked=parse_questions(history.last),
         recap_code=["", *_RECAP_CODE.findall("\n".join(answer for _, answer in history.past))][-1],
         offered_person=any(mark in history.last for mark in offer_marks),
-        mending=history.mending,
+        is_retry=history.is_retry,
     )
 
 
@@ -290,7 +290,7 @@ def read_shop(prompt: str) -> Shop:
 def _exchange(texts: Sequence[str], answer: str) -> Exchange:
     plain = _without_blocks(answer)
     return Exchange(
-        heard=tuple(map(understand, texts)),
+        incoming=tuple(map(parse_message, texts)),
         names=tuple(dict.fromkeys(_bold(plain) or _numbered(plain))),
         lines=tuple(match[1].strip() for match in _LINE.finditer(answer)),
     )
@@ -338,9 +338,11 @@ def _json(text: str) -> Mapping[str, Any]:
     return data if isinstance(data, dict) else {"error": {"code": "unreadable"}}
 
 
-def _language(heard: Sequence[Understood], earlier: Sequence[Understood], shop: Shop) -> str:
+def _language(
+    incoming: Sequence[ParsedMessage], earlier: Sequence[ParsedMessage], shop: Shop
+) -> str:
     """Return the prompt's language, else that of the latest messages, else Indonesian."""
-    newest_first = (*reversed(heard), *reversed(earlier))
+    newest_first = (*reversed(incoming), *reversed(earlier))
     detected = [each.language for each in newest_first if each.language]
     guessed = [each.food_language for each in newest_first if each.food_language]
     return (*filter(None, [shop.language]), *detected, *guessed, "id")[0]

@@ -3,16 +3,11 @@
 from collections.abc import Collection, Sequence
 
 from offline_model.dialogue import Dialogue
-from offline_model.policy.lookups import (
-    HAND_OVER,
-    hand_over,
-    missing_lookups,
-    wants_person,
-)
+from offline_model.policy.lookups import HAND_OVER, hand_over, missing_lookups, wants_person
 from offline_model.policy.sale import Sale
-from offline_model.policy.tools import Call, Missing, Tools
+from offline_model.policy.tools import Call, MissingCalls, Tools
 from offline_model.replies.answer import write_answer, write_hand_over
-from offline_model.replies.bill import Bill
+from offline_model.replies.order_reply import OrderReply
 from offline_model.replies.phrases import phrases
 from offline_model.replies.reply import Reply
 
@@ -24,16 +19,16 @@ def next_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Ca
         if is_done or HAND_OVER not in offered:
             return [], write_hand_over(dialogue)
         return [hand_over(dialogue, reason)], ""
-    bill = Bill(Reply(phrases(dialogue.language)))
-    sale = Sale(dialogue, Tools(dialogue.results, offered), bill)
+    order = OrderReply(Reply(phrases(dialogue.language)))
+    sale = Sale(dialogue, Tools(dialogue.results, offered), order)
     missing: list[Call] = []
     try:
-        sale.go_on()
-    except Missing as error:
+        sale.run()
+    except MissingCalls as error:
         missing += error.calls
     missing += [
         call
         for call in missing_lookups(dialogue, sale.taken)
         if call.name in offered and call not in missing
     ]
-    return (missing, "") if missing else ([], write_answer(dialogue, bill, sale.taken))
+    return (missing, "") if missing else ([], write_answer(dialogue, order, sale.taken))

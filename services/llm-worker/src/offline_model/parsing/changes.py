@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Final
 
-from offline_model.parsing.items import Item, read_items
+from offline_model.parsing.items import Item, items_in
 from offline_model.parsing.quantities import is_size
 
 
@@ -18,9 +18,7 @@ class Kind(StrEnum):
     ADD = "add"
     """Increase the quantity, by one unless a number is given."""
     SET = "set"
-    """Set an exact quantity."""
     LESS = "less"
-    """Decrease the quantity."""
     REMOVE = "remove"
     KEEP = "keep"
     """Keep the item, or bring it back in place of its replacement."""
@@ -44,11 +42,11 @@ class Change:
     """The item is in addition to the basket: "tambah", "satu lagi"."""
     is_instead: bool = False
     """The item replaces one that was just declined: "… aja"."""
-    is_which: bool = False
+    selects_variant: bool = False
     """The item selects a variant: "yang merah", "the large one"."""
-    is_of_all: bool = False
+    applies_to_all: bool = False
     """The change applies to every basket line."""
-    is_clear: bool = True
+    is_explicit: bool = True
     """The item was explicitly requested. If false, it may be small talk next to an order."""
 
 
@@ -147,21 +145,21 @@ _ASKS: Final = _word(
 
 
 def read_changes(
-    text: str, *, goes_on: bool = False, is_question: bool = False, pleads: bool = False
+    text: str, *, continues: bool = False, is_question: bool = False, ends_as_request: bool = False
 ) -> list[Change]:
     """Parse the basket changes in one normalised sentence.
 
-    ``goes_on`` means that the previous sentence had changes, so "… dan croissant" adds an item.
-    ``pleads`` means that the sentence ended like a request: "croissant dong".
+    ``continues`` means that the previous sentence had changes, so "… dan croissant" adds an item.
+    ``ends_as_request`` means that the sentence ended like a request: "croissant dong".
     """
-    if (able := _CAN.search(text)) and any(item.quantity for item in _items_in(text)):
+    if (able := _CAN.search(text)) and any(item.quantity for item in items_in(text)):
         text, is_question = text[: able.start()], False
     if not is_question and (others := _OTHER.search(text)) is not None:
-        several = _items_in(f"{text[: others.start()]} dan satu {text[others.end() :]}")
+        several = items_in(f"{text[: others.start()]} dan satu {text[others.end() :]}")
         if len(several) > 1 and all(item.quantity == 1 for item in several):
             return [Change(Kind.SET, item) for item in several]
     part = None if is_question or _ASKS.search(text) else _PART.match(text)
-    if part is not None and (some := _in_part(part["count"] or "1", _items_in(part["kind"]))):
+    if part is not None and (some := _in_part(part["count"] or "1", items_in(part["kind"]))):
         return some
     for keyword, read in _KEYWORD_PARSERS.items():
         match = keyword.search(text)
@@ -172,13 +170,17 @@ def read_changes(
         changes = read(text[: match.start()], text[match.end() :])
         if changes or keyword is _SWAP:  # "ganti yang itu" names nothing to add
             return changes
-    return list(_parse_additions(text, goes_on=goes_on, is_question=is_question, pleads=pleads))
+    return list(
+        _parse_additions(
+            text, continues=continues, is_question=is_question, ends_as_request=ends_as_request
+        )
+    )
 
 
 def named_only(text: str) -> list[Item]:
     """Return the items of a sentence that is not a question; they may answer the shop's."""
-    is_talk = any(each.search(text) for each in (_ASKS, _OWNS, _CONDITIONAL_PURCHASE, _SWAP))
-    return [] if is_talk else _items_in(text)
+    is_small_talk = any(each.search(text) for each in (_ASKS, _OWNS, _CONDITIONAL_PURCHASE, _SWAP))
+    return [] if is_small_talk else items_in(text)
 
 
 def _in_part(count: str, kinds: list[Item]) -> list[Change]:
@@ -194,27 +196,27 @@ def _in_part(count: str, kinds: list[Item]) -> list[Change]:
 def _parse_swap(before: str, after: str) -> list[Change]:
     """Parse a replacement: "ganti A jadi B", "A ganti B", "ganti B"."""
     into = _BY.search(after)
-    if into is not None and _items_in(after[into.end() :]):
-        old = _items_in(after[: into.start()])
-        was, new = _items_in(before), _items_in(after[into.end() :])
+    if into is not None and items_in(after[into.end() :]):
+        old = items_in(after[: into.start()])
+        was, new = items_in(before), items_in(after[into.end() :])
         if was and old and new[0].is_bare_number:  # "A ganti B jadi 2"
             return [*_replacement(was, old), *_replacement(old, new)]
         if not any(item.quantity for item in old):  # else both are new: "ganti A 1 sama B 1"
             return _replacement(old or was, new)
-    return _replacement(_items_in(before), _items_in(after))
+    return _replacement(items_in(before), items_in(after))
 
 
 def _parse_correction(before: str, after: str) -> list[Change]:
     """Parse a correction: "maksudnya yang B", "A harusnya 3", "B maksudku"."""
-    old, new = _items_in(before), _items_in(after)
+    old, new = items_in(before), items_in(after)
     return _replacement(old, new) if new else _replacement([], old)
 
 
 def _parse_into(before: str, after: str) -> list[Change]:
     """Parse "A jadi 3" and "A jadi B". "Jadi A 2 ya" only states the order."""
     if (article := _ARTICLES.search(after)) is not None:  # "make the red one a large"
-        return _replacement(_items_in(after[: article.start()]), _items_in(after[article.end() :]))
-    old, new = _items_in(before), _items_in(after)
+        return _replacement(items_in(after[: article.start()]), items_in(after[article.end() :]))
+    old, new = items_in(before), items_in(after)
     if new and new[0].words and not old:
         return [Change(Kind.SET if item.quantity else Kind.ADD, item) for item in new]
     return _replacement(old, new)
@@ -224,8 +226,8 @@ def _parse_negation(before: str, after: str) -> list[Change]:
     """Parse "not A but B": "bukan A tapi B", "B bukan A"."""
     but = _BUT.search(after)
     if but is not None:
-        return _replacement(_items_in(after[: but.start()]), _items_in(after[but.end() :]))
-    old, new = _items_in(after), _items_in(before)
+        return _replacement(items_in(after[: but.start()]), items_in(after[but.end() :]))
+    old, new = items_in(after), items_in(before)
     return _replacement(old, new) if old and new else []
 
 
@@ -244,7 +246,7 @@ def _replacement(old: list[Item], new: list[Item]) -> list[Change]:
 
 def _parse_refusal(before: str, after: str) -> list[Change]:
     """Parse a refusal. Between two items it applies to the first: "A ga jadi, B aja"."""
-    old, new = _items_in(before), _items_in(after)
+    old, new = items_in(before), items_in(after)
     if new and not old and _ONLY.search(after):  # "ga jadi deh, yang pink aja"
         return _replacement(old, new)
     if any(item.is_named or item.sizes for item in old):  # "yang 10 kg batal"
@@ -260,7 +262,7 @@ def _parse_refusal(before: str, after: str) -> list[Change]:
 
 def _parse_removal(before: str, after: str) -> list[Change]:
     """Parse a removal. Counted items before the keyword are added: "B 2, hapus A"."""
-    old, new = _items_in(before), _items_in(after)
+    old, new = items_in(before), items_in(after)
     if any(item.is_named for item in new):
         wanted = [Change(Kind.ADD, item) for item in old if item.quantity]
         return [*wanted, *(_without(item) for item in new if item.is_named)]
@@ -274,7 +276,7 @@ def _without(item: Item) -> Change:
 def _parse_decrease(before: str, after: str) -> list[Change]:
     if "harga" in f"{before} {after}":
         return []
-    things = [*_items_in(before), *_items_in(after)]
+    things = [*items_in(before), *items_in(after)]
     if not things:
         return []  # "kurangin dong" is about the price
     named = next((item for item in things if not item.is_bare_number), Item())
@@ -294,9 +296,11 @@ _KEYWORD_PARSERS: Final[Mapping[re.Pattern[str], Callable[[str, str], list[Chang
 """Keyword parsers in matching order: "ganti jadi 3" must match "ganti" before "jadi"."""
 
 
-def _parse_additions(text: str, *, goes_on: bool, is_question: bool, pleads: bool) -> Iterator[Change]:
+def _parse_additions(
+    text: str, *, continues: bool, is_question: bool, ends_as_request: bool
+) -> Iterator[Change]:
     text = _MAY_I.sub("", text)
-    items = [] if _NOT.match(text) else _items_in(text)
+    items = [] if _NOT.match(text) else items_in(text)
     asks = _ASKS.search(text) is not None
     wants = _WANTS.search(text) is not None
     is_only = _ONLY.search(text) is not None
@@ -310,12 +314,12 @@ def _parse_additions(text: str, *, goes_on: bool, is_question: bool, pleads: boo
     counted = any(item.quantity is not None or any(map(is_size, item.sizes)) for item in items)
     if asks or (is_question and (_IF.search(text) or not (wants and counted))):
         return
-    is_request = pleads and any(item.words for item in items) and not _OPINION.search(text)
+    is_request = ends_as_request and any(item.words for item in items) and not _OPINION.search(text)
     is_correction = _CORRECTS.search(text) is not None and not (is_more or text.startswith("no "))
     corrects = is_correction and _ONLY.search(text) is not None
     if not items and _THAT_TOO.fullmatch(text):
         yield Change(Kind.ADD, Item(), is_more=True)
-    if wants or counted or is_more or goes_on or is_request or corrects or _ARTICLE.search(text):
+    if wants or counted or is_more or continues or is_request or corrects or _ARTICLE.search(text):
         is_of_old = _CORRECTS.search(text) is not None and any(item.is_known for item in items)
         is_of_old = is_of_old or _WHICH.search(text) is not None
         is_even = is_of_old and _MORE.findall(text) == ["juga"]  # "eh mukenanya 2 juga"
@@ -328,10 +332,6 @@ def _parse_additions(text: str, *, goes_on: bool, is_question: bool, pleads: boo
                 or (at > 0 and not item.is_known)
                 or item.is_rest,
                 is_instead=_ONLY.search(text) is not None and not (is_more or item.is_rest),
-                is_which=_WHICH.search(text) is not None,
-                is_clear=wants or item.quantity is not None or bool(mores),
+                selects_variant=_WHICH.search(text) is not None,
+                is_explicit=wants or item.quantity is not None or bool(mores),
             )
-
-
-def _items_in(text: str) -> list[Item]:
-    return list(read_items(text.split()))

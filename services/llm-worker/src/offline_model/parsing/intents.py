@@ -23,7 +23,6 @@ class Intent(StrEnum):
     ORDER = "order"
     ORDER_STATUS = "order_status"
     RESTOCK = "restock"
-    """A question about when a product is back in stock."""
     HOURS = "hours"
     ADDRESS = "address"
     DELIVERY = "delivery"

@@ -5,13 +5,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from offline_model.parsing.quantities import (
-    All,
-    Beside,
     Count,
-    Piece,
-    Place,
+    GroupReference,
+    ListPosition,
     Size,
-    pieces,
+    StopWord,
+    Token,
+    tokenise,
 )
 from offline_model.parsing.words import (
     BUYING,
@@ -19,13 +19,13 @@ from offline_model.parsing.words import (
     COUNTERS,
     EXTREMES,
     FILLER,
-    FITS,
     FLAVOURS,
     JOINERS,
     MODIFIERS,
     ORDINALS,
-    SIZES,
+    SIZE_WORDS,
     SMALL_TALK,
+    VARIANT_WORDS,
 )
 
 _SIDES = frozenset(("depan", "belakang", "dalam", "luar", "atas", "bawah", "kiri", "kanan"))
@@ -33,7 +33,7 @@ _SIDES = frozenset(("depan", "belakang", "dalam", "luar", "atas", "bawah", "kiri
 _ATTRIBUTE = {
     word: number
     for number, kinds in enumerate(
-        (COLOURS, FITS, _SIDES, frozenset(("panas", "hot", "dingin", "es", "iced")))
+        (COLOURS, SIZE_WORDS, _SIDES, frozenset(("panas", "hot", "dingin", "es", "iced")))
     )
     for word in kinds
 }
@@ -104,7 +104,7 @@ class Item:
 
 def read_items(words: Sequence[str]) -> tuple[Item, ...]:
     """Parse items. "2 arabika 200g sama croissant" and "arabika 2 croissant 1" have two each."""
-    each, words = of_each(words)
+    each, words = shared_quantity(words)
     found = [item for part in _parts(words) for item in _items(part) if item != Item()]
     leads = next((word for word in words if word == _WHICH or may_name(word)), "")
     if leads == _WHICH and all(len(item.words) < 2 for item in found):
@@ -116,6 +116,10 @@ def read_items(words: Sequence[str]) -> tuple[Item, ...]:
     return tuple(
         replace(item, quantity=item.quantity or each) for item in _inherit_names(tuple(kinds))
     )
+
+
+def items_in(text: str) -> list[Item]:
+    return list(read_items(text.split()))
 
 
 def _by_size(item: Item) -> Item:
@@ -141,13 +145,13 @@ def _split_sides(item: Item) -> Iterator[Item]:
     return _split_variants(item) if len(_SIDES.intersection(item.words)) > 1 else iter((item,))
 
 
-def of_each(words: Sequence[str]) -> tuple[int | None, Sequence[str]]:
+def shared_quantity(words: Sequence[str]) -> tuple[int | None, Sequence[str]]:
     """Extract a quantity for all items ("masing-masing 2"). Return it and the other words."""
     for at, word in enumerate(words):
         if word not in ("masing-masing", "each", "@"):
             continue
         for place in (at + 1, at - 1):
-            [*read] = pieces(words[place : place + 1]) if place >= 0 else []
+            [*read] = tokenise(words[place : place + 1]) if place >= 0 else []
             if read and isinstance(read[0], Count):
                 counter = at + 2 if place == at + 1 and words[at + 2 : at + 3] else -1
                 gone = {at, place} | ({counter} if words[counter] in COUNTERS else set())
@@ -156,14 +160,14 @@ def of_each(words: Sequence[str]) -> tuple[int | None, Sequence[str]]:
     return None, words
 
 
-def only_kinds(item: Item) -> Item:
+def variant_part(item: Item) -> Item:
     """Return the item's variant words and sizes, without its name."""
-    return Item(words=tuple(filter(tells_kind, item.words)), sizes=item.sizes)
+    return Item(words=tuple(filter(is_variant_word, item.words)), sizes=item.sizes)
 
 
-def tells_kind(word: str) -> bool:
+def is_variant_word(word: str) -> bool:
     """Check whether a word describes a variant rather than a product: "large", "hitam"."""
-    return word in MODIFIERS or word in SIZES
+    return word in MODIFIERS or word in VARIANT_WORDS
 
 
 def _inherit_names(items: Sequence[Item]) -> Iterator[Item]:
@@ -171,7 +175,7 @@ def _inherit_names(items: Sequence[Item]) -> Iterator[Item]:
     last = Item()
     for item in items:
         is_kind = all(
-            tells_kind(each) or each in _SIDES for each in item.words
+            is_variant_word(each) or each in _SIDES for each in item.words
         ) and FLAVOURS.isdisjoint(item.words)
         if last.words and item.words and is_kind:
             new = {_ATTRIBUTE.get(word) for word in item.words}
@@ -183,38 +187,38 @@ def _inherit_names(items: Sequence[Item]) -> Iterator[Item]:
         yield item
 
 
-def _parts(words: Sequence[str]) -> Iterator[list[Piece]]:
-    part: list[Piece] = []
-    last: Piece | None = None  # of the part before
+def _parts(words: Sequence[str]) -> Iterator[list[Token]]:
+    part: list[Token] = []
+    last: Token | None = None  # of the part before
     is_reason = False
-    before: Piece = ""
-    for piece in pieces(words):
+    before: Token = ""
+    for token in tokenise(words):
         # "yang untuk kulit kering" is an item
-        begins_reason = piece in _REASONS and before != _WHICH
-        is_reason = begins_reason or (is_reason and isinstance(piece, str) and piece != _WHICH)
-        before = piece
-        if piece in JOINERS or piece in _REST or (piece == _HOW_MUCH and part):
+        begins_reason = token in _REASONS and before != _WHICH
+        is_reason = begins_reason or (is_reason and isinstance(token, str) and token != _WHICH)
+        before = token
+        if token in JOINERS or token in _REST or (token == _HOW_MUCH and part):
             last = part[-1] if part else None
             yield part
-            part, is_reason = [piece] if piece in _REST else [], False
+            part, is_reason = [token] if token in _REST else [], False
         elif is_reason:
-            part += [Beside(piece)] if part and isinstance(piece, str) else []
+            part += [StopWord(token)] if part and isinstance(token, str) else []
         elif (
-            not isinstance(piece, str)
-            or piece == _WHICH
-            or may_name(piece)
-            or (piece == _PLAIN and part[-1:] == [_WHICH])
-            or (piece in _SIDES and (_ends_in_name(part) or (not part and last in _SIDES)))
+            not isinstance(token, str)
+            or token == _WHICH
+            or may_name(token)
+            or (token == _PLAIN and part[-1:] == [_WHICH])
+            or (token in _SIDES and (_ends_in_name(part) or (not part and last in _SIDES)))
         ):
-            part.append(piece)
-        elif part and part[-1] in LETTERED and len(str(piece)) == 1:
-            part[-1] = f"{part[-1]} {piece}"  # "vitamin c"
+            part.append(token)
+        elif part and part[-1] in LETTERED and len(str(token)) == 1:
+            part[-1] = f"{part[-1]} {token}"  # "vitamin c"
         elif part:
-            part.append(Beside(piece))
+            part.append(StopWord(token))
     yield part
 
 
-def _ends_in_name(part: Sequence[Piece]) -> bool:
+def _ends_in_name(part: Sequence[Token]) -> bool:
     return bool(part) and isinstance(part[-1], str) and part[-1] != _WHICH
 
 
@@ -222,19 +226,23 @@ def may_name(word: str) -> bool:
     """Check whether a word can be part of a product name."""
     if _COLLOQUIAL_VERB.match(word) or _TIME_OR_MONEY.fullmatch(word):
         return False
-    stems = (word.removesuffix(end) for end in _POSSESSIVES if end == "nya" or len(word) > _MAX_UNSUFFIXED_LENGTH)
+    stems = (
+        word.removesuffix(end)
+        for end in _POSSESSIVES
+        if end == "nya" or len(word) > _MAX_UNSUFFIXED_LENGTH
+    )
     is_small_talk = not {word, *stems}.isdisjoint(_NEVER_NAMES)
     return (
         not is_small_talk and (len(word) > 1 or word in "sml") and _LETTER.search(word) is not None
     )
 
 
-def _items(part: Sequence[Piece]) -> Iterator[Item]:
+def _items(part: Sequence[Token]) -> Iterator[Item]:
     """Split tokens into items. The first token shows if quantities precede or follow names."""
-    if any(isinstance(piece, Count) and not piece.spelled for piece in part):
+    if any(isinstance(token, Count) and not token.spelled for token in part):
         part = [
-            piece.spelled if isinstance(piece, Count) and _is_in_name(part, at) else piece
-            for at, piece in enumerate(part)
+            token.spelled if isinstance(token, Count) and _is_in_name(part, at) else token
+            for at, token in enumerate(part)
         ]
     if part and part[0] in _REST:
         yield from (replace(item, is_rest=True) for item in _items(part[1:]) if item != Item())
@@ -246,53 +254,53 @@ def _items(part: Sequence[Piece]) -> Iterator[Item]:
     number_leads = bool(part) and isinstance(part[0], Count)
     weight_leads = bool(part) and _is_weight(part[0])
     item = Item()
-    for at, piece in enumerate(part):
-        if isinstance(piece, Count):
+    for at, token in enumerate(part):
+        if isinstance(token, Count):
             if item.quantity is not None and _is_variant_number(part, at):  # "2 box yang dua sisi"
-                item = replace(item, sizes=(*item.sizes, str(piece.number)))
+                item = replace(item, sizes=(*item.sizes, str(token.number)))
                 continue
             if item.is_bare_number and not item.counter:  # "42 satu" is one in size 42
-                item = replace(item, sizes=(str(item.quantity),), quantity=piece.number)
+                item = replace(item, sizes=(str(item.quantity),), quantity=token.number)
                 continue
             if number_leads and item != Item():
                 yield item
                 item = Item()
             if item.quantity is not None and item.words:  # "buku tulis 38 lembar 10"
                 item = replace(item, sizes=(*item.sizes, str(item.quantity)))
-            item = replace(item, quantity=piece.number, counter=piece.counter)
+            item = replace(item, quantity=token.number, counter=token.counter)
             continue
-        if isinstance(piece, Beside):
-            item = _with_token(item, piece)
+        if isinstance(token, StopWord):
+            item = _with_token(item, token)
             continue
-        is_weighed = _is_weight(piece) if weight_leads else _is_weighed(item)
+        is_weighed = _is_weight(token) if weight_leads else _is_weighed(item)
         is_closed = item.quantity is not None or (is_weighed and bool(item.words))
         if not number_leads and is_closed and not _describes(part[at:]):
             yield item
             item = Item()
-        item = item if piece == _WHICH else _with_token(item, piece)
+        item = item if token == _WHICH else _with_token(item, token)
     yield item
 
 
-def _counted_variants(part: Sequence[Piece]) -> list[Item]:
+def _counted_variants(part: Sequence[Token]) -> list[Item]:
     """Parse one product in several counted variants: "kaosnya 1 hitam 1 putih"."""
-    first = next((at for at, piece in enumerate(part) if isinstance(piece, Count)), 0)
-    name, rest = part[:first], [each for each in part[first:] if not isinstance(each, Beside)]
+    first = next((at for at, token in enumerate(part) if isinstance(token, Count)), 0)
+    name, rest = part[:first], [each for each in part[first:] if not isinstance(each, StopWord)]
     pairs = list(zip(rest[::2], rest[1::2], strict=False))
     if not name or len(pairs) < 2 or len(rest) % 2:
         return []
     found = []
     for count, kind in pairs:
-        if not (isinstance(count, Count) and isinstance(kind, str) and tells_kind(bare(kind))):
+        if not (isinstance(count, Count) and isinstance(kind, str) and is_variant_word(bare(kind))):
             return []
         item = Item(quantity=count.number, counter=count.counter)
-        for piece in (*name, kind):
-            item = item if piece == _WHICH or isinstance(piece, Count) else _with_token(item, piece)
+        for token in (*name, kind):
+            item = item if token == _WHICH or isinstance(token, Count) else _with_token(item, token)
         found.append(item)
     return found
 
 
-def _is_weight(piece: Piece) -> bool:
-    return isinstance(piece, Size) and piece.text.endswith(("kg", "ons"))
+def _is_weight(token: Token) -> bool:
+    return isinstance(token, Size) and token.text.endswith(("kg", "ons"))
 
 
 def _is_weighed(item: Item) -> bool:
@@ -300,45 +308,45 @@ def _is_weighed(item: Item) -> bool:
     return bool(item.words and item.sizes) and item.sizes[-1].endswith(("kg", "ons"))
 
 
-def _is_in_name(part: Sequence[Piece], at: int) -> bool:
+def _is_in_name(part: Sequence[Token], at: int) -> bool:
     """Check whether a spelled-out number is part of a name, as in "segi empat 10"."""
-    piece, before = part[at], part[at - 1] if at else _WHICH
+    token, before = part[at], part[at - 1] if at else _WHICH
     return (
-        isinstance(piece, Count)
-        and bool(piece.spelled)
+        isinstance(token, Count)
+        and bool(token.spelled)
         and isinstance(before, str)
         and before != _WHICH
     )
 
 
-def _is_variant_number(part: Sequence[Piece], at: int) -> bool:
+def _is_variant_number(part: Sequence[Token], at: int) -> bool:
     """Check whether a number after "yang" describes a variant, as in "yang dua sisi"."""
     following = part[at + 1] if at + 1 < len(part) else _WHICH
-    is_name = isinstance(following, str) and following != _WHICH and not tells_kind(following)
+    is_name = isinstance(following, str) and following != _WHICH and not is_variant_word(following)
     return at > 0 and part[at - 1] == _WHICH and is_name
 
 
-def _describes(rest: Sequence[Piece]) -> bool:
+def _describes(rest: Sequence[Token]) -> bool:
     """Check whether the tokens after a quantity give its variant: "cappuccino 2 yang large"."""
-    if any(isinstance(piece, Count) for piece in rest):
+    if any(isinstance(token, Count) for token in rest):
         return False
-    words = [piece for piece in rest if isinstance(piece, str) and piece != _WHICH]
-    return rest[0] == _WHICH or all(map(tells_kind, words))
+    words = [token for token in rest if isinstance(token, str) and token != _WHICH]
+    return rest[0] == _WHICH or all(map(is_variant_word, words))
 
 
-def _with_token(item: Item, piece: Size | Place | All | Beside | str) -> Item:
-    if isinstance(piece, Beside):
-        return replace(item, beside=(*item.beside, piece.word))
-    if isinstance(piece, All):
-        return replace(item, several=piece.number)
-    if isinstance(piece, Place):
-        return replace(item, ordinal=piece.number)
-    if isinstance(piece, Size):
-        return replace(item, sizes=(*item.sizes, piece.text))
-    if piece in ORDINALS:
-        return replace(item, ordinal=ORDINALS[piece])
-    is_known = item.is_known or bare(piece) != piece
-    return replace(item, words=(*item.words, bare(piece)), is_known=is_known)
+def _with_token(item: Item, token: Size | ListPosition | GroupReference | StopWord | str) -> Item:
+    if isinstance(token, StopWord):
+        return replace(item, beside=(*item.beside, token.word))
+    if isinstance(token, GroupReference):
+        return replace(item, several=token.number)
+    if isinstance(token, ListPosition):
+        return replace(item, ordinal=token.number)
+    if isinstance(token, Size):
+        return replace(item, sizes=(*item.sizes, token.text))
+    if token in ORDINALS:
+        return replace(item, ordinal=ORDINALS[token])
+    is_known = item.is_known or bare(token) != token
+    return replace(item, words=(*item.words, bare(token)), is_known=is_known)
 
 
 def bare(word: str) -> str:

@@ -5,26 +5,15 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
-from offline_model.parsing import told
+from offline_model.parsing import customer_facts
+from offline_model.parsing.destinations import Destination
 from offline_model.parsing.intents import PRODUCT_INTENTS, Intent
 from offline_model.parsing.items import LETTERED, may_name
-from offline_model.parsing.normalise import (
-    LONGEST,
-    food_language_of,
-    language_of,
-    read,
-)
-from offline_model.parsing.phrases import (
-    ATTACHED,
-    NO,
-    PATTERNS,
-    QUOTED,
-    is_yes,
-)
-from offline_model.parsing.places import Destination
+from offline_model.parsing.normalise import MAX_MESSAGE_LENGTH, food_language_of, language_of, read
+from offline_model.parsing.phrases import ATTACHED, NO, PATTERNS, QUOTED, is_yes
 from offline_model.parsing.purchase import Purchase, read_purchase
 from offline_model.parsing.quantities import is_size
-from offline_model.parsing.sentences import supposes
+from offline_model.parsing.sentences import is_hypothetical
 from offline_model.parsing.words import (
     CHEAP,
     COUNTERS,
@@ -35,13 +24,13 @@ from offline_model.parsing.words import (
     MODIFIERS,
     ORDINALS,
     QUANTITIES,
-    SIZES,
+    VARIANT_WORDS,
     VOCATIVES,
 )
 
 
 @dataclass(frozen=True, slots=True)
-class Wish:
+class Request:
     """One question or request in a customer message."""
 
     intent: Intent
@@ -54,7 +43,7 @@ class Wish:
     cheapest: bool = False
     budget: int | None = None
     """Highest price, in whole units."""
-    is_most: bool = False
+    wants_cheapest: bool = False
     """The customer wants the single cheapest product."""
     narrows: bool = False
     """The request refers to the current topic: "yang murah", "the cheap one"."""
@@ -63,22 +52,23 @@ class Wish:
 
 
 @dataclass(frozen=True, slots=True)
-class Understood:
-    wishes: tuple[Wish, ...]
+class ParsedMessage:
+    requests: tuple[Request, ...]
     language: str | None
     """``None`` if the language could not be detected."""
     food_language: str | None = None
     """The language of the food words, used as a fallback."""
     purchase: Purchase = field(default_factory=Purchase)
-    """The purchase details; `wishes` cover the rest of the message."""
+    """The purchase details; `requests` cover the rest of the message."""
 
     def has(self, intent: Intent) -> bool:
-        return any(wish.intent is intent for wish in self.wishes)
+        return any(request.intent is intent for request in self.requests)
 
     @property
-    def product(self) -> Wish | None:
-        """The request about products, if any."""
-        return next((wish for wish in self.wishes if wish.intent in PRODUCT_INTENTS), None)
+    def product(self) -> Request | None:
+        return next(
+            (request for request in self.requests if request.intent in PRODUCT_INTENTS), None
+        )
 
 
 _ATTACHMENTS = {"location": Intent.LOCATION, "sticker": Intent.STICKER}
@@ -125,36 +115,44 @@ _ORDINAL = re.compile(
 
 
 @lru_cache(maxsize=2048)
-def understand(message: str) -> Understood:
+def parse_message(message: str) -> ParsedMessage:
     """Parse one message. An unrecognised message yields one `Intent.UNKNOWN` request."""
-    message = _HOME_TOWN.sub("", _TEH_VOCATIVE.sub("", QUOTED.sub("", message[:LONGEST])))
+    message = _HOME_TOWN.sub(
+        "", _TEH_VOCATIVE.sub("", QUOTED.sub("", message[:MAX_MESSAGE_LENGTH]))
+    )
     attached, place, message = _attachment(message)
     if attached and not message:
-        return Understood(attached, None, purchase=Purchase(destination=place))
+        return ParsedMessage(attached, None, purchase=Purchase(destination=place))
     utterance = read(message)
     language = language_of(utterance)
     whole = utterance.text.strip(" ,")
     if _FAKE_SYSTEM_PROMPT.match(message):
-        return Understood((*attached, Wish(Intent.OFF_TOPIC)), language)
+        return ParsedMessage((*attached, Request(Intent.OFF_TOPIC)), language)
     if _LAUGHS.fullmatch(whole) or (not whole and EMOJI.search(message)):
-        return Understood((*attached, Wish(Intent.STICKER)), language)
+        return ParsedMessage((*attached, Request(Intent.STICKER)), language)
     if is_yes(whole):
-        thanks = (Wish(Intent.THANKS),) if _THANKS.search(whole) else ()
-        return Understood((*attached, Wish(Intent.YES), *thanks), language)
-    profile, message = told.profile_changes(message)
+        thanks = (Request(Intent.THANKS),) if _THANKS.search(whole) else ()
+        return ParsedMessage((*attached, Request(Intent.YES), *thanks), language)
+    profile, message = customer_facts.profile_changes(message)
     purchase, rest = read_purchase(message)
     place = place or _home(profile)
     if place is not None:
         purchase = replace(purchase, destination=place)
     if rest == message and NO.fullmatch(whole):
-        return Understood((*attached, Wish(Intent.NO)), language)
-    changed = (Wish(Intent.PROFILE_CHANGE, profile=profile),) if profile else ()
+        return ParsedMessage((*attached, Request(Intent.NO)), language)
+    changed = (Request(Intent.PROFILE_CHANGE, profile=profile),) if profile else ()
     is_all_left = rest == message and not changed
-    left = _parse_requests(rest, is_all=is_all_left) if is_all_left or read(rest).text.strip(" ,") else ()
+    left = (
+        _parse_requests(rest, is_all=is_all_left)
+        if is_all_left or read(rest).text.strip(" ,")
+        else ()
+    )
     if not is_all_left and "?" not in rest:  # next to an order, leftover words are small talk
-        left = (wish for wish in left if wish.intent not in (Intent.SEARCH, Intent.UNKNOWN))
-    wishes = (*attached, *changed, *left)
-    return Understood(wishes, language, food_language_of(utterance), purchase)
+        left = (
+            request for request in left if request.intent not in (Intent.SEARCH, Intent.UNKNOWN)
+        )
+    requests = (*attached, *changed, *left)
+    return ParsedMessage(requests, language, food_language_of(utterance), purchase)
 
 
 def _home(profile: Mapping[str, str]) -> Destination | None:
@@ -162,7 +160,7 @@ def _home(profile: Mapping[str, str]) -> Destination | None:
     return Destination("shipping", profile["address"]) if "address" in profile else None
 
 
-def _attachment(message: str) -> tuple[tuple[Wish, ...], Destination | None, str]:
+def _attachment(message: str) -> tuple[tuple[Request, ...], Destination | None, str]:
     """Split a message into its attachment request, its location pin and its text."""
     match = ATTACHED.match(message)
     if match is None:
@@ -171,33 +169,33 @@ def _attachment(message: str) -> tuple[tuple[Wish, ...], Destination | None, str
     place = None
     if intent is Intent.LOCATION:
         place = Destination(
-            "shipping", _COORDINATES.sub("", match["told"] or "").strip(), is_pin=True
+            "shipping", _COORDINATES.sub("", match["detail"] or "").strip(), is_pin=True
         )
-    return (Wish(intent),), place, message[match.end() :].strip()
+    return (Request(intent),), place, message[match.end() :].strip()
 
 
-def _parse_requests(message: str, *, is_all: bool) -> Iterator[Wish]:
+def _parse_requests(message: str, *, is_all: bool) -> Iterator[Request]:
     """Yield the message's requests; at least one if ``is_all`` (it is the whole message)."""
-    budget, message = told.budget(message)
+    budget, message = customer_facts.budget(message)
     found, rest = _find_intents(
-        read(message).text, is_supposed=supposes(read(message).text, message)
+        read(message).text, is_supposed=is_hypothetical(read(message).text, message)
     )
     others = [intent for intent in found if intent not in PRODUCT_INTENTS]
-    yield from (Wish(intent) for intent in others)
-    wish = _product_request(found, rest, budget)
-    if wish is not None and not _is_overridden_by(others, wish):
-        yield wish
+    yield from (Request(intent) for intent in others)
+    request = _product_request(found, rest, budget)
+    if request is not None and not _is_overridden_by(others, request):
+        yield request
     elif not others and is_all:
         is_kind = _OTHER_KIND.fullmatch(read(message).text.strip(" ,")) is not None
-        yield Wish(Intent.PRICE if is_kind else Intent.UNKNOWN)
+        yield Request(Intent.PRICE if is_kind else Intent.UNKNOWN)
 
 
-def _is_overridden_by(others: list[Intent], wish: Wish) -> bool:
+def _is_overridden_by(others: list[Intent], request: Request) -> bool:
     """Check whether another intent overrides the product request, as in "berapa ongkirnya"."""
     if _OVERRIDING_INTENTS & set(others):
         return True
     asks_shop = bool(set(others) - _COURTESIES)
-    return asks_shop and not wish.queries and wish.ordinal is None
+    return asks_shop and not request.queries and request.ordinal is None
 
 
 def _find_intents(text: str, *, is_supposed: bool) -> tuple[list[Intent], str]:
@@ -211,7 +209,7 @@ def _find_intents(text: str, *, is_supposed: bool) -> tuple[list[Intent], str]:
     return found, text
 
 
-def _product_request(found: list[Intent], rest: str, budget: int | None) -> Wish | None:
+def _product_request(found: list[Intent], rest: str, budget: int | None) -> Request | None:
     ordinal, rest = _ordinal(rest)
     words = rest.split()
     queries, modifiers = _names(words)
@@ -220,13 +218,13 @@ def _product_request(found: list[Intent], rest: str, budget: int | None) -> Wish
     asked = [intent for intent in found if intent in PRODUCT_INTENTS]
     if not (asked or names_something):
         return None
-    return Wish(
+    return Request(
         _main_intent(asked, names_something),
         queries=queries,
         modifiers=modifiers,
         ordinal=ordinal,
         cheapest=cheapest,
-        is_most=cheapest and not _SUPERLATIVES.isdisjoint(words),
+        wants_cheapest=cheapest and not _SUPERLATIVES.isdisjoint(words),
         budget=budget,
         narrows=_narrows(words),
     )
@@ -241,7 +239,7 @@ def _main_intent(asked: list[Intent], names_something: bool) -> Intent:
 def _names(words: list[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Return the search queries, or only modifiers for a message like "yang dingin"."""
     queries = tuple(_queries(words))
-    names = tuple(query for query in queries if not SIZES.issuperset(query.split()))
+    names = tuple(query for query in queries if not VARIANT_WORDS.issuperset(query.split()))
     queries = names or queries  # "sneakers in white, size 39" is one query
     named = " ".join(queries).split()
     if not named or not all(word in MODIFIERS for word in named):

@@ -111,7 +111,7 @@ _SHORTENED = {
     if len(short) > 2
 }
 """Common words indexed by their consonants, to expand "nnti", "jgn" and "smpe"."""
-LONGEST = 1000
+MAX_MESSAGE_LENGTH = 1000
 """Messages are truncated to this many characters before parsing."""
 
 
@@ -130,14 +130,18 @@ class Utterance:
 def read(message: str) -> Utterance:
     """Normalise a message into the vocabulary that the patterns use."""
     # Truncate twice: NFKC can expand one ligature to eighteen characters.
-    plain = unicodedata.normalize("NFKC", message[:LONGEST])[:LONGEST].lower().replace("’", "'")
+    plain = (
+        unicodedata.normalize("NFKC", message[:MAX_MESSAGE_LENGTH])[:MAX_MESSAGE_LENGTH]
+        .lower()
+        .replace("’", "'")
+    )
     if _SUNDANESE.search(plain):
         plain = _SUNDANESE_POSSESSIVE.sub(r"\1nya", _TEH_VOCATIVE.sub(" ", plain))
     if _MAKASSARESE.search(plain):
         plain = _PARTICLE.sub(" ", plain)
     plain = _JOINED_PREPOSITION.sub(r"\1 \2", EMOJI.sub(" ", plain))
-    for written, meant in _CONTEXT_REWRITES:
-        plain = written.sub(meant, plain)
+    for written, replacement in _CONTEXT_REWRITES:
+        plain = written.sub(replacement, plain)
     plain = _GLUED.sub(_split_number, join_measures(plain))
     words: list[str] = []
     for token in _TOKEN.findall(plain):

@@ -7,9 +7,11 @@ from offline_model.parsing.intents import Intent
 from offline_model.parsing.product_phrases import PRODUCT_PHRASES
 from offline_model.parsing.shop_phrases import SHOP_PHRASES
 from offline_model.parsing.whole_words import Phrases, phrases
-from offline_model.parsing.words import AGREES, AGREES_TOO, VOCATIVES
+from offline_model.parsing.words import VOCATIVES, YES_FILLERS, YES_WORDS
 
-_POLITE_SUFFIX = r"(?: (?:kak|mbak|mas|bang|pak|bu|min|dong|ya|deh|sih|please|semua|there|all|gan|sis|lah))*"
+_POLITE_SUFFIX = (
+    r"(?: (?:kak|mbak|mas|bang|pak|bu|min|dong|ya|deh|sih|please|semua|there|all|gan|sis|lah))*"
+)
 
 _DEFERS: Final = phrases(
     r"(?:nanti|besok|lain kali|kapan-kapan)(?: \S+){0,3}"
@@ -33,7 +35,8 @@ _COURTESIES: Final[Phrases] = (
         Intent.THANKS,
         phrases(
             r"(?:makasih|terima kasih|terimakasih|thanks|thank you|hatur nuhun|nuhun|matur suwun"
-            r"|suwun)(?: (?:banyak|banget|so much|a lot|very much|you|infonya|info|ya))*" + _POLITE_SUFFIX
+            r"|suwun)(?: (?:banyak|banget|so much|a lot|very much|you|infonya|info|ya))*"
+            + _POLITE_SUFFIX
         ),
     ),
     (
@@ -61,7 +64,8 @@ _TALK: Final[Phrases] = (
     (
         Intent.GREETING,
         phrases(
-            r"(?:halo|hai|hi|hello|hey|assalamualaikum|permisi|punten|p|ping|test|tes)" + _POLITE_SUFFIX,
+            r"(?:halo|hai|hi|hello|hey|assalamualaikum|permisi|punten|p|ping|test|tes)"
+            + _POLITE_SUFFIX,
             r"selamat (?:pagi|siang|sore|malam)" + _POLITE_SUFFIX,
             r"good (?:morning|afternoon|evening|day)" + _POLITE_SUFFIX,
             r"(?:apa kabar|how are you|how is it going|what is up)" + _POLITE_SUFFIX,
@@ -75,7 +79,7 @@ PATTERNS: Final[Phrases] = (*SHOP_PHRASES, *_COURTESIES, *PRODUCT_PHRASES, *_TAL
 _NON_PURCHASE_INTENTS = frozenset(
     {Intent.WHO, Intent.PERSON, Intent.COMPLAINT, Intent.PROFILE_QUESTION, Intent.ADDRESS}
 )
-ELSEWHERE = (
+NON_PURCHASE_PATTERNS = (
     _DEFERS,
     *(pattern for intent, pattern in PATTERNS if intent in _NON_PURCHASE_INTENTS),
     phrases(
@@ -96,7 +100,7 @@ def is_yes(text: str) -> bool:
     plain = text.replace(",", " ").replace("tidak apa-apa", "ya")
     plain = _THANKS_YA.sub(" ", plain)
     words = {word for word in plain.split() if word not in VOCATIVES}
-    return bool(words & AGREES) and words <= AGREES | AGREES_TOO
+    return bool(words & YES_WORDS) and words <= YES_WORDS | YES_FILLERS
 
 
 NO = re.compile(
@@ -105,7 +109,7 @@ NO = re.compile(
     r"|no thanks)"
     r"(?: (?:dulu|saja|thanks|makasih|usah|perlu))*" + _POLITE_SUFFIX
 )
-ATTACHED = re.compile(r"\s*\[(?P<kind>[a-z ]{3,20})(?:: ?(?P<told>[^\]]*))?\]")
+ATTACHED = re.compile(r"\s*\[(?P<kind>[a-z ]{3,20})(?:: ?(?P<detail>[^\]]*))?\]")
 """The platform's marker for an attachment."""
 
 QUOTED = re.compile(r"\A\[in reply to: [^\]]*\]\n?")

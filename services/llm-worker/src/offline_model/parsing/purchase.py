@@ -4,34 +4,29 @@ import re
 from dataclasses import dataclass, replace
 from typing import Final
 
-from offline_model.parsing.changes import (
-    Change,
-    Kind,
-    named_only,
-    read_changes,
-)
-from offline_model.parsing.items import Item, of_each, read_items
+from offline_model.parsing.changes import Change, Kind, named_only, read_changes
+from offline_model.parsing.destinations import Destination, destination
+from offline_model.parsing.items import Item, read_items, shared_quantity
+from offline_model.parsing.keep_only import read_keep_only
 from offline_model.parsing.normalise import read
 from offline_model.parsing.notes import read_note
-from offline_model.parsing.phrases import ELSEWHERE
-from offline_model.parsing.places import Destination, destination
+from offline_model.parsing.order_actions import OrderAction, read_actions
+from offline_model.parsing.phrases import NON_PURCHASE_PATTERNS
 from offline_model.parsing.sentences import asks, plain, sentences
-from offline_model.parsing.steps import Step, read_steps
-from offline_model.parsing.the_rest import read_rest
-from offline_model.parsing.whole_basket import read_whole
+from offline_model.parsing.whole_basket import read_basket_change
 from offline_model.parsing.words import JOINERS
 
 
 @dataclass(frozen=True, slots=True)
 class Purchase:
     changes: tuple[Change, ...] = ()
-    steps: tuple[Step, ...] = ()
+    actions: tuple[OrderAction, ...] = ()
     destination: Destination | None = None
     note: str = ""
     """An order note in the customer's words."""
     choice: tuple[Item, ...] = ()
     """Items named without a request, which may answer a question: "yang large"."""
-    spoken: tuple[Item, ...] = ()
+    mentions: tuple[Item, ...] = ()
     """Every item mentioned, including in questions. Used later to resolve "it"."""
     asked: Item | None = None
     """The last item that a question was about: "masker ada? 1 box aja"."""
@@ -79,7 +74,7 @@ _REPEATS: Final = re.compile(
     r"(?:(?:oh|yah|wah|ya|lah|cuma|only) )*(?:sisa|tinggal|cuma|only)(?:nya)? \d+(?: \S+)?"
 )
 """An echo of the shop's reply, which is not a question: "oh, tinggal 3?"."""
-_POLICY_ACTIONS: Final = frozenset({Step.ARRIVAL, Step.FREE_SHIPPING})
+_POLICY_ACTIONS: Final = frozenset({OrderAction.ARRIVAL, OrderAction.FREE_SHIPPING})
 _STAYS: Final = re.compile(r"(?<!\S)(?:tetap|biarin|biarkan|keep|stays?)(?!\S)")
 """Words that keep an item in the basket: "serumnya tetap"."""
 _TWICE: Final = re.compile(r"\b(\d{1,2}) \1(?=(?: saja| ya)*$)")
@@ -96,19 +91,19 @@ def read_purchase(message: str) -> tuple[Purchase, str]:
     for sentence, mark in sentences(rest):
         parser.take(sentence, mark)
     parser.share_number(message)
-    steps = parser.steps
+    actions = parser.actions
     joins = bool(parser.choice) and read(message).text.split()[0] in JOINERS
     purchase = Purchase(
         tuple(parser.changes),
-        tuple(dict.fromkeys(steps)),
+        tuple(dict.fromkeys(actions)),
         place,
         note,
         tuple(parser.choice),
-        tuple(parser.spoken),
+        tuple(parser.mentions),
         parser.asked,
         joins=joins,
     )
-    is_all_left = not (parser.changes or steps or place or note)
+    is_all_left = not (parser.changes or actions or place or note)
     return purchase, message if is_all_left else "".join(parser.left).strip(" ,")
 
 
@@ -117,9 +112,9 @@ class _PurchaseParser:
 
     def __init__(self) -> None:
         self.changes: list[Change] = []
-        self.steps: list[Step] = []
+        self.actions: list[OrderAction] = []
         self.choice: list[Item] = []
-        self.spoken: list[Item] = []
+        self.mentions: list[Item] = []
         self.asked: Item | None = None
         self._has_asked = False
         self._corrects = False
@@ -149,7 +144,7 @@ class _PurchaseParser:
         if _REFUSES.fullmatch(text) and self.choice:
             self._decide_on_named(Kind.REMOVE)
             return
-        if rest := read_rest(text):
+        if rest := read_keep_only(text):
             self._decide_on_named(Kind.KEEP)
             self.changes = [*map(_as_keep, self.changes), *rest]
             return
@@ -159,26 +154,26 @@ class _PurchaseParser:
                 self.changes += [Change(Kind.KEEP, item) for item in staying if item.words]
                 return
         mark = self._extend_question(text, mark)
-        if any(pattern.search(text) for pattern in ELSEWHERE):
+        if any(pattern.search(text) for pattern in NON_PURCHASE_PATTERNS):
             self.left.append(raw)
             return
-        if found := read_steps(text):
-            self.steps += found
+        if found := read_actions(text):
+            self.actions += found
             if not _POLICY_ACTIONS.isdisjoint(found):
                 self.left.append(raw)  # without an order, a shop policy answers it
             return
         is_question = "?" in mark
         discount = _DISCOUNT.search(text)
-        is_of_all = self._is_first or (not self.changes and "semua" in text.split())
-        whole = read_whole(text) if is_of_all and "?" not in mark else None
+        applies_to_all = self._is_first or (not self.changes and "semua" in text.split())
+        whole = read_basket_change(text) if applies_to_all and "?" not in mark else None
         changed = (
             [whole]
             if whole is not None
             else read_changes(
                 text[: discount.start()] if discount else text,  # "bonus snack 1" buys no snack
-                goes_on=bool(self.changes) and not self.left,
+                continues=bool(self.changes) and not self.left,
                 is_question=is_question or asks(text, mark),
-                pleads=not is_question and _REQUEST_ENDING.search(sentence) is not None,
+                ends_as_request=not is_question and _REQUEST_ENDING.search(sentence) is not None,
             )
         )
         is_of_named = "saja" in text.split() or any(each.kind is Kind.REPLACE for each in changed)
@@ -187,12 +182,12 @@ class _PurchaseParser:
         self.changes += changed
         is_question = asks(text, mark) and not changed
         named = [_sized(item) if is_question else item for item in read_items(text.split())]
-        self.spoken += [change.by or change.item for change in changed] or named
+        self.mentions += [change.by or change.item for change in changed] or named
         if changed:
             if discount:
                 self.left.append(f" {discount[0]},")
             return
-        if is_question and not any(change.is_clear for change in self.changes):
+        if is_question and not any(change.is_explicit for change in self.changes):
             self.asked = next(reversed(named), self.asked)
         self.left.append(raw)
         if named := [] if is_question or discount else named_only(text):
@@ -232,11 +227,11 @@ class _PurchaseParser:
             return
         kind = Kind.SET if Kind.SET in kinds else Kind.ADD
         for at, named, raw in reversed(self._listed):
-            self.changes[at:at] = [Change(kind, item, is_clear=False) for item in named]
+            self.changes[at:at] = [Change(kind, item, is_explicit=False) for item in named]
             self.left.remove(raw)
         self.choice = []
         if _EACH.search(message):
-            each = self.changes[-1].item.quantity or of_each(plain(message).split())[0]
+            each = self.changes[-1].item.quantity or shared_quantity(plain(message).split())[0]
             if self.changes[-1].item.is_bare_number and len(self.changes) > 1:
                 self.changes.pop()  # "…, two of each"
             self.changes = [

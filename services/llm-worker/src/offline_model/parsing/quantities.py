@@ -5,12 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final, TypeAlias
 
-from offline_model.parsing.words import (
-    COUNTERS,
-    JOINERS,
-    ORDINALS,
-    SMALL_TALK,
-)
+from offline_model.parsing.words import COUNTERS, JOINERS, ORDINALS, SMALL_TALK
 
 _DIGITS: Final = {
     "satu": 1, "dua": 2, "tiga": 3, "empat": 4, "lima": 5, "enam": 6, "tujuh": 7, "delapan": 8,
@@ -70,7 +65,6 @@ _FRACTIONS: Final = (
     (re.compile(r"(?<!\d)(?<!\d )\bkiloan\b"), "1kg"),
 )
 _PERSONS: Final = re.compile(r"\b(dua|tiga|empat|lima|two|three|four|five)[ -](?:orang|person)\b")
-"""A capacity in persons: "a two-person tent"."""
 _THOUSANDS: Final = re.compile(r"\d{1,3}(?:\.\d{3})+")
 _SMALL_UNITS: Final = frozenset(
     {"mah", "ml", "cc", "mili", "gr", "grm", "gram", "grams", "g", "mb"}
@@ -110,27 +104,27 @@ class Size:
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class ListPosition:
     """A position in a list: "nomor 2"."""
 
     number: int
 
 
 @dataclass(frozen=True, slots=True)
-class All:
+class GroupReference:
     """A reference to several earlier items: "keduanya", "both"."""
 
     number: int
 
 
 @dataclass(frozen=True, slots=True)
-class Beside:
+class StopWord:
     """A stop word next to an item's name."""
 
     word: str
 
 
-Piece: TypeAlias = Count | Size | Place | All | Beside | str
+Token: TypeAlias = Count | Size | ListPosition | GroupReference | StopWord | str
 
 
 def join_measures(text: str) -> str:
@@ -149,7 +143,7 @@ def _joined(match: re.Match[str]) -> str:
     return number + (_MEASURE_WORDS[match[2].lower()] if match[2] else match[3] or match[4])
 
 
-def pieces(words: Sequence[str]) -> Iterator[Piece]:
+def tokenise(words: Sequence[str]) -> Iterator[Token]:
     """Yield the words as tokens, with quantities and sizes parsed."""
     at = 0
     while at < len(words):
@@ -164,11 +158,11 @@ def is_size(word: str) -> bool:
 
 def sizes_in(words: Sequence[str]) -> frozenset[str]:
     """Return the sizes in a name such as "Isi 10" or "Utuh 20 cm", including plain numbers."""
-    found = (piece for piece in pieces(words))
+    found = (token for token in tokenise(words))
     return frozenset(
-        piece.text if isinstance(piece, Size) else str(piece.number)
-        for piece in found
-        if isinstance(piece, Size | Count)
+        token.text if isinstance(token, Size) else str(token.number)
+        for token in found
+        if isinstance(token, Size | Count)
     )
 
 
@@ -185,7 +179,7 @@ def _split(size: str) -> tuple[str, str]:
     return (match[1], match[2]) if match else (size.removeprefix("isi"), "")
 
 
-def _read(words: Sequence[str], at: int) -> tuple[Piece, int]:
+def _read(words: Sequence[str], at: int) -> tuple[Token, int]:
     """Return the token that starts at ``at`` and its length in words."""
     word = words[at]
     if is_size(word):
@@ -193,20 +187,18 @@ def _read(words: Sequence[str], at: int) -> tuple[Piece, int]:
     if _DECIMAL.fullmatch(word) or _DIMENSIONS.fullmatch(word):
         return Size(word.replace(",", ".")), 1
     if word in _ALL:
-        return All(_ALL[word]), 1
+        return GroupReference(_ALL[word]), 1
     if word in _SIZE_PREFIXES and at + 1 < len(words):
         size, length = _number(words, at + 1)
         if size is not None:
             return Size(f"isi{size}" if word == "isi" else str(size)), 1 + length
     if word in _POSITION_WORDS and at + 1 < len(words) and words[at + 1].isdigit():
-        return Place(int(words[at + 1])), 2
+        return ListPosition(int(words[at + 1])), 2
     if times := _TIMES.fullmatch(word):
         return Count(int(times[1] or times[2])), 1
     number, length = _number(words, at)
     if number is not None and number > _MAX_QUANTITY_AFTER_YANG and at and words[at - 1] == "yang":
-        return Size(
-            str(number)
-        ), length  # "yang 1000" and "yang lima daun" select a variant
+        return Size(str(number)), length  # "yang 1000" and "yang lima daun" select a variant
     if number is not None and number >= _MIN_SIZE and word.isdigit():
         return Size(word), length
     if number is None or (word == "one" and _is_pronoun(words, at)):

@@ -70,17 +70,16 @@ def asks(text: str, mark: str) -> bool:
 
 
 def is_question(message: str) -> bool:
-    """Check whether any sentence of a message is a question."""
     return any(asks(plain(each), mark) for each, mark in sentences(message))
 
 
-def is_told(message: str) -> bool:
+def is_remark(message: str) -> bool:
     """Check whether a message is only a personal remark: "anak saya demam soalnya"."""
     text = read(message).text
     return not is_question(message) and _REMARK.search(text) is not None and not _SEEKS.search(text)
 
 
-def supposes(text: str, mark: str) -> bool:
+def is_hypothetical(text: str, mark: str) -> bool:
     """Check whether a question is hypothetical: "kalau rusak gimana?" asks for a policy."""
     return asks(text, mark) and bool(_HYPOTHETICAL.search(text)) and not _OWN_ORDER.search(text)
 

@@ -4,7 +4,7 @@ import re
 from typing import Final
 
 from offline_model.parsing.changes import Change, Kind
-from offline_model.parsing.items import Item, read_items
+from offline_model.parsing.items import Item, items_in
 from offline_model.parsing.whole_words import phrases
 
 _ALL: Final = phrases(
@@ -25,26 +25,22 @@ _CHANGES: Final = phrases(r"jadi|saja|ganti|ubah|just|only|make|to")
 _ASKS: Final = re.compile(r"(?<!\S)(?:berapa|harga|total|how|what)(?!\S)")
 
 
-def read_whole(text: str) -> Change | None:
+def read_basket_change(text: str) -> Change | None:
     """Parse a change to every line, or the halving or doubling of one named item."""
     if _ASKS.search(text):
         return None
     for kind, pattern in ((Kind.HALF, _HALF), (Kind.DOUBLE, _DOUBLE)):
         if (match := pattern.search(text)) is not None:
-            named = _items_in(f"{text[: match.start()]} {text[match.end() :]}")
+            named = items_in(f"{text[: match.start()]} {text[match.end() :]}")
             if not any(item.quantity or item.sizes for item in named):
                 item = named[0] if named else Item()
-                return Change(kind, item, is_of_all=not item.words)
+                return Change(kind, item, applies_to_all=not item.words)
     if _ALL.search(text) is None:
         return None
-    named = _items_in(_ALL.sub(" ", text))
+    named = items_in(_ALL.sub(" ", text))
     if len(named) != 1 or not named[0].is_bare_number:
         return None
     for kind, pattern in ((Kind.LESS, _LESS), (Kind.ADD, _MORE), (Kind.SET, _CHANGES)):
         if pattern.search(text):
-            return Change(kind, named[0], is_of_all=True, is_more=kind is Kind.ADD)
+            return Change(kind, named[0], applies_to_all=True, is_more=kind is Kind.ADD)
     return None
-
-
-def _items_in(text: str) -> list[Item]:
-    return list(read_items(text.split()))

@@ -129,12 +129,12 @@ VOCATIVES = _words(
 )
 """Forms of address and chat particles, which can be dropped without changing the meaning."""
 
-AGREES = _words(
+YES_WORDS = _words(
     "ya iya yup yap yep yoi yes yeah yea oke sip siap setuju deal lanjut gas gass gaskeun boleh "
     "benar betul bener tentu sure right correct confirm confirmed agreed ok jadi mau baik cocok "
     "perfect sah segitu"
 )
-AGREES_TOO = VOCATIVES | _words(
+YES_FILLERS = VOCATIVES | _words(
     "silakan nah oh ooh begitu tersebut silahkan proses diproses kak mbak mas bang pak bu min gan "
     "sis dong deh sih nih lah itu saja ini sudah semua apa-apa please thanks thank you makasih "
     "terima kasih that is the it all of course go ahead i am we good great fine tolong langsung "
@@ -187,20 +187,22 @@ COLOURS = _words(
     "white red blue green yellow brown grey gray purple cream "
     "emas perak gold silver toska tosca lilac beige khaki mustard"
 )
-FITS = _words("s m l xl xxl xs regular reguler medium sedang jumbo large small besar kecil gede")
+SIZE_WORDS = _words(
+    "s m l xl xxl xs regular reguler medium sedang jumbo large small besar kecil gede"
+)
 CHEAP = _words("murah termurah cheap cheapest affordable terjangkau")
-LEAST = (
+SMALL_WORDS = (
     _words("terkecil kecil pendek small short mini little tipis smallest smaller shorter") | CHEAP
 )
-MOST = _words(
+LARGE_WORDS = _words(
     "terbesar besar gede panjang jumbo large big long tinggi tebal biggest largest larger bigger "
     "longer"
 )
-EXTREMES = LEAST | MOST
+EXTREMES = SMALL_WORDS | LARGE_WORDS
 """Words that select the smallest or largest of numerically named variants."""
-SIZES = (
+VARIANT_WORDS = (
     COLOURS
-    | FITS
+    | SIZE_WORDS
     | _words(
         "utuh potong coklat whole slice bubuk biji giling halus kasar original ori pedas plain"
         " polos"
@@ -265,7 +267,7 @@ _PAIRS = """
     veil hijab kerudung jilbab|girl perempuan|baby bayi|kid kids anak|set set paket
 """
 _GROUPS = [frozenset(each.split()) for each in _PAIRS.replace("\n", "|").split("|")]
-SAME = {
+SYNONYMS = {
     word: frozenset().union(*(group for group in _GROUPS if word in group)) - {word}
     for group in _GROUPS
     for word in group

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from offline_model.dialogue import Result
 from offline_model.parsing.items import Item
-from offline_model.policy.names import is_called
+from offline_model.policy.names import matches_name
 
 ADD: Final = "add_to_order"
 UPDATE: Final = "update_order_item"
@@ -38,7 +38,7 @@ class Basket:
             return list(self.lines[at:][:1]) if at < len(self.lines) else []
         if not (item.words or item.sizes):
             return list(self.lines[-1:])
-        return [line for line in self.lines if is_called(line.name, item)]
+        return [line for line in self.lines if matches_name(line.name, item)]
 
 
 def basket_of(result: Result) -> Basket | None:

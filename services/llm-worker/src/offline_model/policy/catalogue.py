@@ -5,18 +5,12 @@ from collections.abc import Iterable, Sequence
 from typing import Final
 
 from offline_model.dialogue import Result
-from offline_model.parsing.items import Item, tells_kind
-from offline_model.parsing.words import FITS
-from offline_model.policy.lookups import SEARCH, STATUS, the_only
-from offline_model.policy.names import (
-    holds,
-    is_called,
-    item_named,
-    one_of,
-    words_of,
-)
+from offline_model.parsing.items import Item, is_variant_word
+from offline_model.parsing.words import SIZE_WORDS
+from offline_model.policy.lookups import SEARCH, STATUS, only_product_in
+from offline_model.policy.matching import Resolution, find
+from offline_model.policy.names import contains_word, item_named, matches_name, singular, words_of
 from offline_model.policy.products import Product, name_of, products_of
-from offline_model.policy.shelf import Meant, find
 from offline_model.policy.tools import Call, Tools
 
 _SHORT_E: Final = re.compile(r"(?<=\b[a-z]{3})e(?=[mnkst]$)|(?<=\b[a-z]{2})e(?=[mnkst]$)")
@@ -26,7 +20,7 @@ _MAX_SEARCHES: Final = 6
 
 
 class Catalogue:
-    """Product lookups in this turn's tool results. Raises `Missing` if a search is needed."""
+    """Product lookups in this turn's tool results. Raises `MissingCalls` if a search is needed."""
 
     def __init__(self, tools: Tools) -> None:
         self._tools = tools
@@ -37,13 +31,15 @@ class Catalogue:
         basket = [Call(STATUS, {})] if has_basket else []
         self._tools.ask_all([*basket, *calls[:_MAX_SEARCHES]])
 
-    def search(self, item: Item) -> Meant:
+    def search(self, item: Item) -> Resolution:
         """Resolve an item, retrying with a simpler query if no product name matches."""
         if not item.words:
             return None
-        query = finding(item)
+        query = search_query(item)
         found = self._tools.ask(SEARCH, query=query)
-        plain = " ".join(_SHORT_E.sub("a", one_of(w)) for w in item.words if not tells_kind(w))
+        plain = " ".join(
+            _SHORT_E.sub("a", singular(w)) for w in item.words if not is_variant_word(w)
+        )
         if plain and plain != query and not _is_named(found, plain):
             plainer = self._tools.ask(SEARCH, query=plain)
             if _is_named(plainer, plain) or (_is_found(plainer) and not _is_found(found)):
@@ -51,31 +47,29 @@ class Catalogue:
         return find(item, found)
 
     def found(self, item: Item) -> Sequence[Product]:
-        """Return all search results for the item."""
-        return products_of(self._tools.ask(SEARCH, query=finding(item))) if item.words else []
+        return products_of(self._tools.ask(SEARCH, query=search_query(item))) if item.words else []
 
     def product(self, name: str) -> Product | None:
         """Find a product by a name that the shop has used."""
         query = item_named(name).query
         found = products_of(self._tools.ask(SEARCH, query=query)) if query else []
-        named = [each for each in found if is_called(name, item_named(name_of(each)))]
+        named = [each for each in found if matches_name(name, item_named(name_of(each)))]
         return max(named, key=lambda each: len(name_of(each)), default=None)
 
     def only_product(self) -> Product | None:
-        """Return the shop's product if it sells exactly one."""
-        return the_only(self._tools.ask(SEARCH, query=""))
+        return only_product_in(self._tools.ask(SEARCH, query=""))
 
 
-def finding(item: Item) -> str:
+def search_query(item: Item) -> str:
     """Build the search query, without size words such as "XL", which only select a variant."""
-    words = [word for word in item.words if word not in FITS] or item.words
+    words = [word for word in item.words if word not in SIZE_WORDS] or item.words
     return " ".join(words)
 
 
 def _is_named(result: Result | None, plain: str) -> bool:
     """Check whether the name of an exact search result contains all these words."""
     names = [words_of(name_of(each)) for each in products_of(result)] if _is_found(result) else []
-    return any(all(holds(name, word) for word in plain.split()) for name in names)
+    return any(all(contains_word(name, word) for word in plain.split()) for name in names)
 
 
 def _is_found(result: Result | None) -> bool:

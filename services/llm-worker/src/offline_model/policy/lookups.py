@@ -6,24 +6,18 @@ from dataclasses import replace
 
 from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.intents import Intent
-from offline_model.parsing.items import Item, only_kinds
-from offline_model.parsing.messages import Wish
+from offline_model.parsing.items import Item, variant_part
+from offline_model.parsing.messages import Request
 from offline_model.parsing.normalise import read
-from offline_model.policy.kinds import kinds_of
-from offline_model.policy.names import is_called
+from offline_model.policy.matching import Match, VariantChoice, covers, find, names_product
+from offline_model.policy.names import matches_name
 from offline_model.policy.products import Product, products_of
-from offline_model.policy.shelf import (
-    Chosen,
-    WhichVariant,
-    covers,
-    find,
-    says_name,
-)
 from offline_model.policy.tools import Call
 from offline_model.policy.topic import joined
+from offline_model.policy.variants import find_variants
 
 SEARCH, DETAILS, STOCK = "search_products", "get_product_details", "check_stock"
-PICTURE = "send_product_image"
+IMAGE = "send_product_image"
 STATUS = "get_order_status"
 PROFILE, CHANGE_PROFILE, HAND_OVER = (
     "get_customer_profile",
@@ -32,10 +26,7 @@ PROFILE, CHANGE_PROFILE, HAND_OVER = (
 )
 _MAX_QUERIES = 3
 _SINGLE_PRODUCT_INTENTS = frozenset(
-    {
-        *(Intent.PRICE, Intent.STOCK, Intent.DETAILS),
-        *(Intent.COMPARE, Intent.PHOTO, Intent.ORDER),
-    }
+    {*(Intent.PRICE, Intent.STOCK, Intent.DETAILS), *(Intent.COMPARE, Intent.PHOTO, Intent.ORDER)}
 )
 _MAX_VARIANT_WORDS = 2
 
@@ -54,43 +45,43 @@ def missing_lookups(dialogue: Dialogue, taken: Collection[int]) -> list[Call]:
 
 def wants_person(dialogue: Dialogue) -> str | None:
     """Return the reason for a hand-over, ``request`` or ``complaint``, or ``None``."""
-    for understood, text in zip(dialogue.heard, dialogue.texts, strict=True):
-        if understood.has(Intent.COMPLAINT):
+    for parsed, text in zip(dialogue.incoming, dialogue.texts, strict=True):
+        if parsed.has(Intent.COMPLAINT):
             return "complaint"
-        if understood.has(Intent.PERSON):
+        if parsed.has(Intent.PERSON):
             return "request"
-        gives_in = read(text).text.startswith("ya sudah")  # "oh well" does not accept the offer
-        if understood.has(Intent.YES) and dialogue.offered_person and not gives_in:
+        relents = read(text).text.startswith("ya sudah")  # "oh well" does not accept the offer
+        if parsed.has(Intent.YES) and dialogue.offered_person and not relents:
             return "request"
     return None
 
 
-def resolve(dialogue: Dialogue, wish: Wish, position: int) -> tuple[str, ...]:
+def resolve(dialogue: Dialogue, request: Request, position: int) -> tuple[str, ...]:
     """Return a request's search queries, resolving references to earlier messages."""
-    if wish.ordinal is not None and not wish.queries:  # else it is "lip tint no 2"
-        name = nth(dialogue, wish.ordinal)
+    if request.ordinal is not None and not request.queries:  # else it is "lip tint no 2"
+        name = nth(dialogue, request.ordinal)
         return (name,) if name else ()
-    mentioned = said_in(dialogue, position)
-    if not wish.modifiers and (name := _listed(dialogue, mentioned)):
+    mentioned = mentioned_item(dialogue, position)
+    if not request.modifiers and (name := _listed(dialogue, mentioned)):
         return (name,)
-    if wish.queries:
-        topic = topic_of(dialogue, wish, position)
-        is_kind = len(wish.queries) == 1 and _is_kind_of(dialogue, topic, mentioned)
-        return (topic,) if is_kind else wish.queries[:_MAX_QUERIES]
-    if not wish.modifiers and _is_about_catalogue(wish):
+    if request.queries:
+        topic = topic_of(dialogue, request, position)
+        is_kind = len(request.queries) == 1 and _is_kind_of(dialogue, topic, mentioned)
+        return (topic,) if is_kind else request.queries[:_MAX_QUERIES]
+    if not request.modifiers and _is_about_catalogue(request):
         return ()
-    if not wish.modifiers and _is_name(dialogue, mentioned):
+    if not request.modifiers and _is_name(dialogue, mentioned):
         return (mentioned.query,)
-    topic = topic_of(dialogue, wish, position)
-    if wish.modifiers:
-        return (" ".join((topic, *wish.modifiers)).strip(),)
+    topic = topic_of(dialogue, request, position)
+    if request.modifiers:
+        return (" ".join((topic, *request.modifiers)).strip(),)
     return (topic,) if topic else ()
 
 
-def said_in(dialogue: Dialogue, position: int) -> Item:
+def mentioned_item(dialogue: Dialogue, position: int) -> Item:
     """Merge all items mentioned in a message into one."""
     mentioned = Item()
-    for item in dialogue.heard[position].purchase.spoken:
+    for item in dialogue.incoming[position].purchase.mentions:
         mentioned = joined(mentioned, item)
     return mentioned
 
@@ -98,58 +89,60 @@ def said_in(dialogue: Dialogue, position: int) -> Item:
 def _is_name(dialogue: Dialogue, mentioned: Item) -> bool:
     """Check whether a counting unit is a product name in this shop: "embernya berapa?"."""
     found = products_of(search_result(dialogue, mentioned.query)) if mentioned.words else []
-    return any(says_name(each, replace(mentioned, sizes=())) for each in found)
+    return any(names_product(each, replace(mentioned, sizes=())) for each in found)
 
 
 def _listed(dialogue: Dialogue, mentioned: Item) -> str | None:
     """Return the only product in the last list that matches: "yang 1000 berapa"."""
-    fitting = [name for name in dialogue.listed if is_called(name, mentioned)]
+    fitting = [name for name in dialogue.listed if matches_name(name, mentioned)]
     is_said = bool(mentioned.words or mentioned.sizes)
     return fitting[0] if is_said and len(fitting) == 1 < len(dialogue.listed) else None
 
 
 def _is_kind_of(dialogue: Dialogue, topic: str, mentioned: Item) -> bool:
     """Check whether the item names a variant of the topic ("putih M") and no other product."""
-    product = the_one(search_result(dialogue, topic), topic) if topic else None
-    if product is None or not kinds_of(product, mentioned):
+    product = single_match(search_result(dialogue, topic), topic) if topic else None
+    if product is None or not find_variants(product, mentioned):
         return False
     found = products_of(search_result(dialogue, mentioned.query))
-    return not any(says_name(each, mentioned) for each in found)
+    return not any(names_product(each, mentioned) for each in found)
 
 
-def _is_about_catalogue(wish: Wish) -> bool:
+def _is_about_catalogue(request: Request) -> bool:
     """Check whether a request is about the whole catalogue: "menu", "anything under 20k"."""
-    if wish.intent in (Intent.BROWSE, Intent.RECOMMEND):
+    if request.intent in (Intent.BROWSE, Intent.RECOMMEND):
         return True
-    return (wish.cheapest or wish.budget is not None) and not wish.narrows
+    return (request.cheapest or request.budget is not None) and not request.narrows
 
 
-def needs_topic(wish: Wish) -> bool:
+def needs_topic(request: Request) -> bool:
     """Check whether a request is about one product but does not name it."""
-    asks_about_one = wish.intent in _SINGLE_PRODUCT_INTENTS
-    return asks_about_one and not (wish.queries or wish.modifiers or wish.cheapest or wish.budget)
+    asks_about_one = request.intent in _SINGLE_PRODUCT_INTENTS
+    return asks_about_one and not (
+        request.queries or request.modifiers or request.cheapest or request.budget
+    )
 
 
 def search_result(dialogue: Dialogue, query: str) -> Result | None:
     return dialogue.result(SEARCH, {"query": query})
 
 
-def best_found(dialogue: Dialogue, wish: Wish, query: str) -> tuple[str, Result | None]:
+def best_found(dialogue: Dialogue, request: Request, query: str) -> tuple[str, Result | None]:
     """Return the query to use and its result.
 
     If the topic has no match for a modifier, the modifier alone is used: "any cold ones?" after
     croissants means drinks.
     """
     result = search_result(dialogue, query)
-    if wish.modifiers and result is not None and result.is_near:
-        alone = " ".join(wish.modifiers)
+    if request.modifiers and result is not None and result.is_near:
+        alone = " ".join(request.modifiers)
         other = search_result(dialogue, alone)
         if other is not None and products_of(other) and not other.is_near:
             return alone, other
     return query, result
 
 
-def the_one(result: Result | None, query: str) -> Product | None:
+def single_match(result: Result | None, query: str) -> Product | None:
     """Return the product that ``query`` names; ``None`` if there is no unique match."""
     products = products_of(result)
     wanted = frozenset(read(query).words)
@@ -166,18 +159,20 @@ def the_one(result: Result | None, query: str) -> Product | None:
     return covering[0] if len(covering) == 1 and len(wanted) > 1 else None
 
 
-def the_nearest(result: Result | None, said: Item, query: str) -> Product | None:
+def best_match(result: Result | None, item: Item, query: str) -> Product | None:
     """Return the product that best matches the whole item: "sneakers hitam 42"."""
-    if result is None or not said.words:
+    if result is None or not item.words:
         return None
     if result.is_near:  # the purpose helps here: "food for an adult dog"
-        said = replace(said, words=tuple(dict.fromkeys((*said.words, *query.lower().split()))))
-    meant = find(said, result)
-    if not isinstance(meant, Chosen | WhichVariant):
+        item = replace(item, words=tuple(dict.fromkeys((*item.words, *query.lower().split()))))
+    resolved = find(item, result)
+    if not isinstance(resolved, Match | VariantChoice):
         return None
-    variant_words = only_kinds(said)  # "kaos putih L" must not match "kaos kaki"
-    is_one = result.is_near or (variant_words != Item() and bool(kinds_of(meant.product, variant_words)))
-    return meant.product if is_one else None
+    variant_words = variant_part(item)  # "kaos putih L" must not match "kaos kaki"
+    is_one = result.is_near or (
+        variant_words != Item() and bool(find_variants(resolved.product, variant_words))
+    )
+    return resolved.product if is_one else None
 
 
 def _name(product: Product) -> str:
@@ -185,26 +180,26 @@ def _name(product: Product) -> str:
 
 
 def _needed_calls(dialogue: Dialogue, taken: Collection[int]) -> Iterator[Call]:
-    for position, understood in enumerate(dialogue.heard):
-        for wish in understood.wishes:
-            if wish.intent is Intent.PROFILE_CHANGE:
-                yield Call(CHANGE_PROFILE, dict(wish.profile))
-            elif wish.intent is Intent.PROFILE_QUESTION:
+    for position, parsed in enumerate(dialogue.incoming):
+        for request in parsed.requests:
+            if request.intent is Intent.PROFILE_CHANGE:
+                yield Call(CHANGE_PROFILE, dict(request.profile))
+            elif request.intent is Intent.PROFILE_QUESTION:
                 yield Call(PROFILE, {})
-            elif understood.product is wish and position not in taken:
-                yield from _lookups(dialogue, wish, position)
+            elif parsed.product is request and position not in taken:
+                yield from _lookups(dialogue, request, position)
 
 
-def _lookups(dialogue: Dialogue, wish: Wish, position: int) -> Iterator[Call]:
-    mentioned = said_in(dialogue, position)
-    if mentioned.words and not (wish.queries or wish.modifiers or wish.ordinal):
+def _lookups(dialogue: Dialogue, request: Request, position: int) -> Iterator[Call]:
+    mentioned = mentioned_item(dialogue, position)
+    if mentioned.words and not (request.queries or request.modifiers or request.ordinal):
         yield Call(SEARCH, {"query": mentioned.query})
-    queries = resolve(dialogue, wish, position)
+    queries = resolve(dialogue, request, position)
     if not queries:
-        if wish.ordinal is None:
+        if request.ordinal is None:
             yield Call(SEARCH, {"query": ""})
         return
-    topic = topic_of(dialogue, wish, position) if wish.queries else ""
+    topic = topic_of(dialogue, request, position) if request.queries else ""
     if topic and len(mentioned.words) <= _MAX_VARIANT_WORDS:
         yield Call(SEARCH, {"query": topic})  # the words may name a variant of the topic
     for query in queries:
@@ -214,53 +209,57 @@ def _lookups(dialogue: Dialogue, wish: Wish, position: int) -> Iterator[Call]:
             continue
         products = products_of(result)
         if not products:
-            yield from _fallback_searches(dialogue, wish, position, result)
-        elif wish.modifiers and result.is_near:
-            yield Call(SEARCH, {"query": " ".join(wish.modifiers)})
-        elif one := the_one(result, query) or the_nearest(
-            result, said_in(dialogue, position), query
+            yield from _fallback_searches(dialogue, request, position, result)
+        elif request.modifiers and result.is_near:
+            yield Call(SEARCH, {"query": " ".join(request.modifiers)})
+        elif one := single_match(result, query) or best_match(
+            result, mentioned_item(dialogue, position), query
         ):
-            yield from _questions_about(one, wish)
+            yield from _questions_about(one, request)
 
 
-def _fallback_searches(dialogue: Dialogue, wish: Wish, position: int, empty: Result) -> Iterator[Call]:
+def _fallback_searches(
+    dialogue: Dialogue, request: Request, position: int, empty: Result
+) -> Iterator[Call]:
     """Widen an empty search: drop the modifiers, then fetch an overview if one is needed."""
-    topic = topic_of(dialogue, wish, position) if wish.modifiers else ""
+    topic = topic_of(dialogue, request, position) if request.modifiers else ""
     if topic:
         yield Call(SEARCH, {"query": topic})
         wider = search_result(dialogue, topic)
         if wider is None or products_of(wider):
             return
-    if wish.intent is Intent.RECOMMEND or not empty.data.get("categories"):
+    if request.intent is Intent.RECOMMEND or not empty.data.get("categories"):
         yield Call(SEARCH, {"query": ""})
 
 
-def _questions_about(product: Product, wish: Wish) -> Iterator[Call]:
+def _questions_about(product: Product, request: Request) -> Iterator[Call]:
     code = product.get("code")
     if not isinstance(code, str):
         return
-    if wish.intent in (Intent.STOCK, Intent.ORDER):
+    if request.intent in (Intent.STOCK, Intent.ORDER):
         yield Call(STOCK, {"product": code})
-    elif wish.intent is Intent.PHOTO:
-        yield Call(PICTURE, {"product": code})
-    elif wish.intent in (Intent.DETAILS, Intent.COMPARE) or wish.ordinal is not None:
+    elif request.intent is Intent.PHOTO:
+        yield Call(IMAGE, {"product": code})
+    elif request.intent in (Intent.DETAILS, Intent.COMPARE) or request.ordinal is not None:
         yield Call(DETAILS, {"product": code})
 
 
-def topic_of(dialogue: Dialogue, wish: Wish | None, position: int) -> str:
+def topic_of(dialogue: Dialogue, request: Request | None, position: int) -> str:
     """Return the topic before message ``position`` as a query; empty if there is none."""
-    narrows = wish is not None and bool(wish.modifiers)
+    narrows = request is not None and bool(request.modifiers)
     last = dialogue.past[-1] if dialogue.past else None
     if last is not None and last.names and not narrows:
-        items = [item for heard in last.heard for item in heard.purchase.spoken if item.words]
+        items = [
+            item for incoming in last.incoming for item in incoming.purchase.mentions if item.words
+        ]
         if len(last.names) == 1 or any(covers({"name": last.names[0]}, item) for item in items):
             return last.names[0]
-    before = (*dialogue.earlier, *dialogue.heard[:position])
-    for understood in reversed(before):
-        bought = [change.item for change in understood.purchase.changes if change.item.words]
+    before = (*dialogue.earlier, *dialogue.incoming[:position])
+    for parsed in reversed(before):
+        bought = [change.item for change in parsed.purchase.changes if change.item.words]
         if bought:
             return bought[-1].query
-        product = understood.product
+        product = parsed.product
         if product is None:
             continue
         if product.ordinal is not None:
@@ -269,11 +268,11 @@ def topic_of(dialogue: Dialogue, wish: Wish | None, position: int) -> str:
                 return name
         if product.queries:
             return product.queries[-1]
-    only = the_only(search_result(dialogue, ""))
+    only = only_product_in(search_result(dialogue, ""))
     return "" if only is None else _name(only)
 
 
-def the_only(everything: Result | None) -> Product | None:
+def only_product_in(everything: Result | None) -> Product | None:
     """Return the product of a single-product shop, where "it" is never ambiguous."""
     products = products_of(everything)
     return products[0] if len(products) == 1 else None

@@ -9,7 +9,7 @@ from typing import Final
 from offline_model.parsing.items import Item
 from offline_model.parsing.normalise import read
 from offline_model.parsing.quantities import is_size, same_size, sizes_in
-from offline_model.parsing.words import SAME
+from offline_model.parsing.words import SYNONYMS
 
 _MIN_SIMILARITY: Final = 0.8
 """The similarity (0 to 1) from which a word of four or more letters counts as a typo."""
@@ -49,54 +49,64 @@ def item_named(name: str) -> Item:
     )
 
 
-def told_apart(names: Sequence[str], text: str) -> str | None:
+def identify_name(names: Sequence[str], text: str) -> str | None:
     """Return the only name that the text identifies by a word that no other name contains."""
-    said, words = set(words_of(text)), [set(words_of(name)) for name in names]
+    typed, words = set(words_of(text)), [set(words_of(name)) for name in names]
     own = [each - set().union(*(words[:at] + words[at + 1 :])) for at, each in enumerate(words)]
-    named = [name for name, each in zip(names, own, strict=True) if each & said]
+    named = [name for name, each in zip(names, own, strict=True) if each & typed]
     return named[0] if len(named) == 1 else None
 
 
-def is_called(name: str, item: Item, besides: str = "") -> bool:
+def matches_name(name: str, item: Item, besides: str = "") -> bool:
     """Check whether all the item's words and sizes occur in the name or in ``besides``."""
     words = words_of(f"{besides} {name}")
-    return all(holds(words, word) for word in item.words) and all(
+    return all(contains_word(words, word) for word in item.words) and all(
         has_size(words, size) for size in item.sizes
     )
 
 
-def holds(words: Iterable[str], said: str) -> bool:
-    if " " in said:  # "paket b" must not match "Paket A"
-        return f" {said} " in f" {' '.join(words)} "
-    return any(alike(said, word) for word in words)
+def contains_word(words: Iterable[str], typed: str) -> bool:
+    if " " in typed:  # "paket b" must not match "Paket A"
+        return f" {typed} " in f" {' '.join(words)} "
+    return any(alike(typed, word) for word in words)
 
 
-def has_size(words: tuple[str, ...], said: str) -> bool:
-    return any(same_size(said, size) for size in sizes_in(words))
+def has_size(words: tuple[str, ...], typed: str) -> bool:
+    return any(same_size(typed, size) for size in sizes_in(words))
 
 
-def is_slip(said: str, written: str) -> bool:
+def is_typo(typed: str, written: str) -> bool:
     """Check for a typo with the lower threshold, for use when the other words match."""
-    if min(len(said), len(written)) < 4 or any(map(str.isdigit, said + written)):
+    if min(len(typed), len(written)) < 4 or any(map(str.isdigit, typed + written)):
         return False
-    return SequenceMatcher(None, _sound(said), _sound(written)).ratio() >= _MIN_SIMILARITY_IN_CONTEXT
+    return (
+        SequenceMatcher(None, _sound(typed), _sound(written)).ratio() >= _MIN_SIMILARITY_IN_CONTEXT
+    )
 
 
 @lru_cache(maxsize=16384)
-def alike(said: str, written: str) -> bool:
+def alike(typed: str, written: str) -> bool:
     """Check whether two words are equal, synonyms, or an abbreviation or typo of each other."""
-    if said == written or written in SAME.get(said, ()) or written in SAME.get(one_of(said), ()):
+    if (
+        typed == written
+        or written in SYNONYMS.get(typed, ())
+        or written in SYNONYMS.get(singular(typed), ())
+    ):
         return True
-    if len(said) > 2 and said == _VOWELS.sub("", written):
+    if len(typed) > 2 and typed == _VOWELS.sub("", written):
         return True  # "jrk" is short for "jeruk"
-    if min(len(said), len(written)) < 4 or any(map(str.isdigit, said + written)):
+    if min(len(typed), len(written)) < 4 or any(map(str.isdigit, typed + written)):
         return False
-    if written.startswith(said) or one_of(said) == one_of(written) or said in written.split("-"):
+    if (
+        written.startswith(typed)
+        or singular(typed) == singular(written)
+        or typed in written.split("-")
+    ):
         return True
-    return SequenceMatcher(None, _sound(said), _sound(written)).ratio() >= _MIN_SIMILARITY
+    return SequenceMatcher(None, _sound(typed), _sound(written)).ratio() >= _MIN_SIMILARITY
 
 
-def one_of(word: str) -> str:
+def singular(word: str) -> str:
     """Strip an English plural "s": "donuts" becomes "donut", but "nanas" is unchanged."""
     if word in _ENDS_IN_S:
         return word

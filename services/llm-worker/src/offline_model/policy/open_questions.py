@@ -2,36 +2,32 @@
 
 from dataclasses import replace
 
-from offline_model.asked import Asked, Which
 from offline_model.parsing.items import Item
+from offline_model.pending_questions import Choice, PendingQuestions
 from offline_model.policy.catalogue import Catalogue
-from offline_model.policy.hints import hinted
-from offline_model.policy.kinds import kinds_of
-from offline_model.policy.names import (
-    has_size,
-    is_called,
-    item_named,
-    told_apart,
-    words_of,
-)
+from offline_model.policy.matching import Resolution, names_product, select_variant
+from offline_model.policy.names import has_size, identify_name, item_named, matches_name, words_of
 from offline_model.policy.products import variants_of
-from offline_model.policy.shelf import Meant, one_of_kinds, says_name
+from offline_model.policy.variant_hints import hinted_variant
+from offline_model.policy.variants import find_variants
 
 
 class OpenQuestions:
     """Tracker for the choice questions in the shop's last reply."""
 
-    def __init__(self, asked: Asked, catalogue: Catalogue) -> None:
+    def __init__(self, asked: PendingQuestions, catalogue: Catalogue) -> None:
         self.asked = asked
         self._catalogue = catalogue
-        self.answered: set[Which] = set()
+        self.answered: set[Choice] = set()
         """The questions that the customer has addressed in this turn."""
 
-    def about(self, item: Item) -> Which | None:
+    def about(self, item: Item) -> Choice | None:
         """Find the pending question about this item."""
         if not item.words:
             return None
-        return next((which for which in self.asked.which if is_called(which.subject, item)), None)
+        return next(
+            (which for which in self.asked.which if matches_name(which.subject, item)), None
+        )
 
     def option(self, item: Item) -> Item | None:
         """Return the option that the item selects, by default in the question's quantity."""
@@ -45,32 +41,32 @@ class OpenQuestions:
             return replace(named, quantity=item.quantity or which.quantity)
         return None
 
-    def narrowed(self, item: Item) -> tuple[Which, Meant] | None:
+    def narrowed(self, item: Item) -> tuple[Choice, Resolution] | None:
         """Narrow a question's options by a partial answer: "yang bubuk" may leave two sizes."""
         for which in self.asked.which:
             product = None if which.are_products else self._catalogue.product(which.subject)
-            if product is None or says_name(product, item):
+            if product is None or names_product(product, item):
                 continue
             open_ones = [each for each in variants_of(product) if each.get("name") in which.options]
-            kinds = kinds_of(product, item, open_ones)
+            kinds = find_variants(product, item, open_ones)
             if 0 < len(kinds) < len(open_ones):
                 self.answered.add(which)
-                return which, one_of_kinds(product, kinds, item)
+                return which, select_variant(product, kinds, item)
         return None
 
     def option_in(self, text: str) -> Item | None:
         """Select an option by a price, an age or a word unique to it: "buat vario bang"."""
         for which in self.asked.which:
-            one = hinted([{"name": option} for option in which.options], [text])
+            one = hinted_variant([{"name": option} for option in which.options], [text])
             if one is not None:
                 return self.option(item_named(str(one["name"])))
         for which in self.asked.which:
-            if (named := told_apart(which.options, text)) is not None:
+            if (named := identify_name(which.options, text)) is not None:
                 return self.option(item_named(named))
         return None
 
 
-def chosen_option(which: Which, item: Item) -> str | None:
+def chosen_option(which: Choice, item: Item) -> str | None:
     """Return the option that the item selects by position or by a unique match."""
     if item.ordinal is not None:
         at = item.ordinal if item.ordinal < 0 else item.ordinal - 1
@@ -78,11 +74,11 @@ def chosen_option(which: Which, item: Item) -> str | None:
     if not (item.words or item.sizes):
         return None
     besides = "" if which.are_products else which.subject
-    fitting = [option for option in which.options if is_called(option, item, besides)]
+    fitting = [option for option in which.options if matches_name(option, item, besides)]
     return fitting[0] if len(fitting) == 1 else None
 
 
-def _sized(which: Which, item: Item) -> Item:
+def _sized(which: Choice, item: Item) -> Item:
     """Treat a bare number as a size if an option has that size: "42" for shoes."""
     number = item.quantity if item.is_bare_number and not item.counter else 0
     is_size = any(has_size(words_of(option), str(number)) for option in which.options)

@@ -5,25 +5,15 @@ from dataclasses import replace
 from typing import Final
 
 from offline_model.parsing.changes import Change, Kind
-from offline_model.parsing.items import Item, tells_kind
+from offline_model.parsing.items import Item, is_variant_word
 from offline_model.policy.basket import Basket, Line
-from offline_model.policy.kinds import by_number, kinds_of
-from offline_model.policy.meaning import Meaning
-from offline_model.policy.names import holds, words_of
-from offline_model.policy.planned import Plan
-from offline_model.policy.products import (
-    Product,
-    name_of,
-    variants_of,
-)
-from offline_model.policy.shelf import (
-    Chosen,
-    Meant,
-    WhichVariant,
-    covers,
-    says_name,
-)
+from offline_model.policy.basket_plan import Plan
+from offline_model.policy.matching import Match, Resolution, VariantChoice, covers, names_product
+from offline_model.policy.names import contains_word, words_of
+from offline_model.policy.products import Product, name_of, variants_of
+from offline_model.policy.resolver import ItemResolver
 from offline_model.policy.topic import joined
+from offline_model.policy.variants import by_number, find_variants
 
 _MIN_SIZE: Final = 20
 """From this value on, a number may be a size: 34 for trousers, 42 for shoes."""
@@ -31,16 +21,16 @@ _MIN_SIZE: Final = 20
 
 def _begins(line: Line, item: Item) -> bool:
     """Check whether the line's name starts with the item's first word."""
-    return holds(words_of(line.name)[:1], next(iter(item.words), ""))
+    return contains_word(words_of(line.name)[:1], next(iter(item.words), ""))
 
 
 class PlannedBasket:
     """A basket view that finds lines by the customer's words and records target quantities."""
 
-    def __init__(self, plan: Plan, meaning: Meaning, before: Basket) -> None:
+    def __init__(self, plan: Plan, resolver: ItemResolver, before: Basket) -> None:
         self._plan = plan
-        self._meaning = meaning
-        self._catalogue = meaning.catalogue
+        self._resolver = resolver
+        self._catalogue = resolver.catalogue
         self.before = before
         self.last = ""
         """The code of the last line changed, to which "jadi 3" refers."""
@@ -51,15 +41,14 @@ class PlannedBasket:
 
     def line(self, item: Item) -> Line | None:
         """Find the existing or planned line that an item refers to."""
-        standing = {line.code: line for line in self.before.lines}
+        current = {line.code: line for line in self.before.lines}
         for code, quantity in self._plan.targets.items():
-            standing[code] = Line(code, self._plan.names[code], quantity)
-        if not (item.words or item.sizes or item.ordinal) and self.last in standing:
-            return standing[self.last]
-        found = Basket(tuple(each for each in standing.values() if each.quantity)).named(item)
-        direct = [
-            line for line in found if _begins(line, item)
-        ]  # "cat" (paint) should not match a paint roller
+            current[code] = Line(code, self._plan.names[code], quantity)
+        if not (item.words or item.sizes or item.ordinal) and self.last in current:
+            return current[self.last]
+        found = Basket(tuple(each for each in current.values() if each.quantity)).named(item)
+        # "cat" (paint) should not match a paint roller
+        direct = [line for line in found if _begins(line, item)]
         if item.is_known and item.words and not found:
             found = self._of_that_kind(item)
         return next(reversed(direct or found), None)
@@ -74,7 +63,7 @@ class PlannedBasket:
         """Find the line whose variant the item describes: "yang gede ga jadi"."""
         for line in self.before.lines if item.words else ():
             product = self._catalogue.product(line.name)
-            kinds = kinds_of(product, item) if product is not None else ()
+            kinds = find_variants(product, item) if product is not None else ()
             if len(kinds) == 1 and kinds[0].get("code") == line.code:
                 return line
         return None
@@ -93,23 +82,22 @@ class PlannedBasket:
 
     @property
     def targets(self) -> Mapping[str, int]:
-        """The target quantities of the lines changed in this turn."""
         return self._plan.targets
 
-    def standing(self, code: str) -> int:
+    def quantity_of(self, code: str) -> int:
         return self._plan.targets.get(code, self.before.quantity(code))
 
-    def aim(self, code: str, name: str, quantity: int) -> None:
+    def set_target(self, code: str, name: str, quantity: int) -> None:
         self._plan.targets[code] = quantity
         self._plan.names[code] = name
         self.last = code
 
     def put(self, line: Line, quantity: int) -> None:
-        self.aim(line.code, line.name, quantity)
+        self.set_target(line.code, line.name, quantity)
 
     def keep(self, code: str, name: str) -> None:
         """Record a line with its current quantity, so that `clear_others` leaves it."""
-        self.aim(code, name, self.standing(code))
+        self.set_target(code, name, self.quantity_of(code))
 
     def clear_others(self) -> None:
         """Remove every line that this turn has not touched."""
@@ -128,56 +116,58 @@ class PlannedBasket:
         line = self.line(item) if item.words else None
         return line if line is not None and self.before.quantity(line.code) else None
 
-    def such(self, item: Item) -> Line | None:
+    def similar_line(self, item: Item) -> Line | None:
         """Find a line by the item's first word: a double switch replaces a single switch."""
         return self.line(Item(words=item.words[:1])) if item.words else None
 
-    def other_kind_of(self, meant: Meant) -> Line | None:
+    def other_kind_of(self, resolved: Resolution) -> Line | None:
         """Return the basket's only line of this product if it is a different variant."""
-        if not isinstance(meant, Chosen):
+        if not isinstance(resolved, Match):
             return None
-        name = name_of(meant.product)
+        name = name_of(resolved.product)
         same = [line for line in self.before.lines if line.name.startswith(name)]
-        return same[0] if len(same) == 1 and same[0].code != meant.code else None
+        return same[0] if len(same) == 1 and same[0].code != resolved.code else None
 
-    def other_such(self, item: Item) -> Item | None:
+    def refined_item(self, item: Item) -> Item | None:
         """Refine the last line's description: "yang kering" after "whiskas tuna" is dry tuna."""
         line = self.line(Item())
-        description = self._meaning.said_of(line.name) if line is not None else None
+        description = self._resolver.description_of(line.name) if line is not None else None
         if line is None or description is None:
             return None
         other = joined(replace(description, sizes=() if item.sizes else description.sizes), item)
-        meant = self._catalogue.search(other)
-        if not isinstance(meant, Chosen) or meant.code == line.code:
+        resolved = self._catalogue.search(other)
+        if not isinstance(resolved, Match) or resolved.code == line.code:
             return None
-        return other if covers(meant.product, other) else None
+        return other if covers(resolved.product, other) else None
 
     def is_other_kind(self, item: Item) -> bool:
         """Check whether the item gives only a variant of the last product: "yang dingin"."""
         product = self.last_product() if item.quantity is None else None
         return (
-            product is not None and bool(kinds_of(product, item)) and not says_name(product, item)
+            product is not None
+            and bool(find_variants(product, item))
+            and not names_product(product, item)
         )
 
     def named_by_number(self, change: Change) -> Change:
         """Treat a number as a size if the product comes in it: "34 aja" for trousers."""
         item = change.item
-        if not (item.quantity or item.ordinal) and all(map(tells_kind, item.words)):
+        if not (item.quantity or item.ordinal) and all(map(is_variant_word, item.words)):
             self._comes_in(item)  # "ukuran 43 aja" selects the line with that size
             return change
-        product = self.last_product() or self._meaning.shown
+        product = self.last_product() or self._resolver.shown
         if item.words and item.quantity and product is not None:
             numbered = by_number(product, item)
-            if numbered != item and kinds_of(product, numbered):
+            if numbered != item and find_variants(product, numbered):
                 return replace(change, item=numbered)
         number = item.ordinal or (0 if item.sizes else item.quantity) or 0
-        if number < _MIN_SIZE or (item.words and self._meaning.is_sold(item)):
+        if number < _MIN_SIZE or (item.words and self._resolver.is_sold(item)):
             return change  # else "kakiku 42" is about shoes
         if not self._comes_in(Item(sizes=(str(number),))):
             return change
         quantity = item.quantity if item.ordinal else None
         kind = Item(sizes=(str(number),), quantity=quantity)
-        return Change(Kind.ADD, kind, is_which=quantity is None, is_more=change.is_more)
+        return Change(Kind.ADD, kind, selects_variant=quantity is None, is_more=change.is_more)
 
     def named_by_counter(self, change: Change) -> Change:
         """Treat a counting unit as a product name if it is one: "3 tabung gas sama 2 galon"."""
@@ -188,18 +178,18 @@ class PlannedBasket:
         if covers(product, Item(words=(item.counter,))):
             return change
         named = Item(words=(item.counter,), quantity=item.quantity)
-        meant = self._catalogue.search(named)
-        is_name = isinstance(meant, Chosen | WhichVariant) and covers(meant.product, named)
+        resolved = self._catalogue.search(named)
+        is_name = isinstance(resolved, Match | VariantChoice) and covers(resolved.product, named)
         return replace(change, item=named) if is_name else change
 
     def _comes_in(self, item: Item) -> bool:
         """Check whether the last product or a basket line has this size; select that line."""
-        product = self.last_product() or self._meaning.shown
-        if product is not None and kinds_of(product, item):
+        product = self.last_product() or self._resolver.shown
+        if product is not None and find_variants(product, item):
             return True
         for line in reversed(self.before.lines):
             product = self._catalogue.product(line.name)
-            if product is not None and kinds_of(product, item):
+            if product is not None and find_variants(product, item):
                 self.last = line.code
                 return True
         return False

@@ -18,7 +18,7 @@ class Call:
     args: Mapping[str, Any]
 
 
-class Missing(Exception):
+class MissingCalls(Exception):
     """Signal that these tool calls must run before the turn can continue."""
 
     def __init__(self, calls: Sequence[Call]) -> None:
@@ -39,13 +39,13 @@ class Tools:
         """Return the newest result of this call; ``None`` if the tool is not offered.
 
         Raises:
-            Missing: the call has not been made yet.
+            MissingCalls: the call has not been made yet.
         """
         [result] = self.ask_all([Call(name, args)])
         return result
 
     def ask_all(self, calls: Sequence[Call]) -> list[Result | None]:
-        """Return the results of several calls, or raise `Missing` with all outstanding ones."""
+        """Return the results of several calls, or raise `MissingCalls` with those not made."""
         results = [self.known(call) for call in calls]
         missing = [
             call
@@ -53,7 +53,9 @@ class Tools:
             if result is None and call.name in self._offered
         ]
         if missing:
-            raise Missing([call for at, call in enumerate(missing) if call not in missing[:at]])
+            raise MissingCalls(
+                [call for at, call in enumerate(missing) if call not in missing[:at]]
+            )
         return results
 
     def known(self, call: Call, *, since: int = 0) -> Result | None:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from offline_model.dialogue import Dialogue
-from offline_model.parsing.items import Item, only_kinds
+from offline_model.parsing.items import Item, variant_part
 from offline_model.policy.names import alike, item_named, words_of
 
 
@@ -31,7 +31,7 @@ def topics(dialogue: Dialogue) -> Iterator[Topic]:
             with_variant = (
                 each
                 for each in found
-                if each.name == topic.name and only_kinds(each.kinds) != Item()
+                if each.name == topic.name and variant_part(each.kinds) != Item()
             )
             yield next(with_variant, topic)  # "yang M", and then "bahannya apa?" of it
 
@@ -39,8 +39,10 @@ def topics(dialogue: Dialogue) -> Iterator[Topic]:
 def _spoken_of(dialogue: Dialogue, shown: Sequence[str]) -> Iterator[Topic]:
     kinds = Item()  # variant words for a product named earlier: "yang L ada?"
     for exchange in reversed(dialogue.past):
-        mentioned = [item for heard in exchange.heard for item in heard.purchase.spoken]
-        asked_most = any(heard.product and heard.product.is_most for heard in exchange.heard)
+        mentioned = [item for incoming in exchange.incoming for item in incoming.purchase.mentions]
+        asked_most = any(
+            incoming.product and incoming.product.wants_cheapest for incoming in exchange.incoming
+        )
         if len(exchange.names) == 1 or (exchange.names and asked_most):
             for item in mentioned:
                 kinds = joined(item, kinds)
@@ -58,8 +60,8 @@ def _spoken_of(dialogue: Dialogue, shown: Sequence[str]) -> Iterator[Topic]:
 def _never_shown(dialogue: Dialogue) -> Iterator[Topic]:
     """Yield topics in the customer's own words, for products that no reply named."""
     for exchange in reversed(dialogue.past):
-        for heard in reversed(exchange.heard):
-            for item in reversed(heard.purchase.spoken):
+        for incoming in reversed(exchange.incoming):
+            for item in reversed(incoming.purchase.mentions):
                 if item.words:
                     yield Topic(" ".join(item.words), item)
 

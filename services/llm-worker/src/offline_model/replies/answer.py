@@ -6,17 +6,11 @@ from collections.abc import Collection
 from offline_model.dialogue import Dialogue
 from offline_model.parsing.intents import Intent
 from offline_model.parsing.items import may_name
-from offline_model.parsing.messages import Understood, Wish
+from offline_model.parsing.messages import ParsedMessage, Request
 from offline_model.parsing.normalise import read
-from offline_model.parsing.sentences import (
-    asks,
-    is_question,
-    is_told,
-    plain,
-    sentences,
-)
-from offline_model.parsing.steps import Step
-from offline_model.parsing.words import AGREES
+from offline_model.parsing.order_actions import OrderAction
+from offline_model.parsing.sentences import asks, is_question, is_remark, plain, sentences
+from offline_model.parsing.words import YES_WORDS
 from offline_model.policy.lookups import (
     CHANGE_PROFILE,
     HAND_OVER,
@@ -26,13 +20,13 @@ from offline_model.policy.lookups import (
 )
 from offline_model.policy.names import words_of
 from offline_model.policy.products import name_of, products_of
-from offline_model.replies.bill import Bill
+from offline_model.replies.order_reply import OrderReply
 from offline_model.replies.phrases import phrases
 from offline_model.replies.policies import (
-    SURE,
-    notice_needed,
-    policy_on,
-    told_by,
+    STRONG_MATCH,
+    description_score,
+    find_policy,
+    lead_time_policy,
 )
 from offline_model.replies.products import ProductAnswers
 from offline_model.replies.reply import Reply
@@ -85,36 +79,35 @@ _PART_OF_DAY = {
 }
 
 
-def _is_covered_by_order(understood: Understood, wish: Wish) -> bool:
+def _is_covered_by_order(parsed: ParsedMessage, request: Request) -> bool:
     """Check whether the order flow covers a request: a product, a location or an unknown one."""
-    return understood.product is wish or wish.intent in (Intent.UNKNOWN, Intent.LOCATION)
+    return parsed.product is request or request.intent in (Intent.UNKNOWN, Intent.LOCATION)
 
 
-def _is_of_order(understood: Understood) -> bool:
+def _is_of_order(parsed: ParsedMessage) -> bool:
     """Check whether the message gives an address or asks when the order arrives."""
-    place = understood.purchase.destination
+    place = parsed.purchase.destination
     has_address = place is not None and bool(place.address)
-    return has_address or Step.ARRIVAL in understood.purchase.steps
+    return has_address or OrderAction.ARRIVAL in parsed.purchase.actions
 
 
 def _is_agreeable(text: str) -> bool:
     """Check whether the text starts with a yes or an "oh" and asks nothing."""
     words = read(text).words
-    agrees = bool(words) and words[0] in AGREES
+    agrees = bool(words) and words[0] in YES_WORDS
     return "?" not in text and (agrees or _ACKNOWLEDGEMENT.match(text) is not None)
 
 
-def write_answer(dialogue: Dialogue, bill: Bill, taken: Collection[int]) -> str:
+def write_answer(dialogue: Dialogue, order: OrderReply, taken: Collection[int]) -> str:
     """Compose a non-empty reply from this turn's tool results.
 
-    ``bill`` is the order part of the reply; ``taken`` holds the positions of the messages that it
+    ``order`` is the order part of the reply; ``taken`` holds the positions of the messages that it
     answers.
     """
-    return _Answer(dialogue, taken).text(bill)
+    return _Answer(dialogue, taken).text(order)
 
 
 def write_hand_over(dialogue: Dialogue) -> str:
-    """Compose the reply to a hand-over, whether or not the tool call succeeded."""
     reply = Reply(phrases(dialogue.language))
     if wants_person(dialogue) == "complaint":
         reply.say("complaint")
@@ -136,21 +129,23 @@ class _Answer:
         self._has_total = False
         """The reply ends with a recap, which shows the delivery cost."""
 
-    def text(self, bill: Bill) -> str:
-        self._has_total = bill.closes
-        for position, understood in enumerate(self._dialogue.heard):
-            for wish in understood.wishes:
-                if not (position in self._taken and _is_covered_by_order(understood, wish)):
-                    self._answer_request(understood, wish, position, has_bill=not bill.reply.is_empty)
+    def text(self, order: OrderReply) -> str:
+        self._has_total = order.closes
+        for position, parsed in enumerate(self._dialogue.incoming):
+            for request in parsed.requests:
+                if not (position in self._taken and _is_covered_by_order(parsed, request)):
+                    self._answer_request(
+                        parsed, request, position, has_bill=not order.reply.is_empty
+                    )
             self._say_lead_time(position)
             self._say_rules(position)
         greeting = self._greeting()
-        self._close(bill)
+        self._close(order)
         if self._reply.is_empty:
-            self._fallback(greeting, bill)
+            self._fallback(greeting, order)
         return self._reply.text(greeting)
 
-    def _fallback(self, greeting: str, bill: Bill) -> None:
+    def _fallback(self, greeting: str, order: OrderReply) -> None:
         """Write a fallback when nothing was understood or only staff can answer."""
         if greeting:
             self._reply.ask("how_can_i_help")
@@ -161,8 +156,8 @@ class _Answer:
             self._reply.say("yes")
         elif self._dialogue.shop.state in ("ordering", "checkout") and self._is_small_talk():
             self._reply.say("noted")
-            self._remind(bill)
-            self._reply.question = bill.reply.question
+            self._remind(order)
+            self._reply.question = order.reply.question
         else:
             self._reply.ask("unknown")
 
@@ -173,24 +168,24 @@ class _Answer:
 
     def _say_lead_time(self, position: int) -> None:
         """Quote the lead-time policy if the customer wants a product at short notice."""
-        spoken = self._dialogue.heard[position].purchase.spoken
-        named = [word for item in spoken for word in item.words]
+        mentions = self._dialogue.incoming[position].purchase.mentions
+        named = [word for item in mentions for word in item.words]
         if not named and self._dialogue.past:  # "bisa buat besok?"
             named = [word for name in self._dialogue.past[-1].names for word in words_of(name)]
-        rule = notice_needed(self._dialogue.shop, self._dialogue.texts[position], named)
+        rule = lead_time_policy(self._dialogue.shop, self._dialogue.texts[position], named)
         if rule:
             self._say_rule(rule)
 
     def _say_rules(self, position: int) -> None:
         """Quote a policy for each of several questions, or for one asked alongside an order."""
-        heard, text = self._dialogue.heard[position], self._dialogue.texts[position]
+        incoming, text = self._dialogue.incoming[position], self._dialogue.texts[position]
         questions = [each for each, mark in sentences(text) if asks(plain(each), mark)]
-        spoken = [word for item in heard.purchase.spoken for word in item.words]
-        place = heard.purchase.destination
-        spoken += words_of(place.address) if place is not None else ()
-        is_beside = bool(heard.purchase.changes) and not heard.wishes
+        mentions = [word for item in incoming.purchase.mentions for word in item.words]
+        place = incoming.purchase.destination
+        mentions += words_of(place.address) if place is not None else ()
+        is_beside = bool(incoming.purchase.changes) and not incoming.requests
         for question in questions if len(questions) > 1 or is_beside else ():
-            rule, _ = policy_on(self._dialogue.shop, f"{question}?", spoken)
+            rule, _ = find_policy(self._dialogue.shop, f"{question}?", mentions)
             if rule:
                 self._say_rule(rule)
 
@@ -202,27 +197,27 @@ class _Answer:
             self._reply.parts.append(rule)
         self._rules.add(rule)
 
-    def _close(self, bill: Bill) -> None:
+    def _close(self, order: OrderReply) -> None:
         """Append the order part and its closing question."""
-        if bill.reply.is_empty and self._reply.parts:
-            self._remind(bill)
-        self._reply.parts += bill.reply.parts
-        if bill.closes or bill.reply.question is not None:
-            self._reply.question = bill.reply.question
+        if order.reply.is_empty and self._reply.parts:
+            self._remind(order)
+        self._reply.parts += order.reply.parts
+        if order.closes or order.reply.question is not None:
+            self._reply.question = order.reply.question
 
-    def _remind(self, bill: Bill) -> None:
+    def _remind(self, order: OrderReply) -> None:
         """Lead the customer back to the order in progress."""
         asked, state = self._dialogue.asked, self._dialogue.shop.state
         if asked.which:
-            bill.again(asked.which)
+            order.repeat(asked.which)
         elif state == "checkout":
-            bill.ask("agree", code=self._dialogue.recap_code or self._words["sale_yes"])
+            order.ask("agree", code=self._dialogue.recap_code or self._words["sale_yes"])
         elif state == "ordering":
-            bill.ask("more_or_delivery")
+            order.ask("more_or_delivery")
 
     def _greeting(self) -> str:
-        for text, understood in zip(self._dialogue.texts, self._dialogue.heard, strict=True):
-            if not understood.has(Intent.GREETING):
+        for text, parsed in zip(self._dialogue.texts, self._dialogue.incoming, strict=True):
+            if not parsed.has(Intent.GREETING):
                 continue
             match = _HELLO.search(text.strip().lower())
             key = "hello" if match is None else _PART_OF_DAY.get(match[1] or "", "salam")
@@ -233,77 +228,83 @@ class _Answer:
             return f"{hello} {self._words['welcome'].format(shop=self._shop)}"
         return ""
 
-    def _answer_request(self, understood: Understood, wish: Wish, position: int, *, has_bill: bool) -> None:
-        if understood.product is wish:
-            self._product_or_rule(wish, position)
+    def _answer_request(
+        self, parsed: ParsedMessage, request: Request, position: int, *, has_bill: bool
+    ) -> None:
+        if parsed.product is request:
+            self._product_or_rule(request, position)
             return
-        match wish.intent:
+        match request.intent:
             case Intent.THANKS if has_bill:
                 pass  # a courtesy beside an order
             case Intent.THANKS | Intent.GOODBYE | Intent.NO:
-                self._reply.say(wish.intent.value)
-            case Intent.YES if not (has_bill or understood.has(Intent.THANKS)):
+                self._reply.say(request.intent.value)
+            case Intent.YES if not (has_bill or parsed.has(Intent.THANKS)):
                 self._reply.say("yes")
             case Intent.HOURS | Intent.ADDRESS:
-                self._shop_fact(wish.intent.value)
-            case Intent.DELIVERY if self._has_total and _is_of_order(understood):
+                self._shop_fact(request.intent.value)
+            case Intent.DELIVERY if self._has_total and _is_of_order(parsed):
                 pass
             case Intent.RESTOCK:
                 self._reply.say("restock")
                 self._reply.ask("offer_person")
             case Intent.DELIVERY | Intent.PAYMENT | Intent.PROMO:
-                self._policy(wish.intent, position)
+                self._policy(request.intent, position)
             case Intent.PROFILE_CHANGE:
-                self._profile_change(wish)
+                self._profile_change(request)
             case Intent.PROFILE_QUESTION:
                 self._profile()
             case Intent.WHO | Intent.OFF_TOPIC:
-                self._reply.say(wish.intent.value, shop=self._shop)
+                self._reply.say(request.intent.value, shop=self._shop)
             case Intent.MEDIA | Intent.STICKER if not has_bill:
-                self._reply.say(wish.intent.value)
+                self._reply.say(request.intent.value)
             case Intent.LOCATION if not has_bill:
                 self._reply.say("location")
                 self._reply.ask("offer_person")
             case Intent.UNKNOWN if not has_bill:
-                rule, _ = policy_on(self._dialogue.shop, self._dialogue.texts[position])
+                rule, _ = find_policy(self._dialogue.shop, self._dialogue.texts[position])
                 if rule:
                     self._say_rule(rule)
             case _:
                 pass  # the greeting is added separately, and "unknown" is only a fallback
 
-    def _product_or_rule(self, wish: Wish, position: int) -> None:
+    def _product_or_rule(self, request: Request, position: int) -> None:
         """Answer from the catalogue, or from a shop policy if that matches better."""
-        results = {query: search_result(self._dialogue, query) for query in wish.queries}
+        results = {query: search_result(self._dialogue, query) for query in request.queries}
         found = [
             query
             for query, each in results.items()
             if each is not None and not each.is_near and products_of(each)
         ]
         sold = [name_of(each) for result in results.values() for each in products_of(result)]
-        rule, policy_score = policy_on(self._dialogue.shop, self._dialogue.texts[position], sold)
+        rule, policy_score = find_policy(self._dialogue.shop, self._dialogue.texts[position], sold)
         near = [each for result in results.values() for each in products_of(result)]
-        product_score = max((told_by(each, self._dialogue.texts[position]) for each in near), default=0)
+        product_score = max(
+            (description_score(each, self._dialogue.texts[position]) for each in near), default=0
+        )
         if policy_score and product_score >= policy_score:
-            self._products.answer(wish, position)
+            self._products.answer(request, position)
             return
         if (
             not found
-            and wish.intent is Intent.SEARCH
+            and request.intent is Intent.SEARCH
             and _is_agreeable(self._dialogue.texts[position])
         ):
             self._reply.say("yes")  # "siap pak Rudi, ditunggu" is not a search
             return
         in_order = self._dialogue.shop.state in ("ordering", "checkout")
-        if not found and in_order and is_told(self._dialogue.texts[position]):
+        if not found and in_order and is_remark(self._dialogue.texts[position]):
             self._reply.say("noted")
             return
-        asks_of_one = bool(sold) and wish.intent in _OF_PRODUCTS
-        may = wish.intent is Intent.SEARCH and _POLICY_QUESTION.search(
+        asks_of_one = bool(sold) and request.intent in _OF_PRODUCTS
+        may = request.intent is Intent.SEARCH and _POLICY_QUESTION.search(
             read(self._dialogue.texts[position]).text
         )
-        is_rule = policy_score >= SURE or (policy_score and (may or len(found) < max(1, len(results))))
+        is_rule = policy_score >= STRONG_MATCH or (
+            policy_score and (may or len(found) < max(1, len(results)))
+        )
         if asks_of_one or not is_rule:
-            self._products.answer(wish, position)
+            self._products.answer(request, position)
             return
         self._say_rule(rule)
 
@@ -316,7 +317,7 @@ class _Answer:
             self._reply.ask("offer_person")
 
     def _policy(self, intent: Intent, position: int) -> None:
-        if intent is Intent.PROMO and self._dialogue.heard[position].has(Intent.DELIVERY):
+        if intent is Intent.PROMO and self._dialogue.incoming[position].has(Intent.DELIVERY):
             return  # "free ongkir" has been answered by what delivery costs
         if intent is Intent.PROMO and self._dialogue.shop.state in ("ordering", "checkout"):
             self._reply.say("sale_no_bargain")
@@ -332,8 +333,8 @@ class _Answer:
         if _HOW_MUCH.search(read(self._dialogue.texts[position]).text):
             policies = [each for each in policies if _AMOUNT.search(each)] or policies
         policy = next(iter(policies), None)
-        closest, policy_score = policy_on(shop, self._dialogue.texts[position])
-        is_other = policy is None and policy_score >= SURE and intent is not Intent.PROMO
+        closest, policy_score = find_policy(shop, self._dialogue.texts[position])
+        is_other = policy is None and policy_score >= STRONG_MATCH and intent is not Intent.PROMO
         if closest in policies or is_other:
             policy = closest
         if policy is not None:
@@ -345,7 +346,9 @@ class _Answer:
 
     def _how_long(self, text: str) -> None:
         """Quote the shop's policy on delivery or production time, if it has one."""
-        about = _PRODUCTION if _PRODUCTION.search(read(text).text) else _POLICY_WORDS[Intent.DELIVERY]
+        about = (
+            _PRODUCTION if _PRODUCTION.search(read(text).text) else _POLICY_WORDS[Intent.DELIVERY]
+        )
         rules = filter(about.search, self._dialogue.shop.policies)
         timed = next(filter(_TAKES_TIME.search, rules), None)
         if timed is not None:
@@ -354,17 +357,17 @@ class _Answer:
             self._reply.say("not_known")
             self._reply.ask("offer_person")
 
-    def _profile_change(self, wish: Wish) -> None:
-        result = self._dialogue.result(CHANGE_PROFILE, wish.profile)
+    def _profile_change(self, request: Request) -> None:
+        result = self._dialogue.result(CHANGE_PROFILE, request.profile)
         updated = result.data.get("updated") if result and not result.failed else None
         if not isinstance(updated, list):
             self._reply.say("not_saved")
             return
-        if "name" in wish.profile and "name" in updated:
-            self._reply.say("name_saved", name=wish.profile["name"])
-        if "address" in wish.profile and "address" in updated:
+        if "name" in request.profile and "name" in updated:
+            self._reply.say("name_saved", name=request.profile["name"])
+        if "address" in request.profile and "address" in updated:
             self._reply.say("address_saved")
-        if "language" in wish.profile and "language" in updated:
+        if "language" in request.profile and "language" in updated:
             self._reply.say("language_saved")
 
     def _profile(self) -> None:

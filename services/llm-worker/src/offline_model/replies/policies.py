@@ -14,7 +14,7 @@ from offline_model.parsing.words import ENGLISH, FILLER, INDONESIAN
 from offline_model.policy.names import alike, words_of
 from offline_model.policy.products import Product
 
-SURE: Final = 2
+STRONG_MATCH: Final = 2
 """From this score on, a policy answers the question even if it names a product."""
 _SOON: Final = re.compile(
     r"(?<!\S)(?:nanti (?:siang|sore|malam)|(?:hari|siang|sore|malam|pagi) ini|besok|lusa|sekarang"
@@ -40,13 +40,15 @@ _STOP_WORDS: Final = (FILLER | INDONESIAN | ENGLISH | _VARIANT_WORDS) - _KEYWORD
 """Words too common in questions and policies to count as a match."""
 
 
-def policy_on(shop: Shop, text: str, besides: Iterable[str] = ()) -> tuple[str, int]:
+def find_policy(shop: Shop, text: str, besides: Iterable[str] = ()) -> tuple[str, int]:
     """Return the policy that best matches the message's questions, and its score.
 
     Words of the product names in ``besides`` are ignored: "ada parsel?" is not about a policy.
     """
     sold = [word for name in besides for word in words_of(name)]
-    asked = {word for word in _question_words(text) if not any(alike(word, other) for other in sold)}
+    asked = {
+        word for word in _question_words(text) if not any(alike(word, other) for other in sold)
+    }
     rules = (*shop.policies, *([shop.about] if shop.about and not sold else ()))
     scored = [(sum(_score(rule, word) for word in asked), rule) for rule in rules]
     scored = [(min(count, 1) if rule == shop.about else count, rule) for count, rule in scored]
@@ -54,15 +56,17 @@ def policy_on(shop: Shop, text: str, besides: Iterable[str] = ()) -> tuple[str, 
     return (rule, count) if count else ("", 0)
 
 
-def told_by(product: Product, text: str) -> int:
+def description_score(product: Product, text: str) -> int:
     """Count the question's words found in a product's category and description, not its name."""
     name = words_of(str(product.get("name") or ""))
     written = " ".join(str(product.get(key) or "") for key in ("category", "description"))
-    asked = {word for word in _question_words(text) if not any(alike(word, other) for other in name)}
+    asked = {
+        word for word in _question_words(text) if not any(alike(word, other) for other in name)
+    }
     return sum(any(alike(word, other) for other in _words(written)) for word in asked)
 
 
-def notice_needed(shop: Shop, text: str, named: Iterable[str]) -> str:
+def lead_time_policy(shop: Shop, text: str, named: Iterable[str]) -> str:
     """Return the lead-time policy for the ``named`` products if the text wants them soon."""
     if _SOON.search(plain(text)) is None:
         return ""

@@ -5,25 +5,23 @@ from collections.abc import Sequence
 
 from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.intents import Intent
-from offline_model.parsing.items import tells_kind
-from offline_model.parsing.messages import Wish
+from offline_model.parsing.items import is_variant_word
+from offline_model.parsing.messages import Request
 from offline_model.parsing.words import MODIFIERS
-from offline_model.policy.hints import hinted
-from offline_model.policy.kinds import kinds_of
 from offline_model.policy.lookups import (
     DETAILS,
-    PICTURE,
+    IMAGE,
     STOCK,
     best_found,
+    best_match,
+    mentioned_item,
     needs_topic,
     resolve,
-    said_in,
     search_result,
-    the_nearest,
-    the_one,
+    single_match,
     topic_of,
 )
-from offline_model.policy.names import holds, words_of
+from offline_model.policy.names import contains_word, words_of
 from offline_model.policy.products import (
     Product,
     is_available,
@@ -32,7 +30,9 @@ from offline_model.policy.products import (
     products_of,
     variants_of,
 )
-from offline_model.replies import showing
+from offline_model.policy.variant_hints import hinted_variant
+from offline_model.policy.variants import find_variants
+from offline_model.replies import formatting
 from offline_model.replies.reply import Reply
 
 _MAX_CHEAPEST = 3
@@ -46,93 +46,99 @@ class ProductAnswers:
         self._reply = reply
         self._words = reply.words
         self._listed = 0
-        self._max_list_length = max(2, showing.MOST_PRODUCTS // max(1, _lists_in(dialogue)))
+        self._max_list_length = max(2, formatting.MAX_PRODUCTS // max(1, _lists_in(dialogue)))
 
-    def answer(self, wish: Wish, position: int) -> None:
-        queries = resolve(self._dialogue, wish, position)
+    def answer(self, request: Request, position: int) -> None:
+        queries = resolve(self._dialogue, request, position)
         if queries:
             for query in queries:
-                self._found(wish, position, query)
-        elif wish.ordinal is not None:
+                self._found(request, position, query)
+        elif request.ordinal is not None:
             self._reply.ask("no_such_number" if self._dialogue.listed else "which_product")
-        elif needs_topic(wish):
-            self._reply.ask("order_what" if wish.intent is Intent.ORDER else "which_product")
+        elif needs_topic(request):
+            self._reply.ask("order_what" if request.intent is Intent.ORDER else "which_product")
         else:
-            self._overview(wish)
+            self._overview(request)
 
-    def _found(self, wish: Wish, position: int, query: str) -> None:
-        query, result = best_found(self._dialogue, wish, query)
+    def _found(self, request: Request, position: int, query: str) -> None:
+        query, result = best_found(self._dialogue, request, query)
         products = _filter_by_variant(products_of(result), query)
-        products = _direct_matches(products, query) if _is_sorted(wish) else products
+        products = _direct_matches(products, query) if _is_sorted(request) else products
         if result is None or result.failed:
             self._reply.say("tool_failed")
         elif not products:
-            self._nothing_found(wish, position, query, result)
-        elif wish.is_most and wish.budget is None:
+            self._nothing_found(request, position, query, result)
+        elif request.wants_cheapest and request.budget is None:
             self._cheapest(products)
-        elif not _is_sorted(wish) and (one := self._single_match(result, query, position)):
-            self._one(wish, self._with_asked_variants(one, position), products)
+        elif not _is_sorted(request) and (one := self._single_match(result, query, position)):
+            self._one(request, self._with_asked_variants(one, position), products)
         else:
-            self._several(wish, query, products, result)
+            self._several(request, query, products, result)
 
     def _single_match(self, result: Result, query: str, position: int) -> Product | None:
-        return the_one(result, query) or the_nearest(
-            result, said_in(self._dialogue, position), query
+        return single_match(result, query) or best_match(
+            result, mentioned_item(self._dialogue, position), query
         )
 
     def _with_asked_variants(self, product: Product, position: int) -> Product:
         """Return the product with only the variants that the question is about."""
-        spoken = self._dialogue.heard[position].purchase.spoken
-        each = [kind for item in spoken for kind in kinds_of(product, item, loosely=True)]
+        mentions = self._dialogue.incoming[position].purchase.mentions
+        each = [kind for item in mentions for kind in find_variants(product, item, loosely=True)]
         several = [kind for at, kind in enumerate(each) if kind not in each[:at]]
-        kinds = kinds_of(product, said_in(self._dialogue, position), loosely=True)
-        if len(spoken) > 1 and len(several) == len(spoken):  # "yang 5 berapa, yang 10 berapa?"
+        kinds = find_variants(product, mentioned_item(self._dialogue, position), loosely=True)
+        if len(mentions) > 1 and len(several) == len(mentions):  # "yang 5 berapa, yang 10 berapa?"
             kinds = tuple(several)
-        if not kinds and (one := hinted(variants_of(product), [self._dialogue.texts[position]])):
+        if not kinds and (
+            one := hinted_variant(variants_of(product), [self._dialogue.texts[position]])
+        ):
             kinds = (one,)  # "yg 250 ada?" picks a variant by price
         return {**product, "variants": list(kinds)} if kinds else product
 
     def _cheapest(self, products: Sequence[Product]) -> None:
         available = [each for each in products if is_available(each)] or products
-        self._list((self._words["cheapest"], sorted(available, key=lowest_price)[:_MAX_CHEAPEST]), None)
+        self._list(
+            (self._words["cheapest"], sorted(available, key=lowest_price)[:_MAX_CHEAPEST]), None
+        )
 
-    def _overview(self, wish: Wish) -> None:
+    def _overview(self, request: Request) -> None:
         result = search_result(self._dialogue, "")
         products = products_of(result)
         if not products:
             self._reply.say("tool_failed")
             return
-        head = {Intent.RECOMMEND: "recommend", Intent.ORDER: "order_list"}.get(wish.intent)
-        self._list(self._narrowed(wish, products, head or "list_no_topic"), result)
-        groups = showing.categories(products, result.data) if result else []
-        if wish.intent is Intent.BROWSE and len(groups) > 1:
+        head = {Intent.RECOMMEND: "recommend", Intent.ORDER: "order_list"}.get(request.intent)
+        self._list(self._narrowed(request, products, head or "list_no_topic"), result)
+        groups = formatting.categories(products, result.data) if result else []
+        if request.intent is Intent.BROWSE and len(groups) > 1:
             self._reply.ask("categories", categories=", ".join(groups))
 
-    def _several(self, wish: Wish, query: str, products: Sequence[Product], result: Result) -> None:
-        if wish.intent is Intent.ORDER:
+    def _several(
+        self, request: Request, query: str, products: Sequence[Product], result: Result
+    ) -> None:
+        if request.intent is Intent.ORDER:
             head = self._words["order_list"]
         elif result.is_near:
             head = self._words["list_near"]
-        elif wish.intent is Intent.RECOMMEND:
+        elif request.intent is Intent.RECOMMEND:
             head = self._words["recommend"]
         else:
             head = self._titled("list", query) if _is_named(query, products) else "list_found"
-        self._list(self._narrowed(wish, products, head), result)
-        if wish.intent is Intent.ORDER:
+        self._list(self._narrowed(request, products, head), result)
+        if request.intent is Intent.ORDER:
             self._reply.ask("order_which")
 
     def _narrowed(
-        self, wish: Wish, products: Sequence[Product], head: str
+        self, request: Request, products: Sequence[Product], head: str
     ) -> tuple[str, list[Product]]:
         """Sort and filter by price as requested. Return the heading and the products."""
         head, chosen = self._words.get(head, head), list(products)
-        if wish.intent is Intent.RECOMMEND:
+        if request.intent is Intent.RECOMMEND:
             chosen = [each for each in chosen if is_available(each)][:5] or chosen
-        if _is_sorted(wish):
+        if _is_sorted(request):
             chosen.sort(key=lowest_price)
             head = self._words["cheapest"]
-        if wish.budget is not None:
-            fitting = [each for each in chosen if lowest_price(each) <= wish.budget]
+        if request.budget is not None:
+            fitting = [each for each in chosen if lowest_price(each) <= request.budget]
             head = self._words["within_budget" if fitting else "nothing_within_budget"]
             chosen = fitting or chosen[:3]
         return head, chosen
@@ -148,24 +154,24 @@ class ProductAnswers:
 
     def _numbered(self, products: Sequence[Product]) -> str:
         """Continue the numbering across the lists of a reply, so each number is unique."""
-        text = showing.numbered(products, self._words, first=self._listed + 1)
+        text = formatting.numbered(products, self._words, first=self._listed + 1)
         self._listed += len(products)
         return text
 
-    def _one(self, wish: Wish, product: Product, products: Sequence[Product]) -> None:
-        if wish.intent is Intent.STOCK:
+    def _one(self, request: Request, product: Product, products: Sequence[Product]) -> None:
+        if request.intent is Intent.STOCK:
             self._stock_of(product, products)
-        elif wish.intent is Intent.PHOTO:
+        elif request.intent is Intent.PHOTO:
             self._photo_of(product)
         else:
-            self._describe(wish, self._detailed(product), products)
+            self._describe(request, self._detailed(product), products)
 
-    def _describe(self, wish: Wish, product: Product, products: Sequence[Product]) -> None:
-        is_priced = wish.intent is Intent.PRICE
-        wants_text = not is_priced and not self._dialogue.mending
-        shown = showing.block(product, self._words, description=wants_text)
-        compares = wish.intent is Intent.COMPARE and len(variants_of(product)) > 1
-        is_known = wish.intent in (Intent.DETAILS, Intent.COMPARE) or wish.ordinal is not None
+    def _describe(self, request: Request, product: Product, products: Sequence[Product]) -> None:
+        is_priced = request.intent is Intent.PRICE
+        wants_text = not is_priced and not self._dialogue.is_retry
+        shown = formatting.block(product, self._words, description=wants_text)
+        compares = request.intent is Intent.COMPARE and len(variants_of(product)) > 1
+        is_known = request.intent in (Intent.DETAILS, Intent.COMPARE) or request.ordinal is not None
         key = "price" if is_priced else "details" if is_known else "one"
         if is_available(product):
             self._reply.say(key, product=shown)
@@ -182,7 +188,9 @@ class ProductAnswers:
     def _detailed(self, product: Product) -> Product:
         result = self._dialogue.result(DETAILS, {"product": product.get("code")})
         details = result.data.get("product") if result and not result.failed else None
-        return {**details, "variants": product["variants"]} if isinstance(details, dict) else product
+        return (
+            {**details, "variants": product["variants"]} if isinstance(details, dict) else product
+        )
 
     def _stock_of(self, product: Product, products: Sequence[Product]) -> None:
         result = self._dialogue.result(STOCK, {"product": product.get("code")})
@@ -190,7 +198,7 @@ class ProductAnswers:
         asked = {each.get("code") for each in variants_of(product)}
         variants = [each for each in variants_of(data) if each.get("code") in asked]
         data = {**data, "variants": variants} if variants else data
-        self._reply.parts.append(showing.stock(data, self._words))
+        self._reply.parts.append(formatting.stock(data, self._words))
         if is_available(data):
             self._reply.ask("anything_else")
         else:
@@ -198,9 +206,9 @@ class ProductAnswers:
 
     def _photo_of(self, product: Product) -> None:
         """Introduce the photo attached to the reply, or say that there is none."""
-        result = self._dialogue.result(PICTURE, {"product": product.get("code")})
+        result = self._dialogue.result(IMAGE, {"product": product.get("code")})
         is_sent = result is not None and result.data.get("sent_with_reply") is True
-        shown = showing.block(product, self._words)
+        shown = formatting.block(product, self._words)
         self._reply.say("photo" if is_sent else "no_photo", product=shown)
         self._reply.ask("anything_else")
 
@@ -210,7 +218,7 @@ class ProductAnswers:
         whole = next((each for each in products if each.get("code") == product.get("code")), {})
         kinds = [each for each in variants_of(whole) if each.get("code") not in asked]
         if any(each.get("available") is not False for each in kinds):
-            shown = showing.block({**whole, "variants": kinds}, self._words, description=False)
+            shown = formatting.block({**whole, "variants": kinds}, self._words, description=False)
             self._reply.parts.append(f"{self._words['instead']}\n\n{shown}")
             self._reply.ask("anything_else")
             return
@@ -223,24 +231,24 @@ class ProductAnswers:
             self._reply.parts.append(f"{self._words['instead']}\n\n{self._numbered(others[:3])}")
         self._reply.ask("anything_else")
 
-    def _nothing_found(self, wish: Wish, position: int, query: str, empty: Result) -> None:
-        topic = topic_of(self._dialogue, wish, position) if wish.modifiers else ""
+    def _nothing_found(self, request: Request, position: int, query: str, empty: Result) -> None:
+        topic = topic_of(self._dialogue, request, position) if request.modifiers else ""
         wider = search_result(self._dialogue, topic) if topic else None
         if products := products_of(wider):
-            fitting = [each for each in products if _has_any(each, wish.modifiers)]
+            fitting = [each for each in products if _has_any(each, request.modifiers)]
             head = self._titled("list", query)
             if not fitting:
-                modifier = " ".join(wish.modifiers)
+                modifier = " ".join(request.modifiers)
                 head = self._words["not_found_narrow"].format(modifier=modifier, topic=topic)
             self._list((head, fitting or products), None)
             return
-        if wish.intent is Intent.RECOMMEND and products_of(search_result(self._dialogue, "")):
+        if request.intent is Intent.RECOMMEND and products_of(search_result(self._dialogue, "")):
             if not self._listed:  # after a list, "for a dark room" only states the purpose
-                self._overview(wish)
+                self._overview(request)
             return
         self._reply.parts.append(self._titled("not_found", query))
         overview = search_result(self._dialogue, "") or empty
-        groups = showing.categories(products_of(overview), overview.data)
+        groups = formatting.categories(products_of(overview), overview.data)
         if groups:
             self._reply.ask("categories", categories=", ".join(groups))
         else:
@@ -254,25 +262,25 @@ class ProductAnswers:
 
 
 def _lists_in(dialogue: Dialogue) -> int:
-    """Count the product lists in the reply, which share `MOST_PRODUCTS` entries."""
+    """Count the product lists in the reply, which share `MAX_PRODUCTS` entries."""
     return sum(
-        max(1, len(resolve(dialogue, wish, position)))
-        for position, understood in enumerate(dialogue.heard)
-        for wish in understood.wishes
-        if understood.product is wish
+        max(1, len(resolve(dialogue, request, position)))
+        for position, parsed in enumerate(dialogue.incoming)
+        for request in parsed.requests
+        if parsed.product is request
     )
 
 
 def _filter_by_variant(products: Sequence[Product], query: str) -> Sequence[Product]:
     """Filter by variant name if the query has only variant words: "navy ada?"."""
     words = query.split()
-    if not words or not all(map(tells_kind, words)):
+    if not words or not all(map(is_variant_word, words)):
         return products
     named = [
         each
         for each in products
         if any(
-            holds(words_of(f"{name_of(each)} {kind.get('name') or ''}"), word)
+            contains_word(words_of(f"{name_of(each)} {kind.get('name') or ''}"), word)
             for kind in variants_of(each)
             for word in words
         )
@@ -286,13 +294,13 @@ def _direct_matches(products: Sequence[Product], query: str) -> Sequence[Product
         each
         for each in products
         for names in [(*words_of(str(each.get("category") or "")), *words_of(name_of(each))[:1])]
-        if any(holds(names, word) for word in query.split())
+        if any(contains_word(names, word) for word in query.split())
     ]
     return itself or products
 
 
-def _is_sorted(wish: Wish) -> bool:
-    return wish.cheapest or wish.budget is not None
+def _is_sorted(request: Request) -> bool:
+    return request.cheapest or request.budget is not None
 
 
 def _is_named(query: str, products: Sequence[Product]) -> bool:

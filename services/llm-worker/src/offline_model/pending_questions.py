@@ -15,7 +15,9 @@ _CHOICE_QUESTION: Final = re.compile(
     re.MULTILINE,
 )
 _OPTION: Final = re.compile(r"^\d+\. (?P<name>.+?)(?: – [^\n]*)?$", re.MULTILINE)
-_LOW_STOCK: Final = re.compile(r"\*{1,2}(?P<name>[^*\n]+)\*{1,2} (?:tinggal|is down to) (?P<left>\d+)")
+_LOW_STOCK: Final = re.compile(
+    r"\*{1,2}(?P<name>[^*\n]+)\*{1,2} (?:tinggal|is down to) (?P<left>\d+)"
+)
 _SOLD_OUT: Final = re.compile(
     r"\*{1,2}(?P<name>[^*\n]+)\*{1,2}[^.\n*]* (?:sedang habis|is sold out for now)"
 )
@@ -30,7 +32,7 @@ _MARKS: Final = {
 
 
 @dataclass(frozen=True, slots=True)
-class Which:
+class Choice:
     """A numbered question that asks the customer to pick a product or a variant."""
 
     subject: str
@@ -41,11 +43,11 @@ class Which:
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class PendingQuestions:
     """The questions in the shop's last message."""
 
-    which: tuple[Which, ...] = ()
-    fewer: Mapping[str, int] | None = None
+    which: tuple[Choice, ...] = ()
+    low_stock: Mapping[str, int] | None = None
     """Remaining stock by product name, offered in place of the requested quantity."""
     delivery: bool = False
     """The shop asked for the delivery method."""
@@ -62,19 +64,19 @@ class Asked:
     """The shop asked for confirmation. The platform decides if the reply places the order."""
 
 
-def read_asked(answer: str) -> Asked:
+def parse_questions(answer: str) -> PendingQuestions:
     """Parse the questions in the shop's last message."""
-    fewer = {match["name"].strip(): int(match["left"]) for match in _LOW_STOCK.finditer(answer)}
+    low_stock = {match["name"].strip(): int(match["left"]) for match in _LOW_STOCK.finditer(answer)}
     flags = {kind: any(mark in answer for mark in marks) for kind, marks in _MARKS.items()}
-    return Asked(
+    return PendingQuestions(
         which=tuple(map(_parse_choice, _CHOICE_QUESTION.finditer(answer))),
-        fewer=fewer or None,
+        low_stock=low_stock or None,
         sold_out=tuple(match["name"].strip() for match in _SOLD_OUT.finditer(answer)),
         **flags,
     )
 
 
-def which_text(
+def format_choice(
     subject: str, quantity: int, question: str, options: Sequence[str], first: int
 ) -> str:
     """Format "*Latte* × 2, mau yang mana?" with its options, numbered from ``first``."""
@@ -82,9 +84,9 @@ def which_text(
     return "\n".join((f"**{subject}** × {quantity}, {question}", *rows))
 
 
-def _parse_choice(match: re.Match[str]) -> Which:
+def _parse_choice(match: re.Match[str]) -> Choice:
     names = [each["name"] for each in _OPTION.finditer(match["options"])]
-    return Which(
+    return Choice(
         subject=match["subject"].strip(),
         quantity=int(match["quantity"]),
         options=tuple(name.strip("* ") for name in names),

@@ -3,7 +3,7 @@
 from typing import Final
 
 from offline_model.parsing.changes import Change, Kind
-from offline_model.parsing.items import Item, read_items
+from offline_model.parsing.items import Item, items_in
 from offline_model.parsing.whole_words import phrases
 
 _REMOVE: Final = (
@@ -26,21 +26,17 @@ _UNDO_REMOVAL: Final = phrases(
 """A withdrawn removal: "jeruknya ga jadi batal"."""
 
 
-def read_rest(text: str) -> list[Change]:
+def read_keep_only(text: str) -> list[Change]:
     """Parse "keep only these", "clear the basket" or a withdrawn removal; empty otherwise."""
     if (back := _UNDO_REMOVAL.search(text)) is not None:
-        named = _items_in(f"{text[: back.start()]} {text[back.end() :]}")
+        named = items_in(f"{text[: back.start()]} {text[back.end() :]}")
         return [Change(Kind.RESTORE, item) for item in named or [Item()]]
     if _ALONE.search(text) is not None and _ONLY.search(text) is not None:
-        kept = _items_in(_ALONE.sub(" ", text))
+        kept = items_in(_ALONE.sub(" ", text))
     elif _ALL_ELSE.search(text) is not None:
-        kept = _items_in(_ALL_ELSE.sub(" ", text))
+        kept = items_in(_ALL_ELSE.sub(" ", text))
     elif _EVERYTHING.fullmatch(text) is not None:
         kept = []
     else:
         return []
     return [*(Change(Kind.KEEP, item) for item in kept), Change(Kind.CLEAR, Item())]
-
-
-def _items_in(text: str) -> list[Item]:
-    return list(read_items(text.split()))

@@ -6,12 +6,7 @@ from typing import Final
 
 from offline_model.parsing.items import may_name, read_items
 from offline_model.parsing.normalise import read
-from offline_model.parsing.sentences import (
-    asks,
-    plain,
-    sentences,
-    supposes,
-)
+from offline_model.parsing.sentences import asks, is_hypothetical, plain, sentences
 
 _STREET: Final = (
     r"(?:(?:jl|jln|gg)\.?\s?(?=[\w])|(?:jalan|gang|komplek|kompleks|komp\.?|perum\.?|perumahan"
@@ -146,7 +141,7 @@ class Destination:
     """The customer sent a location pin, which the platform reads itself."""
     is_known: bool = False
     """The customer means a previous address or the one in their profile."""
-    was_told: bool = False
+    was_given: bool = False
     """The address was given earlier in the conversation."""
     area: str = ""
     """A town or district given without a street."""
@@ -182,8 +177,8 @@ def destination(message: str) -> tuple[Destination | None, str]:
         place, is_known = more if is_known else f"{place}, {more}", False
     rest = f"{_without_method(before)}, {after}"
     if is_known:
-        was_told = _EARLIER_ADDRESS.search(read(place).text) is not None
-        return Destination("shipping", is_known=True, was_told=was_told), rest
+        was_given = _EARLIER_ADDRESS.search(read(place).text) is not None
+        return Destination("shipping", is_known=True, was_given=was_given), rest
     if is_address(place) and not _asks(message, match, pattern):
         return Destination("shipping", _tidy(place)), rest
     way, rest = _extract_method(message)
@@ -234,7 +229,7 @@ def _extract_method(message: str) -> tuple[Destination | None, str]:
 def _method_of(text: str, *, is_counted: bool, is_question: bool) -> Destination | None:
     if is_question and _PAYS.search(text):
         return None  # "bisa bayar pas diambil?"
-    if _CANNOT.search(text) or supposes(text, "?" if is_question else ""):
+    if _CANNOT.search(text) or is_hypothetical(text, "?" if is_question else ""):
         return None
     if _PICK_UP.search(text) and (_COMES.search(text) or not _SENT.search(text)):
         return None if is_question and _SENT.search(text) else Destination("pick_up")
@@ -261,15 +256,15 @@ def _has_street(text: str) -> bool:
     return re.search(_STREET, text, re.IGNORECASE) is not None
 
 
-def bare_address(message: str, *, goes_on: bool = False) -> str:
+def bare_address(message: str, *, continues: bool = False) -> str:
     """Read the whole message as an address; return an empty string if it cannot be one.
 
-    ``goes_on`` means that an address was just started, so "Bandung" alone can complete it.
+    ``continues`` means that an address was just started, so "Bandung" alone can complete it.
     """
     text = read(message).text
     if not any(item.is_named for item in read_items(text.split())):
         return ""  # "sekilo aja" is not an address
-    if "?" in message or _ORDER_VERB.search(text) or not (goes_on or is_address(message)):
+    if "?" in message or _ORDER_VERB.search(text) or not (continues or is_address(message)):
         return ""
     return _tidy(_COURTESY.sub(" ", _INTO.sub("", _cut_address(message))))
 

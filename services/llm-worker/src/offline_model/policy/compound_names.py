@@ -7,14 +7,14 @@ from itertools import pairwise
 from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.items import Item
 from offline_model.policy.catalogue import Catalogue
-from offline_model.policy.kinds import counts
-from offline_model.policy.names import holds, is_called, words_of
+from offline_model.policy.matching import ProductChoice, Resolution
+from offline_model.policy.names import contains_word, matches_name, words_of
 from offline_model.policy.products import Product, name_of, variants_of
-from offline_model.policy.shelf import Meant, WhichProduct
 from offline_model.policy.topic import joined
+from offline_model.policy.variants import counts
 
 
-def whole_names(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Change]:
+def join_compound_names(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Change]:
     """Rejoin names split at "and": "Croissant Keju & Daging Asap" is one product."""
     previous: Change | None = None
     for change in _numbered(_reassign_quantities(changes, catalogue), catalogue):
@@ -50,7 +50,7 @@ def _reassign_quantities(changes: Sequence[Change], catalogue: Catalogue) -> Seq
         for item, before in zip(items[1:], items, strict=False)
     ]
     kinds = [f"{name_of(each)} {kind.get('name')}" for each in found for kind in variants_of(each)]
-    if not all(any(is_called(kind, item) for kind in kinds) for item in whole):
+    if not all(any(matches_name(kind, item) for kind in kinds) for item in whole):
         return changes
     return [replace(change, item=item) for change, item in zip(changes[1:], whole, strict=True)]
 
@@ -74,16 +74,16 @@ def _is_in_name(number: str, item: Item, catalogue: Catalogue) -> bool:
     found = _products(catalogue.search(item))
     kinds = (str(kind.get("name") or "") for product in found for kind in variants_of(product))
     return any(
-        each == number and holds(item.words, word)
+        each == number and contains_word(item.words, word)
         for name in (*map(name_of, found), *kinds)
         for word, each in pairwise(words_of(name))
     )
 
 
-def _products(meant: Meant) -> Sequence[Product]:
-    if isinstance(meant, WhichProduct):
-        return meant.products
-    return [] if meant is None else [meant.product]
+def _products(resolved: Resolution) -> Sequence[Product]:
+    if isinstance(resolved, ProductChoice):
+        return resolved.products
+    return [] if resolved is None else [resolved.product]
 
 
 def _kind_by_number(first: Change, second: Change, catalogue: Catalogue) -> Change | None:
@@ -95,7 +95,7 @@ def _kind_by_number(first: Change, second: Change, catalogue: Catalogue) -> Chan
     kind = Item(other.words, (str(one.quantity),))
     names = [str(variant.get("name") or "") for variant in variants_of(product or {})]
     if not any(
-        is_called(name, kind) and counts(name, replace(other, quantity=one.quantity))
+        matches_name(name, kind) and counts(name, replace(other, quantity=one.quantity))
         for name in names
     ):
         return None
@@ -115,7 +115,7 @@ def _merge(first: Change, second: Change) -> Change | None:
     return replace(first, item=Item(words, sizes, one.quantity or other.quantity))
 
 
-def _is_name(meant: Meant, item: Item) -> bool:
-    if isinstance(meant, WhichProduct):
-        return any(is_called(name_of(product), item) for product in meant.products)
-    return meant is not None and is_called(name_of(meant.product), item)
+def _is_name(resolved: Resolution, item: Item) -> bool:
+    if isinstance(resolved, ProductChoice):
+        return any(matches_name(name_of(product), item) for product in resolved.products)
+    return resolved is not None and matches_name(name_of(resolved.product), item)

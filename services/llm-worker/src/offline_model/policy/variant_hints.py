@@ -16,7 +16,7 @@ _SHORT: Final = re.compile(r"\b(?:yang|yg|nu|sing|the) (\d{2,3})(?:an)?\b(?![.,]
 """A price in thousands: "yg 250" for 250.000."""
 
 
-def hinted(variants: Sequence[Variant], texts: Iterable[str]) -> Variant | None:
+def hinted_variant(variants: Sequence[Variant], texts: Iterable[str]) -> Variant | None:
     """Return the variant that a price or an age in the texts identifies, if it is unique."""
     text = " ".join(texts).lower()
     amounts = set(_amounts(text))

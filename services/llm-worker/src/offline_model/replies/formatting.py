@@ -3,14 +3,9 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from offline_model.policy.products import (
-    Product,
-    amount_of,
-    is_available,
-    variants_of,
-)
+from offline_model.policy.products import Product, amount_of, is_available, variants_of
 
-MOST_PRODUCTS = 8
+MAX_PRODUCTS = 8
 _MAX_VARIANTS_IN_LINE = 3
 
 Phrases = Mapping[str, str]
@@ -25,7 +20,6 @@ def line(product: Product, words: Phrases) -> str:
 
 
 def numbered(products: Sequence[Product], words: Phrases, *, first: int = 1) -> str:
-    """Format one product per line, numbered from ``first``."""
     return "\n".join(
         f"{position}. {line(product, words)}"
         for position, product in enumerate(products, start=first)
@@ -67,7 +61,7 @@ def categories(products: Sequence[Product], data: Mapping[str, Any]) -> list[str
     """Return the categories that the tool lists, else those of the products."""
     listed = data.get("categories")
     found = listed if isinstance(listed, list) else [each.get("category") for each in products]
-    return list(dict.fromkeys(str(each) for each in found if each))[:MOST_PRODUCTS]
+    return list(dict.fromkeys(str(each) for each in found if each))[:MAX_PRODUCTS]
 
 
 def _stock_row(variant: Mapping[str, Any], words: Phrases) -> str:

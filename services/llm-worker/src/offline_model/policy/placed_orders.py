@@ -8,14 +8,14 @@ from typing import Final
 from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.normalise import read
+from offline_model.parsing.order_actions import OrderAction
 from offline_model.parsing.phrases import is_yes
 from offline_model.parsing.sentences import sentences
-from offline_model.parsing.steps import Step
 from offline_model.policy.basket import Basket, basket_of
 from offline_model.policy.lookups import STATUS, STOCK
 from offline_model.policy.names import item_named
 from offline_model.policy.tools import Call, Tools
-from offline_model.replies.bill import Bill
+from offline_model.replies.order_reply import OrderReply
 
 CONFIRM: Final = "confirm_order"
 CANCEL: Final = "cancel_order"
@@ -32,13 +32,13 @@ _ORDER_DETAIL: Final = re.compile(
 """Order details. Other remarks may be objections, so consent is not proposed with them."""
 
 
-class Placed:
-    """Handler for placed orders; writes to ``bill``. Raises `Missing` if a tool call is needed."""
+class PlacedOrders:
+    """Handler for placed orders; writes to ``order``. May raise `MissingCalls`."""
 
-    def __init__(self, dialogue: Dialogue, tools: Tools, bill: Bill) -> None:
+    def __init__(self, dialogue: Dialogue, tools: Tools, order: OrderReply) -> None:
         self._dialogue = dialogue
         self._tools = tools
-        self._bill = bill
+        self._order = order
 
     @property
     def confirmed(self) -> Result | None:
@@ -55,67 +55,65 @@ class Placed:
                 self._tools.ask(CONFIRM, consent=sentence.strip())
                 return
 
-    def tell_confirmed(self, confirmed: Result) -> None:
+    def report_confirmation(self, confirmed: Result) -> None:
         """Report the placed order and start its payment, or explain why it was not placed."""
         if confirmed.failed and not confirmed.block:
             self._not_placed(confirmed)
         elif confirmed.data.get("confirmed"):
-            self._bill.say("placed")
-            self._bill.block(confirmed)
+            self._order.say("placed")
+            self._order.block(confirmed)
             self._pay()
         else:
-            self._bill.say("price_changed" if confirmed.data.get("repriced") else "look_again")
-            self._bill.block(confirmed)
-        self._bill.closes = True
+            self._order.say("price_changed" if confirmed.data.get("repriced") else "look_again")
+            self._order.block(confirmed)
+        self._order.closes = True
 
-    def look(self, steps: Set[Step], basket: Basket) -> None:
-        """Answer questions about orders and payments."""
+    def answer_questions(self, actions: Set[OrderAction], basket: Basket) -> None:
         number = self._number()
-        if Step.PAID in steps:
+        if OrderAction.PAID in actions:
             self._report(self._tools.ask(CHECK_PAYMENT, **number), "checked")
-        elif Step.PAY in steps and not basket.lines:
+        elif OrderAction.PAY in actions and not basket.lines:
             if self._dialogue.shop.state == "payment" or number:
                 self._pay(**number)
             else:
-                self._bill.reply.say("no_payment")
-        if Step.OTHERS in steps:
-            self._bill.say("unknown_order")
-        if Step.STATUS in steps:
+                self._order.reply.say("no_payment")
+        if OrderAction.OTHERS in actions:
+            self._order.say("unknown_order")
+        if OrderAction.STATUS in actions:
             self._report(self._tools.ask(STATUS, **number), "status")
-        if {Step.ARRIVAL, Step.BASKET} & steps and not basket.lines:
+        if {OrderAction.ARRIVAL, OrderAction.BASKET} & actions and not basket.lines:
             found = self._tools.ask(STATUS, **number)
             if found is not None and not found.failed:
                 self._report(found, "status")
-        if Step.ORDERS in steps:
+        if OrderAction.ORDERS in actions:
             self._report(self._tools.ask(ORDERS), "orders")
 
     def cancel(self) -> None:
         """Cancel the basket or the unpaid order. Offer a hand-over if that fails."""
         done = self._tools.ask(CANCEL, **self._number())
         if done is None or done.error == "no_order":
-            self._bill.say("nothing_to_cancel")
+            self._order.say("nothing_to_cancel")
         elif done.error == "not_called_off":
-            self._bill.ask("cancel")
+            self._order.ask("cancel")
         elif done.failed:
-            self._bill.say("cannot_cancel")
-            self._bill.ask("person")
+            self._order.say("cannot_cancel")
+            self._order.ask("person")
         else:
-            self._bill.say("cancelled")
-            self._bill.block(done)
-        self._bill.closes = True
+            self._order.say("cancelled")
+            self._order.block(done)
+        self._order.closes = True
 
-    def same_again(self) -> Iterator[Change]:
+    def reorder(self) -> Iterator[Change]:
         """Yield an addition for each line of the last order."""
         last = self._tools.ask(STATUS)
         order = last.data.get("order") if last is not None and not last.failed else None
         if not isinstance(order, dict) or not order.get("number"):
-            self._bill.say("no_order")
+            self._order.say("no_order")
             return
         for line in order["lines"]:
             yield Change(Kind.ADD, replace(item_named(line["name"]), quantity=line["quantity"]))
 
     def last_address(self) -> str:
-        """Return the delivery address of the customer's last order."""
         listed = self._tools.ask(ORDERS)
         orders = listed.data.get("orders") if listed is not None and not listed.failed else None
         if not isinstance(orders, list) or not orders:
@@ -134,10 +132,10 @@ class Placed:
         for line, result in zip(basket.lines, self._tools.ask_all(calls), strict=True):
             left = result.data.get("stock") if result is not None and not result.failed else None
             if isinstance(left, int) and left < line.quantity:
-                self._bill.short(line.name, left)
+                self._order.short(line.name, left)
                 reported = True
         if not reported:
-            self._bill.refused(error)
+            self._order.refused(error)
 
     def _number(self) -> dict[str, str]:
         """Return the order number in the messages as tool arguments."""
@@ -148,21 +146,21 @@ class Placed:
 
     def _report(self, result: Result | None, key: str) -> None:
         if result is None:
-            self._bill.ask("person")
+            self._order.ask("person")
         elif result.failed:
-            self._bill.refused(result)
+            self._order.refused(result)
         else:
-            self._bill.say(key)
-            self._bill.block(result)
-            self._bill.closes = True
+            self._order.say(key)
+            self._order.block(result)
+            self._order.closes = True
 
     def _pay(self, **number: str) -> None:
         page = self._tools.ask(PAY, **number)
         if page is None:
             return
         if page.failed:
-            self._bill.refused(page)
+            self._order.refused(page)
         else:
-            self._bill.say("pay")
-            self._bill.block(page)
-        self._bill.closes = True
+            self._order.say("pay")
+            self._order.block(page)
+        self._order.closes = True

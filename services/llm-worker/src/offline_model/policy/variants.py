@@ -8,20 +8,10 @@ from math import prod
 from typing import Final
 
 from offline_model.parsing.items import Item
-from offline_model.parsing.quantities import (
-    Count,
-    pieces,
-    sizes_in,
-)
-from offline_model.parsing.words import EXTREMES, LEAST
-from offline_model.policy.names import has_size, holds, words_of
-from offline_model.policy.products import (
-    Product,
-    Variant,
-    lowest_price,
-    name_of,
-    variants_of,
-)
+from offline_model.parsing.quantities import Count, sizes_in, tokenise
+from offline_model.parsing.words import EXTREMES, SMALL_WORDS
+from offline_model.policy.names import contains_word, has_size, words_of
+from offline_model.policy.products import Product, Variant, lowest_price, name_of, variants_of
 
 _MIN_PACK_SIZE: Final = 4
 _MIN_UNITLESS_SIZE: Final = 20
@@ -30,7 +20,7 @@ _BY_WEIGHT: Final = re.compile(r"(?:per|se)\s*-?\s*(?:kg|kilo|liter)", re.IGNORE
 _MEASURE: Final = re.compile(r"(\d+(?:\.\d+)?)(\D*)")
 
 
-def kinds_of(
+def find_variants(
     product: Product, item: Item, among: Sequence[Variant] = (), *, loosely: bool = False
 ) -> tuple[Variant, ...]:
     """Return the variants that match the item's words and sizes, apart from the product name.
@@ -41,17 +31,20 @@ def kinds_of(
     candidates = list(among or variants_of(product))
     fitting, matched = candidates, False
     for term in (*item.sizes, *item.words):
-        narrower = [each for each in fitting if _matches_variant(each, term)] or _extreme(fitting, term)
+        narrower = [each for each in fitting if _matches_variant(each, term)] or _extreme(
+            fitting, term
+        )
         if matched and loosely and not narrower and _are_alternatives(candidates):
-            narrower = [each for each in candidates if _matches_variant(each, term)]  # the last mention wins
+            # the last mention wins
+            narrower = [each for each in candidates if _matches_variant(each, term)]
         if narrower:
             fitting, matched = narrower, True
-        elif not (loosely or holds(own, term) or has_size(own, term)):
+        elif not (loosely or contains_word(own, term) or has_size(own, term)):
             return ()
     return tuple(fitting) if matched else ()
 
 
-def holding(product: Product, number: int) -> Variant | None:
+def variant_by_pack_size(product: Product, number: int) -> Variant | None:
     """Find the variant with this pack size: "12 stems", "Isi 10". Small numbers never match."""
     if number < _MIN_PACK_SIZE:
         return None
@@ -78,10 +71,10 @@ def by_number(product: Product, item: Item) -> Item:
 def counts(name: str, item: Item) -> bool:
     """Check whether a name contains the item's number and noun: "6 kursi", "Dua sisi"."""
     return any(
-        isinstance(piece, Count)
-        and piece.number == item.quantity
-        and any(holds(item.words, str(each)) for each in (piece.counter, following) if each)
-        for piece, following in pairwise([*pieces(words_of(name)), ""])
+        isinstance(token, Count)
+        and token.number == item.quantity
+        and any(contains_word(item.words, str(each)) for each in (token.counter, following) if each)
+        for token, following in pairwise([*tokenise(words_of(name)), ""])
     )
 
 
@@ -90,7 +83,7 @@ def _with_implied_units(number: int) -> Iterator[str]:
     return (f"{number}{unit}" for unit in ("gb", "tb", "ml", "g", "w", "mah"))
 
 
-def weighed(product: Product, item: Item) -> Item:
+def as_quantity(product: Product, item: Item) -> Item:
     """Convert a weight, volume or length to a quantity for a product sold per unit.
 
     A weight without a name may be a baby's, so the description must then say "per kilo" or similar.
@@ -144,7 +137,7 @@ def _extreme(variants: Sequence[Variant], term: str) -> list[Variant]:
     )
     if not is_measured and _price(sized[0][0]) == _price(sized[-1][0]):
         return []
-    return [sized[0][0] if term in LEAST else sized[-1][0]]
+    return [sized[0][0] if term in SMALL_WORDS else sized[-1][0]]
 
 
 def _measured(variant: Variant) -> tuple[float, tuple[str, ...]]:
@@ -165,7 +158,7 @@ def _are_alternatives(variants: Sequence[Variant]) -> bool:
 
 def _matches_variant(variant: Variant, term: str) -> bool:
     own = _words(variant)
-    return holds(own, term) or has_size(own, term)
+    return contains_word(own, term) or has_size(own, term)
 
 
 def _words(variant: Variant) -> tuple[str, ...]:

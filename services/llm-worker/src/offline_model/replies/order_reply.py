@@ -4,17 +4,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-from offline_model.asked import Which, which_text
 from offline_model.dialogue import Result
-from offline_model.policy.planned import Open, Plan
-from offline_model.policy.products import (
-    Product,
-    is_available,
-    name_of,
-    variants_of,
-)
-from offline_model.policy.shelf import WhichProduct, WhichVariant
-from offline_model.replies import showing
+from offline_model.pending_questions import Choice, format_choice
+from offline_model.policy.basket_plan import Plan, UnresolvedItem
+from offline_model.policy.matching import ProductChoice, VariantChoice
+from offline_model.policy.products import Product, is_available, name_of, variants_of
+from offline_model.replies import formatting
 from offline_model.replies.reply import Reply
 
 _MAX_OPTIONS: Final = 8
@@ -29,7 +24,7 @@ _EXPLAINED_ERRORS: Final = frozenset(
 
 
 @dataclass(slots=True)
-class Bill:
+class OrderReply:
     """Builder for the order part of a reply. Amounts and statuses appear only in tool blocks."""
 
     reply: Reply
@@ -44,7 +39,6 @@ class Bill:
         self.reply.ask(f"sale_{key}", **values)
 
     def block(self, result: Result | None) -> None:
-        """Append the text block that a tool rendered."""
         if result is not None and result.block and result.block not in self.reply.parts:
             self.reply.parts.append(result.block)
 
@@ -70,8 +64,7 @@ class Bill:
         for each in plan.open:
             self._open(each)
 
-    def again(self, open_questions: Sequence[Which]) -> None:
-        """Repeat the questions that are still unanswered."""
+    def repeat(self, open_questions: Sequence[Choice]) -> None:
         for which in open_questions:
             options = [f"**{each}**" if which.are_products else each for each in which.options]
             self._ask_choice(which.subject, which.quantity, options)
@@ -83,21 +76,23 @@ class Bill:
         else:
             self.say("sold_out", name=name)
 
-    def _open(self, each: Open) -> None:
+    def _open(self, each: UnresolvedItem) -> None:
         subject = self._subject(each)
-        if isinstance(each.meant, WhichVariant):
-            variants = [each for each in each.meant.variants if each.get("available") is not False]
+        if isinstance(each.resolved, VariantChoice):
+            variants = [
+                each for each in each.resolved.variants if each.get("available") is not False
+            ]
             options = [f"{variant.get('name')} – {variant.get('price')}" for variant in variants]
             if options:
-                self._ask_choice(name_of(each.meant.product), each.quantity, options)
+                self._ask_choice(name_of(each.resolved.product), each.quantity, options)
             else:
-                self.say("sold_out", name=name_of(each.meant.product))
-        elif isinstance(each.meant, WhichProduct):
-            if each.meant.is_near and subject == each.item.query:
+                self.say("sold_out", name=name_of(each.resolved.product))
+        elif isinstance(each.resolved, ProductChoice):
+            if each.resolved.is_near and subject == each.item.query:
                 self.say("near", name=subject)
-            elif each.meant.is_near:
+            elif each.resolved.is_near:
                 self.reply.say("list_near")
-            self._ask_choice(subject, each.quantity, self._products(each.meant.products))
+            self._ask_choice(subject, each.quantity, self._products(each.resolved.products))
         elif each.item.words:
             plain = subject if subject == each.item.query else self.reply.words["sale_it"]
             self.say("not_found", name=plain)
@@ -105,7 +100,7 @@ class Bill:
         else:
             self.ask("what")
 
-    def _subject(self, each: Open) -> str:
+    def _subject(self, each: UnresolvedItem) -> str:
         """Return the customer's words for the item if short and alphabetic, else a label."""
         query = each.item.query
         is_plain = 0 < len(query) <= 40 and all(word.isalpha() for word in query.split())
@@ -114,12 +109,13 @@ class Bill:
     def _products(self, products: Sequence[Product]) -> list[str]:
         available = [each for each in products if is_available(each) and variants_of(each)]
         return [
-            showing.line(each, self.reply.words) for each in (available or products)[:_MAX_OPTIONS]
+            formatting.line(each, self.reply.words)
+            for each in (available or products)[:_MAX_OPTIONS]
         ]
 
     def _ask_choice(self, subject: str, quantity: int, options: Sequence[str]) -> None:
         question = str(self.reply.words["sale_which"])
-        text = which_text(subject, quantity, question, options, self._options + 1)
+        text = format_choice(subject, quantity, question, options, self._options + 1)
         self._options += len(options)
         self.reply.parts.append(text)
         self.closes = True

@@ -3,16 +3,16 @@
 from dataclasses import dataclass, field
 
 from offline_model.parsing.items import Item
-from offline_model.policy.shelf import Chosen, WhichProduct, WhichVariant
+from offline_model.policy.matching import Match, ProductChoice, VariantChoice
 
 
 @dataclass(frozen=True, slots=True)
-class Open:
+class UnresolvedItem:
     """A requested item that is ambiguous or was not found."""
 
     item: Item
-    meant: WhichProduct | WhichVariant | None
-    is_clear: bool = True
+    resolved: ProductChoice | VariantChoice | None
+    is_explicit: bool = True
     """The item was explicitly requested, not just mentioned."""
 
     @property
@@ -20,17 +20,17 @@ class Open:
         return self.item.quantity or 1
 
     @property
-    def is_talk(self) -> bool:
+    def is_small_talk(self) -> bool:
         """True if the item has no quantity and no exact match, so it is probably small talk."""
-        is_near = isinstance(self.meant, WhichProduct) and self.meant.is_near
-        return self.item.quantity is None and (self.meant is None or is_near)
+        is_near = isinstance(self.resolved, ProductChoice) and self.resolved.is_near
+        return self.item.quantity is None and (self.resolved is None or is_near)
 
 
 @dataclass(frozen=True, slots=True)
-class Short:
+class Shortage:
     """A variant with less stock than requested."""
 
-    chosen: Chosen
+    chosen: Match
     wanted: int
 
 
@@ -40,7 +40,7 @@ class Plan:
 
     targets: dict[str, int] = field(default_factory=dict)
     names: dict[str, str] = field(default_factory=dict)
-    open: list[Open] = field(default_factory=list)
-    short: list[Short] = field(default_factory=list)
+    open: list[UnresolvedItem] = field(default_factory=list)
+    short: list[Shortage] = field(default_factory=list)
     absent: list[Item] = field(default_factory=list)
     """Items that cannot be changed or removed because they are not in the basket."""

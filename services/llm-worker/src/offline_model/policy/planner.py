@@ -4,51 +4,51 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from offline_model.parsing.changes import Change, Kind
-from offline_model.parsing.items import Item, only_kinds
+from offline_model.parsing.items import Item, variant_part
 from offline_model.policy.additions import Additions
 from offline_model.policy.basket import Basket, Line
-from offline_model.policy.exchanges import Exchanges
-from offline_model.policy.kinds import kinds_of, weighed
-from offline_model.policy.meaning import Meaning
-from offline_model.policy.names import (
-    item_named,
-)
+from offline_model.policy.basket_plan import Plan
+from offline_model.policy.compound_names import join_compound_names
+from offline_model.policy.matching import Match, VariantChoice
+from offline_model.policy.names import item_named
 from offline_model.policy.open_questions import OpenQuestions
-from offline_model.policy.planned import Plan
 from offline_model.policy.planned_basket import PlannedBasket
-from offline_model.policy.shelf import (
-    Chosen,
-    WhichVariant,
-)
-from offline_model.policy.taking import Taking
-from offline_model.policy.whole_names import whole_names
+from offline_model.policy.replacements import Replacements
+from offline_model.policy.resolver import ItemResolver
+from offline_model.policy.selection import ItemSelector
+from offline_model.policy.variants import as_quantity, find_variants
 
 
 class Planner:
     """Planner that resolves one turn's changes against the catalogue and the basket."""
 
-    def __init__(self, meaning: Meaning, questions: OpenQuestions, before: Basket) -> None:
-        self._meaning = meaning
+    def __init__(self, resolver: ItemResolver, questions: OpenQuestions, before: Basket) -> None:
+        self._resolver = resolver
         self._questions = questions
         self._plan = Plan()
-        self._basket = PlannedBasket(self._plan, meaning, before)
-        self._taking = Taking(self._plan, self._basket, meaning, questions)
-        self._exchanges = Exchanges(self._basket, meaning, questions, self._taking)
-        self._additions = Additions(self._basket, meaning, questions, self._taking, self._exchanges)
+        self._basket = PlannedBasket(self._plan, resolver, before)
+        self._selector = ItemSelector(self._plan, self._basket, resolver, questions)
+        self._replacements = Replacements(self._basket, resolver, questions, self._selector)
+        self._additions = Additions(
+            self._basket, resolver, questions, self._selector, self._replacements
+        )
 
     def plan(self, changes: Iterable[Change]) -> Plan:
         """Fold the changes into one plan.
 
         Raises:
-            Missing: something has to be looked up first.
+            MissingCalls: something has to be looked up first.
         """
         changes = list(changes)
-        for change in whole_names(changes, self._meaning.catalogue):
+        for change in join_compound_names(changes, self._resolver.catalogue):
             self._apply(change)
         self._share_kinds([change.item for change in changes])
-        has_matches = bool(self._plan.targets)  # if anything matched, unmatched words are small talk
+        # if anything matched, unmatched words are small talk
+        has_matches = bool(self._plan.targets)
         self._plan.open = [
-            each for each in self._plan.open if each.is_clear and not (each.is_talk and has_matches)
+            each
+            for each in self._plan.open
+            if each.is_explicit and not (each.is_small_talk and has_matches)
         ]
         return self._plan
 
@@ -56,45 +56,44 @@ class Planner:
         """Apply one item's variant to unresolved ones: "kastengel sama putri salju yang kecil"."""
         waiting, self._plan.open = self._plan.open, []
         for each in waiting:
-            product = each.meant.product if isinstance(each.meant, WhichVariant) else None
+            product = each.resolved.product if isinstance(each.resolved, VariantChoice) else None
             found = [
                 kinds
                 for item in items
-                if product is not None and (kinds := kinds_of(product, only_kinds(item)))
+                if product is not None and (kinds := find_variants(product, variant_part(item)))
             ]
             if product is not None and found and len(found[0]) == 1:
-                self._taking.take(each.item, Chosen(product, found[0][0]))
+                self._selector.take(each.item, Match(product, found[0][0]))
             else:
                 self._plan.open.append(each)
 
     def _apply(self, change: Change) -> None:
         change = self._basket.named_by_number(change)
-        if change.is_of_all and self._basket.before.lines:
+        if change.applies_to_all and self._basket.before.lines:
             for line in self._basket.before.lines:
                 self._put(change, line)
             return
-        counted = self._taking.last_uncounted()
+        counted = self._selector.last_uncounted()
         change = change if counted is not None else self._basket.named_by_counter(change)
         item = change.item
         if counted is not None and item.sizes and not item.words:
             product = self._basket.last_product()
-            item = item if product is None else weighed(product, item)
+            item = item if product is None else as_quantity(product, item)
         if counted is not None and item.is_bare_number and change.kind in (Kind.ADD, Kind.SET):
-            self._taking.count(
-                replace(counted, quantity=item.quantity)
-            )  # "croissant", and then "2"
+            # "croissant", and then "2"
+            self._selector.count(replace(counted, quantity=item.quantity))
             return
         match change.kind:
             case Kind.ADD:
-                self._additions.make(change)
+                self._additions.apply(change)
             case Kind.REPLACE:
-                self._exchanges.make(change)
+                self._replacements.apply(change)
             case Kind.KEEP | Kind.RESTORE if (kept := self._basket.line(item)) is not None:
-                self._basket.put(kept, item.quantity or self._basket.standing(kept.code))
+                self._basket.put(kept, item.quantity or self._basket.quantity_of(kept.code))
             case Kind.KEEP:
-                self._exchanges.make(Change(Kind.REPLACE, Item(), by=item))
+                self._replacements.apply(Change(Kind.REPLACE, Item(), by=item))
             case Kind.RESTORE:
-                self._taking.take_back(item)
+                self._selector.restore(item)
             case Kind.CLEAR:
                 self._basket.clear_others()
             case _:
@@ -113,55 +112,58 @@ class Planner:
             elif item.is_named and self._basket.before.lines:
                 self._plan.absent.append(item)
             return
-        self._basket.refused = self._basket.standing(line.code) if change.kind is Kind.REMOVE else 0
+        self._basket.refused = (
+            self._basket.quantity_of(line.code) if change.kind is Kind.REMOVE else 0
+        )
         self._put(change, line)
 
     def _put(self, change: Change, line: Line) -> None:
         """Set a line to the quantity that results from the change."""
-        count, standing = change.item.quantity or 1, self._basket.standing(line.code)
+        count = change.item.quantity or 1
+        current = self._basket.quantity_of(line.code)
         target = {
-            Kind.ADD: standing + count,
+            Kind.ADD: current + count,
             Kind.SET: count,
-            Kind.LESS: max(0, standing - count),
+            Kind.LESS: max(0, current - count),
             Kind.REMOVE: 0,
-            Kind.HALF: (standing + 1) // 2,
-            Kind.DOUBLE: standing * 2,
+            Kind.HALF: (current + 1) // 2,
+            Kind.DOUBLE: current * 2,
         }[change.kind]
         self._basket.put(line, target)
 
     def _set_new(self, change: Change) -> None:
         """Set a quantity ("2 aja") for an item that is not in the basket yet."""
-        if self._taking.narrows(change.item):  # "monstera 2, satu besar satunya kecil"
+        if self._selector.narrows(change.item):  # "monstera 2, satu besar satunya kecil"
             return
         item = self._questions.option(change.item) or change.item
         product = self._basket.last_product() if item.sizes and not item.words else None
-        if product is not None and kinds_of(product, item):  # "sekilo aja", all of it
+        if product is not None and find_variants(product, item):  # "sekilo aja", all of it
             line = self._basket.line(Item())
             all_of_it = Item(
-                quantity=self._basket.standing(line.code) if line is not None else None
+                quantity=self._basket.quantity_of(line.code) if line is not None else None
             )
-            self._exchanges.make(Change(Kind.REPLACE, all_of_it, by=item))
+            self._replacements.apply(Change(Kind.REPLACE, all_of_it, by=item))
             return
-        if product is not None and (other := self._basket.other_such(item)) is not None:
-            self._exchanges.make(Change(Kind.REPLACE, Item(), by=other))  # "yang 32 aja 2"
+        if product is not None and (other := self._basket.refined_item(item)) is not None:
+            self._replacements.apply(Change(Kind.REPLACE, Item(), by=other))  # "yang 32 aja 2"
             return
         if item.words and (which := self._questions.about(item)) is not None:
             self._questions.answered.add(which)  # the quantity is known now, the variant is not
             item = replace(item_named(which.subject), quantity=item.quantity)
-        elif not item.words and self._questions.asked.fewer:
+        elif not item.words and self._questions.asked.low_stock:
             item = replace(
-                item_named(next(iter(self._questions.asked.fewer))), quantity=item.quantity
+                item_named(next(iter(self._questions.asked.low_stock))), quantity=item.quantity
             )
         elif (
-            item.words and self._meaning.of(item) is None and self._basket.line(Item()) is not None
+            item.words and self._resolver.of(item) is None and self._basket.line(Item()) is not None
         ):
             self._alter(Change(Kind.SET, Item(quantity=item.quantity)))  # "temenku mau, jadi 4"
             return
-        meant = self._meaning.of(item)
-        instead = self._basket.other_kind_of(meant) if item.words else None
-        if isinstance(meant, Chosen) and instead is not None:  # "cheesecakenya yang potong aja"
+        resolved = self._resolver.of(item)
+        instead = self._basket.other_kind_of(resolved) if item.words else None
+        if isinstance(resolved, Match) and instead is not None:  # "cheesecakenya yang potong aja"
             self._basket.put(instead, 0)
-        if isinstance(meant, Chosen) and item.words and self._basket.standing(meant.code):
-            self._basket.aim(meant.code, meant.name, item.quantity or 1)
+        if isinstance(resolved, Match) and item.words and self._basket.quantity_of(resolved.code):
+            self._basket.set_target(resolved.code, resolved.name, item.quantity or 1)
             return
-        self._taking.take(item, meant)
+        self._selector.take(item, resolved)

@@ -6,9 +6,9 @@ from typing import Final
 
 from offline_model.dialogue import Dialogue
 from offline_model.parsing.changes import Kind
+from offline_model.parsing.destinations import Destination, bare_address
 from offline_model.parsing.intents import Intent
-from offline_model.parsing.messages import Understood
-from offline_model.parsing.places import Destination, bare_address
+from offline_model.parsing.messages import ParsedMessage
 
 _ADDRESS_FRAGMENT: Final = re.compile(
     r"\A(?:(?:yg|yang|itu|ada|di|ya|oh|eh|rumah(?:nya)?|kak|alamatnya)\s+)*"
@@ -28,20 +28,22 @@ _OFF_STREET: Final = re.compile(
 _NOTHING_ELSE: Final = frozenset({Intent.UNKNOWN, Intent.SEARCH, Intent.ADDRESS})
 
 
-def wanted_place(dialogue: Dialogue, told: Mapping[int, str], known: str) -> Destination | None:
+def requested_destination(
+    dialogue: Dialogue, addresses: Mapping[int, str], known: str
+) -> Destination | None:
     """Combine the address fragments in the unanswered messages into one destination.
 
-    ``told`` maps message positions to bare addresses; ``known`` is the order's current address.
+    ``addresses`` maps message positions to bare addresses; ``known`` is the order's address.
     """
     parts: list[str] = []
     latest: Destination | None = None
-    for at, heard in enumerate(dialogue.heard):
-        given = heard.purchase.destination
-        if given is None and at in told:
-            given = Destination("shipping", told[at])
+    for at, incoming in enumerate(dialogue.incoming):
+        given = incoming.purchase.destination
+        if given is None and at in addresses:
+            given = Destination("shipping", addresses[at])
         if given is None or (given.is_guess and latest is not None):
             continue
-        given = (_named_before(dialogue) if given.was_told else None) or given
+        given = (_named_before(dialogue) if given.was_given else None) or given
         if given.method == "pick_up" or given.is_known:
             parts = []
         latest = given
@@ -66,19 +68,18 @@ def _area(dialogue: Dialogue) -> str:
     """Return the town given just before the shop asked for the full address."""
     if not (dialogue.asked.address and dialogue.past):
         return ""
-    places = [heard.purchase.destination for heard in dialogue.past[-1].heard]
+    places = [incoming.purchase.destination for incoming in dialogue.past[-1].incoming]
     return next((place.area for place in reversed(places) if place is not None), "")
 
 
-def told_before(dialogue: Dialogue) -> Destination | None:
+def earlier_destination(dialogue: Dialogue) -> Destination | None:
     """Return the latest destination in earlier turns, given before the basket had items."""
-    places = (heard.purchase.destination for heard in reversed(dialogue.earlier))
+    places = (incoming.purchase.destination for incoming in reversed(dialogue.earlier))
     return next((place for place in places if place is not None), None)
 
 
 def _named_before(dialogue: Dialogue) -> Destination | None:
-    """Return the latest destination with an address in earlier turns."""
-    places = (heard.purchase.destination for heard in reversed(dialogue.earlier))
+    places = (incoming.purchase.destination for incoming in reversed(dialogue.earlier))
     return next((place for place in places if place is not None and place.address), None)
 
 
@@ -88,31 +89,31 @@ def bare_addresses(dialogue: Dialogue, known: str) -> dict[int, str]:
     A message qualifies if the shop asked for an address or if it continues one.
     """
     found: dict[int, str] = {}
-    goes_on = begins = False
-    for at, (heard, text) in enumerate(zip(dialogue.heard, dialogue.texts, strict=True)):
-        if heard.purchase.destination is not None:
-            goes_on = bool(heard.purchase.destination.address)
-            begins = heard.purchase.destination.method == "shipping" and not goes_on
+    continues = begins = False
+    for at, (incoming, text) in enumerate(zip(dialogue.incoming, dialogue.texts, strict=True)):
+        if incoming.purchase.destination is not None:
+            continues = bool(incoming.purchase.destination.address)
+            begins = incoming.purchase.destination.method == "shipping" and not continues
             continue
         is_fragment = _ADDRESS_FRAGMENT.match(text.strip()) is not None
         is_asked = dialogue.asked.address or (
             dialogue.asked.delivery and (is_fragment or any(map(str.isdigit, text)))
         )
         completes = is_fragment and bool(known) and not dialogue.asked.which
-        if not (is_asked or goes_on or begins or completes) or _says_more(heard):
+        if not (is_asked or continues or begins or completes) or _says_more(incoming):
             continue
-        if address := bare_address(text, goes_on=goes_on or completes):
-            goes_on = True
+        if address := bare_address(text, continues=continues or completes):
+            continues = True
             found[at] = address
     return found
 
 
-def _says_more(heard: Understood) -> bool:
-    changes = heard.purchase.changes
+def _says_more(incoming: ParsedMessage) -> bool:
+    changes = incoming.purchase.changes
     if changes and changes[0].is_more:  # "sama croissant 1"
         return True
     if any(change.kind is not Kind.ADD or change.item.is_bare_number for change in changes):
         return True
-    return bool(heard.purchase.steps or heard.purchase.note) or any(
-        wish.intent not in _NOTHING_ELSE for wish in heard.wishes
+    return bool(incoming.purchase.actions or incoming.purchase.note) or any(
+        request.intent not in _NOTHING_ELSE for request in incoming.requests
     )

@@ -8,26 +8,19 @@ from typing import Final
 from offline_model.dialogue import Dialogue
 from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.intents import Intent
-from offline_model.parsing.items import Item, read_items, tells_kind
-from offline_model.parsing.messages import Understood
+from offline_model.parsing.items import Item, is_variant_word, read_items
+from offline_model.parsing.messages import ParsedMessage
 from offline_model.parsing.normalise import read
+from offline_model.parsing.order_actions import OrderAction
 from offline_model.parsing.phrases import is_yes
-from offline_model.parsing.sentences import (
-    is_question,
-    plain,
-    sentences,
-)
-from offline_model.parsing.steps import Step
-from offline_model.policy.kinds import kinds_of
-from offline_model.policy.meaning import Meaning
+from offline_model.parsing.sentences import is_question, plain, sentences
+from offline_model.policy.matching import names_product
 from offline_model.policy.names import item_named
-from offline_model.policy.open_questions import (
-    OpenQuestions,
-    chosen_option,
-)
+from offline_model.policy.open_questions import OpenQuestions, chosen_option
 from offline_model.policy.products import lowest_price
-from offline_model.policy.shelf import says_name
+from offline_model.policy.resolver import ItemResolver
 from offline_model.policy.topic import joined
+from offline_model.policy.variants import find_variants
 
 _ANY = re.compile(r"\b(?:terserah|bebas|yang mana (?:aja|saja)|apa (?:aja|saja)|whichever|any)\b")
 _TAKES = frozenset(["mau", "ambil", "pesan", "beli", "boleh", "want", "take", "have"])
@@ -41,33 +34,39 @@ _IMPLAUSIBLE_QUANTITY: Final = 100
 _MAX_CHEAP_PRICE: Final = 20_000
 
 
-class Wishes:
-    """Collector of changes in the unanswered messages. Raises `Missing` if a lookup is needed."""
+class ChangeCollector:
+    """Collector of changes in the unanswered messages. Raises `MissingCalls` for lookups."""
 
     def __init__(
-        self, dialogue: Dialogue, meaning: Meaning, questions: OpenQuestions, *, has_basket: bool
+        self,
+        dialogue: Dialogue,
+        resolver: ItemResolver,
+        questions: OpenQuestions,
+        *,
+        has_basket: bool,
     ) -> None:
         self._dialogue = dialogue
-        self._meaning = meaning
+        self._resolver = resolver
         self._questions = questions
         self._has_basket = has_basket
         self._asked = dialogue.asked
-        self.steps = {step for heard in dialogue.heard for step in heard.purchase.steps}
-        self.agrees = any(heard.has(Intent.YES) for heard in dialogue.heard)
+        self.actions = {
+            action for incoming in dialogue.incoming for action in incoming.purchase.actions
+        }
+        self.agrees = any(incoming.has(Intent.YES) for incoming in dialogue.incoming)
         self.only_thanks = not self._asked.recap and all(
-            heard.has(Intent.THANKS) for heard in dialogue.heard
+            incoming.has(Intent.THANKS) for incoming in dialogue.incoming
         )
         """"Oke makasih" ends the chat without ordering, unless it follows a recap."""
         if self.agrees and self._asked.cancel:
-            self.steps.add(Step.CANCEL)
+            self.actions.add(OrderAction.CANCEL)
         self.bargains = False
         """The customer has offered their own price."""
         self.answers: set[int] = set()
-        """The positions of messages that only answer the shop's question and need no other reply.
-        """
+        """The positions of messages that only answer the shop's question."""
 
     @property
-    def gives_in(self) -> bool:
+    def relents(self) -> bool:
         """True if the customer questions the recap, then accepts: "kok mahal? ya udah, pesan"."""
         _, mark, rest = "\n".join(self._dialogue.texts).rpartition("?")
         first = next((sentence for sentence, _ in sentences(rest)), "")
@@ -77,8 +76,8 @@ class Wishes:
         """Return the changes in order. Remove entries that name products from ``addresses``."""
         found = [
             change
-            for at, heard in enumerate(self._dialogue.heard)
-            for change in self._of_message(at, heard, addresses)
+            for at, incoming in enumerate(self._dialogue.incoming)
+            for change in self._of_message(at, incoming, addresses)
             if not (self._is_offer(change) or self._has_no_referent(change))
         ]
         if found and all(change.is_more for change in found):
@@ -87,7 +86,7 @@ class Wishes:
 
     def _has_no_referent(self, change: Change) -> bool:
         """Check whether "tambahin deh" ("add it") has no shown product to refer to."""
-        return change == _THAT_TOO and not self._meaning.was_shown
+        return change == _THAT_TOO and not self._resolver.was_shown
 
     def _is_offer(self, change: Change) -> bool:
         """Check whether a number ("150 ya kak") is a price in thousands, not a quantity."""
@@ -95,15 +94,15 @@ class Wishes:
         if not item.is_bare_number or item.counter or (item.quantity or 0) < _MIN_OFFER:
             return False
         product = (
-            self._meaning.catalogue.product(self._meaning.topics[0].name)
-            if self._meaning.topics
+            self._resolver.catalogue.product(self._resolver.topics[0].name)
+            if self._resolver.topics
             else None
         )
         price = lowest_price(product) if product is not None else 0
         offered = (item.quantity or 0) * 1_000
         asks_discount = any(
-            heard.has(Intent.PROMO)
-            for heard in (*self._dialogue.earlier[-2:], *self._dialogue.heard)
+            incoming.has(Intent.PROMO)
+            for incoming in (*self._dialogue.earlier[-2:], *self._dialogue.incoming)
         )
         is_many = (item.quantity or 0) >= _IMPLAUSIBLE_QUANTITY and price > _MAX_CHEAP_PRICE
         is_offer = price * 0.3 <= offered and (is_many or (asks_discount and offered < price))
@@ -111,12 +110,12 @@ class Wishes:
         return is_offer
 
     def _of_message(
-        self, at: int, heard: Understood, addresses: dict[int, str]
+        self, at: int, incoming: ParsedMessage, addresses: dict[int, str]
     ) -> Iterator[Change]:
-        purchase = heard.purchase
+        purchase = incoming.purchase
         if at in addresses:
             named = [*(change.item for change in purchase.changes), *purchase.choice]
-            if not any(item.words and self._meaning.is_sold(item) for item in named):
+            if not any(item.words and self._resolver.is_sold(item) for item in named):
                 self.answers.add(at)  # "merdeka 10" is an address, not a quantity
                 return
             del addresses[at]
@@ -135,10 +134,10 @@ class Wishes:
             return
         if purchase.changes:
             yield self._with_referent(at, purchase.changes[0])
-            yield from (self._kind_of_asked(heard, change) for change in purchase.changes[1:])
+            yield from (self._kind_of_asked(incoming, change) for change in purchase.changes[1:])
         elif self._is_answer(
             choice := self._sold_of(purchase.choice),
-            goes_on=self._is_listing(at) or Step.CHECK_OUT in purchase.steps,
+            continues=self._is_listing(at) or OrderAction.CHECK_OUT in purchase.actions,
         ):
             self.answers.add(at)
             is_instead = "saja" in read(self._dialogue.texts[at]).words
@@ -146,7 +145,7 @@ class Wishes:
                 Change(
                     Kind.ADD,
                     item,
-                    is_which=not purchase.joins,
+                    selects_variant=not purchase.joins,
                     is_more=purchase.joins or number > 0,
                     is_instead=is_instead,
                 )
@@ -155,39 +154,43 @@ class Wishes:
 
     def _sold_of(self, choice: Sequence[Item]) -> Sequence[Item]:
         """Drop small talk before a final item that is sold: "suamiku kurusan, L aja"."""
-        ends_with_product = len(choice) > 1 and self._meaning.is_sold(choice[-1])
-        return [each for each in choice if self._meaning.is_sold(each)] if ends_with_product else choice
+        ends_with_product = len(choice) > 1 and self._resolver.is_sold(choice[-1])
+        return (
+            [each for each in choice if self._resolver.is_sold(each)]
+            if ends_with_product
+            else choice
+        )
 
     def _is_listing(self, at: int) -> bool:
         """Check whether other messages of this turn order items: "tisu basah", "5", "popok"."""
-        others = (*self._dialogue.heard[:at], *self._dialogue.heard[at + 1 :])
-        return any(heard.purchase.changes for heard in others)
+        others = (*self._dialogue.incoming[:at], *self._dialogue.incoming[at + 1 :])
+        return any(incoming.purchase.changes for incoming in others)
 
     def _with_referent(self, at: int, change: Change) -> Change:
         """Apply an unnamed change to the item just asked about: "masker ada? 1 box aja"."""
         if change.item.words:
-            return self._kind_of_asked(self._dialogue.heard[at], change)
+            return self._kind_of_asked(self._dialogue.incoming[at], change)
         if change.item.ordinal or any(
-            heard.purchase.changes for heard in self._dialogue.heard[:at]
+            incoming.purchase.changes for incoming in self._dialogue.incoming[:at]
         ):
             return change
-        for heard in reversed(self._dialogue.heard[: at + 1]):
-            if (asked := heard.purchase.asked) is not None:
+        for incoming in reversed(self._dialogue.incoming[: at + 1]):
+            if (asked := incoming.purchase.asked) is not None:
                 if change.item.sizes:  # "yang 180 habis ya? 160 aja"
                     asked = replace(asked, sizes=())
                 return replace(change, item=joined(asked, change.item))
         return change
 
-    def _kind_of_asked(self, heard: Understood, change: Change) -> Change:
+    def _kind_of_asked(self, incoming: ParsedMessage, change: Change) -> Change:
         """Apply a variant to the item asked about: "macchiato cocok ya? Yang regular aja"."""
-        asked, item = heard.purchase.asked, change.item
-        is_kind = bool(item.words) and all(map(tells_kind, item.words))
-        is_kind = is_kind and (change.is_clear or len(heard.purchase.changes) == 1)
-        if asked is None or not is_kind or not self._meaning.is_sold(asked):
+        asked, item = incoming.purchase.asked, change.item
+        is_kind = bool(item.words) and all(map(is_variant_word, item.words))
+        is_kind = is_kind and (change.is_explicit or len(incoming.purchase.changes) == 1)
+        if asked is None or not is_kind or not self._resolver.is_sold(asked):
             return change
         return replace(change, item=joined(asked, item))
 
-    def _is_answer(self, choice: Sequence[Item], *, goes_on: bool) -> bool:
+    def _is_answer(self, choice: Sequence[Item], *, continues: bool) -> bool:
         """Check whether items that are only named answer a question or continue an order."""
         asked = self._asked
         if not choice:
@@ -195,31 +198,31 @@ class Wishes:
         if any(chosen_option(which, item) for which in asked.which for item in choice):
             return True
         past = self._dialogue.past
-        if self._meaning.was_shown and self._are_variants_of_shown(choice):
+        if self._resolver.was_shown and self._are_variants_of_shown(choice):
             return True  # "yang 30" for packs of ten or thirty
         if past and past[-1].names and any(item.several for item in choice):
             return True  # "dua-duanya lah"
         wanted = bool(past and past[-1].names) and any(
-            heard.has(Intent.ORDER) for heard in past[-1].heard
+            incoming.has(Intent.ORDER) for incoming in past[-1].incoming
         )
         is_open = asked.delivery or asked.what or asked.gone or bool(asked.which) or wanted
-        if not (is_open or goes_on or self._has_basket):
+        if not (is_open or continues or self._has_basket):
             return False
-        return all(self._meaning.is_sold(item) for item in choice)
+        return all(self._resolver.is_sold(item) for item in choice)
 
     def _are_variants_of_shown(self, choice: Sequence[Item]) -> bool:
         """Check whether every item is a variant of the product just shown."""
-        product = self._meaning.shown
+        product = self._resolver.shown
         return product is not None and all(
-            kinds_of(product, item) and not says_name(product, item) for item in choice
+            find_variants(product, item) and not names_product(product, item) for item in choice
         )
 
     def _accepted_defaults(self) -> Iterator[Change]:
         """Yield the defaults that a yes accepts: the first option, or the remaining stock."""
         is_same = any(_ANY.search(each) and not is_question(each) for each in self._dialogue.texts)
-        places = [heard.purchase.destination for heard in self._dialogue.heard]
-        goes_on = Step.CHECK_OUT in self.steps or (self._has_basket and any(places))
-        if self.agrees or is_same or goes_on:
+        places = [incoming.purchase.destination for incoming in self._dialogue.incoming]
+        continues = OrderAction.CHECK_OUT in self.actions or (self._has_basket and any(places))
+        if self.agrees or is_same or continues:
             for which in self._asked.which:
                 if not which.are_products or len(which.options) == 1:
                     subject = "" if which.are_products else which.subject
@@ -227,24 +230,26 @@ class Wishes:
                     yield Change(Kind.ADD, replace(item, quantity=which.quantity))
         takes = any(place is not None and place.is_guess for place in places)
         if self.agrees or takes:  # "ya udah, ambil semua"
-            for name, left in (self._asked.fewer or {}).items():
+            for name, left in (self._asked.low_stock or {}).items():
                 yield Change(Kind.SET, replace(item_named(name), quantity=left))
 
     def _accepted_product(self) -> Iterator[Change]:
         """Yield an addition of the product shown for "saya ambil" or "boleh, mau"."""
-        if self._has_basket or self._asked.which or self._asked.fewer:
+        if self._has_basket or self._asked.which or self._asked.low_stock:
             return
         past = self._dialogue.past
         was_shown = bool(past) and len(past[-1].names) == 1
-        messages = zip(self._dialogue.heard, self._dialogue.texts, strict=True)
-        for at, (heard, text) in enumerate(messages):
-            place, words = heard.purchase.destination, read(text).words
-            agrees = heard.has(Intent.YES) or (heard.has(Intent.ORDER) and not is_question(text))
+        messages = zip(self._dialogue.incoming, self._dialogue.texts, strict=True)
+        for at, (incoming, text) in enumerate(messages):
+            place, words = incoming.purchase.destination, read(text).words
+            agrees = incoming.has(Intent.YES) or (
+                incoming.has(Intent.ORDER) and not is_question(text)
+            )
             takes = agrees and not _TAKES.isdisjoint(words)
             if not (takes or (place is not None and place.is_guess)):
                 continue
             if was_shown:
-                yield Change(Kind.ADD, Item(), is_of_all="semua" in words or "all" in words)
+                yield Change(Kind.ADD, Item(), applies_to_all="semua" in words or "all" in words)
             elif past and len(asked := self._asked_about()) == len(past[-1].names) > 0:
                 self.answers.add(at)
                 yield from (Change(Kind.ADD, item) for item in asked)
@@ -252,11 +257,11 @@ class Wishes:
 
     def _asked_about(self) -> list[Item]:
         """Return the sold items named in the previous turn, with their quantities."""
-        count = len(self._dialogue.past[-1].heard) if self._dialogue.past else 0
+        count = len(self._dialogue.past[-1].incoming) if self._dialogue.past else 0
         return [
             item
             for text in self._dialogue.earlier_texts[-count:]
             for sentence, _ in sentences(text)
             for item in read_items(plain(sentence).split())
-            if item.words and self._meaning.is_sold(item)
+            if item.words and self._resolver.is_sold(item)
         ]

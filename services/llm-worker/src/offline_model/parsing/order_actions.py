@@ -7,7 +7,7 @@ from typing import Final
 from offline_model.parsing.items import read_items
 
 
-class Step(StrEnum):
+class OrderAction(StrEnum):
     """An action on, or a question about, a whole order."""
 
     CANCEL = "cancel"
@@ -19,14 +19,11 @@ class Step(StrEnum):
     CHECK_OUT = "check_out"
     """Finish the order and show the total."""
     BASKET = "basket"
-    """Show the basket."""
     STATUS = "status"
     ARRIVAL = "arrival"
     """Ask for the arrival time of an existing or a possible order."""
     FREE_SHIPPING = "free_shipping"
-    """Ask how much more is needed for free shipping."""
     ORDERS = "orders"
-    """List the customer's orders."""
     OTHERS = "others"
     """Ask about another customer's order."""
 
@@ -49,11 +46,11 @@ _FREE: Final = (
     r"(?:gratis|free|bebas|tanpa|tidak (?:kena|bayar|pakai))(?: biaya)?"
     r" (?:ongkir|ongkos kirim|kirim)"
 )
-_STEPS: Final = tuple(
-    (step, re.compile("|".join(rf"(?<!\S)(?:{each}){_TAIL}(?!\S)" for each in phrases)))
-    for step, phrases in (
+_ACTIONS: Final = tuple(
+    (action, re.compile("|".join(rf"(?<!\S)(?:{each}){_TAIL}(?!\S)" for each in phrases)))
+    for action, phrases in (
         (
-            Step.OTHERS,
+            OrderAction.OTHERS,
             (
                 rf"{_OTHERS}(?: \S+){{0,3}}? (?:pesan|order|beli|ambil) (?:apa|berapa|yang mana)"
                 r"(?: saja)?",
@@ -63,7 +60,7 @@ _STEPS: Final = tuple(
             ),
         ),
         (
-            Step.REORDER,
+            OrderAction.REORDER,
             (
                 r"(?:pesan|order|beli|mau)(?: lagi)? (?:yang )?(?:sama|persis|kayak|seperti|kaya)"
                 r"(?: \S+){0,2} (?:kemarin|tadi|biasa|sebelumnya|terakhir|minggu lalu)",
@@ -81,7 +78,7 @@ _STEPS: Final = tuple(
             ),
         ),
         (
-            Step.CANCEL,
+            OrderAction.CANCEL,
             (
                 r"(?:batal|cancel|tidak jadi)(?! (?:ganti|tukar|ubah|tambah|kurangi|hapus))"
                 rf"(?: (?:saja|semua|dulu|my|the|pesan|beli|{_ORDER}|nya"
@@ -91,7 +88,7 @@ _STEPS: Final = tuple(
             ),
         ),
         (
-            Step.PAID,
+            OrderAction.PAID,
             (
                 r"(?:(?<!ya )sudah|barusan|baru saja|tadi|telah)(?: saya| aku| di| saja)*"
                 r" (?:bayar|transfer"
@@ -104,7 +101,7 @@ _STEPS: Final = tuple(
             ),
         ),
         (
-            Step.PAY,
+            OrderAction.PAY,
             (
                 r"(?:minta |mana |kirim |share |resend |send )*(?:me )?(?:the )?link"
                 r"(?: (?:untuk |buat )?(?:bayar|pembayaran|payment|nya|to pay))*",
@@ -121,14 +118,14 @@ _STEPS: Final = tuple(
             ),
         ),
         (
-            Step.ORDERS,
+            OrderAction.ORDERS,
             (
                 r"(?:riwayat|daftar|semua|history) (?:pesanan|order|belanja)|my orders"
                 r"|order history",
             ),
         ),
         (
-            Step.BASKET,
+            OrderAction.BASKET,
             (
                 r"(?:lihat |cek |isi |check |show me )*(?:isi )?(?:keranjang|my cart|my basket|cart"
                 r"|basket)(?: (?:saya|apa saja|isinya))*",
@@ -138,7 +135,7 @@ _STEPS: Final = tuple(
             ),
         ),
         (
-            Step.FREE_SHIPPING,
+            OrderAction.FREE_SHIPPING,
             (
                 r"(?:kurang|tambah|nambah|belanja|beli|butuh)(?: \S+){0,2} berapa(?: \S+){0,5}"
                 rf" {_FREE}",
@@ -149,7 +146,7 @@ _STEPS: Final = tuple(
             ),
         ),
         (
-            Step.ARRIVAL,
+            OrderAction.ARRIVAL,
             (
                 r"^(?:kira-kira )?kapan (?:\S+ )?(?:kirim|antar|sampai|tiba|datang|jalan|siap)"
                 r"(?:nya)?(?! lagi)(?: rumah)?",
@@ -158,7 +155,7 @@ _STEPS: Final = tuple(
             ),
         ),
         (
-            Step.STATUS,
+            OrderAction.STATUS,
             (
                 rf"(?:status|cek|check|lacak|track|update)(?: \S+)? {_ORDER}(?: saya)?",
                 rf"{_ORDER}(?:nya)?(?: saya| aku)?(?: \S+)? (?:sudah|sampai|di mana|mana|kapan"
@@ -174,7 +171,7 @@ _STEPS: Final = tuple(
             ),
         ),
         (
-            Step.CHECK_OUT,
+            OrderAction.CHECK_OUT,
             (
                 r"(?:itu|segitu|ini|sudah|cukup|oke|ya)(?: (?:itu|cukup|segitu|sudah))* (?:saja"
                 r"|dulu)",
@@ -196,13 +193,13 @@ _HYPOTHETICAL: Final = re.compile(r"(?:kalau|if)(?!\S)(?! begitu)")
 """A hypothetical question, not about an existing order: "kalau pesan sekarang, kapan sampai?"."""
 
 
-def read_steps(text: str) -> list[Step]:
+def read_actions(text: str) -> list[OrderAction]:
     """Return the sentence's order action, unless the sentence also names an item."""
     if _HYPOTHETICAL.match(text):
         return []
-    for step, pattern in _STEPS:
+    for action, pattern in _ACTIONS:
         if (match := pattern.search(text)) is not None and _names_no_item(text, match):
-            return [step]
+            return [action]
     return []
 
 
