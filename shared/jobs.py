@@ -8,7 +8,7 @@ from uuid import UUID
 import orjson
 
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Queue, Task
+from shared.kernel.tasks import Queue, Task
 
 RUN: Final = "job.run"
 """Task kind on ``ai_tasks`` that runs a job. Its key is the job id."""

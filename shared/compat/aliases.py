@@ -1025,6 +1025,9 @@ RENAMED: dict[str, dict[str, str]] = {
     "gateway.domain.value_objects.prompt": {
         "LONGEST_PROMPT": "MAX_PROMPT_LENGTH",
     },
+    "gateway.infrastructure.messaging.delayed_publisher": {
+        "log": "shared.messaging.delayed_publisher:log",
+    },
     "gateway.infrastructure.persistence.job_repository": {
         "accept_freely": "insert_jobs_directly",
     },

@@ -126,9 +126,10 @@ class QueueSettings(Group):
     queue_sweep_seconds: Seconds = timedelta(seconds=5)
     """How often hints that the broker lost are noticed; half of the delay that a purge may cost."""
     queue_poll_seconds: Seconds = timedelta(seconds=1)
-    queue_hint_after_seconds: SecondsOrZero = timedelta(seconds=1)
-    """How long due work waits for a free worker before RabbitMQ gets a hint of it: by then all are
-    busy. With 0 all work goes by RabbitMQ, and workers look for none themselves."""
+    queue_hint_after_seconds: SecondsOrZero | None = None
+    """When a task is announced through RabbitMQ. Unset: at once, and workers poll PostgreSQL while
+    the broker is down. Above 0: only if no worker claimed it within this time. 0: at once, and
+    workers claim nothing else, so tasks wait while the broker is down."""
     worker_concurrency: int = Field(default=32, ge=1)
     worker_drain_seconds: Seconds = timedelta(seconds=25)
 

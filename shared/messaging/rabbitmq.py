@@ -4,7 +4,8 @@ import asyncio
 import random
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import timedelta
 
 from aio_pika.abc import AbstractIncomingMessage
 
@@ -19,6 +20,10 @@ from shared.messaging.wake_up_consumer import WakeUpConsumer
 from shared.messaging.waker import PostgresWaker
 from shared.persistence.database import Database
 
+BROKER_HEAD_START = timedelta(seconds=0.25)
+"""Time that a message gets to wake a worker before the worker checks PostgreSQL anyway. It bounds
+the delay when the message went to a busy worker, or the broker is connected but blocked."""
+
 
 @dataclass(frozen=True, slots=True)
 class _Line:
@@ -29,15 +34,19 @@ class _Line:
 
 
 class RabbitTaskQueue(PostgresTaskQueue):
-    """Claims what is due, in fair order, and is woken by hints.
+    """Task queue whose workers are woken by RabbitMQ messages.
 
-    Work that finds a free worker is taken at once; of what nobody took within
-    ``queue_hint_after_seconds`` the broker tells whoever gets free first. A broker that is away
-    therefore costs nothing while workers keep up. With 0 all work goes by the broker: the rows that
-    hints name are claimed, and no others.
+    ``queue_hint_after_seconds`` selects the mode:
 
-    A queue's relay and consumer start with the first claim on it: who does not work on a queue
-    holds none of its hints.
+    - Unset: every due task is announced at once, and the woken worker claims due rows in fair
+      order. PostgreSQL's notifications and polling are the fallback.
+    - Above 0: workers claim straight from PostgreSQL. Only tasks that are still unclaimed after
+      that time are announced.
+    - 0: every due task is announced at once, and workers claim only the rows that messages name.
+      Tasks wait while the broker is down.
+
+    A queue's relay and consumer start with the first claim on it, so a process receives no messages
+    for queues that it does not work on.
     """
 
     def __init__(
@@ -55,6 +64,7 @@ class RabbitTaskQueue(PostgresTaskQueue):
         self._database = database
         self._window = window
         self._rng = rng or random.Random()
+        self._is_broker_first = settings.queue_hint_after_seconds is None
         self._lines: dict[Queue, _Line] = {}
 
     def _woken(self, queue: Queue) -> asyncio.Event:
@@ -62,13 +72,21 @@ class RabbitTaskQueue(PostgresTaskQueue):
 
     async def _look(self, queue: Queue, limit: int, attempts_below: int | None) -> Picked:
         consumer = self._line(queue).consumer
-        if self._settings.queue_hint_after_seconds:
-            picked = await super()._look(queue, limit, attempts_below)
-            if picked.claims or not picked.contended:
-                # one tenant's hints shall not come before what others wait for, so each stands for
-                # any row, and none for anything where no row is left
-                await consumer.acknowledge(consumer.take(len(picked.claims) or None))
-            return picked
+        if self._settings.queue_hint_after_seconds == timedelta(0):
+            return await self._claim_announced(queue, consumer, limit, attempts_below)
+        picked = await super()._look(queue, limit, attempts_below)
+        if picked.claims or not picked.contended:
+            # A message stands for any row, so one tenant's backlog cannot delay another tenant.
+            # Once no due row is left, all buffered messages are stale.
+            is_drained = picked.emptied or not picked.claims
+            await consumer.acknowledge(consumer.take(None if is_drained else len(picked.claims)))
+        if self._is_broker_first and consumer.is_attached and picked.next_due is not None:
+            return replace(picked, next_due=picked.next_due + BROKER_HEAD_START)
+        return picked
+
+    async def _claim_announced(
+        self, queue: Queue, consumer: WakeUpConsumer, limit: int, attempts_below: int | None
+    ) -> Picked:
         while hints := consumer.take(limit):
             picked = await self._follow(queue, consumer, hints, attempts_below)
             if picked.claims or picked.contended:
@@ -108,7 +126,8 @@ class RabbitTaskQueue(PostgresTaskQueue):
         name = queue_name(self._settings, queue)
         # enough in hand to fill every slot twice, and no more: the rest stays fair game for others
         prefetch = 2 * self._settings.worker_concurrency
-        arrived = self._waker.subscribe(queue)
+        notified = self._waker.subscribe(queue)
+        arrived = asyncio.Event() if self._is_broker_first else notified
         consumer = WakeUpConsumer(url, name, prefetch=prefetch, rng=self._rng, arrived=arrived)
         relay = Relay(
             self._database,
@@ -119,15 +138,29 @@ class RabbitTaskQueue(PostgresTaskQueue):
             poll=self._settings.queue_poll_seconds,
             sweep=self._settings.queue_sweep_seconds,
             window=self._window,
-            after=self._settings.queue_hint_after_seconds,
+            after=self._settings.queue_hint_after_seconds or timedelta(0),
             rng=self._rng,
         )
-        running = (consumer.run(), relay.run())
+        running = [consumer.run(), relay.run()]
+        if self._is_broker_first:
+            running.append(_forward_notifications(notified, arrived, consumer))
         return _Line(consumer, arrived, [asyncio.create_task(each) for each in running])
 
     async def close(self) -> None:
         """End relays and consumers; hints in hand go back to the broker."""
         await cancel_and_wait(task for line in self._lines.values() for task in line.tasks)
+
+
+async def _forward_notifications(
+    notified: asyncio.Event, arrived: asyncio.Event, consumer: WakeUpConsumer
+) -> None:
+    """Wake the worker on PostgreSQL's notifications: at once if the broker is down, else late."""
+    while True:
+        await notified.wait()
+        if consumer.is_attached:
+            await asyncio.sleep(BROKER_HEAD_START.total_seconds())
+        notified.clear()
+        arrived.set()
 
 
 @asynccontextmanager

@@ -306,15 +306,30 @@ class Relay:
         parameters = {"queue": self._queue.value, "rungs": list(DELAY_TIERS), "limit": _BATCH}
         async with system_transaction(self._database, SystemRole.RELAY) as connection:
             rows = (await connection.execute(_AHEAD, parameters)).all()
-        names = [delay_queue_name(self._name, delay_tier(row.delay)) for row in rows]
-        await asyncio.gather(
-            *(self._send(channel, _hint(row), name) for row, name in zip(rows, names, strict=True)),
-            return_exceptions=True,
-        )
+        sends = [
+            self._send(
+                channel,
+                _hint(row),
+                delay_queue_name(self._name, delay_tier(row.delay)),
+                expires_in=row.delay,
+            )
+            for row in rows
+        ]
+        await asyncio.gather(*sends, return_exceptions=True)
 
-    async def _send(self, channel: AbstractChannel, hint: WakeUpMessage, name: str) -> None:
+    async def _send(
+        self,
+        channel: AbstractChannel,
+        hint: WakeUpMessage,
+        name: str,
+        *,
+        expires_in: timedelta | None = None,
+    ) -> None:
         await channel.default_exchange.publish(
-            hint.message(), name, mandatory=True, timeout=BROKER_TIMEOUT_SECONDS
+            hint.message(expires_in=expires_in),
+            name,
+            mandatory=True,
+            timeout=BROKER_TIMEOUT_SECONDS,
         )
 
 

@@ -88,12 +88,14 @@ class WakeUpMessage:
     id: UUID
     v: int = 1
 
-    def message(self) -> Message:
+    def message(self, *, expires_in: timedelta | None = None) -> Message:
+        """Build the AMQP message. ``expires_in`` shortens its stay in a delay queue."""
         ids = {"tenant_id": str(self.tenant_id), "id": str(self.id)}
         return Message(
             orjson.dumps({"v": self.v, "kind": self.kind} | ids),
             content_type="application/json",
             delivery_mode=DeliveryMode.PERSISTENT,
+            expiration=expires_in,
         )
 
 

@@ -41,6 +41,8 @@ class WakeUpConsumer:
         self._rng = rng
         self._hints: deque[AbstractIncomingMessage] = deque()
         self._arrived = arrived
+        self.is_attached = False
+        """True while the broker is known to deliver to this consumer."""
 
     async def run(self) -> None:
         """Keep consuming, until cancelled."""
@@ -77,8 +79,10 @@ class WakeUpConsumer:
             underlay.on_consumer_cancel_callbacks.add(lambda _: lost.set())
             try:
                 await self._attach(queue)
+                self.is_attached = True
                 await self._watch(channel, lost)
             finally:
+                self.is_attached = False
                 self._hints.clear()  # their channel ends, so they come again
 
     async def _attach(self, queue: AbstractQueue) -> None:

@@ -18,7 +18,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine
 
 from shared.config.settings import DatabaseSettings
 from shared.kernel.errors import Unavailable
-from shared.messaging.port import Queue, Waker
+from shared.kernel.tasks import Queue, Waker
 from shared.persistence.connect import (
     UnusableDatabaseUrl,
     create_engine,

@@ -5,7 +5,7 @@ from typing import Any
 
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import new_id_texts
-from shared.messaging.port import Task
+from shared.kernel.tasks import Task
 
 
 def insert_events_sql(only_if: str = "true") -> str:

@@ -13,7 +13,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Claim, ClaimLost, Finish, Queue, Task
+from shared.kernel.tasks import Claim, ClaimLost, Finish, Queue, Task
 from shared.persistence.database import Database, commit, connection
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.outbox import enqueue_tasks_sql, event_rows, insert_events_sql, task_rows

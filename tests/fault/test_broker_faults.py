@@ -28,6 +28,8 @@ from tests.support.rabbitmq import RabbitForTests, installed_broker
 
 pytestmark = [pytest.mark.rabbitmq, pytest.mark.whole]
 
+BROKER_ONLY = timedelta(0)
+"""QUEUE_HINT_AFTER_SECONDS with which workers claim only what the broker announces."""
 BACK = 10.0
 """Seconds within which all is as before, once the broker is."""
 EVERY = 0.2
@@ -50,6 +52,13 @@ def broker() -> Iterator[RabbitForTests]:
 async def waha() -> AsyncIterator[FakeWaha]:
     async with FakeWaha() as server:
         yield server
+
+
+@pytest.fixture(params=[None, BROKER_ONLY], ids=["default", "broker only"])
+def hint_after(request: pytest.FixtureRequest) -> timedelta | None:
+    """The two values of QUEUE_HINT_AFTER_SECONDS with which every task is announced."""
+    value: timedelta | None = request.param
+    return value
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -93,7 +102,6 @@ def _through(proxy: FaultProxy, named: QueueSettings) -> dict[str, object]:
         "rabbitmq_task_queue": named.rabbitmq_task_queue,
         "rabbitmq_crm_queue": named.rabbitmq_crm_queue,
         "rabbitmq_wa_queue": named.rabbitmq_wa_queue,
-        "queue_hint_after_seconds": timedelta(0),  # all work goes by the broker
     }
 
 
@@ -107,9 +115,12 @@ def hints(queue: Queue, outcome: str) -> float:
 
 
 async def test_row_05_a_killed_broker_costs_no_webhook_and_finds_its_consumers_in_10_s(
-    broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+    broker: RabbitForTests,
+    test_database: TestDatabase,
+    waha: FakeWaha,
+    hint_after: timedelta | None,
 ) -> None:
-    async with wired(broker, test_database, waha) as bus:
+    async with wired(broker, test_database, waha, queue_hint_after_seconds=hint_after) as bus:
         customers = Customers(bus.live)
         async with customers.writing(every=EVERY):
             await until(lambda: waha.sent)
@@ -124,9 +135,12 @@ async def test_row_05_a_killed_broker_costs_no_webhook_and_finds_its_consumers_i
 
 
 async def test_row_05_a_queue_that_the_crash_left_without_leader_is_declared_anew(
-    broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+    broker: RabbitForTests,
+    test_database: TestDatabase,
+    waha: FakeWaha,
+    hint_after: timedelta | None,
 ) -> None:
-    async with wired(broker, test_database, waha) as bus:
+    async with wired(broker, test_database, waha, queue_hint_after_seconds=hint_after) as bus:
         customers = Customers(bus.live)
         await customers.one()
         await customers.all_answered()
@@ -162,7 +176,9 @@ async def test_row_06_an_unreachable_broker_costs_time_and_no_memory(
     how: Away, seconds: int, broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
 ) -> None:
     # a sweep would find the broker away before any publish does
-    async with wired(broker, test_database, waha, queue_sweep_seconds=60) as bus:
+    async with wired(
+        broker, test_database, waha, queue_hint_after_seconds=BROKER_ONLY, queue_sweep_seconds=60
+    ) as bus:
         customers = Customers(bus.live)
         await customers.one()
         await until(lambda: waha.texts())
@@ -194,11 +210,11 @@ async def test_row_06_an_unreachable_broker_costs_time_and_no_memory(
         await bus.live.rest()
 
 
+@pytest.mark.parametrize("after", [None, timedelta(seconds=1)], ids=["default", "one second"])
 async def test_row_06_while_workers_keep_up_an_unreachable_broker_costs_nothing(
-    broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+    after: timedelta | None, broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
 ) -> None:
-    usual = QueueSettings.model_fields["queue_hint_after_seconds"].default
-    async with wired(broker, test_database, waha, queue_hint_after_seconds=usual) as bus:
+    async with wired(broker, test_database, waha, queue_hint_after_seconds=after) as bus:
         bus.proxy.refuse()
         bus.proxy.reset()
         await until(lambda: bus.live.logged("broker_session_ended"))
@@ -208,6 +224,21 @@ async def test_row_06_while_workers_keep_up_an_unreachable_broker_costs_nothing(
         customers.assert_all_accepted()
         await customers.all_answered()
         assert await bus.consumers() == [0, 0], "nobody has reached the broker meanwhile"
+
+        bus.proxy.pass_through()
+        await until(bus.is_attached, seconds=BACK)
+        await bus.live.rest()
+
+
+async def test_row_06_by_default_customers_are_answered_while_the_broker_is_a_black_hole(
+    broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+) -> None:
+    async with wired(broker, test_database, waha) as bus:
+        bus.proxy.black_hole()
+        customers = Customers(bus.live)
+        for _ in range(3):
+            await customers.one()
+        await customers.all_answered()
 
         bus.proxy.pass_through()
         await until(bus.is_attached, seconds=BACK)
@@ -226,9 +257,13 @@ def _resident_megabytes() -> float:
     "what", ["queues deleted", pytest.param("connections closed", marks=pytest.mark.whole)]
 )
 async def test_row_07_consumers_that_the_broker_threw_out_attach_again_in_10_s(
-    what: str, broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+    what: str,
+    broker: RabbitForTests,
+    test_database: TestDatabase,
+    waha: FakeWaha,
+    hint_after: timedelta | None,
 ) -> None:
-    async with wired(broker, test_database, waha) as bus:
+    async with wired(broker, test_database, waha, queue_hint_after_seconds=hint_after) as bus:
         customers = Customers(bus.live)
         await customers.one()
         await customers.all_answered()
@@ -251,10 +286,15 @@ async def test_row_07_consumers_that_the_broker_threw_out_attach_again_in_10_s(
 
 
 async def test_row_07_a_sweep_does_not_hide_a_deletion_from_the_consumers(
-    broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+    broker: RabbitForTests,
+    test_database: TestDatabase,
+    waha: FakeWaha,
+    hint_after: timedelta | None,
 ) -> None:
     """A race, which a relay that sweeps without a pause would win every few times."""
-    async with wired(broker, test_database, waha, queue_sweep_seconds=0.02) as bus:
+    async with wired(
+        broker, test_database, waha, queue_hint_after_seconds=hint_after, queue_sweep_seconds=0.02
+    ) as bus:
         customers = Customers(bus.live)
         for times in range(2, 14):
             await customers.one()  # relays are at work again, too
@@ -300,7 +340,7 @@ def alarm(broker: RabbitForTests, kind: str) -> Iterator[None]:
 async def test_row_08_an_alarm_makes_the_relay_wait_and_say_so_and_the_gateway_does_not_mind(
     kind: str, broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
 ) -> None:
-    async with wired(broker, test_database, waha) as bus:
+    async with wired(broker, test_database, waha, queue_hint_after_seconds=BROKER_ONLY) as bus:
         customers = Customers(bus.live)
         await customers.one()
         await customers.all_answered()
@@ -315,6 +355,18 @@ async def test_row_08_an_alarm_makes_the_relay_wait_and_say_so_and_the_gateway_d
             assert unpublished == len(customers.answers) - 1
         assert await customers.are_answered_again(seconds=BACK) < BACK
         await customers.all_answered()
+        await bus.live.rest()
+
+
+async def test_row_08_by_default_customers_are_answered_during_an_alarm(
+    broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+) -> None:
+    async with wired(broker, test_database, waha) as bus:
+        customers = Customers(bus.live)
+        with alarm(broker, "memory"):
+            for _ in range(3):
+                await customers.one()
+            await customers.all_answered()
         await bus.live.rest()
 
 
@@ -452,10 +504,13 @@ async def _keep_until_thrown_out(broker: RabbitForTests) -> None:
 
 
 async def test_row_33_a_turn_longer_than_the_delivery_timeout_holds_no_hint(
-    broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+    broker: RabbitForTests,
+    test_database: TestDatabase,
+    waha: FakeWaha,
+    hint_after: timedelta | None,
 ) -> None:
     with short_delivery_timeout(broker):
-        async with wired(broker, test_database, waha) as bus:
+        async with wired(broker, test_database, waha, queue_hint_after_seconds=hint_after) as bus:
             # two that declare a queue at one moment may find it there and not yet at work
             ended = list(bus.live.logged("broker_session_ended"))
             thinking = bus.live.agent.next_waits()
@@ -473,11 +528,16 @@ async def test_row_33_a_turn_longer_than_the_delivery_timeout_holds_no_hint(
 
 @pytest.mark.whole
 async def test_row_33_hints_kept_too_long_by_a_busy_worker_come_again_and_are_followed_once(
-    broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+    broker: RabbitForTests,
+    test_database: TestDatabase,
+    waha: FakeWaha,
+    hint_after: timedelta | None,
 ) -> None:
     with ExitStack() as timeout:
         timeout.enter_context(short_delivery_timeout(broker))
-        async with wired(broker, test_database, waha, worker_concurrency=1) as bus:
+        async with wired(
+            broker, test_database, waha, queue_hint_after_seconds=hint_after, worker_concurrency=1
+        ) as bus:
             thinking = bus.live.agent.next_waits()
             customers = Customers(bus.live)
             await customers.one()
@@ -498,11 +558,19 @@ async def test_row_33_hints_kept_too_long_by_a_busy_worker_come_again_and_are_fo
 
 
 async def test_purging_every_queue_costs_no_more_than_10_s(
-    broker: RabbitForTests, test_database: TestDatabase, waha: FakeWaha
+    broker: RabbitForTests,
+    test_database: TestDatabase,
+    waha: FakeWaha,
+    hint_after: timedelta | None,
 ) -> None:
     usual = QueueSettings.model_fields["queue_sweep_seconds"].default
     async with wired(
-        broker, test_database, waha, worker_concurrency=1, queue_sweep_seconds=usual
+        broker,
+        test_database,
+        waha,
+        queue_hint_after_seconds=hint_after,
+        worker_concurrency=1,
+        queue_sweep_seconds=usual,
     ) as bus:
         thinking = bus.live.agent.next_waits()
         customers = Customers(bus.live)

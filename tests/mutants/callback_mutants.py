@@ -89,9 +89,9 @@ CALLBACKS = (
         name="callback-before-the-end",
         breaks="a job that will be retried enqueues its callback",
         file=STATEMENTS,
-        old="await tx.enqueue(run_task(job.id, priority=job.priority, delay=delay))",
-        new="await tx.enqueue(run_task(job.id, priority=job.priority, delay=delay))\n"
-        "            await tx.enqueue(callback_task(job.id))",
+        old="await DelayedTaskPublisher(tx).schedule_retry(",
+        new="await tx.enqueue(callback_task(job.id))\n"
+        "            await DelayedTaskPublisher(tx).schedule_retry(",
         tests=(f"{DESK}::test_whoever_asked_to_be_called_back_is_called_when_it_has_ended",),
         says='assert [(row["kind"], row["key"], json.loads(row["payload"])) for row in planned]'
         " == wanted",

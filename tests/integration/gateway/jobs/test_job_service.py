@@ -14,7 +14,7 @@ import pytest_asyncio
 
 from commerce_agent.application.queries.page import BadCursor, BadLimit, encode_cursor
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
-from gateway.application.services.job_service import InvalidBatch, InvalidTimestamp
+from gateway.application.services.job_service import InvalidBatch, InvalidTimestamp, JobService
 from gateway.application.services.jobs.name_check import JobNameChecker
 from gateway.application.services.jobs.status_reader import JobStatusReader
 from gateway.application.services.jobs.submission import JobSubmissions
@@ -167,6 +167,25 @@ async def test_who_submits_at_once_shares_a_transaction_and_is_judged_alone(
     }
     keys = await test_database.fetch("SELECT key FROM queue_messages WHERE tenant_id = $1", tenant)
     assert {row["key"] for row in keys} == {str(one.job_id), str(three.job_id)}
+
+
+async def test_a_single_job_goes_through_submit_job(
+    work: OPEN,
+    database: Database,
+    names: JobNameChecker,
+    tenant: TenantId,
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    submitted, submit_job = [], JobService.submit_job
+
+    async def record(self: JobService, dto: JobDTO) -> JobStatusDTO:
+        submitted.append(await submit_job(self, dto))
+        return submitted[-1]
+
+    monkeypatch.setattr(JobService, "submit_job", record)
+    submissions = JobSubmissions(lambda _: work(), names, partial(insert_jobs_directly, database))
+
+    assert [await submissions.submit(tenant, ASKED)] == submitted
 
 
 async def test_a_job_that_the_database_refuses_takes_no_other_along(

@@ -37,7 +37,19 @@ async def rabbitmq_bench(
 async def relief_bench(
     test_database: TestDatabase, rabbitmq_server: RabbitForTests
 ) -> AsyncIterator[SqlBench]:
-    """What nobody takes at once goes by the broker, which is the usual setting."""
+    """Only tasks that stay unclaimed for a second are announced."""
+    async with (
+        rabbitmq_server.queues(**quick(queue_hint_after_seconds=timedelta(seconds=1))) as settings,
+        open_bench(test_database, settings) as opened,
+    ):
+        yield opened
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def broker_first_bench(
+    test_database: TestDatabase, rabbitmq_server: RabbitForTests
+) -> AsyncIterator[SqlBench]:
+    """The default: every task is announced, and PostgreSQL is the fallback."""
     async with (
         rabbitmq_server.queues(**quick()) as settings,
         open_bench(test_database, settings) as opened,
@@ -45,7 +57,10 @@ async def relief_bench(
         yield opened
 
 
-BROKERS = [pytest.param(name, marks=pytest.mark.rabbitmq) for name in ("rabbitmq", "relief")]
+BROKERS = [
+    pytest.param(name, marks=pytest.mark.rabbitmq)
+    for name in ("rabbitmq", "relief", "broker_first")
+]
 
 
 @pytest.fixture(params=["memory", "postgres", *BROKERS])

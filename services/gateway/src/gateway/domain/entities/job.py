@@ -238,6 +238,7 @@ class Job(Aggregate):
         """A worker takes it. Returns the number of this run, by which its writing is fenced."""
         self._become(JobStatus.PROCESSING, at)
         self.run += 1
+        self.error = None
         self.started_at = self.started_at or at
         return self.run
 

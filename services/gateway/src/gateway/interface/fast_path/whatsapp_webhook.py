@@ -6,6 +6,7 @@ from time import perf_counter
 
 from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
 from gateway.container import Container
+from gateway.crm.publishers import CRMTaskPublisher
 from gateway.interface.controllers.crm.webhook_controller import (
     PREFIX,
     SIGNATURE_HEADER,
@@ -29,7 +30,7 @@ class WhatsAppFastPath:
     def __init__(self, door: WhatsAppWebhook, container: Container) -> None:
         self._endpoint = door
         self._access = container.webhook_access
-        self._inbox = container.inbox
+        self._publisher = CRMTaskPublisher(container.inbox)
 
     def take(
         self,
@@ -57,7 +58,9 @@ class WhatsAppFastPath:
         event = InboxEvent(
             destination.tenant_id, destination.source, signed_by, body, stored_headers
         )
-        self._inbox.submit(event, partial(self._respond, destination, started, reply))
+        self._publisher.submit_webhook_task(
+            event, partial(self._respond, destination, started, reply)
+        )
         return True
 
     def abandon(self, reply: FastPathReply) -> None:

@@ -15,10 +15,11 @@ from uuid import UUID
 
 import orjson
 from starlette.exceptions import HTTPException
+from starlette.requests import HTTPConnection
 from starlette.types import Message, Receive, Scope, Send
 
 from gateway.container import Container
-from gateway.crm.publishers import CRMTaskPublisher
+from gateway.crm.publishers import get_crm_publisher
 from gateway.interface import errors
 from gateway.interface.http.context import REQUESTS, SECONDS, RequestContext
 from gateway.interface.http.limits import MAX_BODY_BYTES, BodyTooSlow, ContentTooLarge
@@ -173,7 +174,7 @@ class WebhookEndpoint(ABC):
             async with asyncio.timeout(self._timeout_seconds):
                 body = await _read_body(content_length, receive)
                 event = await self.event(container, address, headers, body)
-                await CRMTaskPublisher(container.inbox).publish_webhook_task(event)
+                await get_crm_publisher(HTTPConnection(scope)).publish_webhook_task(event)
         except TimeoutError as error:
             if body is None:
                 raise BodyTooSlow from error

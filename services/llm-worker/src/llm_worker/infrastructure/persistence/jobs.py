@@ -22,9 +22,10 @@ from llm_worker.infrastructure.persistence.llm_usage import (
     TENANT_DAY_SQL,
     add_usage_sql,
 )
-from shared.jobs import ENDED, callback_task, run_task
+from shared.jobs import ENDED, callback_task
 from shared.kernel.batcher import Batcher
 from shared.kernel.ids import TenantId, new_id, new_id_texts
+from shared.messaging.delayed_publisher import DelayedTaskPublisher
 from shared.messaging.port import Claim, ClaimLost, Finish, Postpone, Queue
 from shared.persistence.database import (
     Contended,
@@ -240,7 +241,7 @@ _FAIL_UNSTARTED = _transition_statement(
 _RETRY = _transition_statement(
     """
     status = 'RETRYING', error = g.error,
-    next_retry_at = platform_now() + make_interval(secs => g.delay),
+    next_retry_at = least(platform_now() + make_interval(secs => g.delay), j.deadline_at),
     retry_count = j.retry_count + g.counted,
     """
 )
@@ -414,18 +415,20 @@ class SqlJobStore:
             )
             if not ended:
                 raise ClaimLost
-            # re-enqueueing increments the task's generation, so finishing the claim does not delete
-            # it
-            await tx.enqueue(run_task(job.id, priority=job.priority, delay=delay))
+            # re-enqueueing raises the task's generation, so finishing the claim keeps the row
+            await DelayedTaskPublisher(tx).schedule_retry(
+                job.id,
+                {},
+                delay.total_seconds(),
+                priority=job.priority,
+                round_up=False,
+                log_fields={
+                    "tenant_id": str(job.tenant_id),
+                    "retry_count": job.retry_count + int(counted),
+                },
+            )
             tx.finish_with_commit(claim)
             await tx.commit()
-        log.info(
-            "scheduling_retry",
-            job_id=str(job.id),
-            tenant_id=str(job.tenant_id),
-            delay_seconds=delay.total_seconds(),
-            retry_count=job.retry_count + int(counted),
-        )
 
     async def stopped(self, claim: Claim, job: RunningJob, record: RunRecord) -> None:
         async with Transaction(self._database, job.tenant_id) as tx:

@@ -73,14 +73,14 @@ class JobSubmissions:
     async def _submit(
         self, tenant_id: TenantId, dtos: Sequence[JobDTO]
     ) -> Sequence[JobStatusDTO | Exception]:
-        try:
-            return await self._freely(tenant_id, dtos) or await self._together(tenant_id, dtos)
-        except DomainError:  # the tenant's budget, or the database: nobody's own
-            raise
-        except Exception:
-            if len(dtos) == 1:
+        if len(dtos) > 1:
+            try:
+                return await self._freely(tenant_id, dtos) or await self._together(tenant_id, dtos)
+            except DomainError:  # the tenant's budget or the database: it applies to all of them
                 raise
-        return [await self._alone(tenant_id, dto) for dto in dtos]  # one of them is at fault
+            except Exception:  # noqa: BLE001, S110 - submitting them one by one finds the cause
+                pass
+        return [await self._alone(tenant_id, dto) for dto in dtos]
 
     async def _freely(self, tenant_id: TenantId, dtos: Sequence[JobDTO]) -> Sequence[JobStatusDTO]:
         """The common case: all are in order, and no budget is in the way. Else none."""
@@ -102,7 +102,9 @@ class JobSubmissions:
 
     async def _alone(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO | Exception:
         try:
-            [answer] = await self._together(tenant_id, [dto])
-        except Exception as error:  # noqa: BLE001 - whoever submitted it is told
+            async with self._open_work(tenant_id) as work:
+                status = await work.jobs.submit_job(dto)
+                await work.commit()
+        except Exception as error:  # noqa: BLE001 - the batcher raises it in the submitter's task
             return error
-        return answer
+        return status

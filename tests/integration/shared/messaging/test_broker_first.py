@@ -1,0 +1,139 @@
+"""The default with RabbitMQ: the broker wakes workers, and PostgreSQL is the fallback."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from datetime import timedelta
+
+import pytest
+import pytest_asyncio
+from aio_pika.abc import AbstractIncomingMessage
+
+from shared.kernel.ids import new_id
+from shared.messaging import rabbitmq
+from shared.messaging.delayed_publisher import DelayedTaskPublisher
+from shared.messaging.port import Claim, Queue, Task
+from shared.messaging.topology import queue_name, row_id
+from shared.messaging.wake_up_consumer import WakeUpConsumer
+from shared.persistence.unit_of_work import Transaction
+from tests.integration.shared.messaging.bench import SqlBench, open_bench, quick
+from tests.support.postgres import TestDatabase
+from tests.support.rabbitmq import RabbitForTests
+
+pytestmark = pytest.mark.rabbitmq
+
+QUEUE = Queue.AI_TASKS
+NEVER = timedelta(minutes=5)
+TIMEOUT_SECONDS = 15
+
+
+@pytest.fixture
+def delivered(monkeypatch: pytest.MonkeyPatch) -> list[AbstractIncomingMessage]:
+    """The messages that the broker has delivered to workers."""
+    messages: list[AbstractIncomingMessage] = []
+    receive = WakeUpConsumer._on_hint
+
+    async def record(self: WakeUpConsumer, message: AbstractIncomingMessage) -> None:
+        messages.append(message)
+        await receive(self, message)
+
+    monkeypatch.setattr(WakeUpConsumer, "_on_hint", record)
+    return messages
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def idle(
+    test_database: TestDatabase,
+    rabbitmq_server: RabbitForTests,
+    delivered: list[AbstractIncomingMessage],
+    monkeypatch: pytest.MonkeyPatch,
+) -> AsyncIterator[SqlBench]:
+    """An attached worker that only the broker can wake: it neither polls nor falls back."""
+    monkeypatch.setattr(rabbitmq, "BROKER_HEAD_START", NEVER)
+    async with (
+        rabbitmq_server.queues(**quick(queue_poll_seconds=NEVER)) as settings,
+        open_bench(test_database, settings) as bench,
+    ):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            while not (await rabbitmq_server.counts(queue_name(settings, QUEUE)))[1]:
+                assert not await bench.queue.claim(QUEUE, 1, wait=timedelta(seconds=0.1))
+        yield bench
+
+
+async def start_waiting(bench: SqlBench) -> asyncio.Task[Claim]:
+    async def claim() -> Claim:
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            [claimed] = await bench.queue.claim(QUEUE, 8, wait=NEVER)
+        return claimed
+
+    waiting = asyncio.create_task(claim())
+    await asyncio.sleep(0.5)  # its first query finds nothing
+    return waiting
+
+
+async def test_every_task_is_announced_and_its_message_wakes_the_worker(
+    idle: SqlBench, delivered: list[AbstractIncomingMessage]
+) -> None:
+    for key in "abc":
+        waiting = await start_waiting(idle)
+        await idle.put(Task(queue=QUEUE, kind="brew", key=key))
+        claim = await waiting
+        assert claim.key == key
+        assert claim.id in {row_id(message.body) for message in delivered}
+
+
+async def test_a_retry_travels_through_a_ttl_queue_and_the_dead_letter_exchange(
+    idle: SqlBench, delivered: list[AbstractIncomingMessage]
+) -> None:
+    waiting, job_id = await start_waiting(idle), new_id()
+    async with Transaction(idle.database, idle.tenants[0]) as tx:
+        # a delay with jitter, between two tiers
+        await DelayedTaskPublisher(tx).schedule_retry(job_id, {}, 5.7, round_up=False)
+        await tx.commit()
+
+    claim = await waiting
+
+    assert claim.key == str(job_id)
+    assert claim.age >= timedelta(seconds=5.7)
+    async with asyncio.timeout(TIMEOUT_SECONDS):
+        while not (expired := [each for each in delivered if "x-death" in each.headers]):
+            await asyncio.sleep(0.05)
+    assert row_id(expired[0].body) == claim.id
+    assert expired[0].headers["x-first-death-reason"] == "expired"
+    assert str(expired[0].headers["x-first-death-queue"]).startswith(
+        f"{queue_name(idle.settings, QUEUE)}.delay."
+    )
+
+
+async def test_a_woken_worker_claims_in_fair_order_not_in_message_order(
+    idle: SqlBench, delivered: list[AbstractIncomingMessage]
+) -> None:
+    await idle.put(*(Task(queue=QUEUE, kind="brew", key=f"a{n}") for n in range(6)))
+    async with asyncio.timeout(TIMEOUT_SECONDS):
+        while len(delivered) < 6:
+            await asyncio.sleep(0.05)
+        await idle.put(Task(queue=QUEUE, kind="brew", key="b"), tenant=1)
+        # a row that the relay is writing to would be skipped
+        confirmed = (
+            "SELECT bool_and(published_at IS NOT NULL AND lease_until IS NULL) FROM queue_messages"
+        )
+        while not await idle.test_database.fetchval(confirmed):
+            await asyncio.sleep(0.05)
+
+    claims = await idle.queue.claim(QUEUE, 2, wait=timedelta(seconds=TIMEOUT_SECONDS))
+
+    assert {claim.tenant_id for claim in claims} == set(idle.tenants)
+
+
+async def test_an_idle_worker_takes_a_task_whose_message_went_to_a_busy_one(
+    idle: SqlBench, rabbitmq_server: RabbitForTests, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(rabbitmq, "BROKER_HEAD_START", timedelta(seconds=0.25))
+    idle.queue = await idle.another()  # the first one stays attached and claims nothing
+    async with asyncio.timeout(TIMEOUT_SECONDS):
+        while (await rabbitmq_server.counts(queue_name(idle.settings, QUEUE)))[1] < 2:
+            assert not await idle.queue.claim(QUEUE, 1, wait=timedelta(seconds=0.1))
+
+    for key in "ab":  # the broker delivers to its consumers in turn
+        waiting = await start_waiting(idle)
+        await idle.put(Task(queue=QUEUE, kind="brew", key=key))
+        assert (await waiting).key == key
