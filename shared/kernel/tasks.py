@@ -15,7 +15,7 @@ from shared.kernel.record import record
 
 
 class Queue(StrEnum):
-    """The three queues; what a broker calls them is a setting of its adapter."""
+    """The three task queues. Their names in RabbitMQ are configurable."""
 
     AI_TASKS = "ai_tasks"
     CRM_TASKS = "crm_tasks"
@@ -24,10 +24,11 @@ class Queue(StrEnum):
 
 @record
 class Task:
-    """Work to enqueue in a unit of work.
+    """A task to enqueue in a unit of work.
 
-    The same (tenant, queue, kind, key) again is the same row: its generation rises, its payload and
-    due time are replaced, and a worker that is just doing it will find it there afterwards.
+    Enqueuing the same (tenant, queue, kind, key) again updates the existing row: its generation
+    goes up, and its payload and due time are replaced. If a worker is processing the row, it stays
+    in the queue and runs again afterwards.
     """
 
     queue: Queue
@@ -36,17 +37,17 @@ class Task:
     payload: Mapping[str, Any] = field(default_factory=dict)
     delay: timedelta = timedelta(0)
     available_at: datetime | None = None
-    """Due time by the database's clock; wins over ``delay``."""
+    """Due time on the database clock. Overrides ``delay``."""
     priority: int = 0
     """Higher goes first within a tenant."""
     ordering_key: str | None = None
-    """Of the rows with one ordering key only the one with the lowest ``position`` is claimable."""
+    """Among rows with the same ordering key, only the lowest ``position`` can be claimed."""
     position: int = 0
 
 
 @record
 class Claim:
-    """A row that a worker has leased. ``generation`` is the one it saw."""
+    """A queue row leased by a worker. ``generation`` is the value at the time of the claim."""
 
     id: UUID
     tenant_id: TenantId
@@ -56,31 +57,31 @@ class Claim:
     payload: Mapping[str, Any]
     generation: int
     attempts: int
-    """Earlier claims of this row that ended in an error or with a dead holder."""
+    """Number of earlier claims that ended in an error or an expired lease."""
     lease_id: UUID
     v: int = 1
     ordering_key: str | None = None
     waited: timedelta = timedelta(0)
-    """How long the row was due when it was claimed."""
+    """Time from the row's due time to the claim."""
     age: timedelta = timedelta(0)
-    """How long the row existed when it was claimed."""
+    """Time from the row's creation to the claim."""
 
 
 class Finish(StrEnum):
-    """What became of the row when its holder finished."""
+    """Result of finishing a claim."""
 
     DELETED = "deleted"
     RELEASED = "released"
-    """Work was added meanwhile; the row stays, due as that work said."""
+    """The task was enqueued again meanwhile, so the row stays with its new due time."""
     LOST = "lost"
-    """Somebody else finished it, or holds it: what depends on doing it once must roll back."""
+    """Another worker finished or holds the row. Anything that must happen once must roll back."""
 
 
 class ClaimLost(Exception):
-    """The row is gone or another's: roll back, there is nothing left to do."""
+    """The row was deleted or another worker holds it. The handler must roll back and stop."""
 
 
 class Waker(Protocol):
-    """Tells sleeping workers that work was committed. Losing a wake-up costs a poll, no more."""
+    """Notifier that wakes idle workers after a commit. A lost wake-up costs one poll interval."""
 
     def wake(self, queue: Queue) -> None: ...

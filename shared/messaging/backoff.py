@@ -1,27 +1,26 @@
-"""How long work waits before its next try: always with full jitter, so that nothing comes back
-in step with what failed beside it."""
+"""Retry delays for tasks, with jitter so that tasks that failed together do not retry together."""
 
 import random
 from datetime import timedelta
 
-_FIRST = timedelta(seconds=2)
-_LONGEST = timedelta(seconds=60)
-_LONGEST_ASKED = timedelta(minutes=10)
+_INITIAL_DELAY = timedelta(seconds=2)
+_MAX_DELAY = timedelta(seconds=60)
+_MAX_RETRY_AFTER = timedelta(minutes=10)
 
 
 def delay_after_error(attempts: int, rng: random.Random) -> timedelta:
-    """Up to 2 s after the first failed try, four times as much after each further one."""
-    longest: timedelta = min(_LONGEST, _FIRST * 4 ** min(attempts, 8))
-    return rng.random() * longest
+    """Return a random delay: up to 2 s at first, times four per attempt, capped at a minute."""
+    ceiling: timedelta = min(_MAX_DELAY, _INITIAL_DELAY * 4 ** min(attempts, 8))
+    return rng.random() * ceiling
 
 
 def delay_while_unavailable(
     age: timedelta, retry_after: timedelta | None, rng: random.Random
 ) -> timedelta:
-    """Up to as long again as the work is old, at most a minute: it grows without counting tries.
+    """Return a random delay of up to the task's age (2 s to a minute), so no counter is needed.
 
-    What the other side asked for is kept, spread by a third and obeyed up to ten minutes.
+    A ``retry_after`` is used instead, capped at ten minutes, plus up to a third as jitter.
     """
     if retry_after is not None and retry_after > timedelta(0):
-        return min(retry_after, _LONGEST_ASKED) * rng.uniform(1, 1.33)
-    return rng.random() * min(_LONGEST, max(_FIRST, age))
+        return min(retry_after, _MAX_RETRY_AFTER) * rng.uniform(1, 1.33)
+    return rng.random() * min(_MAX_DELAY, max(_INITIAL_DELAY, age))

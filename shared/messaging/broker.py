@@ -1,7 +1,7 @@
-"""Connections to RabbitMQ that we look after ourselves.
+"""RabbitMQ connections with our own reconnect loop.
 
-The library's robust connection has, in the past, come back without its consumers. Ours are plain:
-whatever ends one, we open the next and declare everything anew.
+aio-pika's robust connection can reconnect without its consumers. So these are plain connections:
+when one ends, the next one declares everything again.
 """
 
 import asyncio
@@ -26,14 +26,14 @@ log = structlog.get_logger()
 
 
 class SessionLost(Exception):
-    """What we held at the broker is gone, although the connection may stand."""
+    """The channel or consumer is gone, although the connection may still be open."""
 
 
 @asynccontextmanager
 async def connect(url: str) -> AsyncIterator[AbstractConnection]:
-    """A connection that notices within seconds that the other side is gone."""
-    # not `aio_pika.connect`: a connection that it could not open is never closed, which the garbage
-    # collector then tries in whatever thread it runs
+    """Open a connection with a short heartbeat, so that a dead peer is noticed quickly."""
+    # Not `aio_pika.connect`: it does not close a connection that failed to open, and the garbage
+    # collector then tries to, in an arbitrary thread.
     connection = aio_pika.Connection(make_url(url, heartbeat=_HEARTBEAT_SECONDS))
     try:
         await connection.connect(timeout=BROKER_TIMEOUT_SECONDS)
@@ -47,10 +47,10 @@ async def connect(url: str) -> AsyncIterator[AbstractConnection]:
 async def maintain_session(
     session: Callable[[], Coroutine[Any, Any, None]], *, name: str, rng: random.Random
 ) -> None:
-    """Hold a session with the broker, and after each end the next, until cancelled.
+    """Run a broker session and restart it whenever it ends, until cancelled.
 
-    The session runs in a task of its own: a connection that closes cancels those who wait for its
-    answers, and that must not look like our own cancellation.
+    The session has its own task because a closing connection cancels its pending calls, which must
+    not be mistaken for cancellation of this loop.
     """
     while True:
         running = asyncio.create_task(session(), name=name)

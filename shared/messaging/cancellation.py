@@ -1,25 +1,27 @@
-"""Ending tasks for certain."""
+"""Reliable cancellation of asyncio tasks."""
 
 import asyncio
 from collections.abc import Iterable
 from typing import Any
 
-_AGAIN = 0.5
-"""Seconds after which a task that goes on is cancelled again."""
+_REPEAT_SECONDS = 0.5
+"""Interval at which a task that is still running is cancelled again."""
 
 
 async def cancel_and_wait(
     tasks: Iterable[asyncio.Task[Any]], *, within: float = float("inf")
 ) -> None:
-    """Cancel the tasks until each has ended, or ``within`` seconds have passed.
+    """Cancel the tasks repeatedly until all have ended or ``within`` seconds have passed.
 
-    Once is not enough: until Python 3.12 ``asyncio.wait_for``, which drivers use, forgets a
-    cancellation that meets the answer it waits for.
+    Once is not enough: before Python 3.12, ``asyncio.wait_for``, which drivers use, swallows a
+    cancellation that arrives together with the result.
     """
     running = {task for task in tasks if not task.done()}
     loop = asyncio.get_running_loop()
-    last = loop.time() + within
-    while running and loop.time() < last:
+    deadline = loop.time() + within
+    while running and loop.time() < deadline:
         for task in running:
             task.cancel()
-        _, running = await asyncio.wait(running, timeout=min(_AGAIN, last - loop.time()))
+        _, running = await asyncio.wait(
+            running, timeout=min(_REPEAT_SECONDS, deadline - loop.time())
+        )

@@ -1,4 +1,4 @@
-"""The one consume loop of all workers: claim, handle, and let the error's kind decide."""
+"""The consume loop of every worker: claim tasks, run handlers, retry or dead-letter failures."""
 
 import asyncio
 import random
@@ -30,18 +30,22 @@ from shared.observability.meters import Counter, Histogram
 from shared.persistence.contention import retry_on_contention
 
 MAX_ATTEMPTS = 3
-"""Tries that may end in an unknown error or with a dead holder."""
+"""Attempts that may end in an unexpected error or an expired lease."""
 
-_GATHERING_SECONDS = 0.005
-"""How long a worker that was full lets more of its places become free."""
+_BATCH_WAIT_SECONDS = 0.005
+"""Time that a full worker waits for more slots to free up before it claims again."""
 
-_GUESTS = 4
-"""One place for so many of ``worker_concurrency``, beyond them and at least one: for tenants who
-have nothing in hand while others fill the worker with work that takes long."""
+_SLOTS_PER_OVERFLOW_SLOT = 4
+"""One overflow slot per this many of ``worker_concurrency``, and at least one.
 
-_last_tries: set[UUID] = set()
-"""Work on its last try in this process, one at a time: what kills the process would else take those
-along that are in the same hands each time, and they would be given up with it."""
+They are for tenants with no running task while other tenants' slow tasks fill the worker.
+"""
+
+_last_attempts: set[UUID] = set()
+"""Tasks on their last attempt in this process, at most one at a time.
+
+Otherwise a task that crashes the process would take the tasks beside it to the dead letters too.
+"""
 
 TASKS = Counter("queue_tasks", "Claims by how they ended", ["queue", "kind", "outcome"])
 SECONDS = Histogram("queue_task_seconds", "Time from claim to outcome", ["queue", "kind"])
@@ -59,12 +63,12 @@ async def consume(
     settings: QueueSettings,
     rng: random.Random | None = None,
 ) -> None:
-    """Handle the queues' work until ``stop`` is set, then finish or give back what is running.
+    """Process tasks until ``stop`` is set, then finish or release the running ones.
 
-    Of each queue at most ``worker_concurrency`` claims run at once. While none of them ends, one
-    more begins every ``queue_poll_seconds``, up to a quarter more, each of a tenant who has none:
-    so nobody waits for a neighbour's slow work. Returns within ``worker_drain_seconds`` of the
-    stop, with no row left leased.
+    At most ``worker_concurrency`` tasks per queue run at once. While none of them ends, one more
+    starts every ``queue_poll_seconds``, up to a quarter more, each for a tenant with no running
+    task. So no tenant waits for another's slow tasks. Returns within ``worker_drain_seconds`` of
+    the stop, with no row left leased.
     """
     async with asyncio.TaskGroup() as group:
         for name in names:
@@ -73,7 +77,7 @@ async def consume(
 
 
 class _Worker:
-    """One queue's claims in hand: the running handlers, their leases, their ends."""
+    """Consumer of one queue: runs handlers, renews their leases and records the outcomes."""
 
     def __init__(
         self,
@@ -100,41 +104,42 @@ class _Worker:
         try:
             while not stopped.done():
                 free = self._settings.worker_concurrency - len(self._running)
-                if free <= 0 and await self._one_ends(stopped):
+                if free <= 0 and await self._wait_for_slot(stopped):
                     continue
                 claims = await self._claim(free, stopped)
                 if stopped.done():
-                    await self._give_back(claims)
+                    await self._release_all(claims)
                 else:
-                    self._start(await self._without_last_tries_but_one(claims))
+                    self._start(await self._limit_last_attempts(claims))
         finally:
             await self._drain()
             await cancel_and_wait((stopped, renewing))
 
-    async def _one_ends(self, stopped: asyncio.Task[bool]) -> bool:
-        """Wait for a place; false: there is none for a while, and room for a guest."""
-        places = self._settings.worker_concurrency
-        is_full = len(self._running) >= places + max(1, places // _GUESTS)
-        longest = None if is_full else self._settings.queue_poll_seconds.total_seconds()
+    async def _wait_for_slot(self, stopped: asyncio.Task[bool]) -> bool:
+        """Wait for a task to end. Return false if none did and an overflow slot is free."""
+        slots = self._settings.worker_concurrency
+        is_full = len(self._running) >= slots + max(1, slots // _SLOTS_PER_OVERFLOW_SLOT)
+        timeout = None if is_full else self._settings.queue_poll_seconds.total_seconds()
         self._freed.clear()
-        await sleep_until(self._freed, longest)
+        await sleep_until(self._freed, timeout)
         if ended := self._freed.is_set():
-            # a claim costs the database about as much for one row as for ten: where work is short,
-            # a moment brings enough places for all of it together
-            await asyncio.wait({stopped}, timeout=_GATHERING_SECONDS)
+            # claiming ten rows costs about as much as claiming one, so wait briefly for more slots
+            await asyncio.wait({stopped}, timeout=_BATCH_WAIT_SECONDS)
         return ended
 
     async def _claim(self, free: int, stopped: asyncio.Task[bool]) -> Sequence[Claim]:
-        """Never cancelled: a claim that was committed and forgotten would wait for its lease."""
+        """Claim tasks. Never cancel this: a committed claim would be stuck until its lease ends."""
         poll = self._settings.queue_poll_seconds
         try:
-            below = MAX_ATTEMPTS - 1 if _last_tries else None
+            below = MAX_ATTEMPTS - 1 if _last_attempts else None
             if free > 0:
                 claims = await self._queue.claim(self._name, free, wait=poll, attempts_below=below)
             else:
-                here = {claim.tenant_id for claim in self._running.values()}
-                claims = await self._queue.claim_besides(self._name, here, attempts_below=below)
-        except Exception as error:  # whatever the queue's trouble is, the worker outlives it
+                busy_tenants = {claim.tenant_id for claim in self._running.values()}
+                claims = await self._queue.claim_besides(
+                    self._name, busy_tenants, attempts_below=below
+                )
+        except Exception as error:  # the worker must survive any queue failure
             log.exception("queue_unreachable", queue=self._name.value, error=type(error).__name__)
             pause = self._rng.uniform(0.5, 1.5) * poll.total_seconds()
             await asyncio.wait({stopped}, timeout=pause)
@@ -148,27 +153,27 @@ class _Worker:
             task = asyncio.create_task(self._work(claim), name=f"{claim.kind} {claim.id}")
             self._running[task] = claim
             task.add_done_callback(self._ended)
-            if _is_last_try(claim):
-                _last_tries.add(claim.id)
+            if _is_last_attempt(claim):
+                _last_attempts.add(claim.id)
 
-    async def _without_last_tries_but_one(self, claims: Sequence[Claim]) -> Sequence[Claim]:
-        """Give back, before anything begins, what must not be in the same hands."""
-        last_tries = [claim for claim in claims if _is_last_try(claim)]
-        extra = last_tries if _last_tries else last_tries[1:]
+    async def _limit_last_attempts(self, claims: Sequence[Claim]) -> Sequence[Claim]:
+        """Return last attempts to the queue so that at most one runs in this process."""
+        last_tries = [claim for claim in claims if _is_last_attempt(claim)]
+        extra = last_tries if _last_attempts else last_tries[1:]
         if not extra:
             return claims
         delay = timedelta(seconds=self._rng.uniform(0.5, 1.5))
-        ends = [self._queue.set_aside(claim, delay=delay) for claim in extra]
-        await asyncio.gather(*ends, return_exceptions=True)  # else the leases run out
+        releases = [self._queue.set_aside(claim, delay=delay) for claim in extra]
+        await asyncio.gather(*releases, return_exceptions=True)  # on failure the leases expire
         return [claim for claim in claims if claim not in extra]
 
     def _ended(self, task: asyncio.Task[None]) -> None:
         claim = self._running.pop(task)
         self._freed.set()
-        _last_tries.discard(claim.id)
+        _last_attempts.discard(claim.id)
         if not task.cancelled() and (error := task.exception()) is not None:
-            # the lease runs out and the row is tried again: nothing is lost but time
-            log.error("task_not_settled", error=type(error).__name__, **_ids(claim))
+            # the lease expires and the task is retried
+            log.error("task_not_settled", error=type(error).__name__, **_log_fields(claim))
 
     async def _renew_leases(self) -> None:
         interval = self._settings.queue_lease_seconds.total_seconds() / 3
@@ -176,23 +181,25 @@ class _Worker:
             await asyncio.sleep(interval)
             try:
                 await self._queue.renew(list(self._running.values()))
-            except Exception as error:  # two more renewals fit into the lease
+            except Exception as error:  # the lease lasts for two more tries
                 log.exception("leases_not_renewed", error=type(error).__name__)
 
     async def _drain(self) -> None:
-        """Let the handlers end, and give back in time what does not."""
-        whole = self._settings.worker_drain_seconds.total_seconds() if self._stop.is_set() else 0
+        """Wait for running handlers, then cancel and release the rest within the drain time."""
+        drain_seconds = (
+            self._settings.worker_drain_seconds.total_seconds() if self._stop.is_set() else 0
+        )
         if self._running:
-            await asyncio.wait(self._running, timeout=whole * 0.8)
+            await asyncio.wait(self._running, timeout=drain_seconds * 0.8)
         unfinished = dict(self._running)
         if unfinished:
-            await cancel_and_wait(unfinished, within=max(1, whole * 0.1))
-            await self._give_back(list(unfinished.values()))
+            await cancel_and_wait(unfinished, within=max(1, drain_seconds * 0.1))
+            await self._release_all(list(unfinished.values()))
             log.warning("tasks_given_back", queue=self._name.value, count=len(unfinished))
 
-    async def _give_back(self, claims: Sequence[Claim]) -> None:
-        ends = [self._queue.release(claim) for claim in claims]
-        await asyncio.gather(*ends, return_exceptions=True)  # else the leases run out
+    async def _release_all(self, claims: Sequence[Claim]) -> None:
+        releases = [self._queue.release(claim) for claim in claims]
+        await asyncio.gather(*releases, return_exceptions=True)  # on failure the leases expire
 
     async def _work(self, claim: Claim) -> None:
         started = time.monotonic()
@@ -214,28 +221,28 @@ class _Worker:
             async with asyncio.timeout(route.deadline.total_seconds()):
                 await retry_on_contention(lambda: route.handle(claim), self._rng)
         except Exception as error:  # noqa: BLE001 - the error's kind decides what follows
-            return await self._failed(claim, route, error)
+            return await self._handle_error(claim, route, error)
         return "done"
 
-    async def _failed(self, claim: Claim, route: Route, error: Exception) -> str:
+    async def _handle_error(self, claim: Claim, route: Route, error: Exception) -> str:
         match error:
             case ClaimLost():
-                log.info("task_lost", **_ids(claim))
+                log.info("task_lost", **_log_fields(claim))
                 return "lost"
             case Postpone():
                 return await self._release(claim, error.delay, "postponed")
             case Unavailable() | TooMany():
-                log.warning("task_deferred", code=error.code, **_ids(claim))
+                log.warning("task_deferred", code=error.code, **_log_fields(claim))
                 delay = delay_while_unavailable(claim.age, error.retry_after, self._rng)
                 return await self._release(claim, delay, "deferred")
             case DomainError():
                 return await self._give_up(claim, route, error.code, error.detail)
             case _:
-                return await self._unknown(claim, route, error)
+                return await self._handle_unexpected(claim, route, error)
 
-    async def _unknown(self, claim: Claim, route: Route, error: Exception) -> str:
+    async def _handle_unexpected(self, claim: Claim, route: Route, error: Exception) -> str:
         name = type(error).__name__
-        log.error("task_failed", error=name, where=_where(error), **_ids(claim))
+        log.error("task_failed", error=name, where=_stack_frames(error), **_log_fields(claim))
         if claim.attempts + 1 >= MAX_ATTEMPTS:
             return await self._give_up(claim, route, "unexpected_error", name)
         return await self._retry(claim)
@@ -261,34 +268,36 @@ class _Worker:
             return await self._release(claim, postponed.delay, "postponed")
         except Exception as error:  # noqa: BLE001 - the row stays, and is given up another time
             name = type(error).__name__
-            log.error("give_up_failed", error=name, where=_where(error), **_ids(claim))
+            log.error(
+                "give_up_failed", error=name, where=_stack_frames(error), **_log_fields(claim)
+            )
             return await self._retry(claim)
-        log.error("task_dead_lettered", code=code, **_ids(claim))
+        log.error("task_dead_lettered", code=code, **_log_fields(claim))
         return "dead_lettered"
 
     async def _settle(self, end: Callable[[], Awaitable[None]]) -> None:
-        """Say how it ended, as long as the lease may last: an outage is not the row's fault."""
+        """Record the outcome, retrying for one lease period so an outage costs no attempt."""
         loop = asyncio.get_running_loop()
-        last = loop.time() + self._settings.queue_lease_seconds.total_seconds()
+        deadline = loop.time() + self._settings.queue_lease_seconds.total_seconds()
         while True:
             try:
                 return await end()
             except Unavailable:
-                if loop.time() >= last:
+                if loop.time() >= deadline:
                     raise
             await asyncio.sleep(self._rng.uniform(0.5, 1.5))
 
 
-@cache  # finding the place costs more than counting there
+@cache  # the label lookup costs more than the increment
 def _meters(queue: Queue, kind: str, outcome: str) -> tuple[Counter, Histogram]:
     return TASKS.labels(queue.value, kind, outcome), SECONDS.labels(queue.value, kind)
 
 
-def _is_last_try(claim: Claim) -> bool:
+def _is_last_attempt(claim: Claim) -> bool:
     return claim.attempts == MAX_ATTEMPTS - 1
 
 
-def _ids(claim: Claim) -> dict[str, str | int]:
+def _log_fields(claim: Claim) -> dict[str, str | int]:
     return {
         "queue": claim.queue.value,
         "kind": claim.kind,
@@ -298,7 +307,7 @@ def _ids(claim: Claim) -> dict[str, str | int]:
     }
 
 
-def _where(error: BaseException) -> list[str]:
-    """The way to the error without its message, which may quote a customer."""
+def _stack_frames(error: BaseException) -> list[str]:
+    """Return the last stack frames, without the error message, which may quote a customer."""
     frames = traceback.extract_tb(error.__traceback__)[-5:]
     return [f"{frame.filename}:{frame.lineno} {frame.name}" for frame in frames]

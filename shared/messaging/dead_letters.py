@@ -1,4 +1,4 @@
-"""Work that was given up: listed for people, put back by them."""
+"""Dead letters: list failed tasks and redrive them."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -19,22 +19,18 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class DeadLetterNotFound(NotFound):
-    """There is no such dead letter."""
-
     code = "dead_letter_not_found"
     message = "There is no such dead letter."
 
 
 class AlreadyRedriven(Conflict):
-    """This dead letter is back in its queue already."""
-
     code = "dead_letter_already_redriven"
     message = "This dead letter is back in its queue already."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeadLetter:
-    """A row of the queue that was given up, and why."""
+    """A task that was given up, with the reason."""
 
     id: UUID
     tenant_id: TenantId
@@ -43,7 +39,7 @@ class DeadLetter:
     key: str
     payload: Mapping[str, Any]
     attempts: int
-    """Tries that had failed before the one that gave it up."""
+    """Failed attempts before the final one."""
     code: str
     detail: str
     created_at: datetime
@@ -58,30 +54,30 @@ async def list_dead_letters(
     before: UUID | None = None,
     limit: int = 50,
 ) -> Sequence[DeadLetter]:
-    """The newest first, those still dead and those put back; ``before`` is the last id seen.
+    """List dead letters, newest first, including redriven ones. ``before`` is the last id seen.
 
-    Without a tenant all tenants' are listed, as the operator sees them.
+    Without ``tenant_id``, lists those of all tenants, using the operator role.
     """
-    wanted = _newest(queue, before, limit)
+    query = _newest(queue, before, limit)
     if tenant_id is None:
         async with system_transaction(database, SystemRole.OPERATOR) as connection:
-            return await _letters(connection, wanted)
+            return await _letters(connection, query)
     async with Transaction(database, tenant_id) as tx:
-        return await _letters(tx.connection, wanted.where(dead_letters.c.tenant_id == tenant_id))
+        return await _letters(tx.connection, query.where(dead_letters.c.tenant_id == tenant_id))
 
 
 async def find_dead_letter(database: Database, dead_letter: UUID) -> DeadLetter:
-    """One of any tenant's, as the operator sees it. Raises `DeadLetterNotFound`."""
-    wanted = select(dead_letters).where(dead_letters.c.id == dead_letter)
+    """Return a dead letter of any tenant, using the operator role. Raises `DeadLetterNotFound`."""
+    query = select(dead_letters).where(dead_letters.c.id == dead_letter)
     async with system_transaction(database, SystemRole.OPERATOR) as connection:
-        found = await _letters(connection, wanted)
+        found = await _letters(connection, query)
     if not found:
         raise DeadLetterNotFound
     return found[0]
 
 
 RedriveHandler: TypeAlias = Callable[[Transaction, str], Awaitable[None]]
-"""Begins what the key names again, in the transaction that redrives its dead letter."""
+"""Callback that restarts the work for a task key, in the redrive's transaction."""
 
 
 async def redrive(
@@ -91,29 +87,29 @@ async def redrive(
     *,
     anew: Mapping[str, RedriveHandler] | None = None,
 ) -> None:
-    """Put the work back, due now, with no attempts counted.
+    """Put a dead letter's task back in its queue, due now, with its attempts reset.
 
-    Work of the same kind and key that has come since stays as it is and is made due. Kinds in
-    ``anew`` are not put back: giving them up has ended what they were for, so that begins again.
+    If a task with the same kind and key exists, it keeps its payload and becomes due. For kinds in
+    ``anew`` the handler runs instead, because giving up ended what the task belonged to.
 
     Raises:
-        DeadLetterNotFound: not this tenant's, or none.
-        AlreadyRedriven: it was put back before.
+        DeadLetterNotFound: the tenant has no such dead letter.
+        AlreadyRedriven: it was redriven before.
     """
     async with Transaction(database, tenant_id) as tx:
         letter = await _mark_redriven(tx.connection, tenant_id, dead_letter)
-        begin = (anew or {}).get(letter.kind)
-        if begin is not None:
-            await begin(tx, letter.key)
+        handler = (anew or {}).get(letter.kind)
+        if handler is not None:
+            await handler(tx, letter.key)
         else:
             await tx.connection.execute(
-                _PUT_BACK, {"id": new_id(), "letter": dead_letter, "tenant_id": tenant_id}
+                _REQUEUE, {"id": new_id(), "letter": dead_letter, "tenant_id": tenant_id}
             )
             tx.will_wake(Queue(letter.queue))
         await tx.commit()
 
 
-_PUT_BACK = text(
+_REQUEUE = text(
     """
     INSERT INTO queue_messages AS q
         (id, tenant_id, queue, kind, key, payload, v, priority, ordering_key, position)
@@ -127,16 +123,16 @@ _PUT_BACK = text(
 
 
 def _newest(queue: Queue | None, before: UUID | None, limit: int) -> Select[Any]:
-    wanted = select(dead_letters).order_by(dead_letters.c.id.desc()).limit(limit)
+    query = select(dead_letters).order_by(dead_letters.c.id.desc()).limit(limit)
     if queue is not None:
-        wanted = wanted.where(dead_letters.c.queue == queue.value)
+        query = query.where(dead_letters.c.queue == queue.value)
     if before is not None:
-        wanted = wanted.where(dead_letters.c.id < before)
-    return wanted
+        query = query.where(dead_letters.c.id < before)
+    return query
 
 
-async def _letters(connection: AsyncConnection, wanted: Select[Any]) -> Sequence[DeadLetter]:
-    return [_letter(row) for row in await connection.execute(wanted)]
+async def _letters(connection: AsyncConnection, query: Select[Any]) -> Sequence[DeadLetter]:
+    return [_letter(row) for row in await connection.execute(query)]
 
 
 async def _mark_redriven(

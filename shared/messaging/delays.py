@@ -1,5 +1,4 @@
-"""The ladder of delays: five fixed steps, so that a broker never sees more than five delay queues
-beside each work queue, whatever delays are asked for."""
+"""Delay tiers. Five fixed delays limit the broker to five delay queues per work queue."""
 
 from datetime import timedelta
 
@@ -7,5 +6,5 @@ DELAY_TIERS = tuple(timedelta(seconds=seconds) for seconds in (1, 5, 30, 120, 30
 
 
 def delay_tier(delay: timedelta) -> timedelta:
-    """The delay rounded up to a rung; beyond the last one it stays the last."""
+    """Round the delay up to the next tier, capped at the largest."""
     return next((step for step in DELAY_TIERS if delay <= step), DELAY_TIERS[-1])

@@ -1,10 +1,9 @@
-"""Which rows come next: round robin over the tenants, then priority, then age.
+"""Fair scheduling SQL: round robin over tenants, then priority, then age.
 
-One statement text shared by all who take rows from the queue. It walks the tenants that have rows
-in a ring, starting behind the one served last, by two index probes a tenant; takes each one's best
-due rows, twice its share of what is asked for; and locks the first of them in turn order, passing
-over what somebody else is locking. Where one tenant has less than its share the answer is shorter
-than it could be, and the next one brings the rest.
+Workers and the relay share this query. It walks the tenants that have rows as a ring, starting
+after the one served last, with two index probes per tenant. It takes each tenant's best due rows,
+up to twice its share of the limit, and locks them in round-robin order, skipping locked rows. If a
+tenant has less than its share, the result may be short; the next query returns the rest.
 """
 
 CLOCK = "clock AS MATERIALIZED (SELECT platform_now() AS now)"
@@ -16,38 +15,37 @@ DUE = """
         WHERE h.tenant_id = q.tenant_id AND h.queue = q.queue
           AND h.ordering_key = q.ordering_key AND (h.position, h.id) < (q.position, q.id)))
 """
-"""Its time has come, and nothing stands before it in its order."""
+"""The row is due and is the first of its ordering key."""
 
 UNTOUCHED = "(q.lease_until IS NULL OR q.lease_until <= (SELECT now FROM clock))"
-"""Neither a worker has it nor a relay, which keeps a row while its hint is on the way."""
+"""The row is neither leased by a worker nor reserved by a relay."""
 
 UNHELD = "(q.lease_id IS NULL OR q.lease_until <= (SELECT now FROM clock))"
-"""No worker has it."""
+"""The row is not leased by a worker."""
 
 NEXT_DUE = """
     (SELECT min(f.available_at) - (SELECT now FROM clock) FROM queue_messages f
      WHERE f.queue = :queue AND f.available_at > (SELECT now FROM clock))
 """
-"""How long until the next row of the queue falls due."""
+"""Time until the queue's next row is due."""
 
 
 def fair_pick(
     *, free: str, which: str, whose: str = "true", room: str = "CAST(:limit AS integer)"
 ) -> str:
-    """The ``WITH`` clause that locks as many rows as there is ``room`` for, in fair order.
+    """Build the ``WITH`` clause that locks up to ``room`` due rows in fair order.
 
-    Rows that are ``free``, whose time has come, first in their order. The clause ends in
-    ``locked (place, turn, tenant_rank)`` and also has ``candidates``: what was seen before locking,
-    and ``room (free)``. Parameters: ``:queue``, ``:served`` (the tenant served last), and what
-    ``room`` names. ``which`` narrows the rows, over the alias ``q``, ``whose`` the tenants, over
-    ``r``.
+    ``free`` and ``which`` are conditions on the rows (alias ``q``), ``whose`` on the tenants (alias
+    ``r``). The clause defines ``locked (place, turn, tenant_rank)``, ``candidates`` (the rows seen
+    before locking) and ``room (free)``. Its parameters are ``:queue``, ``:served`` (the tenant
+    served last) and any that ``room`` uses.
     """
     limit = "(SELECT free FROM room)"
     wanted = f"{DUE} AND {free} AND ({which})"
-    # Rows are found again by their place in the table: by id, a plan that was made while the queue
-    # was empty reads all of it for each of them.
-    # A turn is a place in the ring; lap 1 begins when no tenant is left behind the starting point.
-    # Each tenant is probed with a LIMIT: of an EXISTS the planner makes a join over all due rows.
+    # Rows are joined by ctid ("place"): by id, a plan cached on an empty queue would scan the whole
+    # table for each row.
+    # "turn" is a tenant's position in the ring; lap 1 begins when the scan wraps around.
+    # Each tenant is probed with LIMIT: the planner would turn EXISTS into a join over all due rows.
     return f"""
     WITH RECURSIVE {CLOCK}, room AS MATERIALIZED (SELECT {room} AS free),
     ring (tenant_id, lap, turn) AS (

@@ -1,4 +1,4 @@
-"""What every worker opens first: its database and its queue, each woken by the other's commits."""
+"""Worker startup: the database and the task queue, connected by one waker."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -13,7 +13,7 @@ from shared.persistence.database import Database, open_database
 
 @dataclass(frozen=True, slots=True)
 class QueueRuntime:
-    """A database whose commits wake workers, and the queue they claim from."""
+    """A database whose commits wake workers, and the queue that they claim from."""
 
     database: Database
     queue: TaskQueue
@@ -21,11 +21,11 @@ class QueueRuntime:
 
 @asynccontextmanager
 async def open_queue_runtime(settings: PlatformSettings) -> AsyncIterator[QueueRuntime]:
-    """Open both and close them in order.
+    """Open the database and the queue, and close them in reverse order.
 
     Raises:
-        DatabaseUnavailable: no answer.
-        UnsafeRole: row-level security would not bind the role of DATABASE_URL.
+        DatabaseUnavailable: the database does not respond.
+        UnsafeRole: row-level security would not apply to the role in DATABASE_URL.
     """
     async with (
         open_waker(settings.database) as waker,

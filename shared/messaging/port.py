@@ -1,7 +1,7 @@
-"""The work queue as its users see it: what is put in, what a worker holds, what adapters promise.
+"""Task queue interface: tasks, claims, routes, and the protocol that the adapters implement.
 
-A row of ``queue_messages`` is the work; a broker's message is only a hint that it exists. The row
-lives until the transaction that did the work deletes it (``Transaction.finish``).
+A task is a row in ``queue_messages``. A broker message (a "hint") only wakes a worker. The row is
+deleted by the transaction that completes the task (``Transaction.finish``).
 """
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
@@ -31,14 +31,14 @@ __all__ = [
 ]
 
 ATTEMPTS_SPENT = "attempts_spent"
-"""The code with which a row is given up unhandled: its last holder died with it."""
+"""Dead-letter code for a task whose worker died during its last attempt."""
 
 
 class Postpone(Exception):
-    """Not now: the row goes back unharmed and is due again after ``delay``; no attempt counts.
+    """Request to run the task again after ``delay``, without counting an attempt.
 
-    A handler raises it when what it needs is taken or closed for a while. A give-up step raises it
-    when the row must not become a dead letter yet.
+    A handler raises it when a resource is temporarily unavailable. A `GiveUp` callback raises it
+    when the task must not become a dead letter yet.
     """
 
     def __init__(self, delay: timedelta) -> None:
@@ -47,68 +47,68 @@ class Postpone(Exception):
 
 
 Handle = Callable[[Claim], Awaitable[None]]
-"""Does the work and finishes the claim in its own transaction before it returns."""
+"""Task handler. It must finish the claim in its own transaction before it returns."""
 
 GiveUp = Callable[["Transaction", Claim, str], Awaitable[None]]
-"""What follows when a row is given up, in the transaction that makes it a dead letter."""
+"""Callback that runs in the transaction that moves a task to the dead letters."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Route:
-    """How one kind of work is handled."""
+    """Handler and limits for one kind of task."""
 
     handle: Handle
     give_up: GiveUp | None = None
     versions: frozenset[int] = frozenset({1})
-    """Message versions this code understands; others are parked, not dropped."""
+    """Supported message versions. Others become dead letters."""
     deadline: timedelta = timedelta(minutes=5)
-    """Longest time one handling may take; then it is cancelled, which counts as an error."""
+    """Handler timeout. A handler that exceeds it is cancelled, which counts as an error."""
 
 
 class TaskQueue(Protocol):
-    """The consuming side of a queue; both adapters pass one contract suite."""
+    """The consumer side of a task queue. All adapters pass the same contract tests."""
 
     async def claim(
         self, queue: Queue, limit: int, *, wait: timedelta, attempts_below: int | None = None
     ) -> Sequence[Claim]:
-        """Lease up to ``limit`` due rows, fair by tenant, then priority, then age.
+        """Lease up to ``limit`` due rows: round robin by tenant, then by priority, then by age.
 
-        Waits up to ``wait`` for the first. The lease is committed when this returns. Rows whose
-        claim would have ``attempts_below`` attempts or more are passed over.
+        Waits up to ``wait`` for the first row. The lease is committed when this returns. Rows with
+        ``attempts_below`` or more attempts are skipped.
         """
         ...
 
     async def claim_besides(
         self, queue: Queue, tenants: Collection[TenantId], *, attempts_below: int | None = None
     ) -> Sequence[Claim]:
-        """Lease the next due row of a tenant that is none of these, if there is one now."""
+        """Lease the next due row of a tenant that is not in ``tenants``, without waiting."""
         ...
 
     async def renew(self, claims: Sequence[Claim]) -> None:
-        """Extend the leases; those lost meanwhile stay lost."""
+        """Extend the leases. A lease that was lost meanwhile stays lost."""
         ...
 
     async def release(self, claim: Claim, *, delay: timedelta = timedelta(0)) -> None:
-        """Give a row back unharmed, due after ``delay``: attempts begin anew.
+        """Return a row to the queue, due after ``delay``, and reset its attempts.
 
-        When work was added to the row meanwhile, it is due as that work said.
+        If the task was enqueued again meanwhile, that due time applies instead.
         """
         ...
 
     async def retry(self, claim: Claim, *, delay: timedelta) -> None:
-        """Give a row back after an error, not due before ``delay``: its attempts rise by one."""
+        """Return a row after an error, due no earlier than ``delay``, and count an attempt."""
         ...
 
     async def set_aside(self, claim: Claim, *, delay: timedelta) -> None:
-        """Give a row back as it was found, not due before ``delay``: its attempts stay counted."""
+        """Return a row, due no earlier than ``delay``, with its attempts unchanged."""
         ...
 
     async def dead_letter(
         self, claim: Claim, *, code: str, detail: str, give_up: GiveUp | None
     ) -> None:
-        """Move the row to ``dead_letters``, with what follows, in one transaction of its tenant.
+        """Move the row to ``dead_letters`` and run ``give_up``, in one tenant transaction.
 
         Raises:
-            ClaimLost: the row is no longer ours; nothing happened.
+            ClaimLost: the claim is no longer held; nothing was changed.
         """
         ...

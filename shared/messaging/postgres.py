@@ -1,4 +1,4 @@
-"""The task queue that needs nothing but PostgreSQL."""
+"""Task queue on PostgreSQL alone."""
 
 import asyncio
 import random
@@ -12,48 +12,50 @@ from shared.messaging.rows import Picked, QueueRows
 from shared.messaging.waker import PostgresWaker
 
 CONTENTION = timedelta(milliseconds=20)
-"""Longest wait before another look at rows that somebody else is writing to."""
+"""Maximum wait before retrying rows that another transaction has locked."""
 
 
 class PostgresTaskQueue:
-    """Claims due rows in batches; sleeps until the next is due, a wake-up, or the next poll."""
+    """Task queue that claims in batches and sleeps until a due time, a wake-up or the next poll."""
 
     def __init__(self, rows: QueueRows, waker: PostgresWaker, *, poll: timedelta) -> None:
         self._rows = rows
         self._waker = waker
         self._poll = poll
-        self._empty: dict[Queue, tuple[asyncio.Event, float]] = {}
-        """Queues that their last claim emptied: what wakes us since then, and when to look anyway.
-        To look again at once would double the claims of a worker that keeps up."""
+        self._drained: dict[Queue, tuple[asyncio.Event, float]] = {}
+        """Queues drained by their last claim: the wake-up event, and the time of the next poll.
+
+        Querying again at once would double the queries of a worker that keeps up.
+        """
 
     async def claim(
         self, queue: Queue, limit: int, *, wait: timedelta, attempts_below: int | None = None
     ) -> Sequence[Claim]:
         loop = asyncio.get_running_loop()
-        end = loop.time() + wait.total_seconds()
-        if queue in self._empty:
-            woken, until = self._empty.pop(queue)
-            await sleep_until(woken, min(until, end) - loop.time())
+        deadline = loop.time() + wait.total_seconds()
+        if queue in self._drained:
+            woken, until = self._drained.pop(queue)
+            await sleep_until(woken, min(until, deadline) - loop.time())
         else:
-            woken = self._woken(queue)
+            woken = self._wake_up_event(queue)
         while True:
             woken.clear()
-            picked = await self._look(queue, limit, attempts_below)
-            left = end - loop.time()
+            picked = await self._try_claim(queue, limit, attempts_below)
+            remaining = deadline - loop.time()
             if picked.claims and picked.emptied:
-                self._empty[queue] = (woken, loop.time() + self._pause(picked))
-            if picked.claims or left <= 0:
+                self._drained[queue] = (woken, loop.time() + self._sleep_seconds(picked))
+            if picked.claims or remaining <= 0:
                 return picked.claims
-            await sleep_until(woken, min(left, self._pause(picked)))
+            await sleep_until(woken, min(remaining, self._sleep_seconds(picked)))
 
-    def _woken(self, queue: Queue) -> asyncio.Event:
-        """Set when another look may bring something."""
+    def _wake_up_event(self, queue: Queue) -> asyncio.Event:
+        """Return the event that is set when new tasks may be due."""
         return self._waker.subscribe(queue)
 
-    async def _look(self, queue: Queue, limit: int, attempts_below: int | None) -> Picked:
+    async def _try_claim(self, queue: Queue, limit: int, attempts_below: int | None) -> Picked:
         return await self._rows.claim_due(queue, limit, attempts_below)
 
-    def _pause(self, picked: Picked) -> float:
+    def _sleep_seconds(self, picked: Picked) -> float:
         if picked.contended:
             return random.uniform(0, CONTENTION.total_seconds())
         return min(self._poll, picked.next_due or self._poll).total_seconds()

@@ -1,8 +1,8 @@
-"""The queue's own connection: short statements across tenants, past the pool and SQLAlchemy.
+"""Dedicated asyncpg connection for short cross-tenant queue statements, outside the pool.
 
-Each is a transaction of its own and one round trip, and none waits for the disk. The role can stay
-for as long as the connection lives, as nobody else ever gets it. One waits for the other, so none
-of them may wait for a lock.
+Each statement is one transaction and one round trip, with asynchronous commit. The connection is
+not shared, so it can keep its role. Statements run one at a time, so none of them may wait for a
+lock.
 """
 
 import asyncio
@@ -17,34 +17,33 @@ from shared.persistence.database import Database, DatabaseUnavailable, SystemRol
 from shared.persistence.driver.connection import DRIVER_ERRORS
 from shared.persistence.driver.prepared import Prepared
 
-_PATIENCE_SECONDS = 10.0
+_TIMEOUT_SECONDS = 10.0
 
 
 class QueueConnection:
-    """A connection that is opened when it is needed, again when it broke, and closed with the
-    database's pool."""
+    """A connection that opens lazily, reopens after a failure, and closes with the pool."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
-        self._turn = asyncio.Lock()
+        self._lock = asyncio.Lock()
         self._connection: asyncpg.Connection | None = None
         database.closes_with_it(self._close)
 
     async def fetch(self, statement: Prepared, **values: Any) -> Sequence[asyncpg.Record]:
-        """The rows of a statement that is committed when this returns, though not on disk yet.
+        """Run a statement and return its rows. It is committed, but may not be on disk yet.
 
         Raises:
-            DatabaseUnavailable: the server is away; whether it was committed nobody can tell.
+            DatabaseUnavailable: the server is unreachable; the statement may have committed.
         """
         arguments = statement.arguments(values)
-        async with self._turn:
+        async with self._lock:
             try:
                 connection = await self._connect()
                 rows: Sequence[asyncpg.Record] = await connection.fetch(
-                    statement.sql, *arguments, timeout=_PATIENCE_SECONDS
+                    statement.sql, *arguments, timeout=_TIMEOUT_SECONDS
                 )
             except BaseException as error:
-                if self._is_of_no_more_use(error):
+                if self._is_broken(error):
                     self._drop()
                     if isinstance(error, (TimeoutError, *DRIVER_ERRORS)):
                         raise DatabaseUnavailable from error
@@ -55,28 +54,28 @@ class QueueConnection:
         if self._connection is None or self._connection.is_closed():
             settings = {
                 "role": SystemRole.RELAY.value,
-                # an empty queue makes a plan that reads the whole table; it is kept when rows came
+                # a sequential scan planned on an empty queue would stay cached as it fills
                 "enable_seqscan": "off",
-                # only a plain index scan marks finished rows, so that the next one passes them by
+                # only a plain index scan marks dead entries for later scans to skip
                 "enable_bitmapscan": "off",
-                # these leave little to choose, so nothing is planned anew for its values
+                # with those two settings, replanning per call gains nothing
                 "plan_cache_mode": "force_generic_plan",
-                # a lease that dies with the server has no holder: its row is claimed again, under
-                # another id, and who held it can no longer end it
+                # A lease lost in a server crash is safe: the row is claimed again under a new lease
+                # id, and the old holder can no longer finish it.
                 "synchronous_commit": "off",
             }
             self._connection = await connect(
                 self._database.dsn,
-                timeout=_PATIENCE_SECONDS,
+                timeout=_TIMEOUT_SECONDS,
                 server_settings={"application_name": "queue"},
                 session=settings,
             )
         return self._connection
 
-    def _is_of_no_more_use(self, error: BaseException) -> bool:
-        """Unless the server refused this one statement, and said so."""
-        refused = isinstance(error, asyncpg.PostgresError)
-        return not refused or self._connection is None or self._connection.is_closed()
+    def _is_broken(self, error: BaseException) -> bool:
+        """Return false only if the server rejected the statement and the connection is open."""
+        rejected = isinstance(error, asyncpg.PostgresError)
+        return not rejected or self._connection is None or self._connection.is_closed()
 
     def _drop(self) -> None:
         connection, self._connection = self._connection, None

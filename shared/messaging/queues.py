@@ -1,4 +1,4 @@
-"""Open the task queue that the settings ask for."""
+"""Factory for the configured task queue."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -16,9 +16,9 @@ from shared.persistence.database import Database
 async def open_queue(
     settings: QueueSettings, database: Database, waker: PostgresWaker
 ) -> AsyncIterator[TaskQueue]:
-    """PostgreSQL alone, or with hints over RabbitMQ when RABBITMQ_URL is set.
+    """Open the PostgreSQL queue, or the RabbitMQ one if RABBITMQ_URL is set.
 
-    With RabbitMQ the relay and the sweep of each queue run inside, from the first claim on it.
+    With RabbitMQ, each queue's relay runs in this process from the first claim on that queue.
     """
     if settings.rabbitmq_url is None:
         rows = QueueRows(database, settings.queue_lease_seconds)

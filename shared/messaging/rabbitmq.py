@@ -1,4 +1,4 @@
-"""The task queue whose hints go over RabbitMQ. The rows in PostgreSQL stay the work."""
+"""Task queue that wakes workers through RabbitMQ. PostgreSQL remains the source of truth."""
 
 import asyncio
 import random
@@ -26,10 +26,10 @@ the delay when the message went to a busy worker, or the broker is connected but
 
 
 @dataclass(frozen=True, slots=True)
-class _Line:
+class _Subscription:
     consumer: WakeUpConsumer
     arrived: asyncio.Event
-    """Set with each hint and each wake-up."""
+    """Set when the worker should try to claim."""
     tasks: Sequence[asyncio.Task[None]]
 
 
@@ -65,16 +65,16 @@ class RabbitTaskQueue(PostgresTaskQueue):
         self._window = window
         self._rng = rng or random.Random()
         self._is_broker_first = settings.queue_hint_after_seconds is None
-        self._lines: dict[Queue, _Line] = {}
+        self._subscriptions: dict[Queue, _Subscription] = {}
 
-    def _woken(self, queue: Queue) -> asyncio.Event:
-        return self._line(queue).arrived
+    def _wake_up_event(self, queue: Queue) -> asyncio.Event:
+        return self._subscription(queue).arrived
 
-    async def _look(self, queue: Queue, limit: int, attempts_below: int | None) -> Picked:
-        consumer = self._line(queue).consumer
+    async def _try_claim(self, queue: Queue, limit: int, attempts_below: int | None) -> Picked:
+        consumer = self._subscription(queue).consumer
         if self._settings.queue_hint_after_seconds == timedelta(0):
             return await self._claim_announced(queue, consumer, limit, attempts_below)
-        picked = await super()._look(queue, limit, attempts_below)
+        picked = await super()._try_claim(queue, limit, attempts_below)
         if picked.claims or not picked.contended:
             # A message stands for any row, so one tenant's backlog cannot delay another tenant.
             # Once no due row is left, all buffered messages are stale.
@@ -88,20 +88,22 @@ class RabbitTaskQueue(PostgresTaskQueue):
         self, queue: Queue, consumer: WakeUpConsumer, limit: int, attempts_below: int | None
     ) -> Picked:
         while hints := consumer.take(limit):
-            picked = await self._follow(queue, consumer, hints, attempts_below)
+            picked = await self._claim_named(queue, consumer, hints, attempts_below)
             if picked.claims or picked.contended:
                 return picked
         return Picked((), seen=0, next_due=None)
 
-    async def _follow(
+    async def _claim_named(
         self,
         queue: Queue,
         consumer: WakeUpConsumer,
         hints: Sequence[AbstractIncomingMessage],
         attempts_below: int | None,
     ) -> Picked:
-        """Claim what the hints name. Hints of rows that somebody is writing to, such as the relay
-        that marks them as published, are kept and followed a moment later."""
+        """Claim the rows that the messages name.
+
+        If a row is locked, for example by the relay, keep its message for the next try.
+        """
         named = {hint: row_id(hint.body) for hint in hints}
         ids = [found for found in named.values() if found is not None]
         try:
@@ -110,21 +112,21 @@ class RabbitTaskQueue(PostgresTaskQueue):
             consumer.put_back(hints)
             raise
         claimed = {claim.id for claim in picked.claims}
-        kept = [hint for hint in hints if picked.contended and named[hint] not in claimed]
-        await consumer.acknowledge([hint for hint in hints if hint not in kept])
-        consumer.put_back(kept, last=not claimed)
+        deferred = [hint for hint in hints if picked.contended and named[hint] not in claimed]
+        await consumer.acknowledge([hint for hint in hints if hint not in deferred])
+        consumer.put_back(deferred, last=not claimed)
         return picked
 
-    def _line(self, queue: Queue) -> _Line:
-        if queue not in self._lines:
-            self._lines[queue] = self._open_line(queue)
-        return self._lines[queue]
+    def _subscription(self, queue: Queue) -> _Subscription:
+        if queue not in self._subscriptions:
+            self._subscriptions[queue] = self._subscribe(queue)
+        return self._subscriptions[queue]
 
-    def _open_line(self, queue: Queue) -> _Line:
+    def _subscribe(self, queue: Queue) -> _Subscription:
         assert self._settings.rabbitmq_url is not None
         url = self._settings.rabbitmq_url.get_secret_value()
         name = queue_name(self._settings, queue)
-        # enough in hand to fill every slot twice, and no more: the rest stays fair game for others
+        # enough to fill every slot twice; the rest stays available to other workers
         prefetch = 2 * self._settings.worker_concurrency
         notified = self._waker.subscribe(queue)
         arrived = asyncio.Event() if self._is_broker_first else notified
@@ -144,11 +146,13 @@ class RabbitTaskQueue(PostgresTaskQueue):
         running = [consumer.run(), relay.run()]
         if self._is_broker_first:
             running.append(_forward_notifications(notified, arrived, consumer))
-        return _Line(consumer, arrived, [asyncio.create_task(each) for each in running])
+        return _Subscription(consumer, arrived, [asyncio.create_task(each) for each in running])
 
     async def close(self) -> None:
-        """End relays and consumers; hints in hand go back to the broker."""
-        await cancel_and_wait(task for line in self._lines.values() for task in line.tasks)
+        """Stop the relays and consumers. Unacknowledged messages return to the broker."""
+        await cancel_and_wait(
+            task for subscription in self._subscriptions.values() for task in subscription.tasks
+        )
 
 
 async def _forward_notifications(
@@ -167,7 +171,7 @@ async def _forward_notifications(
 async def open_rabbit_queue(
     settings: QueueSettings, database: Database, waker: PostgresWaker, *, window: int = WINDOW
 ) -> AsyncIterator[RabbitTaskQueue]:
-    """The broker need not be there: connections are kept in the background."""
+    """Open the queue without waiting for the broker. Connections are made in the background."""
     queue = RabbitTaskQueue(settings, database, waker, window=window)
     try:
         yield queue

@@ -1,10 +1,10 @@
-"""The relay: gives the broker hints of rows that are due, and again when the broker lost them.
+"""Outbox relay: publishes a wake-up message (a "hint") to RabbitMQ for each due task.
 
-Before it publishes, a relay reserves the rows: ``published_at`` is set and ``lease_until`` runs,
-but no ``lease_id`` is given, so that a hint which is quicker than the relay's own mark may already
-be followed. (Of a dead holder's lease an attempt remains.) The broker's confirm turns the
-reservation into the mark; a refusal takes both away; a relay that dies leaves a reservation that
-runs out. Any number of relays may run.
+Before publishing, the relay reserves the rows: it sets ``published_at`` and ``lease_until`` but no
+``lease_id``, so a worker can already claim them. (Replacing an expired lease counts an attempt.)
+The broker's confirm clears ``lease_until``; a failed publish clears both columns; the reservation
+of a relay that died expires. A periodic sweep republishes messages that the broker lost. Any number
+of relays may run.
 """
 
 import asyncio
@@ -37,23 +37,26 @@ from shared.messaging.waker import PostgresWaker
 from shared.persistence.database import Database, SystemRole, system_transaction
 
 WINDOW = 1000
-"""Most hints of one queue that are published and not claimed: what comes later is picked later,
-by then in fair order."""
+"""Maximum number of published, unclaimed tasks per queue.
 
-_BATCH = 200
+The rest is published later, in fair order.
+"""
+
+_BATCH_SIZE = 200
 _RESERVATION = timedelta(seconds=10)
-"""Twice as long as a publish may take."""
-_FOLLOWED = 0.05
-"""Seconds that the quickest workers get to follow a hint before the relay marks what is left: both
-write to the same row, and who comes second would look again later."""
-_AHEAD_SECONDS = 0.25
-"""Between two looks at what is planned one rung ahead; a look covers half a second."""
+"""Twice the publish timeout."""
+_CONFIRM_DELAY_SECONDS = 0.05
+"""Wait before marking rows as confirmed, so that the update does not contend with workers that are
+claiming them.
+"""
+_DELAYED_SCAN_SECONDS = 0.25
+"""Interval between scans for delayed tasks. Each scan covers half a second."""
 _SETTLED = timedelta(seconds=1)
-"""A hint younger than this may still be on its way to the broker's count."""
-_LATER = 0.005
-"""Seconds by which the database's clock may be behind the loop's."""
-_FULL = 0.1
-"""Seconds between two looks at a window that is full."""
+"""A message younger than this may be missing from the broker's count."""
+_CLOCK_SKEW_SECONDS = 0.005
+"""Allowance for the database clock running behind the event loop's."""
+_FULL_WINDOW_SECONDS = 0.1
+"""Poll interval while the window is full."""
 
 HINTS = Counter("queue_hints", "Hints given to the broker", ["queue", "outcome"])
 log = structlog.get_logger()
@@ -66,7 +69,7 @@ _PUBLISHED = """
     FROM queue_messages
     WHERE queue = :queue AND published_at IS NOT NULL AND published_at >= available_at
 """
-_ROOM = f"(SELECT greatest(0, least(:batch, :window - count(*))) {_PUBLISHED})"
+_WINDOW_CAPACITY = f"(SELECT greatest(0, least(:batch, :window - count(*))) {_PUBLISHED})"
 _COUNT_SETTLED = text(
     f"""
     SELECT count(*) {_PUBLISHED}
@@ -83,7 +86,7 @@ _RESERVE = """
 """
 _RESERVE_DUE = text(
     f"""
-    {fair_pick(free=UNTOUCHED, which=_UNPUBLISHED, room=_ROOM)}, reserved AS ({_RESERVE})
+    {fair_pick(free=UNTOUCHED, which=_UNPUBLISHED, room=_WINDOW_CAPACITY)}, reserved AS ({_RESERVE})
     SELECT r.*, (SELECT free FROM room) AS room, (SELECT count(*) FROM candidates) AS seen,
            {NEXT_DUE} AS next_due
     FROM (VALUES (1)) one LEFT JOIN reserved r ON true
@@ -106,7 +109,7 @@ _CONFIRM = text(f"UPDATE queue_messages SET lease_until = NULL WHERE {_RESERVED}
 _WITHDRAW = text(
     f"UPDATE queue_messages SET lease_until = NULL, published_at = NULL WHERE {_RESERVED}"  # noqa: S608
 )
-_AHEAD = text(
+_MARK_DELAYED = text(
     """
     UPDATE queue_messages q SET published_at = platform_now()
     WHERE q.id IN (
@@ -118,8 +121,11 @@ _AHEAD = text(
     RETURNING q.id, q.tenant_id, q.kind, q.available_at - q.published_at AS delay
     """
 )
-"""Rows just planned one rung ahead. Marked before they are due, so they do not count as published
-when they are."""
+"""Marks rows whose remaining delay has just reached a tier.
+
+Their ``published_at`` precedes their due time, so they are published again if they are still
+unclaimed when due.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,12 +133,14 @@ class _Reserved:
     hints: Sequence[WakeUpMessage]
     until: datetime | None
     pause: float = 0
-    """Seconds after which another look is worth it."""
+    """Seconds to wait before reserving again."""
 
 
 class Relay:
-    """Publishes the hints of one queue: of the rows that nobody took for ``after`` since they were
-    due."""
+    """Relay for one queue.
+
+    It announces the tasks that are still unclaimed ``after`` their due time.
+    """
 
     def __init__(
         self,
@@ -161,23 +169,23 @@ class Relay:
         self._served = UUID(int=0)
 
     async def run(self) -> None:
-        """Relay and sweep, until cancelled."""
+        """Publish and sweep until cancelled."""
         await maintain_session(self._session, name=f"relay of {self._name}", rng=self._rng)
 
     async def _session(self) -> None:
-        """A refused publish ends it: the next session declares what may be missing."""
+        """Run until a publish fails. The next session declares any missing queue."""
         async with connect(self._url) as connection:
             channel = await connection.channel(on_return_raises=True)
             await self.sweep(channel)
-            works = [
+            loops = [
                 self.keep_relaying(channel),
-                # A deleted queue is left to the next session. Were it back at once, RabbitMQ 3.10
-                # would tell its consumers nothing, and count them, though no work reaches them.
+                # Leave a deleted queue to the next session. If it is recreated at once, RabbitMQ
+                # 3.10 does not cancel its consumers: it counts them but delivers nothing.
                 _every(self._sweep.total_seconds(), lambda: self.sweep(channel, passive=True)),
             ]
-            if not self._after:  # else it would come before anybody needs it
-                works.append(_every(_AHEAD_SECONDS, lambda: self.hint_ahead(channel)))
-            running = [asyncio.create_task(work) for work in works]
+            if not self._after:  # otherwise only overdue tasks are announced
+                loops.append(_every(_DELAYED_SCAN_SECONDS, lambda: self.hint_ahead(channel)))
+            running = [asyncio.create_task(work) for work in loops]
             try:
                 ended, _ = await asyncio.wait(running, return_when="FIRST_COMPLETED")
                 await next(iter(ended))
@@ -185,7 +193,7 @@ class Relay:
                 await cancel_and_wait(running)
 
     async def keep_relaying(self, channel: AbstractChannel) -> None:
-        """Reserve the next hints while the broker still confirms the last ones."""
+        """Publish continuously, reserving the next batch while the last awaits its confirms."""
         woken = self._waker.subscribe(self._queue)
         publishing: list[asyncio.Task[None]] = []
         try:
@@ -200,13 +208,13 @@ class Relay:
                         asyncio.create_task(self._publish_next(channel, reserved, woken))
                     )
                 await sleep_until(woken, reserved.pause)
-                if self._after:  # meanwhile whoever is free takes it without us
-                    await asyncio.sleep(self._after.total_seconds() + _LATER)
+                if self._after:  # let idle workers claim the task first
+                    await asyncio.sleep(self._after.total_seconds() + _CLOCK_SKEW_SECONDS)
         finally:
-            if publishing:  # they give back what the broker did not take
+            if publishing:  # let them withdraw their unconfirmed reservations
                 await asyncio.wait(publishing, timeout=BROKER_TIMEOUT_SECONDS)
             await cancel_and_wait(publishing)
-            await asyncio.gather(*publishing, return_exceptions=True)  # each has said so itself
+            await asyncio.gather(*publishing, return_exceptions=True)  # failures are already logged
 
     async def _publish_next(
         self, channel: AbstractChannel, reserved: _Reserved, woken: asyncio.Event
@@ -214,26 +222,26 @@ class Relay:
         try:
             await self._publish(channel, reserved, "published")
         except Exception:
-            woken.set()  # whoever reserves shall hear of it now
+            woken.set()  # wake the loop, which raises the error
             raise
 
     async def relay(self, channel: AbstractChannel) -> float:
-        """Publish the hints whose turn it is; answer after how many seconds to look again.
+        """Publish one batch and return the seconds to wait before the next.
 
         Raises:
-            PublishError: the broker has no such queue; the rows are due as before.
+            PublishError: the queue does not exist; the rows stay due.
         """
         reserved = await self._reserve()
         await self._publish(channel, reserved, "published")
         return reserved.pause
 
     async def _reserve(self) -> _Reserved:
-        """Take what fits into the window, fair over the tenants."""
-        # two relays together keep one window
+        """Reserve as many due rows as fit into the window, round robin by tenant."""
+        # the lock makes concurrent relays share one window
         lock = f"SELECT pg_advisory_xact_lock(hashtext('queue window'), hashtext('{self._queue}'))"
         parameters = {
             "queue": self._queue.value,
-            "batch": _BATCH,
+            "batch": _BATCH_SIZE,
             "window": self._window,
             "served": self._served,
             "reservation": _RESERVATION,
@@ -242,21 +250,21 @@ class Relay:
         async with system_transaction(self._database, SystemRole.RELAY, lock) as connection:
             rows = (await connection.execute(_RESERVE_DUE, parameters)).all()
         if rows[0].room == 0:
-            return _Reserved((), None, _FULL)
+            return _Reserved((), None, _FULL_WINDOW_SECONDS)
         found = [row for row in rows if row.id is not None]
         if not found:
             contended = rows[0].seen > 0
-            longest = _FULL if contended else self._poll.total_seconds()
-            pause = min(longest, (rows[0].next_due or self._poll).total_seconds())
+            max_pause = _FULL_WINDOW_SECONDS if contended else self._poll.total_seconds()
+            pause = min(max_pause, (rows[0].next_due or self._poll).total_seconds())
             return _Reserved((), None, pause)
         self._served = found[-1].tenant_id
         return _Reserved([_hint(row) for row in found], found[0].lease_until)
 
     async def sweep(self, channel: AbstractChannel, *, passive: bool = False) -> None:
-        """Give the broker again what it should hold and does not, the oldest first.
+        """Republish messages that the broker lost, oldest first.
 
-        Queues are declared as by `declare`. The broker's count leaves out what consumers have in
-        hand, so some hints are doubled; no more than fill up its count, hence not more each time.
+        Also declares the queues (see `declare`). The broker's count excludes unacknowledged
+        messages, so some are duplicated. Duplicates raise the count, so they do not pile up.
         """
         declared = (await declare(channel, self._name, passive=passive)).declaration_result
         ready = declared.message_count or 0
@@ -265,7 +273,7 @@ class Relay:
             settled = (await connection.execute(_COUNT_SETTLED, parameters)).scalar_one()
         missing = settled - ready
         while missing > 0:
-            limit = {"limit": min(_BATCH, missing), "reservation": _RESERVATION}
+            limit = {"limit": min(_BATCH_SIZE, missing), "reservation": _RESERVATION}
             async with system_transaction(self._database, SystemRole.RELAY) as connection:
                 rows = (await connection.execute(_RESERVE_AGAIN, parameters | limit)).all()
             if not rows:
@@ -276,17 +284,17 @@ class Relay:
             missing -= len(rows)
 
     async def _publish(self, channel: AbstractChannel, reserved: _Reserved, outcome: str) -> None:
-        """Publish and mark what was confirmed; give back the rest and raise why it failed."""
+        """Publish, mark the confirmed rows, withdraw the others, and raise the first failure."""
         hints = reserved.hints
-        ends = await asyncio.gather(
+        results = await asyncio.gather(
             *(self._send(channel, hint, self._name) for hint in hints), return_exceptions=True
         )
         failed = {
-            hint.id: error for hint, error in zip(hints, ends, strict=True) if error is not None
+            hint.id: error for hint, error in zip(hints, results, strict=True) if error is not None
         }
         await self._mark(_WITHDRAW, list(failed), reserved.until)
         if len(failed) < len(hints):
-            await asyncio.sleep(_FOLLOWED)
+            await asyncio.sleep(_CONFIRM_DELAY_SECONDS)
         confirmed = [hint.id for hint in hints if hint.id not in failed]
         await self._mark(_CONFIRM, confirmed, reserved.until)
         HINTS.labels(self._queue.value, outcome).inc(len(confirmed))
@@ -302,10 +310,14 @@ class Relay:
                 await connection.execute(statement, {"ids": ids, "reserved_until": until})
 
     async def hint_ahead(self, channel: AbstractChannel) -> None:
-        """Send the hints of rows planned one rung ahead up the ladder. Losing one is harmless."""
-        parameters = {"queue": self._queue.value, "rungs": list(DELAY_TIERS), "limit": _BATCH}
+        """Publish the messages of delayed tasks to the TTL queues.
+
+        Each message expires at its task's due time, and the dead-letter exchange routes it to the
+        work queue. Losing one is harmless.
+        """
+        parameters = {"queue": self._queue.value, "rungs": list(DELAY_TIERS), "limit": _BATCH_SIZE}
         async with system_transaction(self._database, SystemRole.RELAY) as connection:
-            rows = (await connection.execute(_AHEAD, parameters)).all()
+            rows = (await connection.execute(_MARK_DELAYED, parameters)).all()
         sends = [
             self._send(
                 channel,

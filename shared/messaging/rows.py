@@ -1,7 +1,7 @@
-"""The SQL on ``queue_messages`` that claims rows and gives them back, whoever carries the hints.
+"""SQL that claims, renews and releases rows of ``queue_messages``, used by both queue adapters.
 
-Leases and due times are set and judged by the database's clock. A lease that ran out was held by
-somebody dead: whoever claims the row next finds one attempt more.
+Leases and due times use the database clock. An expired lease means that its worker died, so the
+next claim counts an attempt.
 """
 
 from collections import Counter
@@ -35,7 +35,7 @@ _LEASE = """
     RETURNING q.*, l.turn, l.tenant_rank,
               EXISTS (SELECT FROM tenants t WHERE t.id = q.tenant_id) AS tenant_known
 """
-_ANSWER = f"""
+_SELECT_RESULT = f"""
     SELECT c.*, (SELECT now FROM clock) - c.available_at AS waited,
            (SELECT now FROM clock) - c.created_at AS age,
            (SELECT count(*) FROM candidates) AS seen, {NEXT_DUE} AS next_due
@@ -43,35 +43,36 @@ _ANSWER = f"""
     ORDER BY c.tenant_rank, c.turn, c.id
 """  # noqa: S608 - constants
 
-_FEWER = """
+_BELOW_ATTEMPT_LIMIT = """
     (CAST(:below AS integer) IS NULL
      OR q.attempts + CASE WHEN q.lease_id IS NULL THEN 0 ELSE 1 END < :below)
 """
-"""Passes over what has failed too often for the company it would be in."""
+"""Skips rows with ``:below`` or more attempts."""
 
-_OTHERS = "r.tenant_id <> ALL(CAST(:besides AS uuid[]))"
+_OTHER_TENANTS = "r.tenant_id <> ALL(CAST(:besides AS uuid[]))"
 
 CLAIM_DUE = Prepared(
-    f"{fair_pick(free=UNHELD, which=_FEWER, whose=_OTHERS)}, claimed AS ({_LEASE}) {_ANSWER}"
+    f"{fair_pick(free=UNHELD, which=_BELOW_ATTEMPT_LIMIT, whose=_OTHER_TENANTS)},"
+    f" claimed AS ({_LEASE}) {_SELECT_RESULT}"
 )
 
-_HAS_TIME = f"""
+_CLAIMABLE = f"""
     q.queue = :queue AND q.available_at <= (SELECT now FROM clock)
-    AND {UNHELD} AND {_FEWER}
+    AND {UNHELD} AND {_BELOW_ATTEMPT_LIMIT}
 """  # noqa: S608 - constants
 
 
 def _claiming(candidates: str, *, only_if: str = "true") -> Prepared:
-    """Leases the ``candidates (place, turn, tenant_rank)`` that nobody else is writing to."""
+    """Build a statement that leases the unlocked ``candidates (place, turn, tenant_rank)``."""
     return Prepared(
         f"""
         WITH {CLOCK}, candidates AS MATERIALIZED ({candidates}),
         locked AS MATERIALIZED (
             SELECT c.place, c.turn, c.tenant_rank FROM candidates c
             JOIN queue_messages q ON q.ctid = c.place
-            WHERE {_HAS_TIME} AND {only_if}
+            WHERE {_CLAIMABLE} AND {only_if}
             FOR UPDATE OF q SKIP LOCKED
-        ), claimed AS ({_LEASE}) {_ANSWER}
+        ), claimed AS ({_LEASE}) {_SELECT_RESULT}
         """  # noqa: S608 - constants
     )
 
@@ -81,21 +82,23 @@ CLAIM_NAMED = _claiming(
     SELECT q.ctid AS place, named.turn, 1 AS tenant_rank
     FROM unnest(CAST(:ids AS uuid[])) WITH ORDINALITY AS named (id, turn)
     JOIN queue_messages q ON q.id = named.id
-    WHERE {_HAS_TIME} AND {DUE}
+    WHERE {_CLAIMABLE} AND {DUE}
     """  # noqa: S608 - constants
 )
-"""By hints."""
+"""Claims the rows that wake-up messages name."""
 
 CLAIM_ALL = _claiming(
     f"""
     SELECT q.ctid AS place, q.available_at AS turn, -q.priority AS tenant_rank
-    FROM queue_messages q WHERE {_HAS_TIME} AND {DUE}
+    FROM queue_messages q WHERE {_CLAIMABLE} AND {DUE}
     ORDER BY q.available_at LIMIT CAST(:limit AS integer) + 1
     """,  # noqa: S608 - constants
     only_if="(SELECT count(*) FROM candidates) <= :limit",
 )
-"""All that is due, or nothing. Where all fits there is nothing to be fair about, and the walk over
-the tenants is spared."""
+"""Claims all due rows, or none if they exceed the limit.
+
+When all fit, fairness does not matter and the scan over tenants is skipped.
+"""
 
 _RENEW = Prepared(
     """
@@ -124,7 +127,7 @@ _RETRY = text(
     WHERE id = :id AND lease_id = :lease_id
     """
 )
-_BURY = text(
+_MOVE_TO_DEAD_LETTERS = text(
     """
     WITH gone AS (
         DELETE FROM queue_messages WHERE id = :id AND lease_id = :lease_id RETURNING *
@@ -139,32 +142,33 @@ _BURY = text(
 
 @dataclass(frozen=True, slots=True)
 class Picked:
-    """What one look at the queue brought."""
+    """Result of one claim query."""
 
     claims: Sequence[Claim]
     seen: int
-    """How many due rows were looked at."""
+    """Number of due rows that the query saw."""
     next_due: timedelta | None
-    """How long until the next row falls due; ``None``: nothing is planned."""
+    """Time until the next row is due, or ``None`` if none is scheduled."""
     emptied: bool = False
-    """The claims are all that was due: another look would bring nothing before a wake-up."""
+    """True if every due row was claimed, so there is no need to query before a wake-up."""
 
     @property
     def contended(self) -> bool:
-        """Due rows were seen that we did not get: another look may bring more."""
+        """True if some due rows were seen but not claimed, so another query may get more."""
         return self.seen > len(self.claims)
 
 
 class QueueRows:
-    """Claims on rows, each in a short transaction of its own."""
+    """Operations on queue rows, each in its own short transaction."""
 
     def __init__(self, database: Database, lease: timedelta) -> None:
         self._database = database
-        self._lane = QueueConnection(database)
+        self._connection = QueueConnection(database)
         self._lease = lease
-        self._served: dict[Queue, UUID] = {}
-        self._behind: set[Queue] = set()
-        """Queues that had more due rows than we had places, and that we have not emptied since."""
+        self._last_tenant: dict[Queue, UUID] = {}
+        self._backlogged: set[Queue] = set()
+        """Queues with a backlog: more rows were due than the limit, and they are not drained yet.
+        """
 
     async def claim_due(
         self,
@@ -173,16 +177,18 @@ class QueueRows:
         attempts_below: int | None = None,
         besides: Collection[TenantId] = (),
     ) -> Picked:
-        """Lease the due rows whose turn it is, but none of the tenants ``besides`` whom it looks;
-        the lease is committed when this returns."""
-        if queue not in self._behind and attempts_below is None and not besides:
+        """Lease due rows in fair order, except those of the tenants in ``besides``.
+
+        The lease is committed when this returns.
+        """
+        if queue not in self._backlogged and attempts_below is None and not besides:
             picked = await self._claim(CLAIM_ALL, queue, limit=limit, below=None)
             if picked.seen <= limit:
                 return replace(picked, emptied=not picked.contended)
-            self._behind.add(queue)
+            self._backlogged.add(queue)
         picked = await self._claim_fairly(queue, limit, attempts_below, besides)
         if picked.emptied:
-            self._behind.discard(queue)
+            self._backlogged.discard(queue)
         return picked
 
     async def _claim_fairly(
@@ -192,48 +198,53 @@ class QueueRows:
             CLAIM_DUE,
             queue,
             limit=limit,
-            served=self._served.get(queue, UUID(int=0)),
+            served=self._last_tenant.get(queue, UUID(int=0)),
             below=attempts_below,
             besides=list(besides),
         )
         if picked.contended or attempts_below is not None or besides:
             return picked
         shares = Counter(claim.tenant_id for claim in picked.claims).values()
-        # only who got a full share of the limit may have been cut short
+        # only a tenant that got its full share can have rows left
         return replace(picked, emptied=max(shares, default=0) * len(shares) < limit)
 
     async def claim_named(
         self, queue: Queue, ids: Sequence[UUID], attempts_below: int | None = None
     ) -> Picked:
-        """Lease those of the named rows that are there, due and free. It is ``contended`` when one
-        of them is, and somebody was writing to it."""
+        """Lease the given rows if they are due and free.
+
+        A locked one makes the result ``contended``.
+        """
         return await self._claim(CLAIM_NAMED, queue, ids=list(ids), below=attempts_below)
 
     async def _claim(self, statement: Prepared, queue: Queue, **parameters: Any) -> Picked:
         lease = {"queue": queue.value, "lease_id": new_id(), "lease": self._lease}
-        rows = await self._lane.fetch(statement, **lease, **parameters)
+        rows = await self._connection.fetch(statement, **lease, **parameters)
         leased = [row for row in rows if row["id"] is not None]
         for row in leased:
             if not row["tenant_known"]:
-                await self._park(row)
+                await self._dead_letter_orphan(row)
         if leased:
-            self._served[queue] = leased[-1]["tenant_id"]
+            self._last_tenant[queue] = leased[-1]["tenant_id"]
         claims = [_claim(queue, row) for row in leased if row["tenant_known"]]
         return Picked(claims, rows[0]["seen"], rows[0]["next_due"])
 
-    async def _park(self, row: Record) -> None:
+    async def _dead_letter_orphan(self, row: Record) -> None:
         detail = "The tenant of this work no longer exists."
         mine = {"id": row["id"], "lease_id": row["lease_id"]}
         async with system_transaction(self._database, SystemRole.RELAY) as connection:
-            await _bury(connection, code="tenant_gone", detail=detail, **mine)
-        gone = {"tenant_id": str(row["tenant_id"]), "kind": row["kind"]}
-        log.warning("task_parked", code="tenant_gone", **gone)
+            await _move_to_dead_letters(connection, code="tenant_gone", detail=detail, **mine)
+        log_fields = {"tenant_id": str(row["tenant_id"]), "kind": row["kind"]}
+        log.warning("task_parked", code="tenant_gone", **log_fields)
 
     async def renew(self, claims: Sequence[Claim]) -> None:
-        """Extend the leases. A row that is locked right now is being finished, or has its turn
-        with the next renewal: waiting for several locks at once would invite deadlocks."""
+        """Extend the leases.
+
+        Locked rows are skipped, because waiting for several locks could deadlock; they are being
+        finished, or the next renewal extends them.
+        """
         if claims:
-            await self._lane.fetch(
+            await self._connection.fetch(
                 _RENEW,
                 ids=[claim.id for claim in claims],
                 leases=[claim.lease_id for claim in claims],
@@ -241,26 +252,30 @@ class QueueRows:
             )
 
     async def release(self, claim: Claim, delay: timedelta) -> None:
-        await self._write(_RELEASE, generation=claim.generation, delay=delay, **_mine(claim))
+        await self._write(
+            _RELEASE, generation=claim.generation, delay=delay, **_lease_params(claim)
+        )
         self._database.waker.wake(claim.queue)
 
     async def retry(self, claim: Claim, delay: timedelta) -> None:
-        await self._write(_RETRY, counts=1, delay=delay, **_mine(claim))
+        await self._write(_RETRY, counts=1, delay=delay, **_lease_params(claim))
         self._database.waker.wake(claim.queue)
 
     async def set_aside(self, claim: Claim, delay: timedelta) -> None:
-        await self._write(_RETRY, counts=0, delay=delay, **_mine(claim))
+        await self._write(_RETRY, counts=0, delay=delay, **_lease_params(claim))
         self._database.waker.wake(claim.queue)
 
     async def dead_letter(
         self, claim: Claim, code: str, detail: str, give_up: GiveUp | None
     ) -> None:
         async with Transaction(self._database, claim.tenant_id) as tx:
-            if not await _bury(tx.connection, code=code, detail=detail, **_mine(claim)):
+            if not await _move_to_dead_letters(
+                tx.connection, code=code, detail=detail, **_lease_params(claim)
+            ):
                 raise ClaimLost
             if give_up is not None:
                 await give_up(tx, claim, code)
-            tx.will_wake(claim.queue)  # what stood behind it in its order is free now
+            tx.will_wake(claim.queue)  # the next row with its ordering key is claimable now
             await tx.commit()
 
     async def _write(self, statement: Any, **parameters: Any) -> None:
@@ -268,12 +283,12 @@ class QueueRows:
             await connection.execute(statement, parameters)
 
 
-async def _bury(connection: AsyncConnection, **parameters: Any) -> bool:
-    buried = await connection.execute(_BURY, parameters | {"letter": new_id()})
-    return buried.rowcount == 1
+async def _move_to_dead_letters(connection: AsyncConnection, **parameters: Any) -> bool:
+    moved = await connection.execute(_MOVE_TO_DEAD_LETTERS, parameters | {"letter": new_id()})
+    return moved.rowcount == 1
 
 
-def _mine(claim: Claim) -> dict[str, UUID]:
+def _lease_params(claim: Claim) -> dict[str, UUID]:
     return {"id": claim.id, "lease_id": claim.lease_id}
 
 

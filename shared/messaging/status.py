@@ -1,4 +1,4 @@
-"""How full the queues are, for the operator: counts over all tenants, and nothing of anybody's."""
+"""Queue statistics for the operator: counts across all tenants, without tenant data."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -11,22 +11,22 @@ from shared.persistence.database import Database, SystemRole, system_transaction
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class QueueStatus:
-    """One kind of work in one queue."""
+    """Counts for one kind of task in one queue."""
 
     queue: str
     kind: str
     waiting: int
-    """Due, and in nobody's hands."""
+    """Due and not leased."""
     planned: int
     """Not due yet."""
     leased: int
-    """In a worker's hands."""
+    """Leased by a worker or reserved by a relay."""
     failing: int
-    """Of all these, how many have ended in an error or with a dead worker."""
+    """Tasks in any of those states with at least one failed attempt."""
     oldest_due: timedelta | None
-    """How long the work that waits longest has been due."""
+    """Time that the oldest waiting task has been due."""
     dead: int
-    """Dead letters that nobody has put back."""
+    """Dead letters that have not been redriven."""
 
 
 _STATUS = text(
@@ -56,6 +56,6 @@ _STATUS = text(
 
 
 async def queue_status(database: Database) -> Sequence[QueueStatus]:
-    """Every kind that has work or dead letters."""
+    """Return the counts for every kind that has tasks or dead letters."""
     async with system_transaction(database, SystemRole.OPERATOR) as connection:
         return [QueueStatus(**row._mapping) for row in await connection.execute(_STATUS)]

@@ -1,8 +1,8 @@
-"""What we keep in RabbitMQ: names, arguments, and the hint itself.
+"""RabbitMQ topology: queue names, queue arguments and the wake-up message.
 
-Each work queue is a durable quorum queue with a delivery limit; what exceeds it goes to a bounded
-queue for people to look at. Five delay queues hold hints back for one rung of the ladder each. All
-of it may be deleted at any time: the rows in PostgreSQL are the work.
+Each work queue is a durable quorum queue with a delivery limit and a bounded dead-letter queue for
+inspection. Five TTL queues, one per delay tier, dead-letter into the work queue. All of them may be
+deleted at any time, because the tasks are in PostgreSQL.
 """
 
 from collections.abc import Sequence
@@ -20,16 +20,19 @@ from shared.messaging.delays import DELAY_TIERS
 from shared.messaging.port import Queue
 
 DELIVERY_LIMIT = 20
-"""Explicit, because brokers before 4.0 have none. A hint comes back only when a consumer's
-connection dies with it in hand; a row's own attempts are counted in the row."""
+"""Set explicitly because RabbitMQ before 4.0 has no default.
 
-_DEAD_LETTERS_KEPT = 10_000
+A message is redelivered only when a consumer disconnects without acknowledging it. A task's
+attempts are counted in its row.
+"""
+
+_MAX_DEAD_LETTERS = 10_000
 BROKER_TIMEOUT_SECONDS = 5.0
-"""Longest wait for any answer of the broker."""
+"""Timeout for every broker operation."""
 
 
 def queue_name(settings: QueueSettings, queue: Queue) -> str:
-    """What the broker calls this queue."""
+    """Return the queue's name in RabbitMQ."""
     return {
         Queue.AI_TASKS: settings.rabbitmq_task_queue,
         Queue.CRM_TASKS: settings.rabbitmq_crm_queue,
@@ -46,33 +49,37 @@ def delay_queue_name(name: str, step: timedelta) -> str:
 
 
 def all_names(settings: QueueSettings) -> Sequence[str]:
-    """Every queue that these settings can bring into being."""
+    """Return the name of every RabbitMQ queue that these settings can create."""
     names = [queue_name(settings, queue) for queue in Queue]
     delays = [delay_queue_name(name, step) for name in names for step in DELAY_TIERS]
     return [*names, *(dead_letter_queue_name(name) for name in names), *delays]
 
 
 async def declare(channel: AbstractChannel, name: str, *, passive: bool = False) -> AbstractQueue:
-    """Make the work queue and those around it, or find them as they should be.
+    """Declare a work queue with its dead-letter and delay queues. Idempotent.
 
-    ``passive``: a work queue that is missing is not made, but closes the channel.
+    With ``passive``, a missing work queue is not created, and the broker closes the channel.
     """
-    bounded: HeadersType = {"x-max-length": _DEAD_LETTERS_KEPT, "x-overflow": "drop-head"}
-    await _quorum(channel, dead_letter_queue_name(name), bounded)
+    bounded: HeadersType = {"x-max-length": _MAX_DEAD_LETTERS, "x-overflow": "drop-head"}
+    await _declare_quorum(channel, dead_letter_queue_name(name), bounded)
     for step in DELAY_TIERS:
-        held: HeadersType = {"x-message-ttl": int(step.total_seconds() * 1000)}
-        await _quorum(channel, delay_queue_name(name, step), held | _then(name))
+        ttl: HeadersType = {"x-message-ttl": int(step.total_seconds() * 1000)}
+        await _declare_quorum(channel, delay_queue_name(name, step), ttl | _dead_letter_to(name))
     if passive:
         return await channel.declare_queue(name, passive=True, timeout=BROKER_TIMEOUT_SECONDS)
     limited: HeadersType = {"x-delivery-limit": DELIVERY_LIMIT}
-    return await _quorum(channel, name, limited | _then(dead_letter_queue_name(name)))
+    return await _declare_quorum(
+        channel, name, limited | _dead_letter_to(dead_letter_queue_name(name))
+    )
 
 
-def _then(name: str) -> HeadersType:
+def _dead_letter_to(name: str) -> HeadersType:
     return {"x-dead-letter-exchange": "", "x-dead-letter-routing-key": name}
 
 
-async def _quorum(channel: AbstractChannel, name: str, arguments: HeadersType) -> AbstractQueue:
+async def _declare_quorum(
+    channel: AbstractChannel, name: str, arguments: HeadersType
+) -> AbstractQueue:
     kind: HeadersType = {"x-queue-type": "quorum"}
     return await channel.declare_queue(
         name, durable=True, arguments=kind | arguments, timeout=BROKER_TIMEOUT_SECONDS
@@ -81,7 +88,7 @@ async def _quorum(channel: AbstractChannel, name: str, arguments: HeadersType) -
 
 @dataclass(frozen=True, slots=True)
 class WakeUpMessage:
-    """That a row exists. Losing one, or seeing it twice, changes nothing but the time."""
+    """Message announcing that a task exists. Losing or duplicating it affects only timing."""
 
     kind: str
     tenant_id: TenantId
@@ -100,7 +107,7 @@ class WakeUpMessage:
 
 
 def row_id(body: bytes) -> UUID | None:
-    """The row that a hint names; ``None`` for anything that is not a hint of ours."""
+    """Return the task id in a message, or ``None`` if it is not a wake-up message."""
     try:
         return UUID(orjson.loads(body)["id"])
     except (orjson.JSONDecodeError, KeyError, TypeError, ValueError, AttributeError):

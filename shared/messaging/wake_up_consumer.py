@@ -1,9 +1,8 @@
-"""The consuming end: hints arrive, are held in hand until their rows are claimed, and acknowledged.
+"""RabbitMQ consumer that buffers wake-up messages until the worker has claimed their tasks.
 
-A hint is acknowledged as soon as the claim it led to is committed, or found impossible. From then
-on the row's lease stands for it: were the hint kept until the work is done, a lost connection would
-bring back only hints for rows that are still leased, and long work would run into the broker's
-delivery timeout.
+A message is acknowledged as soon as its claim is committed or turns out to be impossible. From then
+on the row's lease protects the task. Holding the message until the task is done would only
+redeliver messages for leased rows, and long tasks would hit the broker's delivery timeout.
 """
 
 import asyncio
@@ -21,16 +20,15 @@ from shared.messaging.broker import BROKER_ERRORS, SessionLost, connect, maintai
 from shared.messaging.topology import BROKER_TIMEOUT_SECONDS, declare
 
 _CHECK_SECONDS = 3.0
-"""How often we ask the broker whether it still counts us among the queue's consumers."""
+"""Interval for checking that the broker still counts a consumer on the queue."""
 _DELETION_SECONDS = 15.0
-"""The broker itself waits five for the queue's leader before it deletes without."""
+"""Timeout for deleting a queue. The broker itself waits 5 s for the queue's leader."""
 
 log = structlog.get_logger()
 
 
 class WakeUpConsumer:
-    """Holds one consumer on one queue and at most ``prefetch`` hints in hand; sets ``arrived`` with
-    each that comes."""
+    """Consumer that buffers up to ``prefetch`` messages and sets ``arrived`` for each one."""
 
     def __init__(
         self, url: str, name: str, *, prefetch: int, rng: random.Random, arrived: asyncio.Event
@@ -45,17 +43,16 @@ class WakeUpConsumer:
         """True while the broker is known to deliver to this consumer."""
 
     async def run(self) -> None:
-        """Keep consuming, until cancelled."""
+        """Consume until cancelled, reconnecting as needed."""
         await maintain_session(self._session, name=f"hints of {self._name}", rng=self._rng)
 
     def take(self, limit: int | None = None) -> Sequence[AbstractIncomingMessage]:
-        """Up to ``limit`` of the hints in hand, or all."""
+        """Remove and return up to ``limit`` buffered messages, or all of them."""
         count = len(self._hints) if limit is None else min(limit, len(self._hints))
         return [self._hints.popleft() for _ in range(count)]
 
     def put_back(self, hints: Sequence[AbstractIncomingMessage], *, last: bool = False) -> None:
-        """Keep hints that could not be followed now, for the next who takes; or, as the ``last``,
-        for when the others have been followed."""
+        """Return messages to the front of the buffer, or to its end if ``last``."""
         open_hints = [hint for hint in hints if not hint.channel.is_closed]
         if last:
             self._hints.extend(open_hints)
@@ -63,7 +60,7 @@ class WakeUpConsumer:
             self._hints.extendleft(reversed(open_hints))
 
     async def acknowledge(self, hints: Sequence[AbstractIncomingMessage]) -> None:
-        """Let the broker forget them. If it cannot hear us they come again, which is harmless."""
+        """Acknowledge the messages. If that fails they are redelivered, which is harmless."""
         for hint in hints:
             with suppress(*BROKER_ERRORS):
                 await hint.ack()
@@ -83,11 +80,14 @@ class WakeUpConsumer:
                 await self._watch(channel, lost)
             finally:
                 self.is_attached = False
-                self._hints.clear()  # their channel ends, so they come again
+                self._hints.clear()  # the broker redelivers them when the channel closes
 
     async def _attach(self, queue: AbstractQueue) -> None:
-        """Consume; a queue that is there and does not answer is deleted, for the next session to
-        declare anew: a crash can leave a queue without a leader, and then it never gets one."""
+        """Start consuming.
+
+        If the queue does not respond, delete it for the next session to recreate: a crash can leave
+        a quorum queue permanently without a leader.
+        """
         try:
             await queue.consume(self._on_hint, timeout=BROKER_TIMEOUT_SECONDS)
         except TimeoutError:
@@ -96,7 +96,7 @@ class WakeUpConsumer:
         log.info("consumer_attached", queue=self._name)
 
     async def _delete_queue(self) -> None:
-        """Unless others consume it; its hints are given again by the sweep."""
+        """Delete the queue unless it has consumers. The sweep republishes its messages."""
         async with connect(self._url) as connection:
             channel = await connection.channel()
             queue = await channel.declare_queue(
@@ -107,7 +107,7 @@ class WakeUpConsumer:
                 await channel.queue_delete(self._name, timeout=_DELETION_SECONDS)
 
     async def _watch(self, channel: AbstractChannel, lost: asyncio.Event) -> None:
-        """Raise when our consumer is no longer there."""
+        """Raise `SessionLost` when the broker no longer has this consumer."""
         while True:
             await sleep_until(lost, _CHECK_SECONDS)
             if lost.is_set():

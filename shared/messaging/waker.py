@@ -1,7 +1,7 @@
-"""Wake-ups between processes: ``NOTIFY`` after a commit, ``LISTEN`` beside the pool.
+"""Cross-process wake-ups with PostgreSQL ``LISTEN``/``NOTIFY``.
 
-A wake-up carries no work and may be lost: whoever waits for one also looks once a second. So
-nothing here ever blocks or fails the one who wakes.
+A wake-up carries no data and may be lost, because every waiter also polls. Sending one therefore
+never blocks or fails.
 """
 
 import asyncio
@@ -21,108 +21,108 @@ from shared.persistence.database import DatabaseUnavailable
 from shared.persistence.driver.connection import DRIVER_ERRORS
 
 _CHANNEL = "platform_queue"
-_PAUSE = timedelta(milliseconds=4)
-"""Least time between two notifications of one queue."""
-_RECONNECT = timedelta(seconds=1)
-_CHECK = timedelta(seconds=30)
-"""How often a silent connection is asked whether it still lives."""
-_PATIENCE = timedelta(seconds=5)
+_MIN_NOTIFY_INTERVAL = timedelta(milliseconds=4)
+"""Minimum interval between two notifications for one queue."""
+_RECONNECT_DELAY = timedelta(seconds=1)
+_KEEPALIVE_INTERVAL = timedelta(seconds=30)
+"""Interval of the liveness check on an idle connection."""
+_TIMEOUT = timedelta(seconds=5)
 
 log = structlog.get_logger()
 Sleep = Callable[[float], Awaitable[None]]
 
 
 class PostgresWaker:
-    """Sends and receives wake-ups over one raw connection of its own."""
+    """Sender and receiver of wake-ups, on a dedicated connection outside the pool."""
 
     def __init__(self, dsn: str, *, sleep: Sleep = asyncio.sleep) -> None:
         self._dsn = dsn
         self._sleep = sleep
         self._pending: set[Queue] = set()
-        self._wanted = asyncio.Event()
-        self._sleepers: dict[Queue, WeakSet[asyncio.Event]] = {name: WeakSet() for name in Queue}
+        self._has_pending = asyncio.Event()
+        self._waiters: dict[Queue, WeakSet[asyncio.Event]] = {name: WeakSet() for name in Queue}
         self.listening = asyncio.Event()
-        """Set while notifications of other processes arrive."""
+        """Set while the connection is listening."""
 
     def wake(self, queue: Queue) -> None:
-        """Wake whoever waits for this queue, here at once and elsewhere within milliseconds."""
-        self._rouse(queue)
+        """Wake this queue's waiters: in this process at once, in others within milliseconds."""
+        self._wake_local(queue)
         self._pending.add(queue)
-        self._wanted.set()
+        self._has_pending.set()
 
     def subscribe(self, queue: Queue) -> asyncio.Event:
-        """An event of the caller's own, set with each wake-up; forgotten when it is dropped."""
+        """Return a new event that every wake-up sets. It is held by weak reference."""
         event = asyncio.Event()
-        self._sleepers[queue].add(event)
+        self._waiters[queue].add(event)
         return event
 
     async def run(self) -> None:
-        """Keep a connection and carry wake-ups over it, until cancelled."""
+        """Send and receive wake-ups until cancelled, reconnecting as needed."""
         while True:
             try:
-                await self._connected()
+                await self._run_connection()
             except DRIVER_ERRORS as error:
                 log.warning("waker_disconnected", error=type(error).__name__)
             self.listening.clear()
-            await self._sleep(_RECONNECT.total_seconds())
+            await self._sleep(_RECONNECT_DELAY.total_seconds())
 
-    async def _connected(self) -> None:
-        timeout = _PATIENCE.total_seconds()
+    async def _run_connection(self) -> None:
+        timeout = _TIMEOUT.total_seconds()
         connection = await connect(
             self._dsn,
             timeout=timeout,
             command_timeout=timeout,
-            # a notification is a transaction of its own: nobody needs it on disk
+            # each notification is a transaction, and need not be durable
             session={"synchronous_commit": "off"},
         )
         try:
-            connection.add_termination_listener(lambda _: self._wanted.set())
+            connection.add_termination_listener(lambda _: self._has_pending.set())
             await connection.add_listener(_CHANNEL, self._on_notification)
             self.listening.set()
-            for queue in Queue:  # what was said while nobody listened
-                self._rouse(queue)
+            for queue in Queue:  # notifications may have been missed while disconnected
+                self._wake_local(queue)
             while True:
-                await self._carry(connection)
+                await self._send_pending(connection)
         finally:
             connection.terminate()
 
-    async def _carry(self, connection: asyncpg.Connection) -> None:
+    async def _send_pending(self, connection: asyncpg.Connection) -> None:
         try:
-            # not wait_for: until Python 3.12 it forgets a cancellation that meets the event
-            async with asyncio.timeout(_CHECK.total_seconds()):
-                await self._wanted.wait()
+            # not wait_for: before Python 3.12 it can swallow a cancellation
+            async with asyncio.timeout(_KEEPALIVE_INTERVAL.total_seconds()):
+                await self._has_pending.wait()
         except TimeoutError:
             await connection.execute("SELECT 1")
             return
-        self._wanted.clear()
+        self._has_pending.clear()
         queues = list(self._pending)
         self._pending.clear()
         notify = "".join(f"NOTIFY {_CHANNEL}, '{queue.value}';" for queue in queues)
         try:
-            await connection.execute(notify or "SELECT")  # woken for nothing: has it ended?
+            await connection.execute(notify or "SELECT")  # or check that the connection is open
         except BaseException:
             self._pending.update(queues)
-            self._wanted.set()
+            self._has_pending.set()
             raise
-        await self._sleep(_PAUSE.total_seconds())
+        await self._sleep(_MIN_NOTIFY_INTERVAL.total_seconds())
 
     def _on_notification(
         self, connection: asyncpg.Connection, pid: int, channel: str, payload: object
     ) -> None:
-        if connection.is_closed():  # the next one rouses everybody
+        if connection.is_closed():  # the next connection wakes all waiters
             return
-        ours = pid == connection.get_server_pid()  # `wake` has already roused this process
+        ours = pid == connection.get_server_pid()  # `wake` has already woken this process
         if not ours and payload in Queue.__members__.values():
-            self._rouse(Queue(str(payload)))
+            self._wake_local(Queue(str(payload)))
 
-    def _rouse(self, queue: Queue) -> None:
-        for event in self._sleepers[queue]:
+    def _wake_local(self, queue: Queue) -> None:
+        for event in self._waiters[queue]:
             event.set()
 
 
 @asynccontextmanager
 async def open_waker(settings: DatabaseSettings) -> AsyncIterator[PostgresWaker]:
-    """A waker whose connection is kept in the background; opening it never waits for the server.
+    """Open a waker without waiting for the server. It connects in the background.
 
     Raises:
         DatabaseUnavailable: DATABASE_URL is not set.

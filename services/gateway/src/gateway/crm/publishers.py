@@ -1,4 +1,4 @@
-"""How the gateway gives work to the commerce agent."""
+"""Publisher of webhook events to the commerce agent."""
 
 from asyncio import Future
 from collections.abc import Callable
@@ -13,15 +13,15 @@ from shared.inbox import InboxEvent, InboxWriter
 
 @dataclass(frozen=True, slots=True)
 class CRMTaskPublisher:
-    """The inbox under the guide's name: no broker is needed to accept an event."""
+    """Publisher that stores events in the inbox table, so accepting one needs no broker."""
 
     inbox: InboxWriter
 
     def publish_webhook_task(self, event: InboxEvent) -> Future[None]:
-        """Store the event with its work; to be awaited, which ends after the commit.
+        """Store the event for the commerce agent. The future resolves after the commit.
 
         Raises:
-            InboxUnavailable: it is not stored; the sender should try again.
+            InboxUnavailable: the event was not stored; the sender should retry.
         """
         return self.inbox.accept(event)
 
@@ -37,5 +37,5 @@ class CRMTaskPublisher:
 
 
 def get_crm_publisher(connection: HTTPConnection) -> CRMTaskPublisher:
-    """The publisher of the application that serves this request."""
+    """Return the publisher of the application that serves this request."""
     return CRMTaskPublisher(cast(Container, connection.state.container).inbox)

@@ -1,4 +1,4 @@
-"""Jobs for the LLM workers: accepted, looked at, cancelled and done again."""
+"""Job use cases: submit, list, cancel and retry LLM jobs."""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
@@ -28,31 +28,28 @@ from shared.kernel.errors import Invalid
 from shared.kernel.ids import TenantId, new_id
 
 MAX_BATCH_SIZE = 1000
-_METADATA_SIZE = 10_000
+_MAX_METADATA_SIZE = 10_000
 
 
 class InvalidBatch(Invalid):
-    """A batch has 1 to 1000 jobs, and every one of them can be accepted."""
-
     code = "invalid_job_batch"
-    message = "A batch has 1 to 1000 jobs, and every one of them can be accepted."
+    message = "A batch must have 1 to 1000 jobs, and all of them must be valid."
 
     @classmethod
     def by(cls, error: Invalid, index: int) -> "InvalidBatch":
-        """The batch cannot be accepted because this one of its jobs cannot."""
+        """Build the error for a batch whose job at ``index`` is invalid."""
         return cls(f"job {index}: {error.detail}", index=index, reason=error.code)
 
 
 class InvalidTimestamp(Invalid):
-    """A moment has a zone and lies in the years 1 to 9999. ``data['field']`` names it."""
+    """A timestamp filter is invalid. ``data['field']`` names it."""
 
     code = "invalid_moment"
-    message = "A moment has a zone and lies in the years 1 to 9999. ``data['field']`` names it."
+    message = "The timestamp must have a time zone and a year from 1 to 9999."
 
 
 class JobService:
-    """Works over one open unit of work, which whoever opened it commits: nothing that a method
-    did is there before, and all of it is there together."""
+    """Job use cases in one unit of work. Nothing takes effect until the caller commits it."""
 
     def __init__(
         self,
@@ -72,55 +69,57 @@ class JobService:
         self._now = now
 
     async def submit_job(self, dto: JobDTO) -> JobStatusDTO:
-        """Accept a job and give it to the workers.
+        """Create a job and enqueue it for the workers.
 
         Raises:
-            InvalidPrompt, InvalidJob, InvalidData: it cannot be accepted as it stands.
-            LLMBudgetSpent: the tenant has spent its day's budget, and wants to be refused then.
+            InvalidPrompt, InvalidJob, InvalidData: the request is invalid.
+            LLMBudgetSpent: the daily budget is spent and is set to reject jobs.
         """
-        job = self._job(dto, await self._budget.check())
-        return await self._enter(job)
+        job = self._build_job(dto, await self._budget.check())
+        return await self._enqueue(job)
 
     async def submit_jobs(self, dtos: Sequence[JobDTO]) -> Sequence[JobStatusDTO | Invalid]:
-        """Accept those that can be accepted; of each how it stands, or why it is refused.
+        """Submit the valid jobs. Return each job's status, or its validation error.
 
         Raises:
             LLMBudgetSpent: as `submit_job`.
         """
-        patience = await self._budget.check()
-        made = [self._job_or_refusal(dto, patience) for dto in dtos]
-        await self._enter_all([each for each in made if isinstance(each, Job)])
-        return [JobStatusDTO.of(each) if isinstance(each, Job) else each for each in made]
+        deadline_extension = await self._budget.check()
+        results = [self._build_job_or_error(dto, deadline_extension) for dto in dtos]
+        await self._enqueue_all([each for each in results if isinstance(each, Job)])
+        return [JobStatusDTO.of(each) if isinstance(each, Job) else each for each in results]
 
     async def find_jobs(self, job_ids: Collection[JobId]) -> Mapping[JobId, JobStatusDTO]:
-        """How those of them stand that there are."""
+        """Return the status of each of these jobs that exists."""
         jobs = await self._job_repository.find_all(job_ids)
         return {job.id: JobStatusDTO.of(job) for job in jobs}
 
     async def list_jobs(
         self, which: JobFilter, *, limit: int = 50, cursor: str | None = None
     ) -> Page[JobStatusDTO]:
-        """The newest first. Raises `BadLimit`, `BadCursor`, `InvalidData`, `InvalidTimestamp`."""
+        """List jobs, newest first.
+
+        Raises:
+            BadLimit, BadCursor, InvalidData, InvalidTimestamp: a parameter is invalid.
+        """
         limit = validate_limit(limit)
-        validate_json_object(which.metadata, field="metadata", longest=_METADATA_SIZE)
-        for field, moment in (
+        validate_json_object(which.metadata, field="metadata", longest=_MAX_METADATA_SIZE)
+        for field, timestamp in (
             ("created_from", which.created_from),
             ("created_before", which.created_before),
         ):
-            if moment is not None and not _is_storable(moment):
+            if timestamp is not None and not _is_storable(timestamp):
                 raise InvalidTimestamp(field=field)
-        after = None if cursor is None else _place(cursor)
+        after = None if cursor is None else _parse_cursor(cursor)
         jobs = await self._job_repository.list(which, limit=limit + 1, after=after)
         return page_of([JobStatusDTO.of(job) for job in jobs], limit, _cursor_of)
 
     async def cancel_job(self, job_id: JobId) -> JobStatusDTO:
-        """Stop a job that has not ended, also one that a worker is doing: its run becomes void.
-
-        Cancelling what is cancelled changes nothing.
+        """Cancel an unfinished job. If it is running, the result is discarded. Idempotent.
 
         Raises:
-            JobNotFound: there is none.
-            IllegalJobTransition: it has completed or failed.
+            JobNotFound: the job does not exist.
+            IllegalJobTransition: the job has completed or failed.
         """
         job = await self._job_repository.get_for_change(job_id)
         if job.status is JobStatus.CANCELLED:
@@ -136,55 +135,60 @@ class JobService:
     async def list_attempts(
         self, job_id: JobId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[JobAttempt]:
-        """The calls of models for a job, the first first.
+        """List a job's model calls, oldest first.
 
         Raises:
-            JobNotFound: there is none.
-            BadLimit, BadCursor: there is no such page.
+            JobNotFound: the job does not exist.
+            BadLimit, BadCursor: the paging parameters are invalid.
         """
         limit = validate_limit(limit)
-        after = 0 if cursor is None else decode_cursor(cursor, number=_number)["number"]
+        after = (
+            0 if cursor is None else decode_cursor(cursor, number=_parse_attempt_number)["number"]
+        )
         await self._job_repository.get(job_id)
         found = await self._job_repository.list_attempts(job_id, limit=limit + 1, after=after)
         return page_of(found, limit, lambda attempt: encode_cursor(number=attempt.number))
 
     async def retry_job(self, job_id: JobId) -> JobStatusDTO:
-        """Do a job that has ended again, as a new one that names it in ``retry_of``.
+        """Submit a copy of a finished job. The copy's ``retry_of`` is the original's id.
 
         Raises:
-            JobNotFound: there is none.
-            JobNotFinished: it is still going on.
+            JobNotFound: the job does not exist.
+            JobNotFinished: the job has not finished.
             LLMBudgetSpent: as `submit_job`.
         """
         job = (await self._job_repository.get(job_id)).again(at=self._now())
         await self._budget.check()
-        return await self._enter(job)
+        return await self._enqueue(job)
 
     async def submit_batch(
         self, dtos: Sequence[JobDTO], metadata: Mapping[str, Any] | None = None
     ) -> BatchDTO:
-        """Accept up to 1000 jobs, all or none.
+        """Submit up to 1000 jobs atomically.
 
         Raises:
-            InvalidBatch: too many or none, or one cannot be accepted: ``data`` has its ``index``
-                and the ``reason``, the code of its own error.
-            InvalidData: the batch's metadata are too large or no plain JSON.
+            InvalidBatch: the size is wrong, or a job is invalid; then ``data`` has its
+                ``index`` and its error code as ``reason``.
+            InvalidData: the batch's metadata is too large or not plain JSON.
             LLMBudgetSpent: as `submit_job`.
         """
         if not 1 <= len(dtos) <= MAX_BATCH_SIZE:
             raise InvalidBatch
-        about = validate_json_object(metadata or {}, field="metadata", longest=_METADATA_SIZE)
+        batch_metadata = validate_json_object(
+            metadata or {}, field="metadata", longest=_MAX_METADATA_SIZE
+        )
         batch_id = new_id()
-        patience = await self._budget.check()
+        deadline_extension = await self._budget.check()
         jobs = [
-            self._job_of_batch(dto, index, batch_id, patience) for index, dto in enumerate(dtos)
+            self._build_batch_job(dto, index, batch_id, deadline_extension)
+            for index, dto in enumerate(dtos)
         ]
-        await self._job_repository.create_batch(batch_id, total=len(jobs), metadata=about)
-        await self._enter_all(jobs)
+        await self._job_repository.create_batch(batch_id, total=len(jobs), metadata=batch_metadata)
+        await self._enqueue_all(jobs)
         return replace(await self.get_batch(batch_id), job_ids=tuple(job.id for job in jobs))
 
     async def get_batch(self, batch_id: UUID) -> BatchDTO:
-        """How far its jobs are. Raises `BatchNotFound`."""
+        """Return a batch's progress. Raises `BatchNotFound`."""
         batch = await self._job_repository.get_batch(batch_id)
         return BatchDTO(
             batch_id=batch.id,
@@ -195,41 +199,43 @@ class JobService:
             created_at=batch.created_at,
         )
 
-    async def _enter(self, job: Job) -> JobStatusDTO:
-        await self._enter_all([job])
+    async def _enqueue(self, job: Job) -> JobStatusDTO:
+        await self._enqueue_all([job])
         return JobStatusDTO.of(job)
 
-    async def _enter_all(self, jobs: Sequence[Job]) -> None:
+    async def _enqueue_all(self, jobs: Sequence[Job]) -> None:
         if not jobs:
             return
         await self._job_repository.create(*jobs)
         for job in jobs:
             await self._message_publisher.publish_task(job.id, priority=job.priority)
 
-    def _job_or_refusal(self, dto: JobDTO, patience: timedelta) -> Job | Invalid:
+    def _build_job_or_error(self, dto: JobDTO, extension: timedelta) -> Job | Invalid:
         try:
-            return self._job(dto, patience)
+            return self._build_job(dto, extension)
         except Invalid as error:
             return error
 
-    def _job_of_batch(self, dto: JobDTO, index: int, batch_id: UUID, patience: timedelta) -> Job:
+    def _build_batch_job(
+        self, dto: JobDTO, index: int, batch_id: UUID, extension: timedelta
+    ) -> Job:
         try:
-            return self._job(dto, patience, batch_id)
+            return self._build_job(dto, extension, batch_id)
         except Invalid as error:
             raise InvalidBatch.by(error, index) from error
 
-    def _job(self, dto: JobDTO, patience: timedelta, batch_id: UUID | None = None) -> Job:
+    def _build_job(self, dto: JobDTO, extension: timedelta, batch_id: UUID | None = None) -> Job:
         return dto.job(
             self._job_repository.tenant_id,
             at=self._now(),
             default_max_retries=self._default_max_retries,
-            patience=patience,
+            patience=extension,
             batch_id=batch_id,
         )
 
 
 class JobUnitOfWork(Protocol):
-    """One open unit of work, with the service over it."""
+    """An open unit of work and its `JobService`."""
 
     @property
     def jobs(self) -> JobService: ...
@@ -240,10 +246,10 @@ class JobUnitOfWork(Protocol):
 JobUnitOfWorkFactory: TypeAlias = Callable[[TenantId], AbstractAsyncContextManager[JobUnitOfWork]]
 
 
-def _number(written: str) -> int:
-    number = int(written)
+def _parse_attempt_number(text: str) -> int:
+    number = int(text)
     if not 0 <= number < 2**31:
-        raise ValueError("no number of ours")
+        raise ValueError("attempt number out of range")
     return number
 
 
@@ -251,21 +257,21 @@ def _cursor_of(job: JobStatusDTO) -> str:
     return encode_cursor(at=job.created_at.isoformat(), id=job.job_id)
 
 
-def _place(cursor: str) -> tuple[datetime, JobId]:
-    place = decode_cursor(cursor, at=_moment, id=JobId)
-    return place["at"], place["id"]
+def _parse_cursor(cursor: str) -> tuple[datetime, JobId]:
+    position = decode_cursor(cursor, at=_parse_timestamp, id=JobId)
+    return position["at"], position["id"]
 
 
-def _moment(written: str) -> datetime:
-    moment = datetime.fromisoformat(written)
-    if not _is_storable(moment):
-        raise ValueError("no moment of ours")
-    return moment
+def _parse_timestamp(text: str) -> datetime:
+    timestamp = datetime.fromisoformat(text)
+    if not _is_storable(timestamp):
+        raise ValueError("timestamp out of range")
+    return timestamp
 
 
-def _is_storable(moment: datetime) -> bool:
-    """Whether it has a zone and the database a year for it."""
+def _is_storable(timestamp: datetime) -> bool:
+    """Return whether the timestamp has a time zone and is in range when converted to UTC."""
     try:
-        return moment.tzinfo is not None and moment.astimezone(UTC) == moment
+        return timestamp.tzinfo is not None and timestamp.astimezone(UTC) == timestamp
     except OverflowError:
         return False

@@ -1,4 +1,4 @@
-"""A job: one prompt for the agents, from its submission to its end."""
+"""The job aggregate: one LLM request and its life cycle."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -25,68 +25,61 @@ from shared.kernel.ids import TenantId
 
 
 class JobNotFound(NotFound):
-    """There is no such job."""
-
     code = "job_not_found"
     message = "There is no such job."
 
 
 class InvalidJob(Invalid):
-    """The job cannot be accepted as it stands. ``data['field']`` names what is wrong."""
+    """A field of the job is invalid. ``data['field']`` names it."""
 
     code = "invalid_job"
-    message = "The job cannot be accepted as it stands. ``data['field']`` names what is wrong."
+    message = "The job has an invalid field."
 
 
 class IllegalJobTransition(Conflict):
-    """The job's state does not allow that."""
-
     code = "illegal_job_transition"
-    message = "The job's state does not allow that."
+    message = "The job's current status does not allow this action."
 
 
 class RetriesExhausted(Conflict):
-    """The job was tried again as often as it may be."""
-
     code = "job_retries_spent"
-    message = "The job was tried again as often as it may be."
+    message = "The job has reached its maximum number of retries."
 
 
 class JobNotFinished(Conflict):
-    """The job has not ended: only what has ended can be done again."""
-
     code = "job_not_finished"
-    message = "The job has not ended: only what has ended can be done again."
+    message = "The job has not finished. Only a finished job can be retried."
 
 
 class Pipeline(StrEnum):
     SINGLE = "single"
     """One model, one system prompt."""
     MULTI = "multi"
-    """Moderation, router, and the agent that the router chose."""
+    """Moderation, then a router, then the agent that the router picks."""
 
 
 AgentRole: TypeAlias = Literal["main", "fallback", "followup"]
-"""The agent whose answer a job carries."""
+"""The agent that produced a job's result."""
 
 DEFAULT_DEADLINE = timedelta(hours=1)
 DEFAULT_MAX_RETRIES = 3
 MAX_RETRIES_LIMIT = 20
 MAX_DEADLINE = timedelta(days=7)
-_HIGHEST_PRIORITY = 10
-_LONGEST_NAME = 100
-_LONGEST_URL = 2000
-_CONTEXT_SIZE = 200_000
-_VARIABLES_SIZE = 100_000
-_METADATA_SIZE = 10_000
+_MAX_PRIORITY = 10
+_MAX_NAME_LENGTH = 100
+_MAX_URL_LENGTH = 2000
+_MAX_CONTEXT_SIZE = 200_000
+_MAX_VARIABLES_SIZE = 100_000
+_MAX_METADATA_SIZE = 10_000
 
 
 @dataclass(eq=False, kw_only=True)
 class Job(Aggregate):
-    """One prompt and what becomes of it.
+    """One prompt, its status and its result. The methods define the job life cycle.
 
-    A verb that its state does not allow raises `IllegalJobTransition` and changes nothing. The
-    workers move jobs by statements of their own, fenced by ``run``, along the same edges.
+    A transition that the status does not allow raises `IllegalJobTransition` and changes nothing.
+    Workers apply the same transitions in batched SQL, fenced by ``run``;
+    ``test_job_lifecycle_contract.py`` checks that both give the same rows and events.
     """
 
     id: JobId
@@ -96,7 +89,7 @@ class Job(Aggregate):
     template_name: str
     created_at: datetime
     deadline_at: datetime
-    """A job that has not ended by then fails, however often it waited."""
+    """A job that has not finished by this time fails."""
     updated_at: datetime
     pipeline: Pipeline = Pipeline.SINGLE
     context: Mapping[str, Any] = field(default_factory=dict)
@@ -106,29 +99,29 @@ class Job(Aggregate):
     metadata: Mapping[str, Any] = field(default_factory=dict)
     callback_url: str | None = None
     stream: bool = False
-    """Whether the text is told while it is written, to whoever watches then."""
+    """If true, text is streamed to watchers as the model writes it."""
     retry_of: JobId | None = None
     batch_id: UUID | None = None
     status: JobStatus = JobStatus.QUEUED
     run: int = 0
-    """Rises with each start: what an earlier run still wants to write is void."""
+    """Fencing token: each start increments it, and writes from earlier runs are rejected."""
     result: str | None = None
     agent_type: AgentRole | None = None
     moderation: Mapping[str, Any] | None = None
     template_version: int | None = None
     error: str | None = None
-    """A sentence: why it failed, or why it waits. Gone when the job completes."""
+    """The reason why the job failed or awaits a retry. Cleared when it starts again."""
     error_code: str | None = None
     tokens_in: int = 0
     tokens_out: int = 0
     cost_nanos: int = 0
     """Billionths of a US dollar."""
     retry_count: int = 0
-    """Retries after calls that really happened; waiting does not count."""
+    """Retries after failed model calls. Waiting without a call does not count."""
     max_retries: int = DEFAULT_MAX_RETRIES
     next_retry_at: datetime | None = None
     started_at: datetime | None = None
-    """When a worker took it for the first time."""
+    """Time of the first start."""
     finished_at: datetime | None = None
 
     @classmethod
@@ -154,38 +147,40 @@ class Job(Aggregate):
         batch_id: UUID | None = None,
         job_id: JobId | None = None,
     ) -> "Job":
-        """Accept a prompt; it waits for a worker from now on.
+        """Create a queued job.
 
         Raises:
-            InvalidJob: a name, number, address or the deadline is out of range.
-            InvalidData: context, variables or metadata are too large or no plain JSON.
+            InvalidJob: a name, number, URL or the deadline is out of range.
+            InvalidData: context, variables or metadata is too large or not plain JSON.
         """
-        _check_range("priority", priority, -_HIGHEST_PRIORITY, _HIGHEST_PRIORITY)
+        _check_range("priority", priority, -_MAX_PRIORITY, _MAX_PRIORITY)
         _check_range("max_retries", max_retries, 0, MAX_RETRIES_LIMIT)
         if not timedelta(seconds=1) <= deadline <= MAX_DEADLINE:
-            raise InvalidJob("deadline_seconds lies in 1 to 604800", field="deadline_seconds")
-        if needs_moderation and pipeline is Pipeline.SINGLE:
             raise InvalidJob(
-                "only pipeline=multi has a moderation; ask for that one", field="needs_moderation"
+                "deadline_seconds must be between 1 and 604800", field="deadline_seconds"
             )
+        if needs_moderation and pipeline is Pipeline.SINGLE:
+            raise InvalidJob("needs_moderation requires pipeline=multi", field="needs_moderation")
         job = cls(
             id=job_id or JobId.new(),
             tenant_id=tenant_id,
             prompt=prompt,
-            config_name=_name(config_name, field="config_name"),
-            template_name=_name(template_name, field="template_name"),
+            config_name=_validate_name(config_name, field="config_name"),
+            template_name=_validate_name(template_name, field="template_name"),
             created_at=at,
             updated_at=at,
             deadline_at=at + deadline,
             pipeline=pipeline,
-            context=validate_json_object(context or {}, field="context", longest=_CONTEXT_SIZE),
+            context=validate_json_object(context or {}, field="context", longest=_MAX_CONTEXT_SIZE),
             variables=validate_json_object(
-                variables or {}, field="variables", longest=_VARIABLES_SIZE
+                variables or {}, field="variables", longest=_MAX_VARIABLES_SIZE
             ),
             needs_moderation=needs_moderation,
             priority=priority,
-            metadata=validate_json_object(metadata or {}, field="metadata", longest=_METADATA_SIZE),
-            callback_url=None if callback_url is None else _http_address(callback_url),
+            metadata=validate_json_object(
+                metadata or {}, field="metadata", longest=_MAX_METADATA_SIZE
+            ),
+            callback_url=None if callback_url is None else _validate_url(callback_url),
             stream=stream,
             retry_of=retry_of,
             batch_id=batch_id,
@@ -204,10 +199,10 @@ class Job(Aggregate):
         return job
 
     def again(self, *, at: datetime) -> "Job":
-        """The same work as a new job, with as much time as this one had and no batch.
+        """Create a new job with the same request and time limit, outside any batch.
 
         Raises:
-            JobNotFinished: this one has not ended.
+            JobNotFinished: this job has not finished.
         """
         if not self.status.is_final:
             raise JobNotFinished(status=self.status)
@@ -235,16 +230,16 @@ class Job(Aggregate):
         return self.retry_count < self.max_retries
 
     def start(self, *, at: datetime) -> int:
-        """A worker takes it. Returns the number of this run, by which its writing is fenced."""
-        self._become(JobStatus.PROCESSING, at)
+        """Start a run and return its number, the fencing token for its writes."""
+        self._transition_to(JobStatus.PROCESSING, at)
         self.run += 1
         self.error = None
         self.started_at = self.started_at or at
         return self.run
 
     def complete(self, result: str, agent_type: AgentRole = "main", *, at: datetime) -> None:
-        """The agents answered; ``agent_type`` is the one that really did."""
-        self._become(JobStatus.COMPLETED, at)
+        """Store the result. ``agent_type`` is the agent that produced it."""
+        self._transition_to(JobStatus.COMPLETED, at)
         self.result, self.agent_type, self.error = result, agent_type, None
         self._record(
             JobCompleted(
@@ -253,8 +248,8 @@ class Job(Aggregate):
         )
 
     def fail(self, code: str, error: str, *, at: datetime) -> None:
-        """There will be no answer; ``error`` says why in a sentence."""
-        self._become(JobStatus.FAILED, at)
+        """Fail the job permanently. ``error`` is a sentence for the user."""
+        self._transition_to(JobStatus.FAILED, at)
         self.error_code, self.error = code, error
         self._record(
             JobFailed(tenant_id=self.tenant_id, occurred_at=at, job_id=self.id, error_code=code)
@@ -263,17 +258,17 @@ class Job(Aggregate):
     def mark_for_retry(
         self, delay_seconds: float, *, at: datetime, error: str, counts: bool = True
     ) -> None:
-        """Try again later, but not later than the deadline, which then ends the job.
+        """Schedule a retry, no later than the deadline.
 
-        ``counts`` is false where no call was made: a circuit is open, a budget is spent, or the
-        provider had named the time.
+        ``counts`` is false if the job only has to wait: a circuit is open, a budget is spent, or
+        the provider gave a retry time.
 
         Raises:
-            RetriesExhausted: it was tried again as often as it may be; nothing has changed.
+            RetriesExhausted: ``max_retries`` is reached; nothing was changed.
         """
         if counts and not self.can_retry and self.status is JobStatus.PROCESSING:
             raise RetriesExhausted(retry_count=self.retry_count)
-        self._become(JobStatus.RETRYING, at)
+        self._transition_to(JobStatus.RETRYING, at)
         self.next_retry_at = min(at + timedelta(seconds=delay_seconds), self.deadline_at)
         self.retry_count += counts
         self.error = error
@@ -288,56 +283,58 @@ class Job(Aggregate):
         )
 
     def requeue(self, *, at: datetime) -> None:
-        """Its time to be tried again has come."""
+        """Queue the job again when its retry is due."""
         if self.status is not JobStatus.RETRYING:
-            raise self._refused(JobStatus.QUEUED)
-        self._become(JobStatus.QUEUED, at)
+            raise self._illegal_transition(JobStatus.QUEUED)
+        self._transition_to(JobStatus.QUEUED, at)
 
     def release(self, *, at: datetime) -> None:
-        """Its worker stopped or died: another one may take it, and no retry is counted."""
+        """Queue the job again after its worker stopped or died, without counting a retry."""
         if self.status is not JobStatus.PROCESSING:
-            raise self._refused(JobStatus.QUEUED)
-        self._become(JobStatus.QUEUED, at)
+            raise self._illegal_transition(JobStatus.QUEUED)
+        self._transition_to(JobStatus.QUEUED, at)
 
     def cancel(self, *, at: datetime) -> None:
-        """Nobody wants the answer any more; a run under way is void."""
-        self._become(JobStatus.CANCELLED, at)
+        """Cancel the job. The result of a run in progress is discarded."""
+        self._transition_to(JobStatus.CANCELLED, at)
         self._record(JobCancelled(tenant_id=self.tenant_id, occurred_at=at, job_id=self.id))
 
-    def _become(self, target: JobStatus, at: datetime) -> None:
+    def _transition_to(self, target: JobStatus, at: datetime) -> None:
         if not self.status.can_transition_to(target):
-            raise self._refused(target)
+            raise self._illegal_transition(target)
         self.status, self.updated_at, self.next_retry_at = target, at, None
         if target.is_final:
             self.finished_at = at
 
-    def _refused(self, target: JobStatus) -> IllegalJobTransition:
+    def _illegal_transition(self, target: JobStatus) -> IllegalJobTransition:
         return IllegalJobTransition(
             f"a job cannot go from {self.status} to {target}", status=self.status
         )
 
 
-def _name(text: str, *, field: str) -> str:
-    if not 1 <= len(text) <= _LONGEST_NAME or text != text.strip() or not text.isprintable():
-        raise InvalidJob(f"{field} has 1 to {_LONGEST_NAME} printable characters", field=field)
+def _validate_name(text: str, *, field: str) -> str:
+    if not 1 <= len(text) <= _MAX_NAME_LENGTH or text != text.strip() or not text.isprintable():
+        raise InvalidJob(
+            f"{field} must have 1 to {_MAX_NAME_LENGTH} printable characters", field=field
+        )
     return text
 
 
-def _check_range(field: str, value: int, least: int, most: int) -> None:
-    if not least <= value <= most:
-        raise InvalidJob(f"{field} lies in {least} to {most}", field=field)
+def _check_range(field: str, value: int, minimum: int, maximum: int) -> None:
+    if not minimum <= value <= maximum:
+        raise InvalidJob(f"{field} must be between {minimum} and {maximum}", field=field)
 
 
-def _http_address(text: str) -> str:
-    """Whether it may be called is judged when it is: names change where they lead."""
-    wrong = InvalidJob("callback_url is an http or https address", field="callback_url")
-    if len(text) > _LONGEST_URL or not text.isascii() or not text.isprintable() or " " in text:
-        raise wrong
+def _validate_url(text: str) -> str:
+    """Validate the URL's syntax. Its address is checked at delivery, because DNS can change."""
+    invalid = InvalidJob("callback_url must be an http or https URL", field="callback_url")
+    if len(text) > _MAX_URL_LENGTH or not text.isascii() or not text.isprintable() or " " in text:
+        raise invalid
     try:
         parts = urlsplit(text)
         host, _ = parts.hostname, parts.port
     except ValueError as error:
-        raise wrong from error
+        raise invalid from error
     if parts.scheme not in ("http", "https") or not host or parts.username is not None:
-        raise wrong
+        raise invalid
     return text

@@ -1,4 +1,4 @@
-"""The guide's publisher over the shared queue: RabbitMQ carries hints, rows carry the work."""
+"""Publisher of job tasks, through the transactional outbox."""
 
 from dataclasses import dataclass
 
@@ -9,8 +9,11 @@ from shared.persistence.unit_of_work import Transaction
 
 @dataclass(frozen=True, slots=True)
 class RabbitMQPublisher:
-    """Keeps the promise of `MessagePublisher` inside the transaction it was given. Whether a broker
-    then carries the hint is the relay's business, and no broker is needed to accept a job."""
+    """`MessagePublisher` that enqueues in the caller's transaction.
+
+    The relay announces the task through RabbitMQ after the commit, so accepting a job needs no
+    broker.
+    """
 
     tx: Transaction
 

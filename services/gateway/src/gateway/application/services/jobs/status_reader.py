@@ -1,4 +1,4 @@
-"""Looking at jobs, for many who ask at once: they share a transaction."""
+"""Job status reads. Concurrent reads for one tenant share a query."""
 
 from collections.abc import Callable, Sequence
 
@@ -12,7 +12,7 @@ from shared.kernel.ids import TenantId
 
 
 class JobStatusReader:
-    """One for the process. The cache is asked before, never while a connection is held."""
+    """Per-process status reader. It never holds a database connection while it calls the cache."""
 
     def __init__(
         self, open_work: JobUnitOfWorkFactory, cache_of: Callable[[TenantId], CacheClient]
@@ -20,25 +20,25 @@ class JobStatusReader:
         self._open_work = open_work
         self._cache_of = cache_of
         # reading a hundred jobs costs little more than reading one
-        self._gathered: Batcher[TenantId, JobId, JobStatusDTO] = Batcher(
-            self._look, small=MAX_BATCH_SIZE
+        self._batcher: Batcher[TenantId, JobId, JobStatusDTO] = Batcher(
+            self._read_batch, small=MAX_BATCH_SIZE
         )
 
     async def get(self, tenant_id: TenantId, job_id: JobId) -> JobStatusDTO:
-        """How it stands. Raises `JobNotFound`."""
-        finished = self._cache_of(tenant_id)
-        job = await finished.get(job_id)
+        """Return the job's status, from the cache if it has finished. Raises `JobNotFound`."""
+        cache = self._cache_of(tenant_id)
+        job = await cache.get(job_id)
         if job is None:
             job = await self.get_uncached(tenant_id, job_id)
             if job.status.is_final:
-                await finished.set(job)
+                await cache.set(job)
         return job
 
     async def get_uncached(self, tenant_id: TenantId, job_id: JobId) -> JobStatusDTO:
-        """The same for one that went on a moment ago: the cache cannot know it yet."""
-        return await self._gathered.submit(tenant_id, job_id)
+        """Return the status from the database, for a job that was unfinished a moment ago."""
+        return await self._batcher.submit(tenant_id, job_id)
 
-    async def _look(
+    async def _read_batch(
         self, tenant_id: TenantId, job_ids: Sequence[JobId]
     ) -> Sequence[JobStatusDTO | Exception]:
         async with self._open_work(tenant_id) as work:

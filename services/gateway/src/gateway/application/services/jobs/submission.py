@@ -1,4 +1,4 @@
-"""Accepting jobs for many who submit at once: they share a transaction."""
+"""Job submission. Concurrent submissions for one tenant share a transaction."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any, TypeAlias
@@ -14,12 +14,18 @@ from shared.kernel.ids import TenantId
 from shared.security.addresses import AllowedHosts
 
 JobInserter: TypeAlias = Callable[[TenantId, Sequence[Job]], Awaitable[bool]]
-"""Commits new jobs with their events and their work, without a unit of work's round trips. False:
-their tenant's budget has a say, and nothing is written."""
+"""Commits new jobs, their events and their tasks in one statement.
+
+Returns false, and writes nothing, if the tenant's budget has to be checked first.
+"""
 
 
 class JobSubmissions:
-    """One for the process. Each job is accepted or refused for itself, whoever it came with."""
+    """Per-process entry point for new jobs. Each job is accepted or rejected on its own.
+
+    A job that arrives alone goes through `JobService.submit_job`. Jobs that arrive together are
+    inserted by one statement, or by `JobService.submit_jobs` if one is invalid or a budget applies.
+    """
 
     def __init__(
         self,
@@ -32,27 +38,27 @@ class JobSubmissions:
         callback_hosts: AllowedHosts | None = None,
     ) -> None:
         self._callback_hosts = callback_hosts
-        self._accept_freely = accept_freely
+        self._insert_jobs = accept_freely
         self._default_max_retries = default_max_retries
         self._now = now
         self._open_work = open_work
         self._names = names
-        self._gathered: Batcher[TenantId, JobDTO, JobStatusDTO] = Batcher(self._submit)
+        self._batcher: Batcher[TenantId, JobDTO, JobStatusDTO] = Batcher(self._submit)
 
     async def submit(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO:
-        """Accept a job and give it to the workers; committed when this returns.
+        """Submit a job. It is committed when this returns.
 
         Raises: as `JobNameChecker.check` and `JobService.submit_job`.
         """
         await self._check(tenant_id, dto)
-        return await self._gathered.submit(tenant_id, dto)
+        return await self._batcher.submit(tenant_id, dto)
 
     async def submit_batch(
         self, tenant_id: TenantId, dtos: Sequence[JobDTO], metadata: Mapping[str, Any]
     ) -> BatchDTO:
-        """Accept all or none; committed when this returns.
+        """Submit jobs atomically. They are committed when this returns.
 
-        Raises: as `JobService.submit_batch`, to which a name that nobody has is one more reason.
+        Raises: as `JobService.submit_batch`; an unknown model or template is an `InvalidBatch`.
         """
         for index, dto in enumerate(dtos):
             try:
@@ -75,32 +81,36 @@ class JobSubmissions:
     ) -> Sequence[JobStatusDTO | Exception]:
         if len(dtos) > 1:
             try:
-                return await self._freely(tenant_id, dtos) or await self._together(tenant_id, dtos)
+                return await self._insert_directly(tenant_id, dtos) or await self._submit_many(
+                    tenant_id, dtos
+                )
             except DomainError:  # the tenant's budget or the database: it applies to all of them
                 raise
             except Exception:  # noqa: BLE001, S110 - submitting them one by one finds the cause
                 pass
-        return [await self._alone(tenant_id, dto) for dto in dtos]
+        return [await self._submit_one(tenant_id, dto) for dto in dtos]
 
-    async def _freely(self, tenant_id: TenantId, dtos: Sequence[JobDTO]) -> Sequence[JobStatusDTO]:
-        """The common case: all are in order, and no budget is in the way. Else none."""
+    async def _insert_directly(
+        self, tenant_id: TenantId, dtos: Sequence[JobDTO]
+    ) -> Sequence[JobStatusDTO]:
+        """Insert all jobs in one statement, or none if one is invalid or a budget applies."""
         at, retries = self._now(), self._default_max_retries
         try:
             jobs = [dto.job(tenant_id, at=at, default_max_retries=retries) for dto in dtos]
         except Invalid:
             return ()
-        accepted = await self._accept_freely(tenant_id, jobs)
+        accepted = await self._insert_jobs(tenant_id, jobs)
         return [JobStatusDTO.of(job) for job in jobs] if accepted else ()
 
-    async def _together(
+    async def _submit_many(
         self, tenant_id: TenantId, dtos: Sequence[JobDTO]
     ) -> Sequence[JobStatusDTO | Exception]:
         async with self._open_work(tenant_id) as work:
-            answers = await work.jobs.submit_jobs(dtos)
+            results = await work.jobs.submit_jobs(dtos)
             await work.commit()
-        return answers
+        return results
 
-    async def _alone(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO | Exception:
+    async def _submit_one(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO | Exception:
         try:
             async with self._open_work(tenant_id) as work:
                 status = await work.jobs.submit_job(dto)

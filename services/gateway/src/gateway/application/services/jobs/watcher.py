@@ -1,8 +1,7 @@
-"""Watching jobs: waiting for their end, and hearing how they get there.
+"""Long polling and streaming of job status.
 
-The cache's topic wakes whoever watches, and a look at the row every two seconds makes up for a
-cache that is away. Nothing of the database is held while waiting, and those who look at the same
-time share a look.
+The cache's pub/sub wakes the waiter, and polling the row every two seconds covers a cache outage.
+No database connection is held while waiting, and concurrent polls share a query.
 """
 
 import asyncio
@@ -25,17 +24,19 @@ from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id_numbers
 
 POLL_INTERVAL = timedelta(seconds=2)
-_MARK_BITS = 16
-_MARK = secrets.randbits(_MARK_BITS)
-"""Ends the ids of jobs that this process waits for from their beginning. Should another process
-have the same, each hears a little more than it needs."""
-AWAITED_JOB_TOPICS = topics_of_ids(f"{_MARK:04x}")
-"""Heard all the time, because to subscribe for each job cost a tenth of the gateway's work."""
+_ID_SUFFIX_BITS = 16
+_ID_SUFFIX = secrets.randbits(_ID_SUFFIX_BITS)
+"""Suffix of the ids of jobs that this process waits for from submission.
+
+If another process picks the same suffix, both only receive some extra messages.
+"""
+AWAITED_JOB_TOPICS = topics_of_ids(f"{_ID_SUFFIX:04x}")
+"""Topic pattern that stays subscribed, because subscribing per job is expensive."""
 
 
 @dataclass(frozen=True, slots=True)
 class StatusUpdate:
-    """The job as it stands now; of states that pass quickly some may not be seen."""
+    """The job's current status. Short-lived statuses may be skipped."""
 
     job: JobStatusDTO
 
@@ -46,7 +47,7 @@ class StatusUpdate:
 
 @dataclass(frozen=True, slots=True)
 class TextReset:
-    """Text that was told so far is void; another attempt writes."""
+    """Signal to discard the text streamed so far, because another attempt has started."""
 
     run: int
     attempt: int
@@ -54,7 +55,7 @@ class TextReset:
 
 @dataclass(frozen=True, slots=True)
 class TextDelta:
-    """More of the text that this attempt writes."""
+    """The next piece of an attempt's streamed text."""
 
     run: int
     attempt: int
@@ -65,12 +66,12 @@ JobUpdate: TypeAlias = StatusUpdate | TextReset | TextDelta
 
 
 def status_event_id(job: JobStatusDTO) -> str:
-    """Names a state of a job: no job is twice in the same state of the same run."""
+    """Return an id for the job's state. A job has each status at most once per run."""
     return f"{job.run}-{job.status}"
 
 
 class JobWatcher:
-    """``stopping`` is set when the process ends: whoever waits is answered at once."""
+    """Watcher of job progress. Setting ``stopping`` at shutdown ends the waits early."""
 
     def __init__(
         self,
@@ -79,20 +80,20 @@ class JobWatcher:
         stopping: asyncio.Event,
         poll: timedelta = POLL_INTERVAL,
     ) -> None:
-        self._looks = looks
+        self._status_reader = looks
         self._cache = cache
         self._stopping = stopping
         self._poll = poll
 
     def new_id(self) -> JobId:
-        """For a job that somebody will wait for."""
+        """Return an id for a job that will be awaited. It matches `AWAITED_JOB_TOPICS`."""
         [number] = new_id_numbers(1)
-        return JobId(int=number >> _MARK_BITS << _MARK_BITS | _MARK)
+        return JobId(int=number >> _ID_SUFFIX_BITS << _ID_SUFFIX_BITS | _ID_SUFFIX)
 
     def hearing(
         self, tenant_id: TenantId, job_id: JobId
     ) -> AbstractAsyncContextManager[SubscriptionBuffer]:
-        """What is told of a job from now on, for `until_ended`."""
+        """Subscribe to a job's notifications, for `until_ended`."""
         return self._cache.subscribe(topic(tenant_id, job_id))
 
     async def until_ended(
@@ -102,75 +103,78 @@ class JobWatcher:
         within: timedelta,
         heard: SubscriptionBuffer | None = None,
     ) -> JobStatusDTO:
-        """The job when it has ended, or as it stands when the time is over.
+        """Wait until the job finishes or ``within`` has passed, and return its status.
 
-        It never fails: a job that was accepted is not refused because it cannot be watched. Who
-        has ``heard`` of it since before it was as ``job`` says spares a look.
+        An outage does not raise, because the job was already accepted. Pass ``heard``, a
+        subscription opened before ``job`` was read, to save one query.
         """
         if job.status.is_final or within <= timedelta(0):
             return job
-        ends = asyncio.get_running_loop().time() + within.total_seconds()
+        deadline = asyncio.get_running_loop().time() + within.total_seconds()
         if heard is not None:
-            return await self._until_ended(tenant_id, job, ends, heard)
+            return await self._until_ended(tenant_id, job, deadline, heard)
         async with self.hearing(tenant_id, job.job_id) as heard:
-            job = await self._look(tenant_id, job)
-            return await self._until_ended(tenant_id, job, ends, heard)
+            job = await self._refresh(tenant_id, job)
+            return await self._until_ended(tenant_id, job, deadline, heard)
 
     async def _until_ended(
-        self, tenant_id: TenantId, job: JobStatusDTO, ends: float, heard: SubscriptionBuffer
+        self, tenant_id: TenantId, job: JobStatusDTO, deadline: float, heard: SubscriptionBuffer
     ) -> JobStatusDTO:
         loop = asyncio.get_running_loop()
-        while not (job.status.is_final or self._stopping.is_set()) and (now := loop.time()) < ends:
-            word = await heard.next(min(timedelta(seconds=ends - now), self._poll))
-            told = {} if word is None else orjson.loads(word)
-            if told.get("ended", {}).keys() == ENDED:
-                return job.completed(told["run"], told["ended"])
-            job = await self._look(tenant_id, job)
+        while (
+            not (job.status.is_final or self._stopping.is_set()) and (now := loop.time()) < deadline
+        ):
+            message = await heard.next(min(timedelta(seconds=deadline - now), self._poll))
+            notification = {} if message is None else orjson.loads(message)
+            if notification.get("ended", {}).keys() == ENDED:
+                return job.completed(notification["run"], notification["ended"])
+            job = await self._refresh(tenant_id, job)
         return job
 
     async def news(
         self, tenant_id: TenantId, job: JobStatusDTO, *, seen: str | None, lasting: timedelta
     ) -> AsyncIterator[JobUpdate]:
-        """How a job goes on: its state at once, unless its stamp is the one that was ``seen``, and
-        each later one, with the text between them; until it has ended or the time is over. The last
-        word of a job that has ended is its final state, seen or not.
+        """Stream a job's status changes and text until it finishes or ``lasting`` has passed.
+
+        The current status comes first, unless its id equals ``seen``. The final status is always
+        sent.
         """
         loop = asyncio.get_running_loop()
-        ends = loop.time() + lasting.total_seconds()
-        void: tuple[int, int] | None = None
+        deadline = loop.time() + lasting.total_seconds()
+        discarded: tuple[int, int] | None = None
         topics = topic(tenant_id, job.job_id), progress_topic(tenant_id, job.job_id)
         async with self._cache.subscribe(*topics) as heard:
             while True:
-                job = await self._look(tenant_id, job)
+                job = await self._refresh(tenant_id, job)
                 if status_event_id(job) != seen or job.status.is_final:
                     seen = status_event_id(job)
                     yield StatusUpdate(job)
                 while True:
-                    if job.status.is_final or loop.time() >= ends or self._stopping.is_set():
+                    if job.status.is_final or loop.time() >= deadline or self._stopping.is_set():
                         return
                     message = await heard.next(self._poll)
-                    text = None if message is None else _text_news(message)
+                    text = None if message is None else _parse_text_update(message)
                     if text is None:
                         break
-                    if text.run < job.run or (text.run, text.attempt) == void:
+                    if text.run < job.run or (text.run, text.attempt) == discarded:
                         continue
-                    if heard.missed:  # what would follow has a gap
+                    if heard.missed:  # messages were dropped, so the text has a gap
                         heard.missed = False
-                        void = (text.run, text.attempt)
-                        text = TextReset(*void)
+                        discarded = (text.run, text.attempt)
+                        text = TextReset(*discarded)
                     yield text
 
-    async def _look(self, tenant_id: TenantId, known: JobStatusDTO) -> JobStatusDTO:
+    async def _refresh(self, tenant_id: TenantId, known: JobStatusDTO) -> JobStatusDTO:
         try:
-            return await self._looks.get_uncached(tenant_id, known.job_id)
-        except Unavailable:  # watching outlives the database's restart
+            return await self._status_reader.get_uncached(tenant_id, known.job_id)
+        except Unavailable:  # keep watching through a database restart
             return known
 
 
-def _text_news(message: bytes) -> TextReset | TextDelta | None:
-    told = orjson.loads(message)
-    if told["type"] == "delta":
-        return TextDelta(told["run"], told["attempt"], told["text"])
-    if told["type"] == "reset":
-        return TextReset(told["run"], told["attempt"])
+def _parse_text_update(message: bytes) -> TextReset | TextDelta | None:
+    notification = orjson.loads(message)
+    if notification["type"] == "delta":
+        return TextDelta(notification["run"], notification["attempt"], notification["text"])
+    if notification["type"] == "reset":
+        return TextReset(notification["run"], notification["attempt"])
     return None
