@@ -51,7 +51,7 @@ def progress_topic(tenant_id: TenantId, job_id: UUID) -> str:
     return f"job-progress:{tenant_id}:{job_id}"
 
 
-def topics_of_ids(ending: str) -> str:
+def job_topic_pattern(ending: str) -> str:
     """Return a pattern for the topics of all jobs whose id has this suffix."""
     return f"job:*{ending}"
 

@@ -167,6 +167,8 @@ MOVED_MODULES: dict[str, str] = {
     "commerce_agent.infrastructure.persistence.webhook_delivery_queries": "commerce_agent.infrastructure.persistence.webhooks.queries",
     "commerce_agent.infrastructure.persistence.webhook_endpoints": "commerce_agent.infrastructure.persistence.webhooks.endpoints",
     "commerce_agent.infrastructure.persistence.webhook_secrets": "commerce_agent.infrastructure.persistence.webhooks.secrets",
+    "commerce_agent.infrastructure.sheets.csv_sheet": "commerce_agent.infrastructure.sheets.header",
+    "commerce_agent.infrastructure.sheets.xlsx_sheet": "commerce_agent.infrastructure.sheets.header",
     "gateway.application.addresses": "gateway.application.public_urls",
     "gateway.application.passwords": "gateway.application.services.auth.passwords",
     "gateway.application.recent": "gateway.application.ttl_cache",
@@ -239,11 +241,15 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "ai_platform.chat.conversation": {
         "PATIENCE_SECONDS": "REPLY_TIMEOUT_SECONDS",
+        "Waiting": "ReplyPoller",
         "silence": "no_reply_reason",
         "spoken": "delivered_messages",
     },
     "ai_platform.demo.load": {
         "PICTURES": "IMAGE_FOLDER",
+    },
+    "ai_platform.demo.opening": {
+        "open_shop": "ensure_demo_shop",
     },
     "ai_platform.demo.shop": {
         "Picture": "Illustration",
@@ -269,7 +275,12 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "ai_platform.jobs.batch": {
         "Ledger": "BatchFiles",
+        "MARK": "LINE_METADATA_KEY",
         "Tally": "BatchCounts",
+    },
+    "ai_platform.jobs.client": {
+        "JobsClient.submit_patiently": "submit_with_retry",
+        "Refused": "RequestRejected",
     },
     "ai_platform.jobs.display": {
         "Watch": "JobWatchDisplay",
@@ -462,8 +473,16 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.application.services.customers.sender_lookup": {
         "meet": "find_or_create_customer",
     },
+    "commerce_agent.application.services.imports.catalogue_service": {
+        "CatalogueSheets.give_out": "export_file",
+        "CatalogueSheets.take_in": "import_file",
+    },
     "commerce_agent.application.services.imports.catalogue_writer": {
         "CatalogueIntake": "CatalogueWriter",
+    },
+    "commerce_agent.application.services.imports.customer_service": {
+        "CustomerSheets.give_out": "export_file",
+        "CustomerSheets.take_in": "import_file",
     },
     "commerce_agent.application.services.imports.customer_writer": {
         "CustomerIntake": "CustomerWriter",
@@ -515,6 +534,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "NoticeTemplateService": "NotificationTemplateService",
     },
     "commerce_agent.application.services.orders.order_service": {
+        "OrderService.deliver_by": "set_delivery",
         "Shown": "OrderPreview",
         "TooManyHolds": "TooManyUnpaidOrders",
     },
@@ -526,6 +546,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "tell_staff": "escalate_to_staff",
     },
     "commerce_agent.application.services.payments.payment_service": {
+        "PaymentService.that_paid": "get_settled_payment",
         "Standing": "OrderPaymentStatus",
     },
     "commerce_agent.application.services.payments.status_sync": {
@@ -540,11 +561,16 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.application.services.quick_reply_service": {
         "Expanded": "ExpandedReply",
     },
+    "commerce_agent.application.services.tenants.tenant_service": {
+        "TenantService.sell_by": "set_selling_rules",
+        "TenantService.serve_by": "set_service_rules",
+    },
     "commerce_agent.application.services.tickets.boards": {
         "Applied": "AppliedTemplate",
     },
     "commerce_agent.application.services.tickets.ticket_service": {
         "NobodyToTell": "TicketHasNoConversation",
+        "TicketService.told_in_chat": "status_for_chat",
     },
     "commerce_agent.application.services.turns.commit": {
         "NothingDrafted": "EmptyDraft",
@@ -584,7 +610,13 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.application.tasks.tickets": {
         "Timed": "TimedTicket",
     },
+    "commerce_agent.domain.entities.conversation": {
+        "Conversation.hear": "record_inbound",
+        "Conversation.hear_anew": "invalidate_drafts",
+    },
     "commerce_agent.domain.entities.customer": {
+        "Customer.may_be_told": "accepts_notifications",
+        "Customer.meet": "from_first_message",
         "WantsNoMessages": "RecipientOptedOut",
     },
     "commerce_agent.domain.entities.member": {
@@ -595,9 +627,14 @@ RENAMED: dict[str, dict[str, str]] = {
         "CallOff": "CancellationRequest",
         "LARGEST_QUANTITY": "MAX_QUANTITY",
         "MOST_LINES": "MAX_LINES",
+        "Order.ask_in": "record_recap_reply",
+        "Order.call_off": "request_cancellation",
+        "Order.deliver_by": "set_delivery",
+        "Order.remark": "set_note",
         "RECAP_STAYS": "RECAP_TTL",
     },
     "commerce_agent.domain.entities.payment": {
+        "Payment.plan_check": "schedule_check",
         "RefundUnderWay": "RefundInProgress",
     },
     "commerce_agent.domain.entities.product": {
@@ -609,9 +646,14 @@ RENAMED: dict[str, dict[str, str]] = {
         "called": "split_shortcut",
         "normal_shortcut": "normalize_shortcut",
     },
+    "commerce_agent.domain.entities.tenant": {
+        "Tenant.sell_by": "set_selling_rules",
+        "Tenant.serve_by": "set_service_rules",
+    },
     "commerce_agent.domain.entities.ticket": {
         "MOST_ITEMS": "MAX_CHECKLIST_ITEMS",
         "MOST_WATCHERS": "MAX_WATCHERS",
+        "Ticket.put_on": "move_to_board",
     },
     "commerce_agent.domain.entities.ticket_board": {
         "USUAL_COLUMNS": "DEFAULT_COLUMNS",
@@ -643,6 +685,10 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "commerce_agent.domain.services.customer_texts.payments": {
         "spare": "unapplied_money",
+    },
+    "commerce_agent.domain.services.customer_texts.system": {
+        "holding_line": "please_wait_line",
+        "later_line": "out_of_hours_line",
     },
     "commerce_agent.domain.services.guardrails.amounts": {
         "AmountSeen": "AmountMatch",
@@ -705,6 +751,8 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.domain.services.text.blocks": {
         "newest": "latest_blocks",
         "place": "insert_blocks",
+        "unknown_marks": "unknown_placeholders",
+        "without_marks": "strip_placeholders",
     },
     "commerce_agent.domain.services.text.message_text": {
         "heard_text": "text_for_agent",
@@ -771,12 +819,18 @@ RENAMED: dict[str, dict[str, str]] = {
         "PICTURE_NOTE": "IMAGE_NOTE",
         "moment": "turn_context_prompt",
     },
+    "commerce_agent.infrastructure.llm.tool_calls": {
+        "ToolCalls.carry_out": "execute_call",
+    },
     "commerce_agent.infrastructure.maps.short_links": {
         "HttpMapLinks": "HttpMapLinkResolver",
     },
     "commerce_agent.infrastructure.payment.provider_http": {
         "Answer": "ProviderResponse",
         "judge": "raise_for_provider_status",
+    },
+    "commerce_agent.infrastructure.persistence.base.bulk": {
+        "of_rows": "rows_statement",
     },
     "commerce_agent.infrastructure.persistence.base.identity_map": {
         "Kept": "IdentityMap",
@@ -845,6 +899,12 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.infrastructure.persistence.webhooks.endpoints": {
         "SqlEventNews": "SqlEventFanOut",
     },
+    "commerce_agent.infrastructure.sheets.header": {
+        "CsvSheet": "PlainSheet",
+        "FORMULA_SIGNS": "commerce_agent.infrastructure.imports.csv_reader:FORMULA_SIGNS",
+        "MOST_UNPACKED": "commerce_agent.infrastructure.imports.xlsx_archive:MAX_UNPACKED_BYTES",
+        "XlsxSheet": "PlainSheet",
+    },
     "commerce_agent.worker": {
         "CHANNELS_EVERY": "CHANNEL_SWEEP_INTERVAL",
         "DAYS_EVERY": "RECONCILIATION_SWEEP_INTERVAL",
@@ -889,6 +949,7 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "gateway.application.services.conversations.presence": {
         "Doing": "PresenceActivity",
+        "Presence.draft_kept": "notify_draft_saved",
         "Present": "PresentMember",
         "STAYS": "PRESENCE_TTL",
     },
@@ -999,6 +1060,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "get_whatsapp_sending": "get_whatsapp_sender",
     },
     "gateway.domain.entities.api_key": {
+        "Caller.speaks_for": "belongs_to",
         "checked_scopes": "validate_scopes",
     },
     "gateway.domain.entities.job": {
@@ -1061,6 +1123,15 @@ RENAMED: dict[str, dict[str, str]] = {
         "forget_session": "delete_session_cookie",
         "keep_session": "set_session_cookie",
         "send_to_login": "redirect_to_login",
+    },
+    "gateway.interface.console.formatting": {
+        "attached": "attachment_details",
+        "clock": "time_of_day",
+        "indented": "pretty_json",
+        "plain": "strip_markup",
+        "told": "describe_activity",
+        "tone": "avatar_colour",
+        "when": "time_or_date",
     },
     "gateway.interface.console.inbox": {
         "Filter": "InboxFilter",
@@ -1200,6 +1271,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "LONGEST_WAIT": "MAX_WAIT_SECONDS",
         "SeenJob": "PathJob",
         "list_attempts": "list_job_attempts",
+        "location": "job_url",
         "submitted": "wait_for_submitted_job",
     },
     "gateway.interface.controllers.llm_config_controller": {
@@ -1373,6 +1445,10 @@ RENAMED: dict[str, dict[str, str]] = {
     "gateway.interface.schemas.quick_replies": {
         "ExpandedAnswer": "ExpandedTextResponse",
         "QuickReplyAnswer": "QuickReplyResponse",
+        "Word": "ShortText",
+    },
+    "gateway.interface.schemas.service": {
+        "Clock": "TimeOfDay",
     },
     "gateway.interface.schemas.sessions": {
         "NewSessionAnswer": "NewSessionResponse",
@@ -1410,6 +1486,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "ItemAnswer": "ChecklistItemResponse",
         "ItemBody": "ChecklistItemBody",
         "LinksAnswer": "TicketLinksResponse",
+        "Move": "TicketMove",
         "TemplateAnswer": "TicketTemplateResponse",
         "TicketAnswer": "TicketResponse",
     },
@@ -1427,6 +1504,9 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "gateway.interface.schemas.work": {
         "DeadLetterAnswer": "DeadLetterResponse",
+    },
+    "gateway.interface.simulator.access": {
+        "shop_of_path": "get_path_shop",
     },
     "gateway.interface.simulator.api": {
         "checked_address": "validate_address",
@@ -1454,6 +1534,9 @@ RENAMED: dict[str, dict[str, str]] = {
         "SetupNames": "LLMSettingNames",
         "Setups": "LLMSettingsSource",
         "setup_with": "settings_with_model",
+    },
+    "llm_worker.application.services.processing_service": {
+        "HISTORY": "MAX_HISTORY_MESSAGES",
     },
     "llm_worker.domain.entities.prompt_template": {
         "LONGEST_BODY": "MAX_BODY_LENGTH",
@@ -1507,6 +1590,7 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "llm_worker.infrastructure.llm.structured": {
         "Form": "OutputSchema",
+        "OutputSchema.mending": "repair_messages",
     },
     "llm_worker.infrastructure.llm.timeout": {
         "DeadlinePassed": "DeadlineExceeded",
@@ -1516,6 +1600,10 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "llm_worker.infrastructure.persistence.llm_budget_repository": {
         "IN_THE_WAY": "BLOCKING_BUDGET_SQL",
+    },
+    "llm_worker.infrastructure.persistence.llm_config_repository": {
+        "config_named": "load_llm_config",
+        "models_of": "load_llm_configs",
     },
     "llm_worker.infrastructure.persistence.llm_settings": {
         "REMEMBERED": "CACHE_TTL",
@@ -1528,7 +1616,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "counted": "add_usage_sql",
     },
     "llm_worker.infrastructure.persistence.overdue_jobs": {
-        "look_after": "sweep_overdue_jobs",
+        "look_after": "recover_overdue_job",
     },
     "messenger.application.bulkhead": {
         "Rooms": "ChannelBulkhead",
@@ -1569,6 +1657,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "news_task": "dispatch_events_task",
         "reset_news": "reset_notification",
         "status_news": "status_notification",
+        "topics_of_ids": "job_topic_pattern",
     },
     "shared.kernel.batcher": {
         "Batcher.is_at_work": "is_busy",
@@ -1609,8 +1698,17 @@ RENAMED: dict[str, dict[str, str]] = {
         "Work": "QueueRuntime",
         "open_work": "open_queue_runtime",
     },
+    "shared.messaging.postgres": {
+        "CONTENTION": "MAX_CONTENTION_WAIT",
+    },
     "shared.messaging.queue_connection": {
         "Lane": "QueueConnection",
+    },
+    "shared.messaging.relay": {
+        "WINDOW": "MAX_PUBLISHED_TASKS",
+    },
+    "shared.messaging.rows": {
+        "Picked": "ClaimResult",
     },
     "shared.messaging.topology": {
         "Hint": "WakeUpMessage",
@@ -1632,10 +1730,12 @@ RENAMED: dict[str, dict[str, str]] = {
         "retried": "retry_on_contention",
     },
     "shared.persistence.database": {
+        "Database.closes_with_it": "on_close",
         "NobodyToWake": "NullWaker",
         "committed": "fetch_autocommit",
     },
     "shared.persistence.driver.connection": {
+        "AutoBeginConnection.make_sure": "check_alive",
         "BeginningConnection": "AutoBeginConnection",
     },
     "shared.persistence.driver.single_statement": {
@@ -1667,6 +1767,9 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "shared.waha.responses": {
         "native_id_of_answer": "native_id_of_response",
+    },
+    "shared.waha.session_config": {
+        "completed": "config_with_webhook",
     },
 }
 """Current module path → old name → current name.

@@ -8,10 +8,10 @@ from datetime import timedelta
 from shared.kernel.ids import TenantId
 from shared.kernel.waiting import sleep_until
 from shared.messaging.port import Claim, GiveUp, Queue
-from shared.messaging.rows import Picked, QueueRows
+from shared.messaging.rows import ClaimResult, QueueRows
 from shared.messaging.waker import PostgresWaker
 
-CONTENTION = timedelta(milliseconds=20)
+MAX_CONTENTION_WAIT = timedelta(milliseconds=20)
 """Maximum wait before retrying rows that another transaction has locked."""
 
 
@@ -52,12 +52,12 @@ class PostgresTaskQueue:
         """Return the event that is set when new tasks may be due."""
         return self._waker.subscribe(queue)
 
-    async def _try_claim(self, queue: Queue, limit: int, attempts_below: int | None) -> Picked:
+    async def _try_claim(self, queue: Queue, limit: int, attempts_below: int | None) -> ClaimResult:
         return await self._rows.claim_due(queue, limit, attempts_below)
 
-    def _sleep_seconds(self, picked: Picked) -> float:
+    def _sleep_seconds(self, picked: ClaimResult) -> float:
         if picked.contended:
-            return random.uniform(0, CONTENTION.total_seconds())
+            return random.uniform(0, MAX_CONTENTION_WAIT.total_seconds())
         return min(self._poll, picked.next_due or self._poll).total_seconds()
 
     async def claim_besides(

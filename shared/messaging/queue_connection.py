@@ -27,7 +27,7 @@ class QueueConnection:
         self._database = database
         self._lock = asyncio.Lock()
         self._connection: asyncpg.Connection | None = None
-        database.closes_with_it(self._close)
+        database.on_close(self._close)
 
     async def fetch(self, statement: Prepared, **values: Any) -> Sequence[asyncpg.Record]:
         """Run a statement and return its rows. It is committed, but may not be on disk yet.

@@ -13,8 +13,8 @@ from shared.config.settings import QueueSettings
 from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.port import Queue
 from shared.messaging.postgres import PostgresTaskQueue
-from shared.messaging.relay import WINDOW, Relay
-from shared.messaging.rows import Picked, QueueRows
+from shared.messaging.relay import MAX_PUBLISHED_TASKS, Relay
+from shared.messaging.rows import ClaimResult, QueueRows
 from shared.messaging.topology import queue_name, row_id
 from shared.messaging.wake_up_consumer import WakeUpConsumer
 from shared.messaging.waker import PostgresWaker
@@ -55,7 +55,7 @@ class RabbitTaskQueue(PostgresTaskQueue):
         database: Database,
         waker: PostgresWaker,
         *,
-        window: int = WINDOW,
+        window: int = MAX_PUBLISHED_TASKS,
         rng: random.Random | None = None,
     ) -> None:
         rows = QueueRows(database, settings.queue_lease_seconds)
@@ -70,7 +70,7 @@ class RabbitTaskQueue(PostgresTaskQueue):
     def _wake_up_event(self, queue: Queue) -> asyncio.Event:
         return self._subscription(queue).arrived
 
-    async def _try_claim(self, queue: Queue, limit: int, attempts_below: int | None) -> Picked:
+    async def _try_claim(self, queue: Queue, limit: int, attempts_below: int | None) -> ClaimResult:
         consumer = self._subscription(queue).consumer
         if self._settings.queue_hint_after_seconds == timedelta(0):
             return await self._claim_announced(queue, consumer, limit, attempts_below)
@@ -86,12 +86,12 @@ class RabbitTaskQueue(PostgresTaskQueue):
 
     async def _claim_announced(
         self, queue: Queue, consumer: WakeUpConsumer, limit: int, attempts_below: int | None
-    ) -> Picked:
+    ) -> ClaimResult:
         while hints := consumer.take(limit):
             picked = await self._claim_named(queue, consumer, hints, attempts_below)
             if picked.claims or picked.contended:
                 return picked
-        return Picked((), seen=0, next_due=None)
+        return ClaimResult((), seen=0, next_due=None)
 
     async def _claim_named(
         self,
@@ -99,7 +99,7 @@ class RabbitTaskQueue(PostgresTaskQueue):
         consumer: WakeUpConsumer,
         hints: Sequence[AbstractIncomingMessage],
         attempts_below: int | None,
-    ) -> Picked:
+    ) -> ClaimResult:
         """Claim the rows that the messages name.
 
         If a row is locked, for example by the relay, keep its message for the next try.
@@ -169,7 +169,11 @@ async def _forward_notifications(
 
 @asynccontextmanager
 async def open_rabbit_queue(
-    settings: QueueSettings, database: Database, waker: PostgresWaker, *, window: int = WINDOW
+    settings: QueueSettings,
+    database: Database,
+    waker: PostgresWaker,
+    *,
+    window: int = MAX_PUBLISHED_TASKS,
 ) -> AsyncIterator[RabbitTaskQueue]:
     """Open the queue without waiting for the broker. Connections are made in the background."""
     queue = RabbitTaskQueue(settings, database, waker, window=window)

@@ -36,7 +36,7 @@ from shared.messaging.topology import (
 from shared.messaging.waker import PostgresWaker
 from shared.persistence.database import Database, SystemRole, system_transaction
 
-WINDOW = 1000
+MAX_PUBLISHED_TASKS = 1000
 """Maximum number of published, unclaimed tasks per queue.
 
 The rest is published later, in fair order.

@@ -141,7 +141,7 @@ _MOVE_TO_DEAD_LETTERS = text(
 
 
 @dataclass(frozen=True, slots=True)
-class Picked:
+class ClaimResult:
     """Result of one claim query."""
 
     claims: Sequence[Claim]
@@ -176,7 +176,7 @@ class QueueRows:
         limit: int,
         attempts_below: int | None = None,
         besides: Collection[TenantId] = (),
-    ) -> Picked:
+    ) -> ClaimResult:
         """Lease due rows in fair order, except those of the tenants in ``besides``.
 
         The lease is committed when this returns.
@@ -193,7 +193,7 @@ class QueueRows:
 
     async def _claim_fairly(
         self, queue: Queue, limit: int, attempts_below: int | None, besides: Collection[TenantId]
-    ) -> Picked:
+    ) -> ClaimResult:
         picked = await self._claim(
             CLAIM_DUE,
             queue,
@@ -210,14 +210,14 @@ class QueueRows:
 
     async def claim_named(
         self, queue: Queue, ids: Sequence[UUID], attempts_below: int | None = None
-    ) -> Picked:
+    ) -> ClaimResult:
         """Lease the given rows if they are due and free.
 
         A locked one makes the result ``contended``.
         """
         return await self._claim(CLAIM_NAMED, queue, ids=list(ids), below=attempts_below)
 
-    async def _claim(self, statement: Prepared, queue: Queue, **parameters: Any) -> Picked:
+    async def _claim(self, statement: Prepared, queue: Queue, **parameters: Any) -> ClaimResult:
         lease = {"queue": queue.value, "lease_id": new_id(), "lease": self._lease}
         rows = await self._connection.fetch(statement, **lease, **parameters)
         leased = [row for row in rows if row["id"] is not None]
@@ -227,7 +227,7 @@ class QueueRows:
         if leased:
             self._last_tenant[queue] = leased[-1]["tenant_id"]
         claims = [_claim(queue, row) for row in leased if row["tenant_known"]]
-        return Picked(claims, rows[0]["seen"], rows[0]["next_due"])
+        return ClaimResult(claims, rows[0]["seen"], rows[0]["next_due"])
 
     async def _dead_letter_orphan(self, row: Record) -> None:
         detail = "The tenant of this work no longer exists."

@@ -98,7 +98,7 @@ class Database:
         url = self.engine.url.set(drivername="postgresql")
         return url.render_as_string(hide_password=False)
 
-    def closes_with_it(self, close: Callable[[], Awaitable[None]]) -> None:
+    def on_close(self, close: Callable[[], Awaitable[None]]) -> None:
         """Register a callback that closes a non-pooled connection when the pool closes."""
         self._close_callbacks.append(close)
 
@@ -247,7 +247,7 @@ async def fetch_autocommit(
         DatabaseUnavailable: the server is unreachable or read-only; nothing was committed.
         Contended: the statement conflicted with another transaction.
     """
-    opened = await _acquire(engine, AutoBeginConnection.make_sure)
+    opened = await _acquire(engine, AutoBeginConnection.check_alive)
     try:
         return await driver_of(opened).run(sql, arguments)
     except DBAPIError as error:

@@ -52,7 +52,7 @@ def new_config(target: WebhookTarget) -> dict[str, Any]:
     return {**_DEFAULTS, "webhooks": [_webhook({}, target)]}
 
 
-def completed(present: Mapping[str, Any], target: WebhookTarget) -> dict[str, Any] | None:
+def config_with_webhook(present: Mapping[str, Any], target: WebhookTarget) -> dict[str, Any] | None:
     """Add or repair the platform's webhook in a configuration. Return ``None`` if it is correct.
 
     All other settings are preserved, because WAHA replaces a configuration as a whole. A webhook

@@ -32,7 +32,7 @@ async def test_47_two_checkouts_of_one_basket_hold_its_goods_once(till: Till) ->
     await till.orders.add_item(
         till.tenant_id, draft.id, product_id=till.product.id, variant_id=variant.id, quantity=4
     )
-    await till.orders.deliver_by(till.tenant_id, draft.id, PICK_UP)
+    await till.orders.set_delivery(till.tenant_id, draft.id, PICK_UP)
     recap = (await till.orders.show(till.tenant_id, draft.id)).recap
 
     outcomes = await asyncio.gather(
@@ -121,7 +121,7 @@ async def _a_thousand_baskets(till: Till) -> list[Order]:
             )
             for variant in dice.sample(product.variants, 2):
                 draft.add(product, variant.id, 1, most=9, at=now)
-            draft.deliver_by(PICK_UP)
+            draft.set_delivery(PICK_UP)
             draft.show(ShippingRule(), at=now)
             uow.orders.add(draft)
             drafts.append(draft)

@@ -15,7 +15,7 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.agent_tools.context import error_result
-from commerce_agent.domain.services.customer_texts.system import hand_over_line, holding_line
+from commerce_agent.domain.services.customer_texts.system import hand_over_line, please_wait_line
 from commerce_agent.domain.services.guardrails.fallback_replies import FallbackReason as Template
 from commerce_agent.domain.services.guardrails.fallback_replies import fallback_reply
 from commerce_agent.domain.services.turn_rules import model_retry_delay
@@ -42,7 +42,7 @@ from tests.support.ports import free_port
 from tests.support.postgres import PostgresForTests
 from tests.support.waha_webhooks import CUSTOMER
 
-HOLDING = holding_line("id")
+HOLDING = please_wait_line("id")
 ANSWER = "Siap Kak, ada yang bisa dibantu?"
 SEARCH = ("search_products", {"query": "kopi"})
 FIRST_AND_RETRIES = 4

@@ -38,7 +38,7 @@ class MemoryJournal:
     def steps(self) -> Sequence[JournalStep]:
         return tuple(self._steps)
 
-    def hear(self, *steps: JournalStep) -> None:
+    def record_inbound(self, *steps: JournalStep) -> None:
         """What the turn engine puts in: `Heard` and `Discarded`."""
         self._steps.extend(steps)
 

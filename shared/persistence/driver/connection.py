@@ -52,7 +52,7 @@ class AutoBeginConnection(asyncpg.Connection):  # type: ignore[misc]  # it has n
     """True after a command was cancelled or cut off, which leaves its outcome unknown."""
     _responded_at = float("-inf")
 
-    async def make_sure(self) -> None:
+    async def check_alive(self) -> None:
         """Ping the server unless it responded within the last second.
 
         Call it before an autocommit statement, whose outcome is unknown if no response arrives.

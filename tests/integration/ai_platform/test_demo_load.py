@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
-from ai_platform.demo.opening import close_demo_login, open_shop
+from ai_platform.demo.opening import close_demo_login, ensure_demo_shop
 from ai_platform.demo.shop import kopi_braga
 from ai_platform.embedded import credentials
 from ai_platform.embedded.credentials import DemoCredentials
@@ -29,7 +29,9 @@ COUNTED = ("tenants", "channels", "products", "variants", "search_synonyms", "si
 
 
 async def _open(database: Database, folder: Path, *, login: bool = True) -> DemoCredentials:
-    return await open_shop(DataDir(folder), database, KeyRing(MASTER_KEY), PEPPER, login=login)
+    return await ensure_demo_shop(
+        DataDir(folder), database, KeyRing(MASTER_KEY), PEPPER, login=login
+    )
 
 
 async def _counts(test_database: TestDatabase) -> Sequence[object]:

@@ -27,7 +27,7 @@ from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.persistence.llm_config_repository import (
     SqlLLMConfigRepository,
-    models_of,
+    load_llm_configs,
 )
 from llm_worker.infrastructure.price_list import prices_of, retires_on
 from shared.kernel.ids import TenantId
@@ -293,7 +293,7 @@ async def test_a_provider_that_this_version_does_not_know_keeps_only_its_own_row
 
 
 async def _setup(tx: Transaction, tenant: Tenant) -> TenantLLMSettings:
-    models, unusable = await models_of(tx.connection, tenant.id, KEYS)
+    models, unusable = await load_llm_configs(tx.connection, tenant.id, KEYS)
     return TenantLLMSettings(
         models=models, unusable=unusable, templates={}, agents=(), price_list=prices_of
     )

@@ -6,7 +6,12 @@ from typing import cast
 import pytest
 
 from ai_platform.chat.client import ChatMessage, Phone, Reply
-from ai_platform.chat.conversation import Waiting, answer_lines, delivered_messages, no_reply_reason
+from ai_platform.chat.conversation import (
+    ReplyPoller,
+    answer_lines,
+    delivered_messages,
+    no_reply_reason,
+)
 from ai_platform.errors import CommandFailed
 
 
@@ -49,7 +54,7 @@ async def _talk(phone: ScriptedPhone, lines: Sequence[str]) -> tuple[list[str], 
         nonlocal clock
         clock += seconds
 
-    waiting = Waiting(monotonic=lambda: clock, sleep=sleep)
+    waiting = ReplyPoller(monotonic=lambda: clock, sleep=sleep)
     await answer_lines(cast(Phone, phone), lines, waiting=waiting, write=written.append)
     return written, clock
 

@@ -10,7 +10,7 @@ import pytest
 
 from ai_platform.errors import CommandFailed
 from ai_platform.jobs.batch import BatchCounts, BatchFiles, read_lines, run_batch
-from ai_platform.jobs.client import Refused
+from ai_platform.jobs.client import RequestRejected
 
 
 class Killed(BaseException):
@@ -25,7 +25,7 @@ class Platform:
         self.submissions = 0
         self.dies_at = -1
         self.steps = 0
-        self.refuses: Refused | None = None
+        self.refuses: RequestRejected | None = None
         self.breaks_off: bool | None = None
         """Whether the job is made although the next request breaks off."""
 
@@ -34,13 +34,15 @@ class Platform:
         if self.steps == self.dies_at:
             raise Killed
 
-    async def submit_patiently(self, job: dict[str, Any], *, key: str) -> dict[str, Any]:
+    async def submit_with_retry(self, job: dict[str, Any], *, key: str) -> dict[str, Any]:
         self._step()
         await asyncio.sleep(0)
         if self.refuses is not None:
             raise self.refuses
         if job["prompt"] == "":
-            raise Refused("no", status=422, code="invalid_prompt", detail="A prompt is empty")
+            raise RequestRejected(
+                "no", status=422, code="invalid_prompt", detail="A prompt is empty"
+            )
         self.submissions += 1
         if self.breaks_off is not None:
             self._broken_off(job, key)
@@ -53,7 +55,7 @@ class Platform:
         made, self.breaks_off = self.breaks_off, None
         if made:
             self.jobs[key] = {"job_id": f"job-{len(self.jobs)}", **job}
-        raise Refused("?", status=409, code="outcome_unknown", detail="?")
+        raise RequestRejected("?", status=409, code="outcome_unknown", detail="?")
 
     async def find(self, name: str, value: str) -> str | None:
         self._step()
@@ -184,8 +186,8 @@ async def test_what_is_not_the_lines_fault_stops_the_batch(
     source: Path, tmp_path: Path, status: int
 ) -> None:
     platform, out = Platform(), tmp_path / "out.jsonl"
-    platform.refuses = Refused("no", status=status, code="x", detail="x")
-    with pytest.raises(Refused):
+    platform.refuses = RequestRejected("no", status=status, code="x", detail="x")
+    with pytest.raises(RequestRejected):
         await batch(platform, source, out)
     assert results(out) == []
     platform.refuses = None

@@ -44,11 +44,11 @@ def test_everything_of_a_tenant_is_not_the_platform() -> None:
 
 def test_a_caller_speaks_for_its_own_tenant_by_id_or_slug() -> None:
     caller = a_caller("*")
-    assert caller.speaks_for(str(TENANT))
-    assert caller.speaks_for("kopi")
-    assert not caller.speaks_for("teh")
-    assert not caller.speaks_for("")
-    assert not a_caller("platform", tenant=None).speaks_for("None")
+    assert caller.belongs_to(str(TENANT))
+    assert caller.belongs_to("kopi")
+    assert not caller.belongs_to("teh")
+    assert not caller.belongs_to("")
+    assert not a_caller("platform", tenant=None).belongs_to("None")
 
 
 def test_scopes_of_a_new_key_are_known_and_fit() -> None:

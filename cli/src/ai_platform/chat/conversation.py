@@ -18,7 +18,7 @@ _NO_REPLY_REASONS = {
 
 
 @dataclass(frozen=True)
-class Waiting:
+class ReplyPoller:
     """Polls for replies. The clock and sleep function can be replaced in tests."""
 
     monotonic: Callable[[], float]
@@ -60,7 +60,7 @@ def no_reply_reason(reply: Reply) -> str | None:
 
 
 async def answer_lines(
-    phone: Phone, lines: Iterable[str], *, waiting: Waiting, write: Callable[[str], None]
+    phone: Phone, lines: Iterable[str], *, waiting: ReplyPoller, write: Callable[[str], None]
 ) -> None:
     """Send each non-empty line and write the messages of its reply.
 

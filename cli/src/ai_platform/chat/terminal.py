@@ -12,7 +12,7 @@ from rich.status import Status
 from rich.text import Text
 
 from ai_platform.chat.client import Phone, Shop
-from ai_platform.chat.conversation import Waiting, delivered_messages, no_reply_reason
+from ai_platform.chat.conversation import ReplyPoller, delivered_messages, no_reply_reason
 
 _MAX_WIDTH = 72
 
@@ -20,7 +20,7 @@ _MAX_WIDTH = 72
 class Terminal:
     """Reads the user's messages and shows the shop's replies, until end of input."""
 
-    def __init__(self, console: Console, shop: Shop, phone: Phone, waiting: Waiting) -> None:
+    def __init__(self, console: Console, shop: Shop, phone: Phone, waiting: ReplyPoller) -> None:
         self._console = console
         self._shop = shop
         self._phone = phone

@@ -86,7 +86,7 @@ def import_file(
         )
         with file.open("rb") as opened, ImportProgress() as progress:
             async with _shop(data_dir, tenant, customers=_is_customers(context)) as (sheets, shop):
-                return await sheets.take_in(
+                return await sheets.import_file(
                     shop,
                     opened,
                     dry_run=dry_run,
@@ -123,7 +123,7 @@ def export_file(
     async def work() -> None:
         async with _shop(data_dir, tenant, customers=customers) as (sheets, shop):
             with file.open("wb") as opened:
-                async for part in sheets.give_out(shop, SheetFormat(extension)):
+                async for part in sheets.export_file(shop, SheetFormat(extension)):
                     opened.write(part)
 
     run(work())

@@ -42,10 +42,10 @@ async def _chat(url: str, tenant: str | None, key: str | None) -> None:
     from rich.console import Console
 
     from ai_platform.chat.client import SimulatorClient
-    from ai_platform.chat.conversation import Waiting, answer_lines
+    from ai_platform.chat.conversation import ReplyPoller, answer_lines
     from ai_platform.chat.terminal import Terminal
 
-    waiting = Waiting(monotonic=time.monotonic)
+    waiting = ReplyPoller(monotonic=time.monotonic)
     async with SimulatorClient(url, key) as client:
         shop = await client.shop(tenant)
         phone = await client.join(shop)

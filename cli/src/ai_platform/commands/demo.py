@@ -86,13 +86,13 @@ def _facts(path: Path | None) -> dict[str, str]:
 
 
 async def _load(path: Path | None) -> None:
-    from ai_platform.demo.opening import open_shop
+    from ai_platform.demo.opening import ensure_demo_shop
     from ai_platform.targets import find_target
 
     target = find_target(path)
     target.data_dir.make()
     async with target.open() as database:
-        await open_shop(
+        await ensure_demo_shop(
             target.data_dir,
             database,
             target.key_ring(),

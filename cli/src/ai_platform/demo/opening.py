@@ -25,7 +25,7 @@ from shared.security.crypto import KeyRing
 _IS_REVOKED = text("SELECT revoked_at IS NOT NULL FROM api_keys WHERE prefix = :prefix")
 
 
-async def open_shop(
+async def ensure_demo_shop(
     data_dir: DataDir, database: Database, keys: KeyRing, pepper: SecretStr, *, login: bool
 ) -> DemoCredentials:
     """Create the demo shop if it is missing, and store its credentials in the data directory.

@@ -20,7 +20,7 @@ from typing import Any
 from pydantic import SecretStr
 
 from ai_platform.backup.automatic import AutomaticBackups
-from ai_platform.demo.opening import close_demo_login, open_shop
+from ai_platform.demo.opening import close_demo_login, ensure_demo_shop
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import Credentials, DemoCredentials
 from ai_platform.embedded.data_dir import RunningServer, runtime_dir
@@ -163,7 +163,7 @@ class Supervisor:
             return None
         url = SecretStr(environment["DATABASE_URL"])
         async with open_database(DatabaseSettings(database_url=url)) as database:
-            return await open_shop(
+            return await ensure_demo_shop(
                 self._options.data_dir,
                 database,
                 KeyRing(SecretStr(environment["MASTER_KEY"])),

@@ -20,11 +20,11 @@ from typing import IO, Any, Self
 from uuid import uuid4
 
 from ai_platform.errors import CommandFailed
-from ai_platform.jobs.client import JobsClient, Refused
+from ai_platform.jobs.client import JobsClient, RequestRejected
 
 Json = dict[str, Any]
 
-MARK = "batch_line"
+LINE_METADATA_KEY = "batch_line"
 """The metadata key that links a job to its input line."""
 _LINE_ENDS = {ord(sign): f"\\u{ord(sign):04x}" for sign in "\x85\u2028\u2029"}
 """Characters that JSON does not escape but some readers treat as line breaks."""
@@ -163,7 +163,7 @@ class BatchFiles:
         metadata = line.job.get("metadata") or {}
         if not isinstance(metadata, dict):
             return line.job  # the server reports the invalid metadata
-        return {**line.job, "metadata": {**metadata, MARK: self.key(line)}}
+        return {**line.job, "metadata": {**metadata, LINE_METADATA_KEY: self.key(line)}}
 
     def begin(self, line: Line) -> None:
         _append(self._journal, {"line": line.number})
@@ -221,7 +221,7 @@ async def _run_line(client: JobsClient, line: Line, ledger: BatchFiles, defaults
     if job_id is None:
         try:
             job_id = await _ensure_submitted(client, line, ledger, defaults)
-        except Refused as error:
+        except RequestRejected as error:
             if error.status in (401, 403, 429, 503):
                 raise  # it is not the line's fault
             return {"status": "REFUSED", "error": {"code": error.code, "detail": error.detail}}
@@ -235,21 +235,21 @@ async def _ensure_submitted(
     """Return the line's job id, submitting the job if it does not exist."""
     key, job = ledger.key(line), {**defaults, **ledger.marked(line)}
     if line.number in ledger.begun:
-        found = await client.find(MARK, key)
+        found = await client.find(LINE_METADATA_KEY, key)
         if found is not None:
             return found
     else:
         ledger.begin(line)
     try:
-        return str((await client.submit_patiently(job, key=key))["job_id"])
-    except Refused as error:
+        return str((await client.submit_with_retry(job, key=key))["job_id"])
+    except RequestRejected as error:
         if error.code != "outcome_unknown":
             raise
     # an earlier request was interrupted long ago: its job either exists or never will
-    found = await client.find(MARK, key)
+    found = await client.find(LINE_METADATA_KEY, key)
     if found is None:
         new_key = f"{key}-{uuid4().hex}"
-        found = str((await client.submit_patiently(job, key=new_key))["job_id"])
+        found = str((await client.submit_with_retry(job, key=new_key))["job_id"])
     return found
 
 

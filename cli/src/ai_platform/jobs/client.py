@@ -21,7 +21,7 @@ _RETRY_TIMEOUT = 180.0
 FINAL = frozenset({"COMPLETED", "FAILED", "CANCELLED"})
 
 
-class Refused(CommandFailed):
+class RequestRejected(CommandFailed):
     """An error response from the server."""
 
     def __init__(self, sentence: str, *, status: int, code: str | None, detail: str) -> None:
@@ -69,7 +69,7 @@ class JobsClient:
             if job["status"] in FINAL:
                 return job
 
-    async def submit_patiently(self, job: Mapping[str, Any], *, key: str) -> Json:
+    async def submit_with_retry(self, job: Mapping[str, Any], *, key: str) -> Json:
         """Submit a job, retrying while the server is unavailable or rate limiting."""
         return await self._request_with_retries(
             "POST", "/v1/jobs", json=dict(job), headers={"Idempotency-Key": key}
@@ -156,7 +156,7 @@ class JobsClient:
             f"No server answers at {self.base_url}; start one with: ai-platform up"
         )
 
-    def _error_from(self, response: httpx2.Response) -> Refused:
+    def _error_from(self, response: httpx2.Response) -> RequestRejected:
         try:
             problem = response.json()
             code, detail = problem.get("code"), str(problem["detail"])
@@ -172,11 +172,11 @@ class JobsClient:
             sentence = f"{self.base_url} answered {status}: is it an AI Platform?"
         else:
             sentence = f"The platform refused: {detail} ({code})"
-        return Refused(sentence, status=status, code=code, detail=detail)
+        return RequestRejected(sentence, status=status, code=code, detail=detail)
 
 
 def _is_temporary(error: CommandFailed) -> bool:
     """Return whether the request may succeed if it is retried."""
-    if not isinstance(error, Refused):
+    if not isinstance(error, RequestRejected):
         return True  # no response
     return error.status in (429, 503) or error.code == "request_in_progress"

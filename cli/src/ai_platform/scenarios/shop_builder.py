@@ -36,7 +36,7 @@ class ShopBuilder:
             profile=shop.profile,
             llm_config_name=self.config,
         )
-        await tenants.sell_by(tenant.id, SellingRules(shipping=shop.shipping_rule))
+        await tenants.set_selling_rules(tenant.id, SellingRules(shipping=shop.shipping_rule))
         await self._connect(tenant.id)
         await stage.payments.accounts.ensure_sandbox(tenant.id)
         await ProductService(stage.uow, stage.clock.now).create_many(tenant.id, shop.drafts())

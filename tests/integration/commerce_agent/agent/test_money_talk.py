@@ -35,7 +35,9 @@ async def ordered(desk: Desk) -> None:
     """The customer has ordered for Rp50.000 and has a link; the shop has no quiet hours."""
     async with SqlUnitOfWork(desk.work.database, desk.tenant) as uow:
         shop = await uow.tenants.get(desk.tenant)
-        shop.sell_by(SellingRules(quiet_hours=QuietHours(time(), time())), at=await uow.now())
+        shop.set_selling_rules(
+            SellingRules(quiet_hours=QuietHours(time(), time())), at=await uow.now()
+        )
         await uow.commit()
     await recap_sent(desk)
     await ask(desk, "ya")

@@ -84,7 +84,7 @@ async def test_a_message_between_a_call_and_its_result(provider: Provider, shop:
     provider.llm.script(CallTools(SEARCH), Say("Kopi Susu Rp25.000"), Say("Yang dingin Rp25.000"))
     journal = shop.journal("ada kopi?")
     await shop.run(journal)
-    journal.hear(heard("yang dingin"))
+    journal.record_inbound(heard("yang dingin"))
 
     assert isinstance(await shop.run(journal), Draft)
     _check_conversation(provider.llm.requests[-1].api, provider.llm.requests[-1].body)

@@ -37,10 +37,10 @@ class Lists:
         return report.created, report.updated, report.unchanged, report.failed
 
     async def report(self, text: str, **how: Any) -> ImportReport:
-        return await self.sheets.take_in(self.tenant.id, io.BytesIO(text.encode()), **how)
+        return await self.sheets.import_file(self.tenant.id, io.BytesIO(text.encode()), **how)
 
     async def written(self, form: SheetFormat = SheetFormat.CSV) -> bytes:
-        return b"".join([part async for part in self.sheets.give_out(self.tenant.id, form)])
+        return b"".join([part async for part in self.sheets.export_file(self.tenant.id, form)])
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -71,7 +71,7 @@ async def test_what_was_given_out_changes_nothing_when_it_comes_back(lists: List
     await lists.take(MENU)
     for form in SheetFormat:
         file = io.BytesIO(await lists.written(form))
-        report = await lists.sheets.take_in(lists.tenant.id, file)
+        report = await lists.sheets.import_file(lists.tenant.id, file)
         assert (report.unchanged, report.rows) == (3, 3)
 
 

@@ -235,7 +235,7 @@ async def test_writing_nothing_new_leaves_the_version(shop: Shop) -> None:
 
 async def test_one_unit_of_work_hands_out_one_object_per_row(shop: Shop) -> None:
     tenant = await shop.a_tenant()
-    person = Customer.meet(tenant_id=tenant.id, addresses=("1@lid",), at=NOW)
+    person = Customer.from_first_message(tenant_id=tenant.id, addresses=("1@lid",), at=NOW)
     product, channel = a_product(tenant), a_channel(tenant)
     await saved(shop, person, product, channel)
 
@@ -249,7 +249,7 @@ async def test_one_unit_of_work_hands_out_one_object_per_row(shop: Shop) -> None
 async def test_another_tenant_finds_nothing(shop: Shop) -> None:
     ours, theirs = await shop.a_tenant("ours"), await shop.a_tenant("theirs")
     product, channel = a_product(ours), a_channel(ours)
-    person = Customer.meet(
+    person = Customer.from_first_message(
         tenant_id=ours.id, addresses=("1@lid",), phone=Phone("+628123456789"), at=NOW
     )
     await saved(shop, product, channel, person)
@@ -308,8 +308,10 @@ async def test_a_channel_name_is_used_once_per_tenant(shop: Shop) -> None:
 
 async def test_a_whatsapp_address_belongs_to_one_customer(shop: Shop) -> None:
     tenant = await shop.a_tenant()
-    await saved(shop, Customer.meet(tenant_id=tenant.id, addresses=("1@lid",), at=NOW))
-    other = Customer.meet(tenant_id=tenant.id, addresses=("2@lid",), at=NOW)
+    await saved(
+        shop, Customer.from_first_message(tenant_id=tenant.id, addresses=("1@lid",), at=NOW)
+    )
+    other = Customer.from_first_message(tenant_id=tenant.id, addresses=("2@lid",), at=NOW)
     await saved(shop, other)
 
     async with shop.uow(tenant.id) as uow:
@@ -323,8 +325,8 @@ async def test_a_whatsapp_address_belongs_to_one_customer(shop: Shop) -> None:
 
 async def test_addresses_that_are_one_person_can_be_moved(shop: Shop) -> None:
     tenant = await shop.a_tenant()
-    older = Customer.meet(tenant_id=tenant.id, addresses=("628111@c.us",), at=NOW)
-    newer = Customer.meet(tenant_id=tenant.id, addresses=("1@lid", "2@lid"), at=NOW)
+    older = Customer.from_first_message(tenant_id=tenant.id, addresses=("628111@c.us",), at=NOW)
+    newer = Customer.from_first_message(tenant_id=tenant.id, addresses=("1@lid", "2@lid"), at=NOW)
     await saved(shop, older, newer)
 
     async with shop.uow(tenant.id) as uow:

@@ -176,7 +176,7 @@ async def test_two_first_messages_of_one_person_meet_one_customer(
             found = await uow.customers.find_by_addresses(addresses[::order])
             if found:
                 return found[0].id
-            met = Customer.meet(tenant_id=tenant.id, addresses=addresses, at=NOW)
+            met = Customer.from_first_message(tenant_id=tenant.id, addresses=addresses, at=NOW)
             uow.customers.add(met)
             await uow.commit()
             return met.id

@@ -54,7 +54,7 @@ async def a_member(desk: Desk, name: str, *, team: str = "", online: bool = True
 async def serve_by(desk: Desk, **rules: Any) -> None:
     async with SqlUnitOfWork(desk.work.database, desk.tenant) as work:
         tenant = await work.tenants.get(desk.tenant)
-        tenant.serve_by(ServiceRules(**rules), at=await work.now())
+        tenant.set_service_rules(ServiceRules(**rules), at=await work.now())
         await work.commit()
 
 

@@ -92,7 +92,7 @@ async def test_the_ai_uses_the_shop_s_labels_unless_it_may_make_its_own(desk: De
     async with uow(desk.tenant) as work:
         tenant = await work.tenants.get(desk.tenant)
         rules = {"ai_makes_labels": True}
-        tenant.serve_by(type(tenant.service)(**rules), at=await work.now())
+        tenant.set_service_rules(type(tenant.service)(**rules), at=await work.now())
         await work.commit()
     said = await labels.label_by_ai(desk.tenant, here, wanted)
     assert said == '{"applied":["Retur","Marah"],"unknown":[]}'

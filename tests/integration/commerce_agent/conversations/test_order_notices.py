@@ -44,7 +44,7 @@ class Sale:
             variant_id=self.product.variants[0].id,
             quantity=2,
         )
-        await self.orders.deliver_by(self.desk.tenant, order.id, delivery)
+        await self.orders.set_delivery(self.desk.tenant, order.id, delivery)
         shown = await self.orders.show(self.desk.tenant, order.id)
         return await self.orders.confirm(self.desk.tenant, order.id, shown.recap)
 
@@ -58,7 +58,7 @@ class Sale:
     async def rules(self, **rules: Any) -> None:
         async with self.uow(self.desk.tenant) as uow:
             tenant = await uow.tenants.get(self.desk.tenant)
-            tenant.sell_by(SellingRules(**rules), at=await uow.now())
+            tenant.set_selling_rules(SellingRules(**rules), at=await uow.now())
             await uow.commit()
 
     async def told(self) -> list[str]:

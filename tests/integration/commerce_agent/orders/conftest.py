@@ -59,7 +59,7 @@ class OrderShop:
         )
         for variant, quantity in zip(self.product.variants, quantities, strict=False):
             order.add(self.product, variant.id, quantity, most=MOST, at=NOW)
-        order.deliver_by(HOME)
+        order.set_delivery(HOME)
         if quantities:
             order.show(RULE, at=NOW)
         async with self.work() as work:

@@ -72,7 +72,7 @@ class Desk:
     async def rules(self, rules: SellingRules) -> None:
         async with self.shop.work() as work:
             tenant = await work.tenants.get(self.shop.tenant_id)
-            tenant.sell_by(rules, at=NOW)
+            tenant.set_selling_rules(rules, at=NOW)
             await work.commit()
 
     async def basket(self, *quantities: int, customer: CustomerId | None = None) -> Order:
@@ -86,7 +86,7 @@ class Desk:
                 variant_id=variant.id,
                 quantity=quantity,
             )
-        return await self.orders.deliver_by(tenant_id, order.id, HOME)
+        return await self.orders.set_delivery(tenant_id, order.id, HOME)
 
     async def confirmed(self, *quantities: int, customer: CustomerId | None = None) -> Order:
         order = await self.basket(*quantities, customer=customer)

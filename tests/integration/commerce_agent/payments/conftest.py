@@ -88,7 +88,7 @@ class Till:
             variant_id=self.product.variants[0].id,
             quantity=quantity,
         )
-        await self.orders.deliver_by(self.tenant_id, draft.id, PICK_UP)
+        await self.orders.set_delivery(self.tenant_id, draft.id, PICK_UP)
         shown = await self.orders.show(self.tenant_id, draft.id)
         return await self.orders.confirm(self.tenant_id, draft.id, shown.recap)
 

@@ -141,8 +141,10 @@ async def test_the_stream_tells_who_is_there_to_those_who_see_the_conversation(
         await presence.note(
             shop.id, conversation, UserId(new_id()), "Budi", PresenceActivity.TYPING
         )
-        await presence.draft_kept(shop.id, conversation, UserId(new_id()))  # somebody else's
-        await presence.draft_kept(shop.id, conversation, UserId(me))
+        await presence.notify_draft_saved(
+            shop.id, conversation, UserId(new_id())
+        )  # somebody else's
+        await presence.notify_draft_saved(shop.id, conversation, UserId(me))
         first = await anext(news)
         assert isinstance(first, TransientEvent)
         if sees:

@@ -24,7 +24,7 @@ from llm_worker.application.dto.processing_dto import RunRecord
 from llm_worker.application.ports.jobs import RunningJob
 from llm_worker.domain.services.job_retry import TryAgain, decide_retry
 from llm_worker.infrastructure.persistence.jobs import SqlJobStore
-from llm_worker.infrastructure.persistence.overdue_jobs import sweep_overdue_jobs
+from llm_worker.infrastructure.persistence.overdue_jobs import recover_overdue_job
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Claim, ClaimLost, Queue
@@ -179,7 +179,7 @@ class Lifecycle:
     async def sweep(self) -> None:
         await self.advance(DEADLINE)
         async with Transaction(self.database, self.tenant) as tx:
-            await sweep_overdue_jobs(tx, self.job.id)
+            await recover_overdue_job(tx, self.job.id)
             await tx.commit()
         self.apply("fail", "job_deadline_exceeded", await self.stored_error())
 

@@ -31,8 +31,8 @@ def events(conversation: Conversation) -> list[str]:
 
 def test_hearing_counts_and_remembers_when_the_wait_began() -> None:
     conversation = a_conversation()
-    assert conversation.hear(sent_at=NOW, now=NOW) == 1
-    assert conversation.hear(sent_at=LATER, now=LATER) == 2
+    assert conversation.record_inbound(sent_at=NOW, now=NOW) == 1
+    assert conversation.record_inbound(sent_at=LATER, now=LATER) == 2
     assert conversation.first_unanswered_at == NOW
     assert conversation.last_message_at == LATER
 

@@ -44,7 +44,7 @@ def a_customer(**fields: Any) -> Customer:
 def test_whoever_writes_is_met_whatever_they_are_called(
     called: str | None, kept: str | None
 ) -> None:
-    customer = Customer.meet(
+    customer = Customer.from_first_message(
         tenant_id=TENANT,
         addresses=("628123@c.us", "1@lid"),
         phone=Phone("+628123"),
@@ -141,7 +141,7 @@ def test_a_refused_change_changes_nothing(change: dict[str, str], error: type[Do
 
 
 def test_a_name_is_learned_once_and_never_overwritten() -> None:
-    nameless = Customer.meet(tenant_id=TENANT, addresses=("628123@c.us",), at=AT)
+    nameless = Customer.from_first_message(tenant_id=TENANT, addresses=("628123@c.us",), at=AT)
     nameless.pull_events()
 
     nameless.introduce("\x07", at=AT)

@@ -66,7 +66,7 @@ def a_draft(product: Product | None = None, quantity: int = 2) -> Order:
     order = Order.start(tenant_id=TENANT, customer_id=CUSTOMER, currency="IDR", at=AT)
     product = product or a_product()
     order.add(product, product.variants[0].id, quantity, most=MOST, at=AT)
-    order.deliver_by(HOME)
+    order.set_delivery(HOME)
     order.pull_events()
     return order
 
@@ -316,11 +316,11 @@ def change_quantity(order: Order) -> None:
 CHANGES: dict[str, Callable[[Order], object]] = {
     "quantity": change_quantity,
     "line gone": lambda order: order.remove(order.lines[0].variant_id, at=AT),
-    "address": lambda order: order.deliver_by(
+    "address": lambda order: order.set_delivery(
         Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Mawar 1")
     ),
-    "pick up": lambda order: order.deliver_by(PICK_UP),
-    "note": lambda order: order.remark("tanpa gula"),
+    "pick up": lambda order: order.set_delivery(PICK_UP),
+    "note": lambda order: order.set_note("tanpa gula"),
     "price": lambda order: order.reprice({order.lines[0].variant_id: Money(1, "IDR")}, at=AT),
 }
 
@@ -377,8 +377,8 @@ def test_a_confirmed_order_is_no_basket_any_more() -> None:
         lambda: order.add(product, product.variants[0].id, 1, most=MOST, at=AT),
         lambda: order.set_quantity(held, 1, most=MOST, at=AT),
         lambda: order.remove(held, at=AT),
-        lambda: order.deliver_by(PICK_UP),
-        lambda: order.remark("x"),
+        lambda: order.set_delivery(PICK_UP),
+        lambda: order.set_note("x"),
         lambda: order.reprice({held: Money(1, "IDR")}, at=AT),
         lambda: order.show(RULE, at=AT),
     ):

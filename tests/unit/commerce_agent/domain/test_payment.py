@@ -160,7 +160,7 @@ def test_a_page_is_asked_about_often_and_at_its_end_then_ever_more_rarely() -> N
     waits = []
     at = NOW
     while at < payment.closes_at:
-        payment.plan_check(at)
+        payment.schedule_check(at)
         assert payment.check_at is not None
         waits.append(round((payment.check_at - at).total_seconds()))
         at = payment.check_at
@@ -171,7 +171,7 @@ def test_a_page_is_asked_about_often_and_at_its_end_then_ever_more_rarely() -> N
     payment.end(PaymentStatus.EXPIRED, at=at)
     later = []
     while payment.check_at is not None:
-        payment.plan_check(at)
+        payment.schedule_check(at)
         if payment.check_at is not None:
             later.append(round((payment.check_at - at).total_seconds() / 60))
             at = payment.check_at
@@ -181,11 +181,11 @@ def test_a_page_is_asked_about_often_and_at_its_end_then_ever_more_rarely() -> N
 def test_money_is_asked_about_for_half_a_year_and_at_least_once_a_week() -> None:
     payment = a_payment(paid=ASKED)
     at, waits = NOW, []
-    payment.plan_check(at)
+    payment.schedule_check(at)
     while payment.check_at is not None:
         waits.append(payment.check_at - at)
         at = payment.check_at
-        payment.plan_check(at)
+        payment.schedule_check(at)
 
     assert waits == sorted(waits)
     assert max(waits) == timedelta(days=7)
@@ -214,6 +214,6 @@ def test_a_page_that_was_never_made_is_not_asked_about() -> None:
         at=NOW,
     )
     payment.end(PaymentStatus.FAILED, at=NOW)
-    payment.plan_check(NOW)
+    payment.schedule_check(NOW)
 
     assert payment.check_at is None

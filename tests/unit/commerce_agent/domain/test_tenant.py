@@ -163,5 +163,5 @@ def test_an_order_s_number_counts_the_months_of_the_shop_s_own_clock() -> None:
 
     assert tenant.month(late) == "2604"
     assert tenant.order_number(42, at=late) == "KB-2604-0042"
-    tenant.sell_by(SellingRules(order_prefix="KOPI"), at=late)
+    tenant.set_selling_rules(SellingRules(order_prefix="KOPI"), at=late)
     assert tenant.order_number(10_000, at=late) == "KOPI-2604-10000"

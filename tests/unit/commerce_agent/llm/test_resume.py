@@ -92,7 +92,7 @@ async def test_an_effect_that_committed_before_the_journal_knew_happens_once() -
 async def test_a_draft_that_was_spoken_is_judged_and_not_asked_for_again() -> None:
     shop = AgentShop(ScriptedModel())
     journal = shop.journal("halo")
-    journal.hear(ModelResponseStep(text="Halo Kak!"))
+    journal.record_inbound(ModelResponseStep(text="Halo Kak!"))
     outcome = await shop.run(journal)
     assert isinstance(outcome, Draft)
     assert (outcome.text, outcome.fault) == ("Halo Kak!", None)
@@ -105,7 +105,7 @@ async def test_a_message_that_came_before_the_calls_were_done_is_shown_behind_th
     shop = AgentShop(ScriptedModel(says("Kopi Susu Rp25.000")))
     journal = shop.journal("kopi?")
     call = ToolRequest(id="x", name="search_products", args={"query": "kopi"})
-    journal.hear(ModelResponseStep(text="", tool_calls=(call,)), heard("yang dingin ya"))
+    journal.record_inbound(ModelResponseStep(text="", tool_calls=(call,)), heard("yang dingin ya"))
 
     assert isinstance(await shop.run(journal), Draft)
     kinds = [message.type for message in shop.seen()]
@@ -117,7 +117,7 @@ async def test_a_hand_over_that_committed_is_not_asked_for_again() -> None:
     shop = AgentShop(ScriptedModel(), turn=a_turn())
     journal = shop.journal("orang dong")
     call = ToolRequest(id="x", name="hand_over_to_human", args={"reason": "a", "summary": "b"})
-    journal.hear(
+    journal.record_inbound(
         ModelResponseStep(text="", tool_calls=(call,)),
         ToolResultStep(request=call, result='{"handed_over":true}'),
     )

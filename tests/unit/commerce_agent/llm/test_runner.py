@@ -402,7 +402,7 @@ async def test_a_draft_that_was_overtaken_is_not_shown_to_the_model() -> None:
     shop = AgentShop(ScriptedModel(says("Halo!"), says("Ada, Kak.")))
     journal = shop.journal("halo")
     await shop.run(journal)
-    journal.hear(DraftDiscardedStep(draft="Halo!"), heard("ada kopi?"))
+    journal.record_inbound(DraftDiscardedStep(draft="Halo!"), heard("ada kopi?"))
 
     assert await shop.run(journal) == Draft(text="Ada, Kak.", prompt_version=PROMPT_VERSION)
     shown = [str(message.content) for message in shop.seen()[1:]]
@@ -415,7 +415,7 @@ async def test_results_stay_when_the_customer_goes_on_talking() -> None:
     shop = AgentShop(ScriptedModel(asks(SEARCH), says("Kopi Susu Rp25.000"), says("Rp25.000 ya")))
     journal = shop.journal("kopi?")
     await shop.run(journal)
-    journal.hear(DraftDiscardedStep(draft="…"), heard("berapa?"))
+    journal.record_inbound(DraftDiscardedStep(draft="…"), heard("berapa?"))
 
     assert await shop.run(journal) == Draft(text="Rp25.000 ya", prompt_version=PROMPT_VERSION)
     assert len(shop.catalogue.searches) == 1
@@ -425,7 +425,7 @@ async def test_a_new_message_gives_a_new_draft_its_own_repair() -> None:
     shop = AgentShop(ScriptedModel(says("Rp1"), says("Baik."), says("Rp2"), says("Baik, baik.")))
     journal = shop.journal("halo")
     await shop.run(journal)
-    journal.hear(DraftDiscardedStep(draft="Baik."), heard("halo?"))
+    journal.record_inbound(DraftDiscardedStep(draft="Baik."), heard("halo?"))
     assert await shop.run(journal) == Draft(text="Baik, baik.", prompt_version=PROMPT_VERSION)
 
 

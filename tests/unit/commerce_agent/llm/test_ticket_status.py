@@ -10,7 +10,7 @@ from tests.unit.commerce_agent.llm.shop import AgentShop, a_turn
 
 
 class Tickets:
-    async def told_in_chat(self, *who: object) -> str:
+    async def status_for_chat(self, *who: object) -> str:
         return '{"tickets":[{"ticket":12,"subject":"Paket rusak","status":"open"}]}'
 
 

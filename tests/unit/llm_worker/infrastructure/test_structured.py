@@ -78,14 +78,14 @@ def test_the_form_stands_in_words_only_where_no_tool_is_given() -> None:
 def test_mending_names_the_fields_and_never_quotes_the_input(text: str) -> None:
     with pytest.raises(ValidationError) as caught:
         FORM.read(Completion(text))
-    said, told = FORM.mending(Completion(text), caught.value)
+    said, told = FORM.repair_messages(Completion(text), caught.value)
     assert said.text == text
     assert told.text.startswith("That could not be read: verdict: ")
     assert "pydantic" not in told.text
 
 
 def test_mending_goes_on_after_no_answer_at_all() -> None:
-    said, told = FORM.mending(None, InvalidResponse("x sent no usable answer"))
+    said, told = FORM.repair_messages(None, InvalidResponse("x sent no usable answer"))
     assert said.text == "(no answer)"
     assert "x sent no usable answer" in told.text
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from pydantic import SecretStr
 
-from shared.waha.session_config import EVENTS, WebhookTarget, completed, new_config
+from shared.waha.session_config import EVENTS, WebhookTarget, config_with_webhook, new_config
 
 IDS = "01900000-0000-7000-8000-000000000001/01900000-0000-7000-8000-000000000002"
 ROUTE = f"/v1/crm/webhook/whatsapp/{IDS}"
@@ -52,7 +52,7 @@ def test_a_new_session_tells_us_everything_of_single_chats_and_keeps_a_history()
     ],
 )
 def test_a_session_that_tells_us_enough_stays_as_it_is(present: dict[str, Any]) -> None:
-    assert completed(present, TARGET) is None
+    assert config_with_webhook(present, TARGET) is None
 
 
 @pytest.mark.parametrize(
@@ -71,7 +71,7 @@ def test_our_webhook_is_put_right_and_there_is_one(webhook: dict[str, Any]) -> N
     present = {"webhooks": [webhook, THEIRS, webhook]}
     before = copy.deepcopy(present)
 
-    wanted = completed(present, TARGET)
+    wanted = config_with_webhook(present, TARGET)
 
     assert wanted is not None
     assert present == before
@@ -82,7 +82,7 @@ def test_our_webhook_is_put_right_and_there_is_one(webhook: dict[str, Any]) -> N
         {"key": "rahasia"},
         EVENTS,
     )
-    assert completed(wanted, TARGET) is None
+    assert config_with_webhook(wanted, TARGET) is None
 
 
 def test_what_the_operator_configured_is_kept() -> None:
@@ -100,7 +100,7 @@ def test_what_the_operator_configured_is_kept() -> None:
             )
         ],
     }
-    wanted = completed(present, TARGET)
+    wanted = config_with_webhook(present, TARGET)
     assert wanted is not None
     assert wanted["metadata"] == {"toko": "1"}
     assert "proxy" not in wanted
@@ -116,20 +116,20 @@ def test_what_the_operator_configured_is_kept() -> None:
 
 
 def test_nothing_is_silenced_that_another_listener_may_want() -> None:
-    wanted = completed({"webhooks": [THEIRS]}, TARGET)
+    wanted = config_with_webhook({"webhooks": [THEIRS]}, TARGET)
     assert wanted is not None
     assert set(wanted) == {"webhooks"}
     assert wanted["webhooks"][0] == THEIRS
 
 
 def test_a_session_that_was_never_configured_is_configured_whole() -> None:
-    assert completed({}, TARGET) == new_config(TARGET)
-    assert completed({"webhooks": None, "ignore": None}, TARGET) == new_config(TARGET)
+    assert config_with_webhook({}, TARGET) == new_config(TARGET)
+    assert config_with_webhook({"webhooks": None, "ignore": None}, TARGET) == new_config(TARGET)
 
 
 @pytest.mark.parametrize("odd", ["x", 1, {"url": 1}, [None, "x", {"events": 3}, {"url": None}]])
 def test_oddities_in_a_configuration_hurt_nobody(odd: Any) -> None:
-    wanted = completed({"webhooks": odd}, TARGET)
+    wanted = config_with_webhook({"webhooks": odd}, TARGET)
     assert wanted is not None
     assert wanted["webhooks"][-1]["url"] == TARGET.url
 

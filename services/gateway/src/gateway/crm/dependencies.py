@@ -122,7 +122,7 @@ class PathTenant:
 
     async def __call__(self, tenant_id: str, request: Request) -> TenantId:
         caller = await current_caller(request)
-        if caller.tenant_id is None or not caller.speaks_for(tenant_id):
+        if caller.tenant_id is None or not caller.belongs_to(tenant_id):
             raise TenantHidden
         caller.require(self._scope)
         return caller.tenant_id

@@ -5,8 +5,8 @@ import pytest
 from commerce_agent.domain.services.text.blocks import (
     insert_blocks,
     latest_blocks,
-    unknown_marks,
-    without_marks,
+    strip_placeholders,
+    unknown_placeholders,
 )
 from commerce_agent.domain.value_objects.block import Block
 
@@ -54,5 +54,5 @@ def test_a_block_cannot_bring_another_one_in() -> None:
 
 def test_a_mark_that_no_code_made_is_found() -> None:
     text = "Ini [[order]] dan [[Payment]]"
-    assert unknown_marks(text, [RECAP]) == ("[[Payment]]",)
-    assert without_marks(text) == "Ini \n dan"
+    assert unknown_placeholders(text, [RECAP]) == ("[[Payment]]",)
+    assert strip_placeholders(text) == "Ini \n dan"

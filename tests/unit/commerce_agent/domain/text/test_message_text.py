@@ -6,8 +6,8 @@ import pytest
 
 from commerce_agent.domain.services.customer_texts.system import (
     hand_over_line,
-    holding_line,
     language_of,
+    please_wait_line,
 )
 from commerce_agent.domain.services.text.message_text import describe, text_for_agent
 
@@ -73,7 +73,7 @@ def test_notices_speak_the_customers_language_else_the_shops(
     customer: str | None, shop: str | None, language: str
 ) -> None:
     assert language_of(customer, shop) == language
-    assert holding_line(language)
+    assert please_wait_line(language)
 
 
 def test_the_hand_over_line_tells_the_hours_where_they_are_known() -> None:

@@ -43,7 +43,7 @@ class HelpdeskTools:
 
     async def get_ticket_status(self, context: AgentContext) -> ToolOutcome:
         """List the current customer's tickets."""
-        result = await self.tickets.told_in_chat(context.tenant_id, context.conversation_id)
+        result = await self.tickets.status_for_chat(context.tenant_id, context.conversation_id)
         numbers = [str(each["ticket"]) for each in orjson.loads(result)["tickets"]]
         facts = tuple(Fact(FactKind.ORDER_NUMBER, number) for number in numbers)
         return ToolOutcome(result=result, facts=facts)

@@ -139,7 +139,7 @@ class OrderTools:
         )
         note = None if note is None else validate_free_text(context, note)
         if destination != draft.delivery or note is not None:
-            await self.orders.deliver_by(
+            await self.orders.set_delivery(
                 context.tenant_id, draft.id, destination, note=note, fence=context.effect()
             )
         await self.orders.show(

@@ -90,7 +90,7 @@ class Conversation(Aggregate):
     ai_returns_at: datetime | None = None
     """The time at which the AI takes over again unless staff write more."""
 
-    def hear(self, *, sent_at: datetime, now: datetime) -> int:
+    def record_inbound(self, *, sent_at: datetime, now: datetime) -> int:
         """Register a customer message that needs a reply and return its sequence number."""
         self.inbound_seq += 1
         self.unread += 1
@@ -105,7 +105,7 @@ class Conversation(Aggregate):
         self.unread += 1
         self.move(ConversationStatus.OPEN, actor=CUSTOMER, at=now)
 
-    def hear_anew(self) -> None:
+    def invalidate_drafts(self) -> None:
         """Invalidate drafts in progress because an unanswered message has changed."""
         self.inbound_seq += 1
 

@@ -100,7 +100,7 @@ class Customer(Aggregate):
         return customer
 
     @classmethod
-    def meet(
+    def from_first_message(
         cls,
         *,
         tenant_id: TenantId,
@@ -130,7 +130,7 @@ class Customer(Aggregate):
         return customer
 
     @property
-    def may_be_told(self) -> bool:
+    def accepts_notifications(self) -> bool:
         """True if the customer may receive unsolicited messages."""
         return not (self.opted_out or self.blocked)
 

@@ -262,14 +262,14 @@ class Order(Aggregate):
         self._set_lines(each for each in self.lines if each is not existing)
         self._record(OrderLineSet(**self._event_fields(at), variant_id=variant_id, quantity=0))
 
-    def deliver_by(self, delivery: Delivery) -> None:
+    def set_delivery(self, delivery: Delivery) -> None:
         """Set the delivery method and address. Raises `OrderNotOpen`."""
         self._require_open()
         if delivery != self.delivery:
             self.delivery = delivery
             self._clear_recap()
 
-    def remark(self, note: str) -> None:
+    def set_note(self, note: str) -> None:
         """Set the customer's note to the shop. Raises `OrderNotOpen`, `BadText`."""
         self._require_open()
         cleaned = optional_line(note, field="note", longest=MAX_NOTE)
@@ -321,7 +321,7 @@ class Order(Aggregate):
         self.shown, self.shown_at, self.asked_in = self.recap, at, None
         return self.shown
 
-    def ask_in(self, reply_id: ReplyId, recap: Recap) -> None:
+    def record_recap_reply(self, reply_id: ReplyId, recap: Recap) -> None:
         """Record the reply that delivers the recap. An outdated recap is ignored."""
         if self.is_open and self.shown == recap:
             self.asked_in = reply_id
@@ -390,7 +390,7 @@ class Order(Aggregate):
         self.status = OrderStatus.EXPIRED
         self._record(OrderExpired(**self._event_fields(at), number=self.number or ""))
 
-    def call_off(self, *, actor: str, reason: str, at: datetime) -> None:
+    def request_cancellation(self, *, actor: str, reason: str, at: datetime) -> None:
         """Record a cancellation request, pending a status check with the payment provider.
 
         Only the first request counts. Raises `IllegalOrderTransition`, `BadText`.

@@ -326,7 +326,7 @@ class Payment(Aggregate):
         part = self.balance.refunded > 0
         self._transition_to(PaymentStatus.PARTLY_REFUNDED if part else PaymentStatus.PAID, at)
 
-    def plan_check(self, at: datetime) -> None:
+    def schedule_check(self, at: datetime) -> None:
         """Schedule the next status check with the provider.
 
         Checks are frequent while the payment is open, then back off. They stop one day after an

@@ -177,13 +177,13 @@ class Tenant(Aggregate):
         if fields:
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
 
-    def sell_by(self, rules: SellingRules, *, at: datetime) -> None:
+    def set_selling_rules(self, rules: SellingRules, *, at: datetime) -> None:
         """Replace the selling rules. Confirmed orders keep their terms."""
         if rules != self.selling:
             self.selling = rules
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("selling",)))
 
-    def serve_by(self, rules: ServiceRules, *, at: datetime) -> None:
+    def set_service_rules(self, rules: ServiceRules, *, at: datetime) -> None:
         """Replace the customer service rules. Running SLA timers keep their due times."""
         if rules != self.service:
             self.service = rules

@@ -244,7 +244,7 @@ class Ticket(Aggregate):
         self._must_not_be_closed()
         self._set("assignee", assignee, actor=actor, at=at)
 
-    def put_on(self, board_id: BoardId, *, actor: str, at: datetime) -> None:
+    def move_to_board(self, board_id: BoardId, *, actor: str, at: datetime) -> None:
         """Move the ticket to another board. Raises `TicketClosed`."""
         self._must_not_be_closed()
         self._set("board_id", board_id, actor=actor, at=at)

@@ -37,9 +37,9 @@ from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.intents.staff_request import asks_for_staff
 from commerce_agent.domain.services.text.blocks import (
     insert_blocks,
-    unknown_marks,
-    without_mark,
-    without_marks,
+    strip_placeholder,
+    strip_placeholders,
+    unknown_placeholders,
 )
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
@@ -229,7 +229,7 @@ class _TurnLoop:
 
     async def _run_tool(self, call: int, request: ToolRequest) -> None:
         if view.tool_calls(self._journal.steps) < MAX_TOOL_CALLS:
-            await self._calls.carry_out(call, request)
+            await self._calls.execute_call(call, request)
         else:  # still needs a result: a turn with pending calls cannot take a new message
             await self._calls.refuse(call, request)
 
@@ -245,12 +245,12 @@ class _TurnLoop:
             return self._fallback_draft(FallbackReason.NO_ANSWER)  # only an image or a divider
         if validate_response(draft.text).quality is ResponseQuality.REFUSAL:
             return self._fallback_draft(FallbackReason.REFUSED)
-        text, currency = without_marks(draft.text), self._turn.shop.currency
+        text, currency = strip_placeholders(draft.text), self._turn.shop.currency
         if (asked := self._turn.asked) is not None:  # a reply may repeat the recap's own code
             text = text.replace(asked.question.recap.code, "YA")
         problems = [
             *([_CUT_OFF] if draft.is_cut_off else ()),
-            *unknown_marks(draft.text, blocks),
+            *unknown_placeholders(draft.text, blocks),
             *map(str, check_draft(text, self._facts(), currency=currency)),
         ]
         if not problems:
@@ -287,7 +287,7 @@ class _TurnLoop:
         asked = self._turn.asked
         for block in blocks:
             if asked is not None and block.question == asked.question:
-                return without_mark(text, block)
+                return strip_placeholder(text, block)
         return text
 
     def _facts(self) -> set[Fact]:

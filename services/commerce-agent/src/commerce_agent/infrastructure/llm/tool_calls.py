@@ -79,7 +79,7 @@ class ToolCalls:
         """The recap that the customer's pending messages confirm, if any."""
         return confirmed_recap(self._turn.asked, list(view.customer_messages(self._journal.steps)))
 
-    async def carry_out(self, call: int, request: ToolRequest) -> None:
+    async def execute_call(self, call: int, request: ToolRequest) -> None:
         """Execute a tool call and journal its result. A domain error becomes an error result.
 
         Raises:

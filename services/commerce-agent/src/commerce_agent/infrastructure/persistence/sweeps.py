@@ -18,7 +18,7 @@ from commerce_agent.application.tasks.turns import turn_task
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
-from llm_worker.infrastructure.persistence.overdue_jobs import sweep_overdue_jobs
+from llm_worker.infrastructure.persistence.overdue_jobs import recover_overdue_job
 from shared.jobs import dispatch_events_task
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, SendId, TenantId
 from shared.messaging.port import Task
@@ -198,7 +198,7 @@ class SqlSweeper:
         found = await self._find(_JOBS)
         for row in found:
             async with Transaction(self._database, TenantId(row.tenant_id)) as tx:
-                await sweep_overdue_jobs(tx, row.id)
+                await recover_overdue_job(tx, row.id)
                 await tx.commit()
         return len(found)
 

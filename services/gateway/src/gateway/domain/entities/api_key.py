@@ -92,7 +92,7 @@ class Caller:
         if not self.may(scope):
             raise ScopeMissing(f"this needs the scope {scope}", scope=str(scope))
 
-    def speaks_for(self, tenant: str) -> bool:
+    def belongs_to(self, tenant: str) -> bool:
         """Check whether a tenant id or slug from a URL is the caller's own tenant."""
         return self.tenant_id is not None and tenant in (str(self.tenant_id), self.tenant_slug)
 

@@ -48,7 +48,7 @@ def whatsapp(text: str) -> Markup:
     return Markup("").join(_render_parts(text))
 
 
-def plain(text: str | None) -> str:
+def strip_markup(text: str | None) -> str:
     """Strip WhatsApp markup, for a one-line preview."""
     return _MARKS.sub(r"\2", text or "")
 
@@ -58,7 +58,7 @@ def initials(name: str) -> str:
     return "".join(word[0].upper() for word in name.split()[:2]) or "?"
 
 
-def tone(name: str) -> str:
+def avatar_colour(name: str) -> str:
     """Return one of eight colour classes, always the same for a given name."""
     return f"tone-{sum((index + 1) * ord(letter) for index, letter in enumerate(name)) % _TONES}"
 
@@ -69,7 +69,7 @@ def words(code: str | None) -> str:
 
 
 @pass_context
-def clock(context: Context, at: datetime) -> str:
+def time_of_day(context: Context, at: datetime) -> str:
     """Format the time of day in the page's ``zone``, the shop's time zone."""
     return f"{at.astimezone(context['zone']):%H:%M}"
 
@@ -82,13 +82,13 @@ def day(context: Context, at: datetime) -> str:
 
 
 @pass_context
-def when(context: Context, at: datetime) -> str:
+def time_or_date(context: Context, at: datetime) -> str:
     """Format today's timestamps as a time, and older ones as a date."""
     local = at.astimezone(context["zone"])
     return f"{local:%H:%M}" if _is_today(context, local) else f"{local.day} {local:%b}"
 
 
-def attached(message: MessageRow) -> Mapping[str, Any] | None:
+def attachment_details(message: MessageRow) -> Mapping[str, Any] | None:
     """Return a message's attachment details, or ``None`` if it has no attachment.
 
     They hold ``type``, and ``path`` once the file is stored or ``problem`` if it cannot be.
@@ -124,7 +124,7 @@ def waiting(context: Context, row: ConversationRow) -> datetime | None:
 
 
 @pass_context
-def told(context: Context, event: ActivityRow) -> str:
+def describe_activity(context: Context, event: ActivityRow) -> str:
     """Describe an activity event in a sentence, using the page's member and label ``names``."""
     names = context["names"]
     parts = {
@@ -164,7 +164,7 @@ def name(row: ConversationRow) -> str:
     return row.customer_name or row.customer_phone or row.address.partition("@")[0]
 
 
-def indented(value: object) -> str:
+def pretty_json(value: object) -> str:
     """Pretty-print JSON, which most tool results are. Other text is returned unchanged."""
     try:
         data = orjson.loads(value) if isinstance(value, str) else value
@@ -175,24 +175,24 @@ def indented(value: object) -> str:
 
 FILTERS: Final = {
     "whatsapp": whatsapp,
-    "strip_markup": plain,
+    "strip_markup": strip_markup,
     "initials": initials,
-    "avatar_colour": tone,
+    "avatar_colour": avatar_colour,
     "words": words,
-    "time_of_day": clock,
+    "time_of_day": time_of_day,
     "day": day,
-    "time_or_date": when,
+    "time_or_date": time_or_date,
     "ago": ago,
     "waiting": waiting,
-    "describe_activity": told,
-    "attachment_details": attached,
+    "describe_activity": describe_activity,
+    "attachment_details": attachment_details,
     "size": size,
     "attempts": attempts,
     "cost": cost,
     "dollars": dollars,
     "money": money,
     "name": name,
-    "pretty_json": indented,
+    "pretty_json": pretty_json,
 }
 
 

@@ -58,7 +58,7 @@ async def save_draft(
     desk.require(Scope.CONVERSATIONS_WRITE)
     text, me = (await read_form(request)).get("text", ""), desk.session.user_id
     await inbox.keep_draft(desk.tenant_id, conversation_id, me, text)
-    await presence.draft_kept(desk.tenant_id, conversation_id, me)
+    await presence.notify_draft_saved(desk.tenant_id, conversation_id, me)
     return Response(status_code=204)
 
 

@@ -116,7 +116,7 @@ async def submit_job(
     else:
         job = await _original_job(container.job_looks, tenant, earlier)
         job = await _wait_until_finished(request, container.job_watch, tenant, job, wait)
-    response.headers["location"] = location(job)
+    response.headers["location"] = job_url(job)
     return JobResponse.of(job)
 
 
@@ -215,7 +215,7 @@ async def retry_job(
         async with open_jobs(tenant) as work:
             job = await work.jobs.retry_job(job_id)
             await work.commit()
-    response.headers["location"] = location(job)
+    response.headers["location"] = job_url(job)
     return JobResponse.of(job)
 
 
@@ -301,7 +301,7 @@ def _event(update: JobUpdate) -> ServerSentEvent:
     return ServerSentEvent(event="delta", data={**fields, "text": update.text})
 
 
-def location(job: JobStatusDTO) -> str:
+def job_url(job: JobStatusDTO) -> str:
     return f"/v1/jobs/{job.job_id}"
 
 

@@ -15,7 +15,7 @@ from gateway.container import Container
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.controllers.job_controller import (
     MAX_WAIT_SECONDS,
-    location,
+    job_url,
     wait_for_submitted_job,
 )
 from gateway.interface.fast_path.protocol import FastPathReply
@@ -82,7 +82,7 @@ class JobFastPath:
         try:
             job = await wait_for_submitted_job(self._container, caller.tenant_id, body, wait)
             response = JobResponse.json_of(job)
-            head = _ACCEPTED % (location(job).encode(), request_id.encode())
+            head = _ACCEPTED % (job_url(job).encode(), request_id.encode())
             # Jobs finish in bursts, and each write wakes a reader that evicts the CPU caches.
             # Yield, so that all responses are built before any is written.
             await asyncio.sleep(0)

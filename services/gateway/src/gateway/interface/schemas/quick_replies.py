@@ -13,7 +13,7 @@ Shortcut = Annotated[str, Field(min_length=1, max_length=33, examples=["/hello"]
 Content = Annotated[
     str, Field(min_length=1, max_length=4000, examples=["Halo {{customer.name}}, ada yang bisa?"])
 ]
-Word = Annotated[str, Field(max_length=60)]
+ShortText = Annotated[str, Field(max_length=60)]
 Image = Annotated[
     str, Field(max_length=300, description="Path of an image to send before the text.")
 ]
@@ -22,8 +22,8 @@ Image = Annotated[
 class QuickReplyCreate(RequestBody):
     shortcut: Shortcut
     content: Content
-    category: Word = ""
-    team: Word = Field(default="", description="If empty, all teams can use it.")
+    category: ShortText = ""
+    team: ShortText = Field(default="", description="If empty, all teams can use it.")
     image: Image = ""
 
     def draft(self) -> ReplyDraft:
@@ -34,8 +34,8 @@ class QuickReplyCreate(RequestBody):
 class QuickReplyUpdate(RequestBody):
     shortcut: Shortcut | None = None
     content: Content | None = None
-    category: Word | None = None
-    team: Word | None = None
+    category: ShortText | None = None
+    team: ShortText | None = None
     image: Image | None = None
     active: bool | None = None
 

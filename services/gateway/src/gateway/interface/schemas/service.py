@@ -11,15 +11,15 @@ from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.interface.schemas.common import RequestBody
 
 _MINUTE = timedelta(minutes=1)
-Clock = Annotated[str, Field(pattern=r"^[0-2][0-9]:[0-5][0-9]$", examples=["09:00"])]
+TimeOfDay = Annotated[str, Field(pattern=r"^[0-2][0-9]:[0-5][0-9]$", examples=["09:00"])]
 Minutes = Annotated[int, Field(strict=True, ge=1, le=86_400)]
 
 
 class ShiftBody(RequestBody):
     """Opening hours in the shop's time zone. A day ends at `24:00`."""
 
-    opens: Clock
-    closes: Clock
+    opens: TimeOfDay
+    closes: TimeOfDay
 
 
 class TargetBody(RequestBody):

@@ -108,7 +108,7 @@ class Assignment(RequestBody):
     assignee: UserId | None = Field(description="Null removes the assignee.")
 
 
-class Move(RequestBody):
+class TicketMove(RequestBody):
     """The target of a move: a status, or a position in a board column, which sets the status."""
 
     status: TicketStatus | None = None
@@ -122,7 +122,7 @@ class Move(RequestBody):
     )
 
     @model_validator(mode="after")
-    def _require_one_target(self) -> "Move":
+    def _require_one_target(self) -> "TicketMove":
         if (self.status is None) == (self.column is None):
             raise ValueError("give either status or column")
         if self.status is not None and self.after is not None:

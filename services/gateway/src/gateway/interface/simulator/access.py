@@ -59,13 +59,13 @@ async def caller_unless_open(request: Request, _: Simulator) -> Caller | None:
 MaybeCaller = Annotated[Caller | None, Depends(caller_unless_open)]
 
 
-async def shop_of_path(tenant: str, caller: MaybeCaller, phones: Simulator) -> SimulatedShop:
+async def get_path_shop(tenant: str, caller: MaybeCaller, phones: Simulator) -> SimulatedShop:
     """Return the simulated shop named in the path. Raises `NoSimulator`."""
     if caller is None:
         return await phones.shop(tenant)
-    if not caller.speaks_for(tenant):
+    if not caller.belongs_to(tenant):
         raise NoSimulator
     return await phones.shop(str(caller.tenant_id))
 
 
-Shop = Annotated[SimulatedShop, Depends(shop_of_path)]
+Shop = Annotated[SimulatedShop, Depends(get_path_shop)]

@@ -20,7 +20,7 @@ from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.llm_selector import estimated_tokens
 from shared.kernel.record import record
 
-HISTORY = 50
+MAX_HISTORY_MESSAGES = 50
 """Maximum number of recent history messages that an agent receives."""
 
 
@@ -171,7 +171,9 @@ def _context_text(agent_type: AgentType, context: Mapping[str, Any] | None) -> s
     if not context or agent_type not in (AgentType.MAIN, AgentType.FOLLOWUP):
         return ""
     history = context.get("history")
-    return str({**context, "history": history[-HISTORY:] if isinstance(history, list) else ""})
+    return str(
+        {**context, "history": history[-MAX_HISTORY_MESSAGES:] if isinstance(history, list) else ""}
+    )
 
 
 def _chain(settings: TenantLLMSettings, name: str, *texts: str) -> tuple[LLMConfig, ...]:

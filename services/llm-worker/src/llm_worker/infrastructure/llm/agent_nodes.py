@@ -17,7 +17,11 @@ from langgraph.runtime import Runtime
 from pydantic import BaseModel, ConfigDict, Field
 
 from llm_worker.application.dto.processing_dto import RunRecord
-from llm_worker.application.services.processing_service import HISTORY, Agent, TextStream
+from llm_worker.application.services.processing_service import (
+    MAX_HISTORY_MESSAGES,
+    Agent,
+    TextStream,
+)
 from llm_worker.domain.entities.agent_config import AgentType
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.infrastructure.llm.agent_state import AgentState
@@ -106,7 +110,7 @@ class PipelineRun:
                 reply = await self.ask(speaker, agent, messages, form=schema, by_schema=by_schema)
                 return form.read(reply.answer)
             except (InvalidResponse, ValueError) as error:
-                messages += form.mending(reply.answer if reply is not None else None, error)
+                messages += form.repair_messages(reply.answer if reply is not None else None, error)
         return None
 
 
@@ -239,7 +243,7 @@ def _history(context: Mapping[str, Any]) -> list[BaseMessage]:
         if isinstance(each, Mapping) and isinstance(each.get("content"), str) and each["content"]:
             kind = AIMessage if each.get("role") == "assistant" else HumanMessage
             messages.append(kind(each["content"]))
-    return messages[-HISTORY:]
+    return messages[-MAX_HISTORY_MESSAGES:]
 
 
 def _prompt_of(state: AgentState) -> str:

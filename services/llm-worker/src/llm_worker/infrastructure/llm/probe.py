@@ -10,7 +10,7 @@ from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
-from llm_worker.infrastructure.persistence.llm_config_repository import config_named
+from llm_worker.infrastructure.persistence.llm_config_repository import load_llm_config
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, DatabaseUnavailable
@@ -69,7 +69,7 @@ class ModelProbe:
 
     async def _config(self, tenant_id: TenantId, name: str) -> LLMConfig:
         async with Transaction(self.database, tenant_id) as tx:
-            return await config_named(tx.connection, tenant_id, name, self.keys)
+            return await load_llm_config(tx.connection, tenant_id, name, self.keys)
 
 
 async def round_trip(caller: ModelCaller, config: LLMConfig) -> list[Attempt]:

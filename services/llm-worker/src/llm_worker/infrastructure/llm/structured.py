@@ -48,7 +48,7 @@ class OutputSchema(Generic[F]):
         prompt = f"{text}\n\n{self._schema_instruction}" if in_words else text
         return [SystemMessage(system), HumanMessage(prompt)]
 
-    def mending(self, answer: Completion | None, error: Exception) -> list[BaseMessage]:
+    def repair_messages(self, answer: Completion | None, error: Exception) -> list[BaseMessage]:
         """Build the follow-up messages that ask the model to repair invalid output."""
         previous = answer.text if answer is not None and answer.text else "(no answer)"
         correction = f"That could not be read: {_describe_error(error)}. {self._schema_instruction}"

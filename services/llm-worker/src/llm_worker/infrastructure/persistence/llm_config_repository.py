@@ -152,7 +152,7 @@ class SqlLLMConfigRepository:
         return self._cipher
 
 
-async def config_named(
+async def load_llm_config(
     connection: AsyncConnection, tenant_id: TenantId, name: str, keys: KeyRing
 ) -> LLMConfig:
     """Load a model configuration and decrypt its API key, in one query.
@@ -169,7 +169,7 @@ async def config_named(
     return _entity(row, partial(_cipher_from_row, row, tenant_id, keys))
 
 
-async def models_of(
+async def load_llm_configs(
     connection: AsyncConnection, tenant_id: TenantId, keys: KeyRing
 ) -> tuple[Mapping[str, LLMConfig], Mapping[str, DomainError]]:
     """Return the tenant's models by name, including inactive ones, and the errors of invalid rows.

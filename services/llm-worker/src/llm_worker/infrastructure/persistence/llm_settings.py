@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from llm_worker.application.ports.llm_settings import LLMSettingNames, TenantLLMSettings
 from llm_worker.infrastructure.persistence.agent_config_repository import SqlAgentConfigRepository
-from llm_worker.infrastructure.persistence.llm_config_repository import models_of
+from llm_worker.infrastructure.persistence.llm_config_repository import load_llm_configs
 from llm_worker.infrastructure.persistence.prompt_template_repository import (
     SqlPromptTemplateRepository,
 )
@@ -73,7 +73,7 @@ class SqlLLMSettingsSource:
 
     async def _read(self, tenant_id: TenantId) -> TenantLLMSettings:
         async with Transaction(self._database, tenant_id) as tx:
-            models, unusable = await models_of(tx.connection, tenant_id, self._keys)
+            models, unusable = await load_llm_configs(tx.connection, tenant_id, self._keys)
             templates = await SqlPromptTemplateRepository(tx.connection, tenant_id).list()
             agents = await SqlAgentConfigRepository(tx.connection, tenant_id).list()
         return TenantLLMSettings(

@@ -30,7 +30,7 @@ _DELETE_TASK = text(
 )
 
 
-async def sweep_overdue_jobs(tx: Transaction, job_id: UUID) -> None:
+async def recover_overdue_job(tx: Transaction, job_id: UUID) -> None:
     """Fail an unclaimed job that is past its deadline, or re-enqueue one that lost its task."""
     params = {"job": job_id}
     row = (await tx.connection.execute(_LOCK_ABANDONED_JOB, params)).one_or_none()

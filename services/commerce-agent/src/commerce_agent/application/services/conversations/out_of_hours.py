@@ -9,7 +9,7 @@ from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
-from commerce_agent.domain.services.customer_texts.system import language_of, later_line
+from commerce_agent.domain.services.customer_texts.system import language_of, out_of_hours_line
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import ReplyId
 
@@ -23,7 +23,7 @@ async def send_out_of_hours_reply(
 
     The reply is sent once per closed period, and not if staff were active in that period.
     """
-    if conversation.owner is not Owner.PERSON or not customer.may_be_told:
+    if conversation.owner is not Owner.PERSON or not customer.accepts_notifications:
         return
     tenant = await uow.tenants.get(conversation.tenant_id)
     hours, last_activity = (
@@ -35,7 +35,7 @@ async def send_out_of_hours_reply(
         return
     reply_id = ReplyId(uuid5(conversation.id, _REPLY_NAME.format(opens=opens.isoformat())))
     if not await uow.sends.has(reply_id):
-        line = later_line(
+        line = out_of_hours_line(
             language_of(customer.language, tenant.language),
             opens.astimezone(ZoneInfo(tenant.timezone)),
             tenant.service.away,

@@ -27,7 +27,7 @@ async def find_or_create_customer(
         by_number = await uow.customers.find_by_phone(phone)
         known = () if by_number is None else (by_number,)
     if not known:
-        customer = Customer.meet(
+        customer = Customer.from_first_message(
             tenant_id=tenant_id,
             addresses=addresses,
             phone=phone,

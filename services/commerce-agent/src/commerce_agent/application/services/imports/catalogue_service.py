@@ -31,7 +31,7 @@ class CatalogueSheets:
     products: ProductQueries
     now: Clock
 
-    async def take_in(
+    async def import_file(
         self,
         tenant_id: TenantId,
         file: BinaryIO,
@@ -62,8 +62,8 @@ class CatalogueSheets:
         report.warnings += warnings.summary()
         return report
 
-    def give_out(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
-        """Export the whole catalogue in a form that `take_in` can import."""
+    def export_file(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
+        """Export the whole catalogue in a form that `import_file` can import."""
         return self.files.write(form, COLUMNS.names, self._pages(tenant_id))
 
     async def _pages(self, tenant_id: TenantId) -> RowBatches:

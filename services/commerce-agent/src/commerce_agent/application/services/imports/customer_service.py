@@ -31,7 +31,7 @@ class CustomerSheets:
     customers: CustomerQueries
     now: Clock
 
-    async def take_in(
+    async def import_file(
         self,
         tenant_id: TenantId,
         file: BinaryIO,
@@ -59,8 +59,8 @@ class CustomerSheets:
         report.describe(sheet.report)
         return report
 
-    def give_out(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
-        """Export all customers, newest first, in a form that `take_in` can import."""
+    def export_file(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
+        """Export all customers, newest first, in a form that `import_file` can import."""
         return self.files.write(
             form, (*COLUMNS.names, *_EXPORT_ONLY_COLUMNS), self._pages(tenant_id)
         )

@@ -175,7 +175,7 @@ class CustomerMessageIngestor:
             uow, channel, conversation, message_id, event.native_id
         )
         if resolution is None and not is_revoked:
-            conversation.hear(sent_at=sent_at, now=now)
+            conversation.record_inbound(sent_at=sent_at, now=now)
             await reopen_resolved_tickets(uow, conversation, event.text, at=now)
             await schedule_turn(uow, conversation, self.buffer, now=now)
             if not is_courtesy(event.text):
@@ -183,7 +183,8 @@ class CustomerMessageIngestor:
         else:
             conversation.see(sent_at)
             if resolution is None:
-                conversation.hear_anew()  # it still counts in the customer's message sequence
+                # it still counts in the customer's message sequence
+                conversation.invalidate_drafts()
             elif not is_revoked and await _needs_staff(uow, conversation, customer, event, message):
                 conversation.mark_unread(now=now)
         uow.tx.record(

@@ -59,7 +59,7 @@ class MessageChanges:
         self, uow: UnitOfWork, conversation: Conversation, message: StoredMessage, now: datetime
     ) -> None:
         if message.answered_how is None:
-            conversation.hear_anew()
+            conversation.invalidate_drafts()
             await schedule_turn(uow, conversation, self.buffer, now=now)
         elif (
             message.answered_how is MessageResolution.AI
@@ -67,7 +67,7 @@ class MessageChanges:
             and conversation.owner is Owner.AI
             and await uow.sends.withdraw(conversation.id, message.answered_by)
         ):
-            conversation.hear_anew()
+            conversation.invalidate_drafts()
 
     async def revoke(
         self, uow: UnitOfWork, channel: Channel, event: RevokedEvent, addresses: tuple[str, ...]

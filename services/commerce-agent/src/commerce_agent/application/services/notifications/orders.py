@@ -81,7 +81,7 @@ class OrderNotifier:
         customer = await uow.customers.get(order.customer_id)
         at = await uow.now()
         payments = await uow.payments.of_order(order.id)
-        if not customer.may_be_told or not _is_still_true(occasion, order, payments, at):
+        if not customer.accepts_notifications or not _is_still_true(occasion, order, payments, at):
             return
         if occasion.can_wait:
             local = at.astimezone(ZoneInfo(tenant.timezone))

@@ -46,7 +46,7 @@ async def notify(
 
 def respect_opt_out(customer: Customer) -> None:
     """Raise `RecipientOptedOut` if the customer may not be notified."""
-    if not customer.may_be_told:
+    if not customer.accepts_notifications:
         raise RecipientOptedOut
 
 

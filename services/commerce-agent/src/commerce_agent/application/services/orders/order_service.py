@@ -165,7 +165,7 @@ class OrderService:
             await uow.commit(journal_step_for(effect, order))
         return order
 
-    async def deliver_by(
+    async def set_delivery(
         self,
         tenant_id: TenantId,
         order_id: OrderId,
@@ -184,9 +184,9 @@ class OrderService:
         async with self.uow(tenant_id, fence) as uow:
             order = await uow.orders.get(order_id)
             if delivery is not None:
-                order.deliver_by(delivery)
+                order.set_delivery(delivery)
             if note is not None:
-                order.remark(note)
+                order.set_note(note)
             await uow.commit()
         return order
 
@@ -244,7 +244,7 @@ class OrderService:
             sequence = await uow.orders.next_number(tenant.month(at))
             number = tenant.order_number(sequence, at=at)
             if asked_in is not None:
-                order.ask_in(asked_in, agreed)
+                order.record_recap_reply(asked_in, agreed)
             order.confirm(
                 agreed, number=number, hold=tenant.selling.hold, at=at, in_chat=in_chat, note=note
             )
@@ -291,7 +291,7 @@ class OrderService:
                 )
                 await uow.commit(journal_step_for(effect, order))
                 return order
-            order.call_off(actor=actor, reason=reason, at=at)
+            order.request_cancellation(actor=actor, reason=reason, at=at)
             await uow.tx.enqueue(expiry_task(order))
             await uow.commit()
         key = effect.key if effect else None

@@ -148,7 +148,7 @@ class PaymentService:
             await escalate_missing_account(uow, await uow.orders.get(order_id), conversation_id)
             await uow.commit()
 
-    async def that_paid(self, tenant_id: TenantId, order_id: OrderId) -> PaymentId:
+    async def get_settled_payment(self, tenant_id: TenantId, order_id: OrderId) -> PaymentId:
         """Return the id of the payment that paid the order. Raises `OrderNotFound`, `NotPaid`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
@@ -186,7 +186,7 @@ class PaymentService:
             payment.ask_refund(refund_amount, actor=actor, reason=refund_reason, by_hand=by_hand)
             if by_hand:
                 await refund(uow, order, payment, refund_amount, by_hand=True, at=at)
-            payment.plan_check(at)
+            payment.schedule_check(at)
             await uow.tx.enqueue(check_task(payment.id, payment.check_at))
             await uow.commit()
         if by_hand:

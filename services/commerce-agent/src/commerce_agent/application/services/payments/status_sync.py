@@ -246,7 +246,7 @@ class PaymentStatusSync:
                 await outcome.follow()
             elif result.refused is not None:
                 await _record_rejection(uow, order, payment, result.refused, at)
-            payment.plan_check(at)
+            payment.schedule_check(at)
             if result.answer is not None and result.answer.refunds_unavailable:
                 payment.check_at = at + payment.patience(at)
             if claim is not None:

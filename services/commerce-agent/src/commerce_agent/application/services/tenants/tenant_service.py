@@ -103,11 +103,11 @@ class TenantService:
         async with self.uow(tenant_id) as uow:
             return (await uow.tenants.get(tenant_id)).selling
 
-    async def sell_by(self, tenant_id: TenantId, rules: SellingRules) -> SellingRules:
+    async def set_selling_rules(self, tenant_id: TenantId, rules: SellingRules) -> SellingRules:
         """Replace the selling rules. They also apply to open baskets."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
-            tenant.sell_by(rules, at=self.now())
+            tenant.set_selling_rules(rules, at=self.now())
             await uow.commit()
         return rules
 
@@ -116,11 +116,11 @@ class TenantService:
         async with self.uow(tenant_id) as uow:
             return (await uow.tenants.get(tenant_id)).service
 
-    async def serve_by(self, tenant_id: TenantId, rules: ServiceRules) -> ServiceRules:
+    async def set_service_rules(self, tenant_id: TenantId, rules: ServiceRules) -> ServiceRules:
         """Replace the customer service rules."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
-            tenant.serve_by(rules, at=self.now())
+            tenant.set_service_rules(rules, at=self.now())
             await uow.commit()
         return rules
 

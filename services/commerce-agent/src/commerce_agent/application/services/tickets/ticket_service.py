@@ -113,7 +113,7 @@ class TicketService:
             )
         return result
 
-    async def told_in_chat(
+    async def status_for_chat(
         self, tenant_id: TenantId, conversation_id: ConversationId, *, number: int | None = None
     ) -> str:
         """Return the result of ``get_ticket_status``.
@@ -155,7 +155,7 @@ class TicketService:
                 ticket.press(changes.priority, actor=actor, sla=sla, at=at)
             if changes.board_id is not None:
                 board = await uow.ticket_boards.get(changes.board_id)
-                ticket.put_on(board.id, actor=actor, at=at)
+                ticket.move_to_board(board.id, actor=actor, at=at)
             if changes.watchers is not None:
                 for watcher in changes.watchers:
                     await uow.members.get(watcher)
@@ -311,7 +311,7 @@ async def _change_status(
     if (
         notify_in is None
         or not is_newly_resolved
-        or not (await uow.customers.get(notify_in.customer_id)).may_be_told
+        or not (await uow.customers.get(notify_in.customer_id)).accepts_notifications
     ):
         return
     # The subject was written for staff, perhaps by the AI. Omit it if it holds a claim that the

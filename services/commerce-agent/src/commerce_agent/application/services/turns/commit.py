@@ -100,7 +100,7 @@ async def _link_recaps(uow: UnitOfWork, draft: Draft, reply_id: ReplyId) -> None
         if block.question is not None:
             order = await uow.orders.find(block.question.order_id)
             if order is not None:
-                order.ask_in(reply_id, block.question.recap)
+                order.record_recap_reply(reply_id, block.question.recap)
 
 
 def _message_parts(draft: Draft) -> list[MessagePart]:

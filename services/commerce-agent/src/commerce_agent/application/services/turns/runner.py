@@ -26,7 +26,7 @@ from commerce_agent.application.services.turns.lease import HeldLease, TurnDeadl
 from commerce_agent.application.services.turns.model_hand_over import hand_over_for_model
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.repositories.conversation_repository import Lease
-from commerce_agent.domain.services.customer_texts.system import holding_line
+from commerce_agent.domain.services.customer_texts.system import please_wait_line
 from commerce_agent.domain.services.turn_rules import model_retry_delay
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from commerce_agent.domain.value_objects.ids import ReplyId
@@ -140,7 +140,7 @@ class TurnRun:
             if conversation.state is ConversationState.PAYMENT:
                 await announce_placed(uow, conversation, await language_for(uow, conversation))
             if conversation.delay(cause=cause, at=now):
-                line = holding_line(await language_for(uow, conversation))
+                line = please_wait_line(await language_for(uow, conversation))
                 await uow.sends.add(
                     conversation,
                     [MessagePart(body=line)],

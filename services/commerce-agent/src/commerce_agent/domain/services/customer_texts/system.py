@@ -48,7 +48,7 @@ def language_of(customer: str | None, shop: str | None) -> str:
     return DEFAULT_LANGUAGE
 
 
-def holding_line(language: str) -> str:
+def please_wait_line(language: str) -> str:
     """Return the "please wait" message, sent once per model outage."""
     return _HOLDING[language]
 
@@ -68,7 +68,7 @@ def away_line(language: str, opens: datetime, away: str = "") -> str:
     return f"{_AWAY[language].format(when=_when(language, opens))} {away}".strip()
 
 
-def later_line(language: str, opens: datetime, away: str = "") -> str:
+def out_of_hours_line(language: str, opens: datetime, away: str = "") -> str:
     """Return the out-of-hours reply for a conversation that staff already own."""
     return f"{_LATER[language].format(when=_when(language, opens))} {away}".strip()
 

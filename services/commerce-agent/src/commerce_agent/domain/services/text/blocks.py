@@ -24,19 +24,19 @@ def latest_blocks(blocks: Iterable[Block]) -> tuple[Block, ...]:
     return tuple(block for block in latest.values() if block.text)
 
 
-def unknown_marks(text: str, blocks: Sequence[Block]) -> tuple[str, ...]:
+def unknown_placeholders(text: str, blocks: Sequence[Block]) -> tuple[str, ...]:
     """Return the placeholders that match no block."""
     known = {_normalize_name(block.name) for block in blocks}
     names = (match[1] for match in _PLACEHOLDER.finditer(text))
     return tuple(f"[[{name}]]" for name in names if _normalize_name(name) not in known)
 
 
-def without_marks(text: str) -> str:
+def strip_placeholders(text: str) -> str:
     """Return the model's own text, without placeholders."""
     return _PLACEHOLDER.sub("\n", text).strip()
 
 
-def without_mark(text: str, block: Block) -> str:
+def strip_placeholder(text: str, block: Block) -> str:
     """Remove one block's placeholder, so that `insert_blocks` appends the block."""
     return _PLACEHOLDER.sub(
         lambda match: (

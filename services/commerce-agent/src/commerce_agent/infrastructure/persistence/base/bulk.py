@@ -25,7 +25,7 @@ def recordset(table: Table, columns: Iterable[str], **others: str) -> str:
     return f"jsonb_to_recordset(:rows) AS r ({typed})"
 
 
-def of_rows(statement: str) -> TextClause:
+def rows_statement(statement: str) -> TextClause:
     return text(statement).bindparams(bindparam("rows", type_=JSONB))
 
 
@@ -35,7 +35,7 @@ _DIALECT = postgresql.dialect()  # type: ignore[no-untyped-call]
 @lru_cache(maxsize=64)
 def _insertion(table: Table, columns: tuple[str, ...]) -> TextClause:
     named = ", ".join(columns)
-    return of_rows(
+    return rows_statement(
         f"INSERT INTO {table.name} ({named})"  # noqa: S608 - our own tables
         f" SELECT {named} FROM {recordset(table, columns)}"
     )

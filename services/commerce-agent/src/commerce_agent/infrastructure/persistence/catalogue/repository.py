@@ -17,7 +17,11 @@ from commerce_agent.domain.entities.product import (
 )
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.infrastructure.persistence.base.bulk import insert_many, of_rows, recordset
+from commerce_agent.infrastructure.persistence.base.bulk import (
+    insert_many,
+    recordset,
+    rows_statement,
+)
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
@@ -42,7 +46,7 @@ A plan cached at that point would scan all the rows imported since, once for eve
 _PRODUCT_FIELDS = ("name", "category", "description", "active", "images")
 _VARIANT_FIELDS = ("name", "price", "currency", "attributes", "active")
 _RAISE_VERSION, _UPDATE_PRODUCTS = (
-    of_rows(
+    rows_statement(
         f"""
         UPDATE products p SET {"".join(f"{name} = r.{name}, " for name in columns)}
             version = r.version + 1, updated_at = platform_now()
@@ -53,7 +57,7 @@ _RAISE_VERSION, _UPDATE_PRODUCTS = (
     for columns in ((), _PRODUCT_FIELDS)
 )
 """Writing text columns rebuilds the search vector, so they are written only when changed."""
-_WRITE_VARIANTS = of_rows(
+_WRITE_VARIANTS = rows_statement(
     f"""
     UPDATE variants v SET {", ".join(f"{name} = r.{name}" for name in _VARIANT_FIELDS)},
         on_hand = v.on_hand + r.found

@@ -85,7 +85,7 @@ class Presence:
             await self._publish(tenant_id, PRESENCE, conversation_id, people=people)
         return present
 
-    async def draft_kept(
+    async def notify_draft_saved(
         self, tenant_id: TenantId, conversation_id: ConversationId, member_id: UserId
     ) -> None:
         """Notify the member's other screens that their draft was saved."""

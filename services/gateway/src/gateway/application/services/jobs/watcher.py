@@ -19,7 +19,7 @@ from gateway.application.services.jobs.status_reader import JobStatusReader
 from gateway.domain.value_objects.job_id import JobId
 from shared.cache.port import Cache
 from shared.cache.subscription import SubscriptionBuffer
-from shared.jobs import ENDED, progress_topic, topic, topics_of_ids
+from shared.jobs import ENDED, job_topic_pattern, progress_topic, topic
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id_numbers
 
@@ -30,7 +30,7 @@ _ID_SUFFIX = secrets.randbits(_ID_SUFFIX_BITS)
 
 If another process picks the same suffix, both only receive some extra messages.
 """
-AWAITED_JOB_TOPICS = topics_of_ids(f"{_ID_SUFFIX:04x}")
+AWAITED_JOB_TOPICS = job_topic_pattern(f"{_ID_SUFFIX:04x}")
 """Topic pattern that stays subscribed, because subscribing per job is expensive."""
 
 

@@ -17,7 +17,7 @@ from shared.kernel.ids import ChannelId, TenantId
 from shared.security.crypto import KeyRing
 from shared.waha.client import SessionState, WahaClient
 from shared.waha.errors import WahaRefused, WahaUnavailable
-from shared.waha.session_config import WebhookTarget, completed, new_config
+from shared.waha.session_config import WebhookTarget, config_with_webhook, new_config
 
 WahaClientFactory = Callable[[Channel, str | None], AbstractAsyncContextManager[WahaClient]]
 """Opens a client for a channel's WAHA server, given the channel and its API key."""
@@ -183,7 +183,9 @@ class WhatsAppSessions:
 
 async def _configure(waha: WahaClient, target: WebhookTarget) -> None:
     current = await waha.config()
-    wanted = completed(await _create(waha, target) if current is None else current, target)
+    wanted = config_with_webhook(
+        await _create(waha, target) if current is None else current, target
+    )
     if wanted is not None:
         await waha.replace_config(wanted)
 

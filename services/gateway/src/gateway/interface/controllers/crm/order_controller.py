@@ -119,7 +119,7 @@ async def set_order_delivery(
 
     Returns 409 `order_not_open` if the order can no longer be edited.
     """
-    return await orders.deliver_by(tenant, order_id, body.delivery(), note=body.note)
+    return await orders.set_delivery(tenant, order_id, body.delivery(), note=body.note)
 
 
 @router.post("/{order_id}/show", response_model=OrderRecapResponse, responses=errors(409))

@@ -129,4 +129,4 @@ async def save_draft(
     key.
     """
     await inbox.keep_draft(tenant, conversation_id, member, body.text)
-    await presence.draft_kept(tenant, conversation_id, member)
+    await presence.notify_draft_saved(tenant, conversation_id, member)

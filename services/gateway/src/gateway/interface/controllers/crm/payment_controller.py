@@ -40,7 +40,7 @@ async def refund_order(
     The order becomes `refunded` once the whole amount is refunded. Returns 409 `not_paid` for an
     unpaid order, and otherwise the same errors as refunding a payment.
     """
-    payment_id = await payments.that_paid(tenant, order_id)
+    payment_id = await payments.get_settled_payment(tenant, order_id)
     return await refund_payment(payment_id, body, tenant, payments, caller)
 
 

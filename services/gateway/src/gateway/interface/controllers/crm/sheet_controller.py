@@ -83,7 +83,7 @@ def _add_routes(
         responses=errors(409),
         openapi_extra=_FILE,
     )
-    async def take_in(
+    async def import_file(
         request: Request,
         tenant: Annotated[TenantId, Depends(PathTenant(write))],
         files: Annotated[Sheets, Depends(sheets)],
@@ -92,7 +92,7 @@ def _add_routes(
         all_or_nothing: AllOrNothing = False,
     ) -> ImportReport:
         async with spooled_body(request) as file:
-            return await files.take_in(
+            return await files.import_file(
                 tenant, file, dry_run=dry_run, all_or_nothing=all_or_nothing, options=options
             )
 
@@ -104,13 +104,13 @@ def _add_routes(
         response_class=StreamingResponse,
         responses=_DOWNLOAD,
     )
-    async def give_out(
+    async def export_file(
         tenant: Annotated[TenantId, Depends(PathTenant(read))],
         files: Annotated[Sheets, Depends(sheets)],
         format: SheetFormat = SheetFormat.CSV,
     ) -> StreamingResponse:
         return StreamingResponse(
-            files.give_out(tenant, format),
+            files.export_file(tenant, format),
             media_type=format.media_type,
             headers={"content-disposition": f'attachment; filename="{name}.{format}"'},
         )

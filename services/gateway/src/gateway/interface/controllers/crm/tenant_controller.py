@@ -94,7 +94,7 @@ async def set_selling_rules(body: SellingBody, tenant: Writer, tenants: Tenants)
     Confirmed orders keep their terms. Returns 422 `bad_selling_rules` or `bad_shipping_rule` for
     inconsistent rules.
     """
-    return SellingBody.of(await tenants.sell_by(tenant, body.rules()))
+    return SellingBody.of(await tenants.set_selling_rules(tenant, body.rules()))
 
 
 @router.get("/{tenant_id}/service", response_model=ServiceBody)
@@ -110,4 +110,4 @@ async def set_service_rules(body: ServiceBody, tenant: Writer, tenants: Tenants)
     Running SLA timers keep their due times. Returns 422 `bad_service_rules` or `bad_business_hours`
     for inconsistent rules.
     """
-    return ServiceBody.of(await tenants.serve_by(tenant, body.rules()))
+    return ServiceBody.of(await tenants.set_service_rules(tenant, body.rules()))

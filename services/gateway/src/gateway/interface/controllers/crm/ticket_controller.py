@@ -24,9 +24,9 @@ from gateway.interface.schemas.tickets import (
     Assignment,
     CommentCreate,
     CommentResponse,
-    Move,
     TicketCreate,
     TicketEventResponse,
+    TicketMove,
     TicketResponse,
     TicketUpdate,
 )
@@ -138,7 +138,7 @@ async def assign_ticket(
 @router.post("/{ticket_id}/move", response_model=TicketResponse, responses=errors(409, 412))
 async def move_ticket(
     ticket_id: TicketId,
-    body: Move,
+    body: TicketMove,
     tenant: Writer,
     caller: CurrentCaller,
     tickets: Tickets,
