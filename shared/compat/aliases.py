@@ -488,6 +488,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "CustomerIntake": "CustomerWriter",
     },
     "commerce_agent.application.services.imports.runner": {
+        "RowFault": "commerce_agent.application.services.imports.report:RowError",
         "Fates": "RowOutcomes",
         "Intake": "RowWriter",
         "MOST_FAULTS": "MAX_REPORTED_ERRORS",
