@@ -488,12 +488,12 @@ RENAMED: dict[str, dict[str, str]] = {
         "CustomerIntake": "CustomerWriter",
     },
     "commerce_agent.application.services.imports.runner": {
-        "RowFault": "commerce_agent.application.services.imports.report:RowError",
         "Fates": "RowOutcomes",
         "Intake": "RowWriter",
         "MOST_FAULTS": "MAX_REPORTED_ERRORS",
         "ROWS_AT_ONCE": "ROWS_PER_BATCH",
         "RowFate": "RowOutcome",
+        "RowFault": "commerce_agent.application.services.imports.report:RowError",
     },
     "commerce_agent.application.services.inbound.attachments": {
         "FileIntake": "AttachmentDownloader",
@@ -1571,6 +1571,9 @@ RENAMED: dict[str, dict[str, str]] = {
         "mend_arguments": "repair_arguments",
         "read_answer": "read_completion",
     },
+    "llm_worker.infrastructure.llm.concurrency_limit": {
+        "ConcurrencyLimiter.place": "slot",
+    },
     "llm_worker.infrastructure.llm.errors": {
         "error_in_answer": "error_in_response",
     },
@@ -1620,6 +1623,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "look_after": "recover_overdue_job",
     },
     "messenger.application.bulkhead": {
+        "ChannelBulkhead.place": "slot",
         "Rooms": "ChannelBulkhead",
     },
     "messenger.application.ports": {

@@ -115,7 +115,8 @@ async def test_a_request_that_may_be_repeated_is_left_to_the_route(
 async def test_nobody_waits_for_one_who_has_hung_up_and_the_job_stays(
     fast_path, client: Client
 ) -> None:
-    unanswered = _counted(0)
+    status = 0 if fast_path else 202  # the route stops waiting and responds to the closed socket
+    before = _counted(status)
     waiting = asyncio.create_task(
         client.http.post("/v1/jobs?wait=60", content=JOB, headers=client.key | PLAIN)
     )
@@ -123,7 +124,7 @@ async def test_nobody_waits_for_one_who_has_hung_up_and_the_job_stays(
 
     waiting.cancel()
 
-    await until(lambda: _counted(0) == unanswered + 1, seconds=20)
+    await until(lambda: _counted(status) == before + 1, seconds=20)
     assert (client.taken, await client.jobs()) == ([True] if fast_path else [], 1)
 
 

@@ -32,7 +32,7 @@ class Calls:
         await self._settled()
 
     async def _call(self, name: str, to: str) -> None:
-        async with self.limiter.place(to, within=LONG):
+        async with self.limiter.slot(to, within=LONG):
             self.running.append(name)
             await self._ends[name].wait()
             self.running.remove(name)
@@ -104,7 +104,7 @@ async def test_a_call_that_fails_frees_its_place() -> None:
     limiter = ConcurrencyLimiter(1)
     for _ in range(3):
         with pytest.raises(ValueError):
-            async with limiter.place("one", within=NO_TIME):
+            async with limiter.slot("one", within=NO_TIME):
                 raise ValueError
 
 
@@ -112,13 +112,13 @@ async def test_who_finds_no_place_in_time_is_told_so(calls: Calls) -> None:
     for name in "ab":
         await calls.begin(name)
     with pytest.raises(ModelAtCapacity) as raised:
-        async with calls.limiter.place("one", within=NO_TIME):
+        async with calls.limiter.slot("one", within=NO_TIME):
             raise AssertionError("both places are taken")
     assert raised.value.code == "model_at_capacity"
     assert raised.value.retry_after == timedelta(seconds=1)
     assert not raised.value.blames_provider
     await calls.end("a")
-    async with calls.limiter.place("one", within=NO_TIME):
+    async with calls.limiter.slot("one", within=NO_TIME):
         assert calls.running == ["b"]
     await calls.end("b")
 

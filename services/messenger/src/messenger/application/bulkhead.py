@@ -19,7 +19,7 @@ class ChannelBulkhead:
         self._in_flight: Counter[ChannelId] = Counter()
 
     @contextmanager
-    def place(self, channel_id: ChannelId) -> Iterator[None]:
+    def slot(self, channel_id: ChannelId) -> Iterator[None]:
         """Hold one of the channel's slots. Raises `Postpone` if none is free."""
         if self._in_flight[channel_id] >= self._limit:
             raise Postpone(_RETRY_DELAY)

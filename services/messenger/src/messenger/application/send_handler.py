@@ -63,7 +63,7 @@ class SendHandler:
         match send.state if send else None:
             case SendState.PENDING:
                 assert send is not None
-                with self.rooms.place(send.channel_id):
+                with self.rooms.slot(send.channel_id):
                     await self._deliver(claim, send)
             case SendState.SENDING:
                 assert send is not None

@@ -39,7 +39,7 @@ class ConcurrencyLimiter:
         """A change applies to a destination once it has been idle."""
         self._slots: dict[str, _Slots] = {}
 
-    def place(
+    def slot(
         self, name: str, *, within: timedelta, waiting: Gauge | None = None
     ) -> AbstractAsyncContextManager[None]:
         """Hold one of the destination's slots while the block runs.

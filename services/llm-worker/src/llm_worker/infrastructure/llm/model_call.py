@@ -288,7 +288,7 @@ class _Run:
             else:
                 waiting = meters_of(config.provider, str(config.model)).waiting
                 limiter = self._caller._limiter
-                async with limiter.place(breaker.name, within=self._until(end), waiting=waiting):
+                async with limiter.slot(breaker.name, within=self._until(end), waiting=waiting):
                     message = await breaker.call(attempt)
         except AnswerTooLarge:  # treated as empty; the recorded attempt has the real error
             message = AIMessage("")

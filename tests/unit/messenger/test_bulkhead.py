@@ -10,19 +10,19 @@ from shared.messaging.port import Postpone
 def test_a_channel_has_only_so_many_places() -> None:
     rooms, busy, other = ChannelBulkhead(2), ChannelId(new_id()), ChannelId(new_id())
 
-    with rooms.place(busy), rooms.place(busy):
-        with pytest.raises(Postpone), rooms.place(busy):
+    with rooms.slot(busy), rooms.slot(busy):
+        with pytest.raises(Postpone), rooms.slot(busy):
             pass
-        with rooms.place(other):
+        with rooms.slot(other):
             pass
 
-    with rooms.place(busy), rooms.place(busy):
+    with rooms.slot(busy), rooms.slot(busy):
         pass
 
 
 def test_a_place_is_free_again_after_an_error() -> None:
     rooms, channel = ChannelBulkhead(1), ChannelId(new_id())
-    with pytest.raises(KeyError), rooms.place(channel):
+    with pytest.raises(KeyError), rooms.slot(channel):
         raise KeyError
-    with rooms.place(channel):
+    with rooms.slot(channel):
         pass
