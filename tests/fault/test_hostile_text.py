@@ -672,7 +672,7 @@ async def test_59_a_forged_media_address_never_gets_the_key(
             with pytest.raises(Exception, match=r"404|no longer there|not a file"):
                 await asked.media(path)
         for path in (f"http://{evil.host}/api/files/x", f"//{evil.host}/api/files/x", "/api/x"):
-            with pytest.raises(Exception, match="not a file"):
+            with pytest.raises(Exception, match="not a WAHA file"):
                 await asked.media(path)
     assert evil.heard == []
 

@@ -114,7 +114,7 @@ async def world(postgres: PostgresForTests) -> AsyncIterator[World]:
         known = await everything(house)
         with pytest.MonkeyPatch.context() as patch:
             # nobody is there who could try a model out
-            patch.setattr(llm_configs, "PROBE_PATIENCE", timedelta(seconds=0.05))
+            patch.setattr(llm_configs, "PROBE_TIMEOUT", timedelta(seconds=0.05))
             yield World(
                 house=house,
                 tenant=tenant,

@@ -315,7 +315,7 @@ async def test_a_model_that_no_worker_tries_is_said_so(
     http: httpx2.AsyncClient, key: dict[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     short = llm_configs.PROBE_TIMEOUT / 100
-    monkeypatch.setattr(llm_configs, "PROBE_PATIENCE", short)
+    monkeypatch.setattr(llm_configs, "PROBE_TIMEOUT", short)
     answer = await http.post("/v1/llm-configs/offline/test", headers=key)
     is_problem(answer, 503, "llm_probe_unanswered")
     missing = await http.post("/v1/llm-configs/none/test", headers=key)

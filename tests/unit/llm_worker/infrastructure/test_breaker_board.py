@@ -86,7 +86,7 @@ async def test_the_board_is_kept_up_to_date(
     circuits: CircuitBreakerRegistry, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(
-        "llm_worker.infrastructure.cache.breaker_status.EVERY", timedelta(seconds=0.01)
+        "llm_worker.infrastructure.cache.breaker_status.PUBLISH_INTERVAL", timedelta(seconds=0.01)
     )
     cache = MemoryCache()
     async with BreakerStatusPublisher(cache, circuits, "llm-worker").kept(), asyncio.timeout(20):
