@@ -231,9 +231,9 @@ async def test_17_while_the_first_provider_is_down_the_second_answers_once(
     assert conversation["incident_since"] is None
     asked = [request.body["model"] for request in llm.requests]
     assert asked == [first] * FIRST_AND_RETRIES + [second]
-    turn = await path.submit("SELECT llm_config_name, model FROM turns")
+    turn = await path.one("SELECT llm_config_name, model FROM turns")
     assert tuple(turn) == (first, second)
-    step = await path.submit("SELECT name, body ->> 'config_name' FROM turn_steps WHERE name <> ''")
+    step = await path.one("SELECT name, body ->> 'config_name' FROM turn_steps WHERE name <> ''")
     assert tuple(step) == (second, second)
 
     for number in range(3):  # the next customers find the circuit open and wait for nothing
@@ -716,7 +716,5 @@ async def _give_key(path: WholePath, shop: Shop, key: str) -> None:
 
 
 async def _owner_and_trouble(path: WholePath, shop: Shop) -> tuple[str, str | None]:
-    row = await path.submit(
-        "SELECT owner, trouble FROM conversations WHERE tenant_id = $1", shop.id
-    )
+    row = await path.one("SELECT owner, trouble FROM conversations WHERE tenant_id = $1", shop.id)
     return row["owner"], row["trouble"]

@@ -42,7 +42,7 @@ async def _asks(path: WholePath, text: str = "halo", *, chat: str = CUSTOMER) ->
 
 
 async def _send(path: WholePath) -> Any:
-    return await path.submit("SELECT * FROM sends")
+    return await path.one("SELECT * FROM sends")
 
 
 # -- 22: refused, signed out -----------------------------------------------------------------------

@@ -252,7 +252,7 @@ async def test_27_ticks_before_the_send_knows_its_own_id_are_not_lost(
     await path.receives(path.shop.hooks.message("halo"))
     await path.settle()
 
-    send = await path.submit("SELECT * FROM sends")
+    send = await path.one("SELECT * FROM sends")
     assert (send["state"], send["ack"]) == ("sent", 3)
     assert send["native_id"] == path.waha.sent[CUSTOMER][0].native_id
     assert send["echoed_id"] == send["native_id"]
@@ -282,7 +282,7 @@ async def test_27_what_another_chat_says_of_an_equal_id_changes_nothing(
     await path.receives(foreign())  # ... and after its answer
     await path.settle()
 
-    message = await path.submit("SELECT * FROM messages")
+    message = await path.one("SELECT * FROM messages")
     assert (message["body"], message["answered_how"]) == ("dua kopi", "ai")
     assert (message["revoked_at"], message["edited_at"]) == (None, None)
     assert path.said() == ["Jawaban untuk: dua kopi"]

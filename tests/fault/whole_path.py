@@ -287,7 +287,7 @@ class WholePath:
         return number
 
     async def conversation(self, chat: str = CUSTOMER) -> Any:
-        return await self.submit("SELECT * FROM conversations WHERE address = $1", chat)
+        return await self.one("SELECT * FROM conversations WHERE address = $1", chat)
 
     async def conversation_id(self, chat: str = CUSTOMER) -> ConversationId:
         return ConversationId((await self.conversation(chat))["id"])
