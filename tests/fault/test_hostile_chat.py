@@ -398,7 +398,7 @@ async def test_08_a_search_for_what_no_text_may_hold(
     llm.rule = lambda request: Say(POLITE)
     llm.script(CallTools(("search_products", json.dumps({"query": query}))))
     assert await chat(house, "ada kopi?") == [POLITE]
-    step = await house.path.submit(
+    step = await house.path.one(
         "SELECT result FROM turn_steps WHERE tenant_id = $1 AND kind = 'tool'", house.tenant.id
     )
     assert "Kopi Latte" in step["result"]

@@ -76,7 +76,7 @@ async def test_63_a_bot_that_answers_every_answer_is_left_to_a_person(house: Hou
         assert last is not None
         await house.deliver(hooks.message(last, chat=number))
         await house.settle()
-    conversation = await house.path.submit(
+    conversation = await house.path.one(
         "SELECT owner, owner_reason FROM conversations WHERE tenant_id = $1", house.tenant.id
     )
     assert (conversation["owner"], conversation["owner_reason"]) == (
@@ -191,7 +191,7 @@ async def test_65_a_hidden_person_without_a_number_is_served_under_the_hidden_ad
         assert (await visit.as_waha(body)).status_code == 200
     await house.settle()
     assert house.path.said(lid) == ["Jawaban untuk: halo"]
-    customer = await house.path.submit(
+    customer = await house.path.one(
         "SELECT phone FROM customers WHERE tenant_id = $1 AND phone IS DISTINCT FROM $2",
         house.tenant.id,
         f"+{house.tenant.phone[:13]}",

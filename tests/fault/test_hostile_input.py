@@ -688,7 +688,7 @@ async def test_20_times_that_never_were(house: House) -> None:
     for number, stamp in enumerate((0, 253_402_300_799, "0000-00-00", 10**400)):
         body = a_body(house, timestamp=stamp)
         messages = await heard(house, body)
-        row = await house.path.submit(
+        row = await house.path.one(
             "SELECT m.sent_at = i.received_at AS same FROM messages m JOIN inbox_events i"
             " ON i.tenant_id = m.tenant_id AND i.id = m.inbox_id WHERE m.id = $1",
             messages[number]["id"],
