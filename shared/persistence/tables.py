@@ -379,7 +379,9 @@ jobs = Table(
     CheckConstraint("length(prompt) between 1 and 100000", name="prompt"),
     CheckConstraint("pipeline in ('single', 'multi')", name="pipeline"),
     CheckConstraint("priority between -10 and 10", name="priority"),
-    CheckConstraint("agent_type ~ '^[a-z][a-z0-9_]*$'", name="agent_type"),
+    CheckConstraint(
+        "agent_type ~ '^[a-z][a-z0-9_]*$' AND agent_type <> 'moderation'", name="agent_type"
+    ),
     CheckConstraint("run >= 0", name="run"),
     CheckConstraint("tokens_in >= 0 and tokens_out >= 0 and cost_nanos >= 0", name="usage"),
     CheckConstraint("(status = 'COMPLETED') = (result is not null)", name="completed_has_result"),

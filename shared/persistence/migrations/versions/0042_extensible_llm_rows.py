@@ -20,7 +20,9 @@ def upgrade() -> None:
     for table in TABLES:
         op.execute(f"ALTER TABLE {table} ALTER COLUMN id SET DEFAULT gen_random_uuid()")
     for table, column in OLD_AGENT_TYPES:
-        _replace_check(table, column, f"{column} ~ '^[a-z][a-z0-9_]*$'")
+        # the moderation agent judges a request, but never answers a job
+        also = " AND agent_type <> 'moderation'" if table == "jobs" else ""
+        _replace_check(table, column, f"{column} ~ '^[a-z][a-z0-9_]*$'{also}")
 
 
 def downgrade() -> None:
