@@ -2,7 +2,8 @@
 
 import asyncio
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from typing import Any, NoReturn
 
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.ports.webhook_endpoints import WebhookEndpoints
@@ -74,6 +75,16 @@ from shared.config.settings import (
 )
 from shared.inbox import InboxWriter
 from shared.media.folder import MediaStore
+
+
+class _NotWired:
+    def __getattr__(self, name: str) -> NoReturn:
+        raise AttributeError(f"{name}: this container lacks the service; use bootstrap.build")
+
+
+def added_service() -> Any:
+    """Declare a field that is newer than a release, whose programs do not pass it."""
+    return field(default=_NotWired())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
