@@ -19,7 +19,7 @@ from commerce_agent.application.ports.shop_agent import (
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.block import Block, Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.facts import Fact
+from commerce_agent.domain.value_objects.facts import NO_FACTS, Fact, TurnFacts
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -72,6 +72,8 @@ class ToolOutcome:
     """The media store paths of images to attach to the reply."""
     committed: bool = False
     """True if the service already committed the journal step with the change."""
+    known: TurnFacts = NO_FACTS
+    """The products, orders and passages that the result shows, for the reply check."""
 
 
 class EffectFactory(Protocol):

@@ -15,6 +15,7 @@ from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.block import Block as Block
 from commerce_agent.domain.value_objects.block import Question as Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.facts import NO_FACTS, TurnFacts
 from commerce_agent.domain.value_objects.facts import Fact as Fact
 from commerce_agent.domain.value_objects.facts import FactKind as FactKind
 from commerce_agent.domain.value_objects.ids import (
@@ -199,6 +200,8 @@ class ToolResultStep:
     """Texts that the reply includes verbatim."""
     images: tuple[str, ...] = ()
     """Images to attach to the reply."""
+    known: TurnFacts = NO_FACTS
+    """The products, orders and passages that this result shows."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

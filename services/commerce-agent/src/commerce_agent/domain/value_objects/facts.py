@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 from enum import StrEnum
 
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+
 
 class FactKind(StrEnum):
     """The kinds of value that the reply check looks for in a draft."""
@@ -26,3 +28,98 @@ class Fact:
 
     kind: FactKind
     value: str
+
+
+class AmountRole(StrEnum):
+    """What an amount that code computed is for."""
+
+    TOTAL = "total"
+    SUBTOTAL = "subtotal"
+    SHIPPING = "shipping"
+    SERVICE = "service"
+    TAX = "tax"
+    DISCOUNT = "discount"
+    REFUND = "refund"
+    OTHER = "other"
+    """May be stated wherever the reply names no role and no product."""
+
+
+@dataclass(frozen=True, slots=True)
+class AmountFact:
+    """An amount that code computed, in minor units and never negative."""
+
+    role: AmountRole
+    value: int
+
+
+@dataclass(frozen=True, slots=True)
+class ProductFact:
+    """One variant of a product, with its price in minor units."""
+
+    name: str
+    variant: str
+    price: int
+    stock: int | None = None
+    """``None`` if unknown."""
+    description: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class LineFact:
+    """A line of a basket or an order, with its unit price in minor units."""
+
+    name: str
+    quantity: int
+    price: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OrderFact:
+    """An order of the customer. The basket is the one in status ``draft``."""
+
+    status: OrderStatus
+    number: str = ""
+    lines: tuple[LineFact, ...] = ()
+    amounts: tuple[AmountFact, ...] = ()
+    tracking: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TurnFacts:
+    """Everything that a reply may state. Each tool result contributes a part."""
+
+    products: tuple[ProductFact, ...] = ()
+    orders: tuple[OrderFact, ...] = ()
+    amounts: tuple[AmountFact, ...] = ()
+    """Amounts that belong to no order, such as a courier's quote."""
+    shop: tuple[str, ...] = ()
+    """The shop's profile and policies."""
+    knowledge: tuple[str, ...] = ()
+    """Retrieved passages. Their amounts, phone numbers and links may be repeated about the same
+    subject, but they never override a catalogue price or prove a payment."""
+    customer: tuple[str, ...] = ()
+    """What the customer wrote, oldest first."""
+    values: tuple[Fact, ...] = ()
+    """Values that belong to no subject: links, codes, ticket numbers."""
+
+    def __or__(self, newer: "TurnFacts") -> "TurnFacts":
+        """Combine two sets. For the same variant or order, the newer fact replaces the older."""
+        products = {(each.name, each.variant): each for each in (*self.products, *newer.products)}
+        orders = {each.number: each for each in self.orders}
+        for order in newer.orders:
+            basket = orders.get("")
+            if basket and order.number not in orders and order.lines == basket.lines:
+                del orders[""]  # the basket has become this order
+            orders[order.number] = order
+        return TurnFacts(
+            products=tuple(products.values()),
+            orders=tuple(orders.values()),
+            amounts=(*self.amounts, *newer.amounts),
+            shop=(*self.shop, *newer.shop),
+            knowledge=(*self.knowledge, *newer.knowledge),
+            customer=(*self.customer, *newer.customer),
+            values=(*self.values, *newer.values),
+        )
+
+
+NO_FACTS = TurnFacts()

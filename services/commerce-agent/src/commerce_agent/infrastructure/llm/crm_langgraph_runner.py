@@ -294,6 +294,7 @@ class _TurnLoop:
         facts = set(_shop_facts(self._turn.shop))
         for done in view.tool_result_steps(self._journal.steps):
             facts.update(done.facts)
+            facts.update(fixed_facts(done.known.knowledge, currency=self._turn.shop.currency))
         return facts
 
     async def _complete(self) -> ModelResponseStep:

@@ -187,6 +187,7 @@ def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
         state=outcome.state,
         blocks=outcome.blocks,
         images=outcome.images,
+        known=outcome.known,
     )
 
 

@@ -4,6 +4,8 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
+from pydantic import TypeAdapter
+
 from commerce_agent.application.ports.shop_agent import (
     AnyHandle,
     Block,
@@ -21,9 +23,11 @@ from commerce_agent.application.ports.shop_agent import (
 )
 from commerce_agent.domain.value_objects.block import Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.facts import TurnFacts
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.recap import Recap
 
+_FACTS = TypeAdapter(TurnFacts)
 _KINDS: dict[type[JournalStep], str] = {
     CustomerMessageStep: "read",
     ModelResponseStep: "model",
@@ -73,6 +77,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "state": step.state.value if step.state else None,
             "blocks": [_block_to_json(block) for block in step.blocks],
             "images": list(step.images),
+            "known": _FACTS.dump_python(step.known, mode="json", exclude_defaults=True),
         }
     if isinstance(step, DraftRejectedStep):
         return {"problems": list(step.problems)}
@@ -107,6 +112,7 @@ def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
             state=ConversationState(body["state"]) if body["state"] else None,
             blocks=tuple(_block_from_json(block) for block in body.get("blocks", ())),
             images=tuple(body.get("images", ())),
+            known=_FACTS.validate_python(body.get("known", {})),
         )
     if kind == "check":
         return DraftRejectedStep(problems=tuple(body["problems"]))
