@@ -22,7 +22,7 @@ from sqlalchemy import (
     UniqueConstraint,
     text,
 )
-from sqlalchemy.dialects.postgresql import JSONB, UUID
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 from sqlalchemy.types import UserDefinedType
 
 from shared.persistence.metadata import (
@@ -60,6 +60,7 @@ tenants = Table(
     timestamp_column("created_at", now=True),
     Column("selling", JSONB, nullable=False, server_default=text("'{}'")),
     Column("service", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("agent_rights", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     CheckConstraint("status in ('active', 'suspended')", name="status"),
     CheckConstraint("slug ~ '^[a-z0-9][a-z0-9-]{0,62}$'", name="slug"),
 )

@@ -18,6 +18,7 @@ from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.currency import currency as read_currency
 from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules, initials
 from commerce_agent.domain.value_objects.service_rules import ServiceRules
 from commerce_agent.domain.value_objects.text import line, lines, paragraph
@@ -108,6 +109,8 @@ class Tenant(Aggregate):
     service: ServiceRules = field(default_factory=ServiceRules)
     status: TenantStatus = TenantStatus.ACTIVE
     version: int = 1
+    agent_rights: frozenset[Right] = frozenset()
+    """What members with the role ``agent`` may do beyond their daily work."""
 
     @classmethod
     def create(
@@ -188,6 +191,12 @@ class Tenant(Aggregate):
         if rules != self.service:
             self.service = rules
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("service",)))
+
+    def set_agent_rights(self, rights: frozenset[Right], *, at: datetime) -> None:
+        """Replace the rights of the shop's agents."""
+        if rights != self.agent_rights:
+            self.agent_rights = rights
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("agent_rights",)))
 
     @property
     def business_hours(self) -> BusinessHours:

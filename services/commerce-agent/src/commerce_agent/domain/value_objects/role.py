@@ -1,4 +1,4 @@
-"""Staff roles and conversation visibility."""
+"""Staff roles, rights and conversation visibility."""
 
 from dataclasses import dataclass
 from enum import StrEnum
@@ -11,6 +11,13 @@ class Role(StrEnum):
     OWNER = "owner"
     ADMIN = "admin"
     AGENT = "agent"
+
+
+class Right(StrEnum):
+    """An action that agents may take only if their shop allows it."""
+
+    REFUND = "refund"
+    EXPORT = "export"
 
 
 class Visibility(StrEnum):

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import Protocol
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Visibility
+from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from shared.kernel.ids import TenantId
 
 
@@ -60,6 +60,8 @@ class Session:
     tenant_name: str
     ends_at: datetime
     email: str = ""
+    agent_rights: frozenset[Right] = frozenset()
+    """What the shop allows its agents."""
 
 
 class LoginThrottle(Protocol):

@@ -6,6 +6,7 @@ from enum import StrEnum
 from uuid import UUID
 
 from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.role import Right as Right
 from commerce_agent.domain.value_objects.role import Viewer
 from shared.kernel.errors import Forbidden, Invalid
 from shared.kernel.ids import TenantId
@@ -60,6 +61,11 @@ class ScopeMissing(Forbidden):
     message = "This API key does not have the required scope."
 
 
+class RightMissing(Forbidden):
+    code = "right_missing"
+    message = "This shop does not allow agents to do this. Ask an owner or an admin."
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Caller:
     """The authenticated API key or staff member. ``tenant_id`` is ``None`` for an operator."""
@@ -74,6 +80,8 @@ class Caller:
     """Set for a signed-in member; ``None`` for an API key."""
     viewer: Viewer | None = None
     """Restricts the visible conversations; ``None`` means all."""
+    denied_rights: frozenset[Right] = frozenset()
+    """The rights that the shop has not given to its agents. Empty for every other caller."""
 
     @property
     def is_operator(self) -> bool:
@@ -91,6 +99,15 @@ class Caller:
         """Raise `ScopeMissing` unless the caller has the scope."""
         if not self.may(scope):
             raise ScopeMissing(f"this needs the scope {scope}", scope=str(scope))
+
+    def has_right(self, right: Right) -> bool:
+        """Check whether the shop allows the caller an action. Its scope is needed as well."""
+        return right not in self.denied_rights
+
+    def require_right(self, right: Right) -> None:
+        """Raise `RightMissing` unless the caller has the right."""
+        if not self.has_right(right):
+            raise RightMissing(right=str(right))
 
     def belongs_to(self, tenant: str) -> bool:
         """Check whether a tenant id or slug from a URL is the caller's own tenant."""

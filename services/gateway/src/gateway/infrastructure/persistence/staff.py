@@ -11,7 +11,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Visibility
+from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session
 from gateway.domain.entities.staff import TooManyLogins
 from gateway.infrastructure.persistence.login_throttle import SqlLoginThrottle
@@ -52,7 +52,7 @@ _REPLACE_PASSWORD = text(
 _FIND = text(
     """
     SELECT s.user_id, s.tenant_id, s.ends_at, m.name, m.email, m.role, m.team, m.sees,
-           t.slug, t.name AS tenant_name
+           t.slug, t.name AS tenant_name, t.agent_rights
     FROM login_sessions s
     JOIN users u ON u.id = s.user_id AND u.active
     JOIN memberships m ON m.tenant_id = s.tenant_id AND m.id = s.user_id AND m.active
@@ -215,4 +215,5 @@ async def _session(connection: AsyncConnection, digest: bytes) -> Session | None
         tenant_name=row.tenant_name,
         ends_at=row.ends_at,
         email=row.email,
+        agent_rights=frozenset(right for right in Right if right in row.agent_rights),
     )

@@ -6,7 +6,7 @@ from typing import Annotated
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Visibility
+from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from gateway.domain.entities.staff import MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 
@@ -50,3 +50,24 @@ class MemberUpdate(RequestBody):
     password: Password | None = Field(
         default=None, description="Only an owner can set it. Ends the member's sessions."
     )
+
+
+class AgentRightsResponse(ResponseBody):
+    """What members with the role `agent` may do."""
+
+    refund: bool
+    export: bool
+
+    @classmethod
+    def of(cls, rights: frozenset[Right]) -> "AgentRightsResponse":
+        return cls(**{right.value: right in rights for right in Right})
+
+
+class AgentRightsUpdate(RequestBody):
+    """Omitted rights keep their values."""
+
+    refund: bool | None = None
+    export: bool | None = None
+
+    def rights(self) -> dict[Right, bool]:
+        return {Right(name): value for name, value in self if value is not None}

@@ -20,6 +20,7 @@ from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
@@ -118,6 +119,7 @@ def _to_row(tenant: Tenant) -> Row:
         "llm_config_name": tenant.llm_config_name,
         "selling": _selling_row(tenant.selling),
         "service": service_row(tenant.service),
+        "agent_rights": sorted(right.value for right in tenant.agent_rights),
         "wrapped_key": tenant.wrapped_key,
     }
 
@@ -197,5 +199,6 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         llm_config_name=row["llm_config_name"],
         selling=to_selling(row["selling"]),
         service=to_service(row["service"]),
+        agent_rights=frozenset(right for right in Right if right in row["agent_rights"]),
         version=row["version"],
     )

@@ -13,7 +13,7 @@ import structlog
 from pydantic import SecretStr
 
 from commerce_agent.domain.entities.member import BadEmail, normalize_email
-from commerce_agent.domain.value_objects.role import Role, Viewer, Visibility
+from commerce_agent.domain.value_objects.role import Right, Role, Viewer, Visibility
 from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session, Sessions
 from gateway.application.services.auth.passwords import Passwords
 from gateway.application.ttl_cache import TtlCache
@@ -196,8 +196,9 @@ def _log_failure(attempt: LoginAttempt, code: str) -> None:
 
 
 def caller_of(session: Session) -> Caller:
-    """Build a `Caller` with the scopes of the member's role and an agent's visibility."""
+    """Build a `Caller` with the scopes of the member's role and an agent's restrictions."""
     sees_all = session.role is not Role.AGENT or session.sees is Visibility.ALL
+    denied = frozenset(Right) - session.agent_rights if session.role is Role.AGENT else frozenset()
     me = Viewer(
         tenant_id=session.tenant_id, id=session.user_id, team=session.team, sees=session.sees
     )
@@ -209,4 +210,5 @@ def caller_of(session: Session) -> Caller:
         scopes=ROLE_SCOPES[session.role],
         member_id=session.user_id,
         viewer=None if sees_all else me,
+        denied_rights=denied,
     )

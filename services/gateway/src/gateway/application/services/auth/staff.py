@@ -1,12 +1,12 @@
 """Management of a shop's staff members and their passwords."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.member import LastOwner, Member, normalize_email
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Visibility
+from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from gateway.application.ports.staff import Accounts
 from gateway.application.services.auth.passwords import Passwords
 from gateway.domain.entities.api_key import Caller, Scope
@@ -116,6 +116,23 @@ class StaffService:
         if hashed is not None:
             await self.accounts.unlock(user_id)
         return member
+
+    async def agent_rights(self, tenant_id: TenantId) -> frozenset[Right]:
+        """Return what the shop allows its agents."""
+        async with self.uow(tenant_id) as uow:
+            return (await uow.tenants.get(tenant_id)).agent_rights
+
+    async def change_agent_rights(
+        self, tenant_id: TenantId, changes: Mapping[Right, bool]
+    ) -> frozenset[Right]:
+        """Grant or withdraw the named rights, and return all that agents now have."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            rights = frozenset(r for r in Right if changes.get(r, r in tenant.agent_rights))
+            tenant.set_agent_rights(rights, at=await uow.now())
+            await uow.commit()
+        self.on_change()
+        return rights
 
     async def set_password(
         self, email: str, password: str, tenant_id: TenantId | None = None

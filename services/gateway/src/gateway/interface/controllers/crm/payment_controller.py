@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Query
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from gateway.crm.dependencies import CallerTenant, CurrentCaller, PaymentList, Payments
-from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
@@ -40,6 +40,7 @@ async def refund_order(
     The order becomes `refunded` once the whole amount is refunded. Returns 409 `not_paid` for an
     unpaid order, and otherwise the same errors as refunding a payment.
     """
+    caller.require_right(Right.REFUND)
     payment_id = await payments.get_settled_payment(tenant, order_id)
     return await refund_payment(payment_id, body, tenant, payments, caller)
 
@@ -90,8 +91,10 @@ async def refund_payment(
 
     Returns 409 `refund_under_way` while another refund is pending, 422 `bad_refund` if the amount
     cannot be refunded, 422 `payment_refused` if the provider rejects it and 503
-    `payment_provider_unavailable` if the provider cannot be reached.
+    `payment_provider_unavailable` if the provider cannot be reached. Returns 403 `right_missing`
+    to an agent if the shop does not let agents refund.
     """
+    caller.require_right(Right.REFUND)
     refunded = await payments.refund(
         tenant,
         payment_id,

@@ -12,8 +12,13 @@ from commerce_agent.application.services.imports.customer_service import Custome
 from commerce_agent.application.services.imports.options import ImportOptions, parse_mapping
 from commerce_agent.application.services.imports.runner import ImportReport
 from commerce_agent.domain.services.imports.number_format import NumberFormat
-from gateway.crm.dependencies import PathTenant, get_catalogue_sheets, get_customer_sheets
-from gateway.domain.entities.api_key import Scope
+from gateway.crm.dependencies import (
+    CurrentCaller,
+    PathTenant,
+    get_catalogue_sheets,
+    get_customer_sheets,
+)
+from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.uploads import file_body, spooled_body
@@ -100,15 +105,20 @@ def _add_routes(
         f"/{name}/export",
         name=f"export_{name}",
         tags=[name],
-        description=f"Export all {name} in the format that `import` accepts.",
+        description=(
+            f"Export all {name} in the format that `import` accepts. Returns 403 `right_missing` "
+            "to an agent if the shop does not let agents export."
+        ),
         response_class=StreamingResponse,
         responses=_DOWNLOAD,
     )
     async def export_file(
         tenant: Annotated[TenantId, Depends(PathTenant(read))],
         files: Annotated[Sheets, Depends(sheets)],
+        caller: CurrentCaller,
         format: SheetFormat = SheetFormat.CSV,
     ) -> StreamingResponse:
+        caller.require_right(Right.EXPORT)
         return StreamingResponse(
             files.export_file(tenant, format),
             media_type=format.media_type,
