@@ -84,6 +84,7 @@ channels = Table(
     timestamp_column("history_watermark"),
     timestamp_column("restored_at"),
     Column("gap_repair", Text, nullable=False, server_default="unknown"),
+    Column("is_test", Boolean, nullable=False, server_default=text("false")),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
@@ -91,7 +92,9 @@ channels = Table(
     UniqueConstraint("tenant_id", "name"),
     CheckConstraint("kind in ('waha', 'simulator')", name="kind"),
     CheckConstraint("kind <> 'waha' or base_url is not null", name="waha_has_server"),
+    CheckConstraint("kind = 'simulator' or not is_test", name="test_is_simulated"),
 )
+"""A shop's numbers. Conversations on a channel with ``is_test`` stay out of reports."""
 
 inbox_events = Table(
     "inbox_events",

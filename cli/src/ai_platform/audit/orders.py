@@ -82,7 +82,8 @@ RULES = (
                 WHERE tenant_id = ANY(:tenants) AND order_id IS NOT NULL GROUP BY 1, 2, 3
             ), wanted AS (
                 SELECT l.tenant_id, l.order_id, l.variant_id,
-                       CASE WHEN o.status = 'confirmed' THEN l.quantity ELSE 0 END AS units
+                       CASE WHEN o.status = 'confirmed' AND NOT o.is_test THEN l.quantity
+                            ELSE 0 END AS units
                 FROM order_lines l
                 JOIN orders o ON o.tenant_id = l.tenant_id AND o.id = l.order_id
                 WHERE l.tenant_id = ANY(:tenants)
@@ -92,6 +93,22 @@ RULES = (
                    AS detail
             FROM held h FULL JOIN wanted w USING (tenant_id, order_id, variant_id)
             WHERE coalesce(h.units, 0) <> coalesce(w.units, 0)
+            """,
+    ),
+    Rule(
+        name="test-order-real",
+        promise="A test order moves no stock and no real money.",
+        query="""
+            SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids, 'has moved stock' AS detail
+            FROM orders o WHERE o.tenant_id = ANY(:tenants) AND o.is_test AND EXISTS (
+                SELECT FROM stock_movements m WHERE m.tenant_id = o.tenant_id AND m.order_id = o.id)
+            UNION ALL
+            SELECT o.tenant_id, ARRAY['order:' || o.id, 'payment:' || p.id],
+                   'has a payment outside the sandbox'
+            FROM orders o JOIN payments p ON p.tenant_id = o.tenant_id AND p.order_id = o.id
+            JOIN payment_accounts a ON a.tenant_id = p.tenant_id AND a.id = p.account_id
+            WHERE o.tenant_id = ANY(:tenants) AND o.is_test
+              AND a.provider IN ('midtrans', 'xendit')
             """,
     ),
 )

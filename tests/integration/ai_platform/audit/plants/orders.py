@@ -88,3 +88,12 @@ async def it_is_confirmed_and_holds_nothing(story: Story) -> set[str]:
     await story.movement("released", reserved=-1, order_id=order)
     await story.db.execute("UPDATE variants SET reserved = reserved - 1")
     return {f"order:{order}", f"variant:{story.variant}"}
+
+
+@plant("test-order-real")
+async def a_test_order_has_moved_stock(story: Story) -> set[str]:
+    order = await story.held_order()
+    await story.movement("released", reserved=-1, order_id=order)
+    await story.db.execute("UPDATE variants SET reserved = reserved - 1")
+    await story.db.execute("UPDATE orders SET is_test = true WHERE id = $1", order)
+    return {f"order:{order}"}

@@ -43,6 +43,10 @@ class PaymentGateways(Protocol):
         """
         ...
 
+    async def for_tests(self, tenant_id: TenantId) -> PaymentAccount:
+        """Return the sandbox account that test orders are paid into, creating it if needed."""
+        ...
+
     async def open(self, tenant_id: TenantId, account_id: PaymentAccountId) -> PaymentGateway:
         """Open the provider's client with this account's key.
 

@@ -17,7 +17,8 @@ class Stock(Protocol):
     """Moves the stock of an order's lines and logs each movement, in the caller's transaction.
 
     SKUs are always locked in the same order, to prevent deadlocks. Each operation runs once per
-    order: the order's status, read under its lock, says which is next.
+    order: the order's status, read under its lock, says which is next. A test order moves nothing,
+    but is refused like any other if the stock is too low.
     """
 
     async def reserve(self, order: Order) -> None:

@@ -25,6 +25,7 @@ class ChannelRow:
     history_watermark: datetime | None
     version: int
     created_at: datetime
+    is_test: bool = False
 
 
 class ChannelQueries(Protocol):

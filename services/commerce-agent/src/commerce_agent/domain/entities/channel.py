@@ -79,6 +79,8 @@ class Channel(Aggregate):
     version: int = 1
     restored_at: datetime | None = None
     """Time of the last backup restore. The old installation may have answered earlier messages."""
+    is_test: bool = False
+    """True for a simulator in which the shop tries itself out. Its orders are test orders."""
 
     @classmethod
     def create(
@@ -93,6 +95,7 @@ class Channel(Aggregate):
         at: datetime,
         base_url: str | None = None,
         api_key_ciphertext: bytes | None = None,
+        is_test: bool = False,
     ) -> "Channel":
         """Create a channel. The caller generates the id because the secrets are encrypted for it.
 
@@ -113,6 +116,7 @@ class Channel(Aggregate):
             base_url=_base_url(base_url) if base_url else None,
             # A simulated number needs no pairing.
             state=ChannelState.WORKING if kind is ChannelKind.SIMULATOR else ChannelState.UNKNOWN,
+            is_test=is_test and kind is ChannelKind.SIMULATOR,
         )
         channel._record(
             ChannelAdded(

@@ -153,6 +153,8 @@ class Order(Aggregate):
     delivery: Delivery | None = None
     charges: tuple[Charge, ...] = ()
     note: str = ""
+    is_test: bool = False
+    """Placed through a test channel: it moves no stock or real money and stays out of reports."""
     shown: Recap | None = None
     shown_at: datetime | None = None
     asked_in: ReplyId | None = None
@@ -168,7 +170,13 @@ class Order(Aggregate):
 
     @classmethod
     def start(
-        cls, *, tenant_id: TenantId, customer_id: CustomerId, currency: str, at: datetime
+        cls,
+        *,
+        tenant_id: TenantId,
+        customer_id: CustomerId,
+        currency: str,
+        at: datetime,
+        is_test: bool = False,
     ) -> "Order":
         """Create an empty draft order."""
         order = cls(
@@ -177,6 +185,7 @@ class Order(Aggregate):
             customer_id=customer_id,
             currency=currency,
             created_at=at,
+            is_test=is_test,
         )
         order._record(OrderStarted(**order._event_fields(at)))
         return order

@@ -109,6 +109,13 @@ class PaymentAccount(Aggregate):
         )
         return account
 
+    @property
+    def is_for_tests(self) -> bool:
+        """True for a sandbox that only test orders are paid into."""
+        return (
+            self.provider is PaymentProvider.SANDBOX and self.simulated_only and not self.is_default
+        )
+
     def update(
         self,
         *,

@@ -69,6 +69,10 @@ class ConversationRepository(Protocol):
         """Check that the customer has written, and through the simulator only. Takes no lock."""
         ...
 
+    async def is_test_customer(self, customer_id: CustomerId) -> bool:
+        """Check that the customer has written, and through test channels only. Takes no lock."""
+        ...
+
     async def open(
         self, channel_id: ChannelId, customer_id: CustomerId, *, address: str
     ) -> Conversation:

@@ -96,5 +96,8 @@ class StoredPaymentGateways:
             return await self.accounts.ensure_sandbox(tenant_id)
         return await self.accounts.default(tenant_id)
 
+    async def for_tests(self, tenant_id: TenantId) -> PaymentAccount:
+        return await self.accounts.sandbox_for_tests(tenant_id)
+
     async def open(self, tenant_id: TenantId, account_id: PaymentAccountId) -> PaymentGateway:
         return self.providers.connect(await self.accounts.keys_of(tenant_id, account_id))

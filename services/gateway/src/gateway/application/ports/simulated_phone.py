@@ -23,6 +23,8 @@ class SimulatedShop:
     """The name of the model that answers."""
     offline: bool
     """True for the offline demo model, which the pages point out."""
+    is_test: bool = False
+    """True if the orders placed here are test orders."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

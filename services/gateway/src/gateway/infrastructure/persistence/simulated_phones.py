@@ -174,6 +174,7 @@ class SqlSimulatedPhones:
             language=settings.language,
             model=settings.model or "unknown",
             offline=settings.provider == "offline",
+            is_test=settings.is_test,
         )
 
     @asynccontextmanager

@@ -13,7 +13,8 @@ SHOP_BY_ID = text(_SHOPS.format(which="AND t.id = :tenant"))
 SHOP_BY_SLUG = text(_SHOPS.format(which="AND t.slug = :tenant"))
 LANGUAGE_AND_MODEL = text(
     """
-    SELECT t.language, m.model, m.provider
+    SELECT t.language, m.model, m.provider,
+           EXISTS (SELECT FROM channels c WHERE c.tenant_id = t.id AND c.is_test) AS is_test
     FROM tenants t LEFT JOIN LATERAL (
         SELECT model, provider FROM llm_configs l
         WHERE l.name = t.llm_config_name AND l.active

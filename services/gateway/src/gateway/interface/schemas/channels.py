@@ -40,6 +40,7 @@ class ChannelResponse(ResponseBody):
     active: bool
     rotating_secret: bool
     gap_repair: str
+    is_test: bool = Field(default=False, description="Orders placed here are test orders.")
     version: int
     webhook_url: str = ""
 

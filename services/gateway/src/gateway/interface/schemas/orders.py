@@ -251,6 +251,9 @@ class OrderResponse(ResponseBody):
     total: MoneyAmount
     delivery: OrderDeliveryResponse | None
     note: str
+    is_test: bool = Field(
+        default=False, description="A test from the simulator: it moves no stock or real money."
+    )
     tracking: str
     expires_at: datetime | None = Field(description="When the stock reservation expires if unpaid.")
     called_off: CancellationResponse | None = Field(

@@ -42,8 +42,11 @@ class ChannelService:
         session: str,
         base_url: str | None = None,
         api_key: str | None = None,
+        is_test: bool = False,
     ) -> tuple[Channel, str]:
         """Connect a WhatsApp number.
+
+        In a shop that has a test channel, every further simulator is one too.
 
         Returns:
             The channel and its webhook signing secret.
@@ -67,6 +70,7 @@ class ChannelService:
                     secret, column=WEBHOOK_SECRET, channel_id=channel_id
                 ),
                 api_key_ciphertext=_encrypt_api_key(cipher, api_key, channel_id),
+                is_test=is_test or any(other.is_test for other in await uow.channels.all()),
                 at=self.now(),
             )
             uow.channels.add(channel)

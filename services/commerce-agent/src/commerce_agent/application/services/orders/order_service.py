@@ -239,6 +239,8 @@ class OrderService:
             at = await uow.now()
             if order.is_open:  # a price change invalidates the recap
                 order.reprice(await _current_prices(uow, order), at=at)
+            if order.is_open and order.is_test:  # they may have written to a real number since
+                order.is_test = await uow.conversations.is_test_customer(order.customer_id)
             if await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
                 raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
             sequence = await uow.orders.next_number(tenant.month(at))
@@ -352,6 +354,7 @@ class OrderService:
                 customer_id=customer_id,
                 currency=tenant.currency,
                 at=await uow.now(),
+                is_test=await uow.conversations.is_test_customer(customer_id),
             )
             uow.orders.add(order)
         return order

@@ -3,6 +3,7 @@
 import secrets
 from collections.abc import Iterable
 from dataclasses import dataclass
+from itertools import chain, count
 
 from commerce_agent.application.ports.payment_accounts import AccountKeys
 from commerce_agent.application.services.payments.account_secrets import (
@@ -50,7 +51,7 @@ class PaymentAccountService:
         """Connect a payment account.
 
         Unless ``is_default`` says otherwise, the shop's first account becomes the default, and so
-        does a sandbox that replaces the automatic one.
+        does a sandbox that replaces the automatic one. The account for test orders does not count.
 
         Raises:
             BadPaymentAccount, BadText: the settings are invalid.
@@ -73,7 +74,7 @@ class PaymentAccountService:
                 simulated_only=simulated_only,
                 at=self.now(),
             )
-            others = await uow.payment_accounts.all()
+            others = [each for each in await uow.payment_accounts.all() if not each.is_for_tests]
             if provider is PaymentProvider.SANDBOX and not simulated_only:
                 others = [other for other in others if not other.simulated_only]
             uow.payment_accounts.add(account)
@@ -92,17 +93,23 @@ class PaymentAccountService:
             existing = await uow.payment_accounts.all()
         if not existing:
             try:
-                return await self.create(
-                    tenant_id,
-                    provider=PaymentProvider.SANDBOX,
-                    name=SANDBOX_NAME,
-                    is_production=False,
-                    secret_key=secrets.token_urlsafe(32),
-                    simulated_only=True,
-                )
+                return await self._create_sandbox(tenant_id, SANDBOX_NAME, is_default=None)
             except (PaymentAccountNameTaken, VersionConflict):  # created concurrently
                 return await self.default(tenant_id)
         return _default_of(existing)
+
+    async def sandbox_for_tests(self, tenant_id: TenantId) -> PaymentAccount:
+        """Return the sandbox account for test orders, creating it if needed."""
+        accounts = await self.list(tenant_id)
+        for account in accounts:
+            if account.provider is PaymentProvider.SANDBOX and account.active:
+                return account
+        names = chain([SANDBOX_NAME], (f"{SANDBOX_NAME} {number}" for number in count(2)))
+        name = next(name for name in names if all(each.name != name for each in accounts))
+        try:
+            return await self._create_sandbox(tenant_id, name, is_default=False)
+        except PaymentAccountNameTaken:  # created concurrently
+            return await self.sandbox_for_tests(tenant_id)
 
     async def default(self, tenant_id: TenantId) -> PaymentAccount | None:
         """Return the account that new payments go to."""
@@ -189,6 +196,19 @@ class PaymentAccountService:
         async with self.uow(tenant_id) as uow:
             await uow.payment_accounts.remove(await uow.payment_accounts.get(account_id))
             await uow.commit()
+
+    async def _create_sandbox(
+        self, tenant_id: TenantId, name: str, *, is_default: bool | None
+    ) -> PaymentAccount:
+        return await self.create(
+            tenant_id,
+            provider=PaymentProvider.SANDBOX,
+            name=name,
+            is_production=False,
+            secret_key=secrets.token_urlsafe(32),
+            is_default=is_default,
+            simulated_only=True,
+        )
 
     async def _make_default(self, uow: UnitOfWork, account: PaymentAccount) -> None:
         for other in await uow.payment_accounts.all():

@@ -27,6 +27,7 @@ from commerce_agent.domain.entities.payment import Payment, new_reference
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
@@ -203,7 +204,12 @@ class PaymentService:
             is_simulated = await uow.conversations.is_simulated(order.customer_id)
             if not is_simulated and not await uow.payment_accounts.all():
                 return None  # asking for the default would give the shop a sandbox
+            tests_apart = any(channel.is_test for channel in await uow.channels.all())
+        if order.is_test:
+            return await self.gateways.for_tests(tenant_id)
         account = await self.gateways.default(tenant_id)
+        if account and tests_apart and account.provider is PaymentProvider.SANDBOX:
+            return None  # a real order would be paid with play money
         return None if account and account.simulated_only and not is_simulated else account
 
     async def _get_or_create_attempt(

@@ -40,28 +40,36 @@ class SqlStock:
         self._tenant_id = tenant_id
 
     async def reserve(self, order: Order) -> None:
-        for (sku, variant_id), wanted in _sorted(order):
+        if order.is_test:
+            await self._require_available(order)
+        for (sku, variant_id), wanted in _to_move(order):
             if not await self._update(_RESERVE, variant_id, wanted):
                 left = await self._connection.scalar(_AVAILABLE, self._key(variant_id))
                 raise OutOfStock(sku=sku, wanted=wanted, available=left or 0)
             await self._record_movement(order, variant_id, "reserved", reserved=wanted)
 
     async def release(self, order: Order) -> None:
-        for (_, variant_id), wanted in _sorted(order):
+        for (_, variant_id), wanted in _to_move(order):
             await self._update(_RELEASE, variant_id, wanted)
             await self._record_movement(order, variant_id, "released", reserved=-wanted)
 
     async def consume(self, order: Order) -> None:
-        for (_, variant_id), wanted in _sorted(order):
+        for (_, variant_id), wanted in _to_move(order):
             await self._update(_CONSUME, variant_id, wanted)
             await self._record_movement(
                 order, variant_id, "consumed", reserved=-wanted, on_hand=-wanted
             )
 
     async def put_back(self, order: Order) -> None:
-        for (_, variant_id), wanted in _sorted(order):
+        for (_, variant_id), wanted in _to_move(order):
             await self._update(_PUT_BACK, variant_id, wanted)
             await self._record_movement(order, variant_id, "returned", on_hand=wanted)
+
+    async def _require_available(self, order: Order) -> None:
+        for (sku, variant_id), quantity in _sorted(order):
+            available = await self._connection.scalar(_AVAILABLE, self._key(variant_id)) or 0
+            if available < quantity:
+                raise OutOfStock(sku=sku, wanted=quantity, available=available)
 
     async def _update(self, statement: Any, variant_id: VariantId, wanted: int) -> bool:
         result = await self._connection.execute(
@@ -87,6 +95,10 @@ class SqlStock:
 
     def _key(self, variant_id: VariantId) -> dict[str, Any]:
         return {"tenant": self._tenant_id, "variant": variant_id}
+
+
+def _to_move(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
+    return [] if order.is_test else _sorted(order)
 
 
 def _sorted(order: Order) -> list[tuple[tuple[str, VariantId], int]]:

@@ -80,4 +80,5 @@ def _to_row(row: Mapping[Any, Any]) -> ChannelRow:
         history_watermark=row["history_watermark"],
         version=row["version"],
         created_at=row["created_at"],
+        is_test=row["is_test"],
     )

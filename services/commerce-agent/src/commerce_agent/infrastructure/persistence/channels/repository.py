@@ -98,6 +98,7 @@ def _to_row(channel: Channel) -> Row:
         "state": channel.state.value,
         "phone": channel.phone,
         "active": channel.active,
+        "is_test": channel.is_test,
     }
 
 
@@ -119,4 +120,5 @@ def _to_channel(row: Mapping[Any, Any]) -> Channel:
         active=row["active"],
         version=row["version"],
         restored_at=row["restored_at"],
+        is_test=row["is_test"],
     )

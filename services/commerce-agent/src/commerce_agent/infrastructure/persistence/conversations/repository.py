@@ -8,6 +8,7 @@ from uuid import UUID
 
 from sqlalchemy import (
     BigInteger,
+    ColumnElement,
     Select,
     bindparam,
     func,
@@ -218,8 +219,16 @@ class SqlConversationRepository:
         return [row.id for row in rows if not row.is_moved]
 
     async def is_simulated(self, customer_id: CustomerId) -> bool:
+        return await self._on_all_channels(
+            customer_id, channels.c.kind == ChannelKind.SIMULATOR.value
+        )
+
+    async def is_test_customer(self, customer_id: CustomerId) -> bool:
+        return await self._on_all_channels(customer_id, channels.c.is_test)
+
+    async def _on_all_channels(self, customer_id: CustomerId, holds: ColumnElement[bool]) -> bool:
         query = (
-            select(func.bool_and(channels.c.kind == ChannelKind.SIMULATOR.value))
+            select(func.bool_and(holds))
             .select_from(conversations.join(channels))
             .where(
                 conversations.c.tenant_id == self._tenant_id,

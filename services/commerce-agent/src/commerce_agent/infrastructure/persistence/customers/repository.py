@@ -61,7 +61,7 @@ _COUNT_ORDERS = text(
             SELECT sum(allocated) FROM payments
             WHERE tenant_id = :tenant AND order_id = o.id AND allocated > 0), total)), 0)
         FROM orders o
-        WHERE tenant_id = :tenant AND customer_id = :customer
+        WHERE tenant_id = :tenant AND customer_id = :customer AND NOT is_test
           AND status IN ('paid', 'processing', 'shipped', 'delivered'))
     WHERE tenant_id = :tenant AND id = :customer
     """

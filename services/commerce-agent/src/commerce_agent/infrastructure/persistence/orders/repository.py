@@ -202,6 +202,7 @@ def _to_row(order: Order) -> Row:
         "total": order.total.amount,
         "delivery": _delivery_row(order.delivery),
         "note": order.note,
+        "is_test": order.is_test,
         "shown_digest": order.shown.digest if order.shown else None,
         "shown_at": order.shown_at,
         "asked_in": order.asked_in,
@@ -256,6 +257,7 @@ def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Ord
             for each in row["charges"]
         ),
         note=row["note"],
+        is_test=row["is_test"],
         shown=Recap(row["shown_digest"]) if row["shown_digest"] else None,
         shown_at=row["shown_at"],
         asked_in=ReplyId(row["asked_in"]) if row["asked_in"] else None,

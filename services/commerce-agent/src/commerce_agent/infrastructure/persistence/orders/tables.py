@@ -33,6 +33,7 @@ orders = Table(
     Column("total", BigInteger, nullable=False, server_default="0"),
     Column("delivery", JSONB(none_as_null=True)),
     Column("note", Text, nullable=False, server_default=""),
+    Column("is_test", Boolean, nullable=False, server_default="false"),
     Column("shown_digest", Text),
     timestamp_column("shown_at"),
     Column("asked_in", UUID),

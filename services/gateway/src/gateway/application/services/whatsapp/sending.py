@@ -49,7 +49,7 @@ class WhatsAppSender:
 
     async def _only_channel(self, tenant_id: TenantId) -> ChannelId:
         page = await self.channels.list(tenant_id, limit=200)
-        active = [channel.id for channel in page.data if channel.active]
+        active = [channel.id for channel in page.data if channel.active and not channel.is_test]
         if len(active) != 1:
             raise ChannelRequired(active=len(active))
         return active[0]

@@ -26,6 +26,7 @@ from shared.waha.addresses import ChatAddress, of_phone, phone_of
 
 MAX_IMAGE_BYTES = 2_000_000
 MAX_FILE_BYTES = 5_000_000
+_TEST_COUNTRY_CODE = "999"
 _MAX_CHAT_MESSAGES = 200
 """Number of chat messages that a phone loads."""
 
@@ -119,12 +120,17 @@ class SimulatorService:
     ) -> SimulatedCustomer:
         """Add a simulated customer, or update the one with this number. Missing values are random.
 
+        On a test channel the number is moved to a country code that does not exist, so that a test
+        never touches the basket, orders or notifications of a real customer.
+
         Raises:
             BadPhoneNumber: the number is invalid.
         """
         address = of_phone(_international(phone)) if phone else self._random_address()
         if address is None or phone_of(address) is None:
             raise BadPhoneNumber
+        if shop.is_test:
+            address = _test_address(address)
         chosen = (name or "").strip() or await self.phones.name_of(shop, address)
         customer = SimulatedCustomer(address=address, name=chosen or self._random_name())
         await self.phones.add_customer(shop, address, customer.name)
@@ -243,6 +249,12 @@ def _international(phone: str) -> str:
     """Replace a leading 0 with Indonesia's country code."""
     digits = phone.strip()
     return f"62{digits[1:]}" if digits.startswith("0") else digits
+
+
+def _test_address(address: ChatAddress) -> ChatAddress:
+    digits, _, server = address.partition("@")
+    national = digits.removeprefix(_TEST_COUNTRY_CODE).removeprefix("62")
+    return ChatAddress(f"{_TEST_COUNTRY_CODE}{national[-12:]}@{server}")
 
 
 def _decoded(sent: Photo | File) -> bytes:
