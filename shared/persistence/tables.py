@@ -61,6 +61,8 @@ tenants = Table(
     Column("selling", JSONB, nullable=False, server_default=text("'{}'")),
     Column("service", JSONB, nullable=False, server_default=text("'{}'")),
     Column("agent_rights", ARRAY(Text), nullable=False, server_default=text("'{}'")),
+    timestamp_column("ai_paused_at"),
+    Column("ai_paused_by", Text),
     CheckConstraint("status in ('active', 'suspended')", name="status"),
     CheckConstraint("slug ~ '^[a-z0-9][a-z0-9-]{0,62}$'", name="slug"),
 )

@@ -12,6 +12,7 @@ from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.helpdesk_queries import HelpdeskQueries
+from commerce_agent.application.queries.inbox_queries import InboxQueries
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
@@ -20,6 +21,7 @@ from commerce_agent.application.queries.ticket_queries import TicketQueries
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveries
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
@@ -103,6 +105,7 @@ class HelpdeskServices:
     ticket_queries: TicketQueries
     customers: CustomerService
     sending: WhatsAppSender
+    inbox_queries: InboxQueries = added_service()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -155,6 +158,7 @@ class ConversationServices:
     message_files: MessageFileReader
     ticket_boards: TicketBoardService
     notices: NotificationTemplateService
+    ai_pause: AiPauseService = added_service()
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -4,7 +4,7 @@ import pytest
 
 from commerce_agent.domain.value_objects.currency import UnknownCurrency, currency, minor_digits
 from commerce_agent.domain.value_objects.language import Language, UnknownLanguage
-from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
+from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone, phone_search_digits
 from commerce_agent.domain.value_objects.text import (
     BadText,
     line,
@@ -127,3 +127,15 @@ def test_languages_are_two() -> None:
     for text in ("", "in", "english"):
         with pytest.raises(UnknownLanguage):
             Language.of(text)
+
+
+@pytest.mark.parametrize(
+    "typed", ["0812", "0812-0000 1002", "+62 812", "+62 0812", "(0812)", "1002"]
+)
+def test_a_number_is_found_as_people_write_it(typed: str) -> None:
+    assert str(phone_search_digits(typed)) in "+6281200001002"
+
+
+@pytest.mark.parametrize("typed", ["Budi 2", "KB-2611-0042", "", "000", "+ -"])
+def test_other_searches_are_not_phone_numbers(typed: str) -> None:
+    assert phone_search_digits(typed) is None

@@ -8,6 +8,7 @@ from functools import lru_cache, partial
 from commerce_agent.application.ports.change_notifier import ChangeNotifier
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
@@ -26,6 +27,7 @@ from commerce_agent.domain.value_objects.role import Viewer
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
+from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
@@ -78,6 +80,7 @@ def build_conversations(resources: Resources) -> ConversationServices:
         message_files=SqlMessageFiles(database),
         ticket_boards=TicketBoardService(uow),
         notices=NotificationTemplateService(uow),
+        ai_pause=AiPauseService(uow, announcements),
     )
 
 
@@ -105,6 +108,7 @@ def _build_helpdesk(
         ticket_queries=SqlTicketQueries(database, visibility),
         customers=CustomerService(uow, utc_now),
         sending=WhatsAppSender(conversations, channels),
+        inbox_queries=SqlInboxQueries(database, visibility),
     )
 
 

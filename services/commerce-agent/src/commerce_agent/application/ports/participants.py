@@ -16,6 +16,12 @@ class Participants(Protocol):
         """Add members as participants, and return those who are new."""
         ...
 
+    async def set_unread_mention(
+        self, conversation_id: ConversationId, members: Collection[UserId], *, unread: bool
+    ) -> None:
+        """Set or clear the mark that a note mentions these participants."""
+        ...
+
     async def leave(self, conversation_id: ConversationId, member_id: UserId) -> bool:
         """Remove a participant. Returns ``False`` if the member was not one."""
         ...

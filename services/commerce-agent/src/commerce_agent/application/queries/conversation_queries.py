@@ -38,6 +38,14 @@ class ConversationFilter:
     unread: bool | None = None
     text: str | None = None
     """Matches message text, the customer's name or number, or an order number."""
+    needs_person: bool = False
+    """Only open conversations in which the customer waits and the AI will not or cannot answer."""
+    unassigned: bool = False
+    involving: UserId | None = None
+    """Only conversations that this member is assigned to or participates in.
+
+    One in which the member has an unread mention counts as open, whatever its status.
+    """
 
 
 Speaker: TypeAlias = Literal["customer", "ai", "staff", "phone", "platform"]
@@ -88,6 +96,10 @@ class ConversationRow:
     snoozed_until: datetime | None
     ai_returns_at: datetime | None
     labels: tuple[LabelSummary, ...]
+    needs_person: bool = False
+    orders_to_fulfil: int = 0
+    """The number of the customer's paid orders that have not left the shop yet."""
+    customer_blocked: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -22,6 +22,8 @@ class TenantRow:
     llm_config_name: str
     version: int
     created_at: datetime
+    ai_paused_at: datetime | None = None
+    ai_paused_by: str | None = None
 
 
 class TenantQueries(Protocol):

@@ -28,6 +28,9 @@ from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
 CUSTOMER: Final = "customer"
 """The actor recorded for changes caused by a customer's message."""
+SHOP_PAUSE: Final = "the AI was paused for the whole shop"
+"""The ``owner_reason`` of a conversation that returns to the AI when the shop resumes it."""
+_TYPED_ON_PHONE: Final = "typed on the phone"
 
 
 class ConversationNotFound(NotFound):
@@ -148,17 +151,29 @@ class Conversation(Aggregate):
             )
         )
 
-    def pause(self, *, at: datetime) -> None:
-        """Pause the AI because staff typed on the phone. No effect unless the AI is the owner."""
+    @property
+    def waits_for_shop_resume(self) -> bool:
+        """Whether only the pause of the whole shop keeps the AI from answering."""
+        return self.owner is Owner.PAUSED and self.owner_reason == SHOP_PAUSE
+
+    def pause(self, *, at: datetime, whole_shop: bool = False) -> None:
+        """Pause the AI because staff typed on the phone, or because the whole shop paused it.
+
+        The owner changes only if it is the AI. Once staff have typed, resuming the shop's AI does
+        not take the conversation from them.
+        """
+        if self.waits_for_shop_resume and not whole_shop:
+            self.owner_reason = _TYPED_ON_PHONE
         if self.owner is not Owner.AI:
             return
-        self._set_owner(Owner.PAUSED, "typed on the phone", at)
+        self._set_owner(Owner.PAUSED, SHOP_PAUSE if whole_shop else _TYPED_ON_PHONE, at)
         self._record(
             ConversationPaused(
                 tenant_id=self.tenant_id,
                 conversation_id=self.id,
                 occurred_at=at,
                 owner_epoch=self.owner_epoch,
+                whole_shop=whole_shop,
             )
         )
 

@@ -9,6 +9,8 @@ from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from commerce_agent.domain.events.tenant_events import (
+    AiPaused,
+    AiResumed,
     TenantCreated,
     TenantResumed,
     TenantSuspended,
@@ -109,6 +111,9 @@ class Tenant(Aggregate):
     service: ServiceRules = field(default_factory=ServiceRules)
     status: TenantStatus = TenantStatus.ACTIVE
     version: int = 1
+    ai_paused_at: datetime | None = None
+    """Set while the AI is paused for the whole shop."""
+    ai_paused_by: str | None = None
     agent_rights: frozenset[Right] = frozenset()
     """What members with the role ``agent`` may do beyond their daily work."""
 
@@ -220,6 +225,18 @@ class Tenant(Aggregate):
     def month(self, at: datetime) -> str:
         """Return ``yymm`` in the shop's time zone. Order numbers restart each month."""
         return at.astimezone(ZoneInfo(self.timezone)).strftime("%y%m")
+
+    def pause_ai(self, *, actor: str, at: datetime) -> None:
+        """Stop the AI from answering in any conversation. Idempotent."""
+        if self.ai_paused_at is None:
+            self.ai_paused_at, self.ai_paused_by = at, actor
+            self._record(AiPaused(tenant_id=self.id, occurred_at=at, actor=actor))
+
+    def resume_ai(self, *, actor: str, at: datetime) -> None:
+        """Let the AI answer again. Idempotent."""
+        if self.ai_paused_at is not None:
+            self.ai_paused_at = self.ai_paused_by = None
+            self._record(AiResumed(tenant_id=self.id, occurred_at=at, actor=actor))
 
     def suspend(self, *, at: datetime) -> None:
         """Suspend the shop without deleting anything. Idempotent."""

@@ -74,11 +74,12 @@ class ConversationTakenOver(ConversationEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationPaused(ConversationEvent):
-    """The AI was paused because staff typed on the phone."""
+    """The AI was paused because staff typed on the phone, or for the whole shop."""
 
     name: ClassVar[str] = "conversation.paused"
 
     owner_epoch: int
+    whole_shop: bool = False
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

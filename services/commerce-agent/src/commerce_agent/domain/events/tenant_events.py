@@ -60,3 +60,19 @@ class ChannelStateChanged(DomainEvent):
 
     channel_id: ChannelId
     state: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class AiPaused(DomainEvent):
+    """The AI stopped answering in all of the shop's conversations."""
+
+    name: ClassVar[str] = "tenant.ai_paused"
+
+    actor: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class AiResumed(DomainEvent):
+    name: ClassVar[str] = "tenant.ai_resumed"
+
+    actor: str

@@ -65,6 +65,14 @@ class ConversationRepository(Protocol):
         """
         ...
 
+    async def ids_with_ai_at_work(self) -> list[ConversationId]:
+        """List the conversations in which the AI is about to reply or its reply is still queued."""
+        ...
+
+    async def ids_waiting_for_shop_resume(self) -> list[ConversationId]:
+        """List the conversations that the shop's pause took from the AI, longest wait first."""
+        ...
+
     async def is_simulated(self, customer_id: CustomerId) -> bool:
         """Check that the customer has written, and through the simulator only. Takes no lock."""
         ...

@@ -13,6 +13,10 @@ class TenantRepository(Protocol):
         """Return the tenant. Raises `TenantNotFound`, also for any other tenant's id."""
         ...
 
+    async def is_ai_paused(self) -> bool:
+        """Check whether the AI is paused, and keep that from changing until the commit."""
+        ...
+
 
 class TenantRegistry(Protocol):
     """Tenant creation: the only write that is not scoped to an existing tenant."""

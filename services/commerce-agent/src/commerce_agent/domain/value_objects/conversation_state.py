@@ -32,4 +32,4 @@ class Owner(StrEnum):
     AI = "ai"
     PERSON = "person"
     PAUSED = "paused"
-    """Staff typed on the phone: the AI is paused, but no member was assigned."""
+    """Staff typed on the phone, or paused the AI for the whole shop. No member was assigned."""

@@ -69,6 +69,12 @@ customer_aliases = Table(
 LAST_ACTIVITY_SQL = "coalesce(last_message_at, '1970-01-01 00:00:00+00'::timestamptz)"
 """The sort key of the conversation list. Use exactly this expression, or the index is not used."""
 
+NEEDS_PERSON_SQL = (
+    "status = 'open' and coalesce(waiting_since, first_unanswered_at) is not null"
+    " and (owner <> 'ai' or trouble is not null)"
+)
+"""The customer waits, and the AI will not or cannot answer. A partial index has this condition."""
+
 conversations = Table(
     "conversations",
     metadata,
@@ -115,6 +121,14 @@ conversations = Table(
         "ix_conversations_latest", "tenant_id", text(f"{LAST_ACTIVITY_SQL} DESC"), text("id DESC")
     ),
     Index("ix_conversations_customer", "customer_id"),
+    Index("ix_conversations_needs_person", "tenant_id", postgresql_where=text(NEEDS_PERSON_SQL)),
+    Index("ix_conversations_status", "tenant_id", "status", "assignee"),
+    Index(
+        "ix_conversations_assignee",
+        "tenant_id",
+        "assignee",
+        postgresql_where=text("assignee is not null"),
+    ),
     Index(
         "ix_conversations_unanswered",
         "first_unanswered_at",

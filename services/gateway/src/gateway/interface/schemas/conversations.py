@@ -55,6 +55,12 @@ class ConversationResponse(ResponseBody):
         description="When the AI takes over again unless staff reply."
     )
     labels: list[ConversationLabelResponse]
+    needs_person: bool = Field(
+        default=False, description="The customer waits, and the AI will not or cannot answer."
+    )
+    orders_to_fulfil: int = Field(
+        default=0, description="The customer's paid orders that have not left the shop yet."
+    )
 
 
 class ConversationUpdate(RequestBody):
@@ -73,9 +79,11 @@ class ConversationUpdate(RequestBody):
     priority: TicketPriority | None = None
     assignee: UserId | None = Field(default=None, description="Null removes the assignee.")
     team: str | None = Field(default=None, max_length=80)
-    read: bool = Field(default=False, description="Mark all messages as read.")
+    read: bool = Field(
+        default=False, description="Mark all messages, and the caller's mention, as read."
+    )
 
-    def wanted(self) -> InboxChanges:
+    def wanted(self, reader: UserId | None = None) -> InboxChanges:
         return InboxChanges(
             status=self.status,
             snoozed_until=self.snoozed_until,
@@ -84,6 +92,7 @@ class ConversationUpdate(RequestBody):
             team=self.team,
             unassign="assignee" in self.model_fields_set,
             read=self.read,
+            reader=reader,
         )
 
 

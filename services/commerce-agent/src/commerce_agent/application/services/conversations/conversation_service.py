@@ -97,12 +97,13 @@ class ConversationService:
         reply_to: str | None = None,
         member_id: UserId | None = None,
         file: Mapping[str, Any] | None = None,
+        keep_draft: bool = False,
     ) -> tuple[SendId, ...]:
         """Send a staff reply, take the conversation over and mark pending messages as answered.
 
         ``reply_to`` is the WhatsApp id of a message to quote. ``member_id`` is the sender: their
-        draft is cleared, and an unassigned conversation is assigned to them. ``file`` comes from
-        `store_attachment`; a short text becomes its caption.
+        draft is cleared unless ``keep_draft``, and an unassigned conversation is assigned to them.
+        ``file`` comes from `store_attachment`; a short text becomes its caption.
 
         Raises:
             ConversationNotFound: there is no such conversation.
@@ -115,7 +116,7 @@ class ConversationService:
             sent = await _queue_staff_reply(
                 uow, conversation, parts, actor=actor, member_id=member_id, reply_to=reply_to
             )
-            if member_id is not None:
+            if member_id is not None and not keep_draft:
                 await uow.participants.keep_draft(conversation.id, member_id, "")
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
@@ -138,8 +139,12 @@ class ConversationService:
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return sent
 
-    async def open(self, tenant_id: TenantId, channel_id: ChannelId, *, phone: str) -> Conversation:
+    async def open(
+        self, tenant_id: TenantId, channel_id: ChannelId, *, phone: str, name: str | None = None
+    ) -> Conversation:
         """Get or create the conversation with a phone number, so that the shop can write first.
+
+        ``name`` is used for a customer who has none yet.
 
         Raises:
             ChannelNotFound: there is no such channel.
@@ -149,7 +154,7 @@ class ConversationService:
         address = f"{parse_phone(phone).removeprefix('+')}@c.us"
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)
-            customer = await find_or_create_customer(uow, tenant_id, (address,))
+            customer = await find_or_create_customer(uow, tenant_id, (address,), push_name=name)
             respect_opt_out(customer)
             conversation = await uow.conversations.open(channel.id, customer.id, address=address)
             await uow.commit()

@@ -44,6 +44,8 @@ class InboxChanges:
     unassign: bool = False
     """Remove the assignee. Ignored if ``assignee`` is given."""
     read: bool = False
+    reader: UserId | None = None
+    """With ``read``, the member whose unread mention is cleared."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +75,8 @@ class InboxService:
             at = await uow.now()
             if changes.read:
                 conversation.unread = 0
+                readers = [changes.reader] if changes.reader else []
+                await uow.participants.set_unread_mention(conversation.id, readers, unread=False)
             if changes.priority is not None:
                 conversation.priority = changes.priority
             await _assign(uow, conversation, changes, actor=actor, at=at)
@@ -110,6 +114,8 @@ class InboxService:
     ) -> Note:
         """Add an internal note. A mention such as ``@Ani`` makes that member a participant.
 
+        The conversation is marked for them until they read it.
+
         Raises:
             ConversationNotFound, BadText: nothing was written.
         """
@@ -125,6 +131,7 @@ class InboxService:
             )
             uow.notes.add(note)
             await ensure_participant(uow, conversation.id, note.mentions, actor=actor)
+            await uow.participants.set_unread_mention(conversation.id, note.mentions, unread=True)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return note

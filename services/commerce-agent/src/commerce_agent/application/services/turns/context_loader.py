@@ -126,6 +126,9 @@ class TurnContextLoader:
             return False
         if not snapshot.tenant.is_active:
             raise Postpone(_SUSPENDED_RETRY_DELAY)
+        if snapshot.tenant.ai_paused_at is not None and await uow.tenants.is_ai_paused():
+            conversation.pause(at=snapshot.now, whole_shop=True)
+            return False
         if snapshot.inbox_is_behind and await has_unstored_messages(
             uow, conversation, now=snapshot.now
         ):

@@ -96,9 +96,11 @@ _PARTICIPANTS = text(
     WITH gone AS (
         DELETE FROM participants WHERE tenant_id = :tenant AND conversation_id = :gone RETURNING *
     )
-    INSERT INTO participants (tenant_id, conversation_id, member_id, added_by, created_at)
-    SELECT tenant_id, :kept, member_id, added_by, created_at FROM gone
-    ON CONFLICT DO NOTHING
+    INSERT INTO participants
+        (tenant_id, conversation_id, member_id, added_by, created_at, has_unread_mention)
+    SELECT tenant_id, :kept, member_id, added_by, created_at, has_unread_mention FROM gone
+    ON CONFLICT (tenant_id, conversation_id, member_id) DO UPDATE
+        SET has_unread_mention = participants.has_unread_mention OR excluded.has_unread_mention
     """
 )
 _DRAFTS = text(

@@ -31,6 +31,7 @@ _ADD = Prepared(
            b.id, b.seq, b.body, b.media, b.reply_to
     FROM jsonb_to_recordset(:bubbles) AS b (
         id uuid, seq bigint, body text, media jsonb, reply_to text)
+    RETURNING created_at
     """,
     bubbles=JSONB,
 )
@@ -134,7 +135,8 @@ class SqlSendStore:
             "owner_epoch": conversation.owner_epoch,
             "bubbles": rows,
         }
-        await _ADD.fetch(self._connection, values)
+        for added in await _ADD.fetch(self._connection, values):
+            conversation.see(added["created_at"])
         for row in rows:
             await self._tx.enqueue(send_task(row["id"], conversation.id, row["seq"]))
         return [row["id"] for row in rows]

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from sqlalchemy import delete
+from sqlalchemy import delete, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -31,6 +31,17 @@ class SqlParticipants:
         new = insert(participants).values(rows).on_conflict_do_nothing()
         joined = await self._connection.execute(new.returning(participants.c.member_id))
         return [UserId(member) for member in joined.scalars()]
+
+    async def set_unread_mention(
+        self, conversation_id: ConversationId, members: Collection[UserId], *, unread: bool
+    ) -> None:
+        if members:
+            await self._connection.execute(
+                update(participants)
+                .filter_by(tenant_id=self._tenant_id, conversation_id=conversation_id)
+                .where(participants.c.member_id.in_(members))
+                .values(has_unread_mention=unread)
+            )
 
     async def leave(self, conversation_id: ConversationId, member_id: UserId) -> bool:
         key = self._key(conversation_id, member_id)

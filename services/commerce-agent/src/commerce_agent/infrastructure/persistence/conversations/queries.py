@@ -1,6 +1,5 @@
 """SQL read queries for conversations."""
 
-import re
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
@@ -45,9 +44,10 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.conversations.filters import filter_sql
 from commerce_agent.infrastructure.persistence.conversations.note_repository import to_note
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes
-from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL
+from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL, NEEDS_PERSON_SQL
 from commerce_agent.infrastructure.persistence.turns.snapshot import MESSAGE_ORDER_SQL
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 from shared.persistence.database import Database
@@ -98,7 +98,11 @@ _CONVERSATIONS = f"""
            c.unread, coalesce(c.waiting_since, c.first_unanswered_at) AS waiting_since, c.assignee,
            (SELECT m.name FROM memberships m
             WHERE m.tenant_id = c.tenant_id AND m.id = c.assignee) AS assignee_name,
-           c.team, c.snoozed_until, c.ai_returns_at,
+           c.team, c.snoozed_until, c.ai_returns_at, k.blocked AS customer_blocked,
+           ({NEEDS_PERSON_SQL}) AS needs_person,
+           (SELECT count(*) FROM orders o WHERE o.tenant_id = c.tenant_id
+            AND o.customer_id = c.customer_id AND o.status IN ('paid', 'processing'))
+               AS orders_to_fulfil,
            (SELECT jsonb_agg(jsonb_build_array(l.id, l.name, l.color) ORDER BY l.name)
             FROM conversation_labels s
             JOIN labels l ON l.tenant_id = s.tenant_id AND l.id = s.label_id
@@ -129,16 +133,9 @@ _CONVERSATIONS = f"""
 _ONE = "SELECT * FROM conversations WHERE tenant_id = :tenant AND id = :conversation AND {seen}"
 _LATEST_FIRST = f"""
     SELECT * FROM conversations WHERE tenant_id = :tenant AND ({LAST_ACTIVITY_SQL}, id) < (:at, :id)
-    {{which}}
+      AND {{which}}
     ORDER BY {LAST_ACTIVITY_SQL} DESC, id DESC LIMIT :limit
 """  # noqa: S608 - only our own conditions are put in
-# A separate subquery, or the planner would run the search once more for its estimate.
-_TEXT_SEARCH = "id = ANY (CAST((SELECT conversations_found(:text, :words)) AS uuid[]))"
-_LABELLED = """
-    EXISTS (SELECT FROM conversation_labels l WHERE l.tenant_id = conversations.tenant_id
-            AND l.conversation_id = conversations.id AND l.label_id = :label
-            AND l.removed_at IS NULL)
-"""
 _PARTICIPANTS = text(
     """
     SELECT p.member_id, m.name, p.added_by, p.created_at AS since
@@ -309,38 +306,10 @@ def page_statement(
     which: ConversationFilter, seen: VisibilityFilter = EVERYTHING
 ) -> tuple[TextClause, dict[str, Any]]:
     """Build the list query and its parameters, with only the conditions that the filter needs."""
-    same = {
-        "owner": which.owner,
-        "status": which.status,
-        "priority": which.priority,
-        "assignee": which.assignee,
-        "team": which.team,
-    }
-    values: dict[str, Any] = {name: value for name, value in same.items() if value is not None}
-    conditions = [f"{name} = :{name}" for name in values]
-    if seen.values:
-        conditions.append(seen.condition)
-    if which.unread is not None:
-        conditions.append("unread > 0" if which.unread else "unread = 0")
-    if which.label_id is not None:
-        conditions.append(_LABELLED)
-        values["label"] = which.label_id
-    if which.text:
-        conditions.append(_TEXT_SEARCH)
-        values |= {"text": f"%{_escape_like(which.text)}%", "words": _prefix_query(which.text)}
-    page = _LATEST_FIRST.format(which="".join(f" AND {each}" for each in conditions))
+    condition, values = filter_sql(which, seen)
+    page = _LATEST_FIRST.format(which=condition)
     shown = _CONVERSATIONS.format(page=page)
     return seen.text(f"{shown} ORDER BY {LAST_ACTIVITY_SQL} DESC, c.id DESC"), values
-
-
-def _prefix_query(text: str) -> str | None:
-    """Build a ``tsquery`` that matches all words as prefixes."""
-    return " & ".join(f"{word}:*" for word in re.findall(r"[^\W_]+", text)) or None
-
-
-def _escape_like(text: str) -> str:
-    """Escape the wildcards of ILIKE."""
-    return re.sub(r"([\\%_])", r"\\\1", text)
 
 
 def _position(cursor: str | None) -> dict[str, Any]:
@@ -395,6 +364,9 @@ def _conversation(row: Mapping[Any, Any]) -> ConversationRow:
             LabelSummary(id=LabelId(UUID(label_id)), name=name, color=color)
             for label_id, name, color in row["labels"] or ()
         ),
+        needs_person=row["needs_person"],
+        orders_to_fulfil=row["orders_to_fulfil"],
+        customer_blocked=row["customer_blocked"],
     )
 
 

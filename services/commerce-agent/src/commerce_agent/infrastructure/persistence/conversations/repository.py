@@ -23,6 +23,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.channel import ChannelKind
 from commerce_agent.domain.entities.conversation import (
+    SHOP_PAUSE,
     Conversation,
     ConversationNotFound,
     HandOver,
@@ -141,6 +142,16 @@ _FOLLOW_ORDERS = text(
     """
 )
 """An unpaid order means ``payment``; else the latest order decides. A basket keeps its state."""
+_AI_AT_WORK = text(
+    """
+    SELECT id FROM conversations
+    WHERE tenant_id = :tenant AND owner = 'ai' AND first_unanswered_at IS NOT NULL
+    UNION
+    SELECT conversation_id FROM sends
+    WHERE tenant_id = :tenant AND kind IN ('ai', 'holding')
+      AND state IN ('pending', 'sending', 'unknown')
+    """
+)
 _MAX_OPEN_ATTEMPTS = 5
 """A conversation can be merged into another between two statements, so `open` retries."""
 
@@ -217,6 +228,17 @@ class SqlConversationRepository:
                 conversation, stored = self._loaded[row.id]
                 conversation.state, stored["state"] = ConversationState(row.state), row.state
         return [row.id for row in rows if not row.is_moved]
+
+    async def ids_with_ai_at_work(self) -> list[ConversationId]:
+        return list(await self._connection.scalars(_AI_AT_WORK, {"tenant": self._tenant_id}))
+
+    async def ids_waiting_for_shop_resume(self) -> list[ConversationId]:
+        query = (
+            select(conversations.c.id)
+            .filter_by(tenant_id=self._tenant_id, owner=Owner.PAUSED.value, owner_reason=SHOP_PAUSE)
+            .order_by(conversations.c.owner_since)
+        )
+        return list(await self._connection.scalars(query))
 
     async def is_simulated(self, customer_id: CustomerId) -> bool:
         return await self._on_all_channels(

@@ -127,6 +127,7 @@ participants = Table(
     Column("member_id", UUID, nullable=False),
     Column("added_by", Text, nullable=False),
     timestamp_column("created_at", now=True),
+    Column("has_unread_mention", Boolean, nullable=False, server_default=text("false")),
     PrimaryKeyConstraint("tenant_id", "conversation_id", "member_id"),
     ForeignKeyConstraint(
         ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]

@@ -73,4 +73,6 @@ def _to_row(row: Mapping[Any, Any]) -> TenantRow:
         llm_config_name=row["llm_config_name"],
         version=row["version"],
         created_at=row["created_at"],
+        ai_paused_at=row["ai_paused_at"],
+        ai_paused_by=row["ai_paused_by"],
     )

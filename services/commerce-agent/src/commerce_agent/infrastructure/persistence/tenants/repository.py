@@ -56,6 +56,10 @@ class SqlTenantRepository:
             raise TenantNotFound
         return self._identity_map.load(to_tenant(row))
 
+    async def is_ai_paused(self) -> bool:
+        query = select(tenants.c.ai_paused_at).where(tenants.c.id == self._tenant_id)
+        return await self._connection.scalar(query.with_for_update(read=True)) is not None
+
     async def flush(self) -> list[DomainEvent]:
         for tenant, changes, _ in self._identity_map.changed():
             await write_changes(
@@ -121,6 +125,8 @@ def _to_row(tenant: Tenant) -> Row:
         "service": service_row(tenant.service),
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
         "wrapped_key": tenant.wrapped_key,
+        "ai_paused_at": tenant.ai_paused_at,
+        "ai_paused_by": tenant.ai_paused_by,
     }
 
 
@@ -199,6 +205,8 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         llm_config_name=row["llm_config_name"],
         selling=to_selling(row["selling"]),
         service=to_service(row["service"]),
+        ai_paused_at=row["ai_paused_at"],
+        ai_paused_by=row["ai_paused_by"],
         agent_rights=frozenset(right for right in Right if right in row["agent_rights"]),
         version=row["version"],
     )

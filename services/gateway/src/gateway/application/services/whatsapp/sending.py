@@ -33,7 +33,7 @@ class WhatsAppSender:
             RecipientOptedOut: the customer has opted out.
             ChannelNotFound, BadPhone, NothingToSend: an argument is invalid.
         """
-        channel = via or await self._only_channel(tenant_id)
+        channel = via or await only_active_channel(self.channels, tenant_id)
         conversation = await self.conversations.open(tenant_id, channel, phone=phone)
         return await self.to_conversation(tenant_id, conversation.id, text, actor=actor)
 
@@ -47,9 +47,11 @@ class WhatsAppSender:
         sent = await self.conversations.send_notice(tenant_id, conversation_id, text, actor=actor)
         return conversation_id, sent
 
-    async def _only_channel(self, tenant_id: TenantId) -> ChannelId:
-        page = await self.channels.list(tenant_id, limit=200)
-        active = [channel.id for channel in page.data if channel.active and not channel.is_test]
-        if len(active) != 1:
-            raise ChannelRequired(active=len(active))
-        return active[0]
+
+async def only_active_channel(channels: ChannelQueries, tenant_id: TenantId) -> ChannelId:
+    """Return the shop's active channel. Raises `ChannelRequired` unless there is exactly one."""
+    page = await channels.list(tenant_id, limit=200)
+    active = [channel.id for channel in page.data if channel.active and not channel.is_test]
+    if len(active) != 1:
+        raise ChannelRequired(active=len(active))
+    return active[0]

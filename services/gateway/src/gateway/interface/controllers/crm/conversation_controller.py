@@ -10,6 +10,7 @@ from commerce_agent.application.queries.conversation_queries import (
     ConversationRow,
     TurnRow,
 )
+from commerce_agent.application.queries.inbox_queries import InboxView
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import LabelId, UserId
@@ -25,6 +26,7 @@ from gateway.crm.dependencies import (
     UnfilteredConversations,
 )
 from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.staff import MembersOnly
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_response
@@ -56,8 +58,10 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 async def list_conversations(
     tenant: Reader,
     rows: ConversationList,
+    caller: CurrentCaller,
     limit: Limit = 50,
     cursor: Cursor = None,
+    view: InboxView = InboxView.ALL,
     owner: Owner | None = None,
     status: ConversationStatus | None = None,
     priority: TicketPriority | None = None,
@@ -69,11 +73,17 @@ async def list_conversations(
         str | None,
         Query(
             max_length=100,
-            description="Searches message texts, the customer's name and order numbers.",
+            description="Searches message texts, customer names, phone numbers and order numbers.",
         ),
     ] = None,
 ) -> PageOf[ConversationResponse]:
-    """List conversations, most recent message first."""
+    """List conversations, most recent message first.
+
+    The view `mine` holds those that the signed-in member is assigned to, participates in or was
+    mentioned in. It is not available to API keys.
+    """
+    if view is InboxView.MINE and caller.member_id is None:
+        raise MembersOnly
     filters = ConversationFilter(
         owner=owner,
         status=status,
@@ -84,7 +94,9 @@ async def list_conversations(
         unread=unread,
         text=search,
     )
-    page = await rows.list(tenant, filters, limit=limit, cursor=cursor)
+    page = await rows.list(
+        tenant, view.narrow(filters, caller.member_id), limit=limit, cursor=cursor
+    )
     return page_of(page, ConversationResponse.model_validate)
 
 
@@ -98,7 +110,7 @@ async def update_conversations(
     and 422 `bad_snooze` for an invalid snooze time.
     """
     changed = await inbox.change_all(
-        tenant, body.conversation_ids, body.wanted(), actor=caller.name
+        tenant, body.conversation_ids, body.wanted(caller.member_id), actor=caller.name
     )
     return BulkUpdateResponse(changed=list(changed))
 
@@ -127,7 +139,7 @@ async def update_conversation(
     The response includes the conversation even if reassigning it hides it from the caller. Returns
     404 `member_not_found` for an unknown assignee and 422 `bad_snooze` for an invalid snooze time.
     """
-    await inbox.change(tenant, conversation_id, body.wanted(), actor=caller.name)
+    await inbox.change(tenant, conversation_id, body.wanted(caller.member_id), actor=caller.name)
     return await rows.get(tenant, conversation_id)
 
 

@@ -1,0 +1,68 @@
+"""SQL for the counts and mentions of the staff inbox."""
+
+from collections.abc import Mapping, Set
+from dataclasses import replace
+from typing import Any
+
+from sqlalchemy import select
+
+from commerce_agent.application.queries.conversation_queries import ConversationFilter
+from commerce_agent.application.queries.inbox_queries import MAX_COUNT, InboxView
+from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.conversations.filters import (
+    filter_sql,
+    search_sql,
+)
+from commerce_agent.infrastructure.persistence.helpdesk.tables import participants
+from shared.kernel.ids import ConversationId, TenantId
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+
+_COUNT = """(SELECT count(*) FROM (
+    SELECT FROM conversations WHERE tenant_id = :tenant AND {which} LIMIT {most}) AS capped)"""
+
+
+class SqlInboxQueries:
+    """SQL implementation of `InboxQueries`, limited by a visibility filter."""
+
+    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
+        self._database = database
+        self._visibility = visibility
+
+    async def needs_person(self, tenant_id: TenantId) -> int:
+        [count] = await self._count(tenant_id, [ConversationFilter(needs_person=True)])
+        return count
+
+    async def counts(
+        self, tenant_id: TenantId, which: ConversationFilter, member_id: UserId | None
+    ) -> Mapping[InboxView, int]:
+        views = [view for view in InboxView if member_id or view is not InboxView.MINE]
+        filters = [view.narrow(replace(which, text=None), member_id) for view in views]
+        return dict(zip(views, await self._count(tenant_id, filters, which.text), strict=True))
+
+    async def unread_mentions(self, tenant_id: TenantId, member_id: UserId) -> Set[ConversationId]:
+        query = select(participants.c.conversation_id).filter_by(
+            tenant_id=tenant_id, member_id=member_id, has_unread_mention=True
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            return frozenset(await tx.connection.scalars(query))
+
+    async def _count(
+        self, tenant_id: TenantId, filters: list[ConversationFilter], search: str | None = None
+    ) -> list[int]:
+        """Count several filters in one statement, which runs a text search only once."""
+        values: dict[str, Any] = {"tenant": tenant_id}
+        prefix, found, counts = "", "", []
+        if search:
+            ids, search_values = search_sql(search)
+            values |= search_values
+            prefix = f"WITH found (ids) AS MATERIALIZED ({ids}) "
+            found = " AND id = ANY (CAST((TABLE found) AS uuid[]))"
+        for each in filters:
+            condition, filter_values = filter_sql(each, self._visibility)
+            values |= filter_values
+            counts.append(_COUNT.format(which=condition + found, most=MAX_COUNT))
+        statement = self._visibility.text(f"{prefix}SELECT {', '.join(counts)}")
+        async with Transaction(self._database, tenant_id) as tx:
+            return list((await tx.connection.execute(statement, values)).one())

@@ -1,0 +1,135 @@
+"""Routes for the inbox's counts, the AI's pause, and messages that staff begin."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends
+
+from commerce_agent.application.queries.conversation_queries import ConversationFilter
+from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
+from commerce_agent.domain.value_objects.ids import LabelId
+from gateway.crm.dependencies import CurrentCaller, PathTenant, TenantList
+from gateway.crm.inbox_dependencies import AiPause, InboxCounts, OutreachDep
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.inbox import (
+    AiStateResponse,
+    ChatStart,
+    InboxSummaryResponse,
+    PaymentLinkSend,
+    ProductSend,
+)
+from gateway.interface.schemas.whatsapp import SentMessageResponse
+from shared.kernel.ids import ConversationId, TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}", tags=["conversations"], route_class=ApiRoute
+)
+
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
+ShopReader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
+ShopWriter = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
+
+
+@router.get("/inbox")
+async def get_inbox_summary(
+    tenant: Reader,
+    caller: CurrentCaller,
+    inbox: InboxCounts,
+    status: ConversationStatus = ConversationStatus.OPEN,
+    label_id: LabelId | None = None,
+) -> InboxSummaryResponse:
+    """Count the conversations in each view of the inbox, and list the caller's unread mentions."""
+    member_id = caller.member_id
+    which = ConversationFilter(status=status, label_id=label_id)
+    counts = await inbox.counts(tenant, which, member_id)
+    mentions = await inbox.unread_mentions(tenant, member_id) if member_id else ()
+    return InboxSummaryResponse(
+        **{view.value: count for view, count in counts.items()}, unread_mentions=sorted(mentions)
+    )
+
+
+@router.get("/ai-pause")
+async def get_ai_pause(tenant: ShopReader, shops: TenantList) -> AiStateResponse:
+    """Get whether the AI is paused for the whole shop."""
+    return AiStateResponse.of(await shops.get(tenant))
+
+
+@router.put("/ai-pause")
+async def pause_ai(
+    tenant: ShopWriter, caller: CurrentCaller, ai: AiPause, shops: TenantList
+) -> AiStateResponse:
+    """Pause the AI for the whole shop.
+
+    Replies in progress are dropped. Customers who write appear in the view `needs_person`. Order
+    and payment notifications are still sent.
+    """
+    await ai.pause(tenant, actor=caller.name)
+    return AiStateResponse.of(await shops.get(tenant))
+
+
+@router.delete("/ai-pause")
+async def resume_ai(
+    tenant: ShopWriter, caller: CurrentCaller, ai: AiPause, shops: TenantList
+) -> AiStateResponse:
+    """Resume the AI. It answers customers who still wait; staff keep the chats they took over."""
+    await ai.resume(tenant, actor=caller.name)
+    return AiStateResponse.of(await shops.get(tenant))
+
+
+@router.post("/conversations", status_code=202, responses=errors(409))
+async def start_chat(
+    body: ChatStart, tenant: Writer, caller: CurrentCaller, outreach: OutreachDep
+) -> SentMessageResponse:
+    """Write to a phone number as a staff member, creating the conversation if needed.
+
+    This takes the conversation over from the AI. Returns 409 `customer_opted_out` for a customer
+    who has opted out or is blocked.
+    """
+    conversation_id, sent = await outreach.start_chat(
+        tenant,
+        phone=body.phone,
+        text=body.text,
+        name=body.name,
+        channel_id=body.channel_id,
+        sender=caller,
+    )
+    return SentMessageResponse(conversation_id=conversation_id, send_ids=list(sent))
+
+
+@router.post(
+    "/conversations/{conversation_id}/send-product", status_code=202, responses=errors(409)
+)
+async def send_product(
+    conversation_id: ConversationId,
+    body: ProductSend,
+    tenant: Writer,
+    caller: CurrentCaller,
+    outreach: OutreachDep,
+) -> SentMessageResponse:
+    """Send a product's photo, description and prices as a staff member.
+
+    Returns 409 `product_not_for_sale` for a retired product.
+    """
+    sent = await outreach.send_product(tenant, conversation_id, body.product_id, sender=caller)
+    return SentMessageResponse(conversation_id=conversation_id, send_ids=list(sent))
+
+
+@router.post(
+    "/conversations/{conversation_id}/send-payment-link", status_code=202, responses=errors(409)
+)
+async def send_payment_link(
+    conversation_id: ConversationId,
+    body: PaymentLinkSend,
+    tenant: Writer,
+    caller: CurrentCaller,
+    outreach: OutreachDep,
+) -> SentMessageResponse:
+    """Send the payment link of one of the customer's unpaid orders as a staff member.
+
+    Returns 409 `order_of_other_customer`, `nothing_to_pay`,
+    `payment_too_late` or `no_payment_account`.
+    """
+    sent = await outreach.send_payment_link(tenant, conversation_id, body.order_id, sender=caller)
+    return SentMessageResponse(conversation_id=conversation_id, send_ids=list(sent))
