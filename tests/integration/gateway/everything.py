@@ -46,6 +46,7 @@ BODIES: dict[str, Any] = {
     "/labels": {"name": "X", "color": "#000000"},
     "/quick-replies": {"shortcut": "/x", "content": "X"},
     "/expand": {"text": "X"},
+    "/knowledge": {"title": "X", "text": "X"},
     "/move": {"status": "closed"},
     "/draft": {"text": "X"},
     "/labels/batch/apply": {"conversation_ids": [str(new_id())], "label_ids": [str(new_id())]},
@@ -75,6 +76,7 @@ TABLES = (
     "ledger_entries", "reconciliations",
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
+    "knowledge_entries", "knowledge_passages",
     "participants", "drafts", "webhook_endpoints",
 )  # fmt: skip
 
@@ -135,6 +137,13 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         " VALUES ($1, $2, '/rahasia', 'rahasia')",
         shop.id,
         ids["reply"],
+    )
+    ids["entry"] = str(new_id())
+    await gateway_db.execute(
+        "INSERT INTO knowledge_entries (tenant_id, id, kind, title, text)"
+        " VALUES ($1, $2, 'text', 'rahasia', 'rahasia')",
+        shop.id,
+        ids["entry"],
     )
     await gateway_db.execute(
         "INSERT INTO ticket_boards (tenant_id, id, name, columns) VALUES ($1, $2, 'rahasia', '[]')",
@@ -249,6 +258,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "ticket_id": ids["ticket"],
         "label_id": ids["label"],
         "reply_id": ids["reply"],
+        "entry_id": ids["entry"],
         "user_id": ids["member"],
         "shortcut": "rahasia",
         "board_id": ids["board"],

@@ -17,6 +17,7 @@ from commerce_agent.application.ports.catalogue_search import SearchSynonyms
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
@@ -68,6 +69,7 @@ class DemoLoader:
     api_keys: ApiKeyService
     staff: StaffService
     media: Path
+    knowledge: KnowledgeService | None = None
 
     @classmethod
     def over(
@@ -88,6 +90,7 @@ class DemoLoader:
             api_keys=ApiKeyService(key_store, pepper),
             staff=StaffService(uow, SqlAccounts(database), Passwords()),
             media=media,
+            knowledge=KnowledgeService(uow),
         )
 
     async def load(
@@ -109,6 +112,8 @@ class DemoLoader:
         await self.payment_accounts.ensure_sandbox(tenant_id)
         await self.products.create_many(tenant_id, _drafts(shop.products), on_existing="skip")
         await self.synonyms.put(tenant_id, shop.synonyms)
+        if self.knowledge is not None:
+            await self.knowledge.seed(tenant_id, shop.faq)
         await self._customers(shop)
         api_key = await self._api_key(tenant_id, known.api_key if known else None, login=login)
         email = f"demo@{shop.slug}.example"

@@ -57,6 +57,8 @@ class DemoShop:
     """Customers' search terms, mapped to the catalogue's words."""
     fingerprint: str
     """Changes when the data does."""
+    faq: tuple[tuple[str, str], ...] = ()
+    """Questions with their answers."""
 
 
 @cache
@@ -71,6 +73,7 @@ def kopi_braga() -> DemoShop:
         products=tuple(_product(entry) for entry in data["products"]),
         customers=tuple(DemoCustomer(**entry) for entry in data["customers"]),
         synonyms={word: tuple(means) for word, means in data["synonyms"].items()},
+        faq=tuple((entry["question"], entry["answer"]) for entry in data["faq"]),
         fingerprint=hashlib.sha256(text.encode()).hexdigest()[:16],
     )
 

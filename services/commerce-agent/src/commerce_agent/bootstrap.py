@@ -13,6 +13,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Final
 
 from commerce_agent.application.agent_tools.context import ToolExecutor
+from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
 from commerce_agent.application.ports.callbacks import CallbackSender
 from commerce_agent.application.ports.channel_files import ChannelFiles
@@ -34,6 +35,7 @@ from commerce_agent.application.services.inbound.customer_messages import Custom
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
+from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.order_service import OrderService
@@ -62,6 +64,7 @@ from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProdu
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.channels.restore_gap import SqlRestoreGap
 from commerce_agent.infrastructure.persistence.conversations.locations import SqlLocationFinder
+from commerce_agent.infrastructure.persistence.knowledge.index import SqlKnowledgeIndex
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -284,5 +287,6 @@ def shop_agent(
         tickets=TicketService(uow),
         places=SqlLocationFinder(database),
         map_links=HttpMapLinkResolver(),
+        knowledge=KnowledgeTools(KnowledgeSearch(SqlKnowledgeIndex(database))),
         conversations=conversations,
     )

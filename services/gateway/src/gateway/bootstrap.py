@@ -26,6 +26,7 @@ from gateway.wiring.auth import build_auth
 from gateway.wiring.commerce import build_commerce
 from gateway.wiring.conversations import build_conversations
 from gateway.wiring.jobs import build_jobs
+from gateway.wiring.knowledge import build_knowledge
 from gateway.wiring.resources import Resources
 from gateway.wiring.webhooks import build_webhooks
 from shared.cache.open import open_cache
@@ -87,6 +88,7 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
             readiness=_readiness(settings.observability, database, cache),
             addresses=resources.addresses,
             media=resources.media,
+            knowledge=build_knowledge(resources),
             **vars(build_auth(resources, pepper)),
             **vars(build_webhooks(resources, inbox, webhook_database)),
             **vars(build_jobs(resources)),

@@ -13,6 +13,7 @@ from commerce_agent.application.queries.conversation_queries import Conversation
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.helpdesk_queries import HelpdeskQueries
 from commerce_agent.application.queries.inbox_queries import InboxQueries
+from commerce_agent.application.queries.knowledge_queries import KnowledgeQueries
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
@@ -29,6 +30,8 @@ from commerce_agent.application.services.conversations.inbox_service import Inbo
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
+from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
+from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.order_service import OrderService
@@ -106,6 +109,15 @@ class HelpdeskServices:
     customers: CustomerService
     sending: WhatsAppSender
     inbox_queries: InboxQueries = added_service()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class KnowledgeServices:
+    """The shop's knowledge."""
+
+    entries: KnowledgeService
+    queries: KnowledgeQueries
+    search: KnowledgeSearch
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -195,3 +207,4 @@ class Container(AuthServices, WebhookServices, JobServices, ConversationServices
     readiness: ReadinessService
     addresses: PublicAddresses
     media: MediaStore
+    knowledge: KnowledgeServices = added_service()

@@ -17,6 +17,7 @@ from sqlalchemy.ext.asyncio import create_async_engine
 
 from commerce_agent.infrastructure.persistence import tables as commerce_tables
 from commerce_agent.infrastructure.persistence.helpdesk import tables as desk_tables
+from commerce_agent.infrastructure.persistence.knowledge import tables as knowledge_tables
 from commerce_agent.infrastructure.persistence.orders import tables as order_tables
 from commerce_agent.infrastructure.persistence.payments import sandbox_tables
 from commerce_agent.infrastructure.persistence.payments import tables as payment_tables
@@ -36,6 +37,7 @@ CONTEXTS = (
     shared_tables,
     commerce_tables,
     desk_tables,
+    knowledge_tables,
     member_tables,
     order_tables,
     payment_tables,

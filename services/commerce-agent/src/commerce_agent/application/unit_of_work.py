@@ -29,6 +29,7 @@ from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import ConversationRepository
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
+from commerce_agent.domain.repositories.knowledge_repository import KnowledgeRepository
 from commerce_agent.domain.repositories.label_repository import LabelRepository
 from commerce_agent.domain.repositories.member_repository import MemberRepository
 from commerce_agent.domain.repositories.note_repository import NoteRepository
@@ -72,6 +73,7 @@ class UnitOfWork(Protocol):
     participants: Participants
     labels: LabelRepository
     quick_replies: QuickReplyRepository
+    knowledge: KnowledgeRepository
     tickets: TicketRepository
     ticket_boards: TicketBoardRepository
     ticket_templates: TicketTemplateRepository

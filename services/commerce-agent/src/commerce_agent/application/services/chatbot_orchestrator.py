@@ -10,6 +10,7 @@ from commerce_agent.application.agent_tools.customers import CustomerTools
 from commerce_agent.application.agent_tools.destination import DeliveryResolver
 from commerce_agent.application.agent_tools.hand_over import HandOverTools
 from commerce_agent.application.agent_tools.helpdesk import HelpdeskTools
+from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
 from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
@@ -65,6 +66,7 @@ class ChatbotOrchestrator:
         places: LocationFinder,
         map_links: MapLinkResolver,
         conversations: ConversationService,
+        knowledge: KnowledgeTools | None = None,
     ) -> None:
         self._llm_settings = setups
         self._catalogue = CatalogueTools(search=search, products=products)
@@ -80,6 +82,7 @@ class ChatbotOrchestrator:
         )
         self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
+        self._knowledge = knowledge or KnowledgeTools()
         self._runner = build_runner(self._register_tool_executors())
 
     async def run(self, turn: Turn, journal: Journal) -> AgentOutcome:
@@ -100,6 +103,7 @@ class ChatbotOrchestrator:
             "get_product_details": self._catalogue.get_product_details,
             "check_stock": self._catalogue.check_stock,
             "send_product_image": self._catalogue.send_product_image,
+            "search_knowledge": self._knowledge.search_knowledge,
             "label_conversation": self._helpdesk.label_conversation,
             "get_available_labels": self._helpdesk.get_available_labels,
             "remove_label": self._helpdesk.remove_label,

@@ -46,6 +46,7 @@ from commerce_agent.domain.events.payment_events import PaymentRefunded
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import ConversationRepository
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
+from commerce_agent.domain.repositories.knowledge_repository import KnowledgeRepository
 from commerce_agent.domain.repositories.label_repository import LabelRepository
 from commerce_agent.domain.repositories.member_repository import MemberRepository
 from commerce_agent.domain.repositories.note_repository import NoteRepository
@@ -95,6 +96,7 @@ from commerce_agent.infrastructure.persistence.inbound.events import SqlInbox
 from commerce_agent.infrastructure.persistence.inbound.out_of_order_events import (
     SqlOutOfOrderEventStore,
 )
+from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
 from commerce_agent.infrastructure.persistence.notifications.templates import (
     SqlNotificationTemplateStore,
 )
@@ -124,7 +126,7 @@ from shared.persistence.unit_of_work import Transaction
 _FLUSH_ORDER = (
     "tenants", "channels", "payment_accounts", "products", "customers", "orders", "conversations",
     "payments", "members", "notes", "labels", "quick_replies", "ticket_boards", "ticket_templates",
-    "tickets",
+    "tickets", "knowledge",
 )  # fmt: skip
 """The repositories that hold aggregates, in the order in which they are flushed."""
 _ORDER_STATUS_EVENTS = (
@@ -158,6 +160,7 @@ class SqlUnitOfWork:
     participants: LazyStore[Participants] = tenant_store(SqlParticipants)
     labels: LazyStore[LabelRepository] = viewer_store(SqlLabelRepository)
     quick_replies: LazyStore[QuickReplyRepository] = tenant_store(SqlQuickReplyRepository)
+    knowledge: LazyStore[KnowledgeRepository] = tenant_store(SqlKnowledgeRepository)
     tickets: LazyStore[TicketRepository] = LazyStore(
         lambda unit: SqlTicketRepository(unit.tx, unit.seen)
     )

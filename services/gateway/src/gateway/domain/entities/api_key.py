@@ -40,6 +40,8 @@ class Scope(StrEnum):
     DESK_READ = "desk:read"
     DESK_WRITE = "desk:write"
     """Helpdesk settings: labels, quick replies, boards, templates and business hours."""
+    KNOWLEDGE_READ = "knowledge:read"
+    KNOWLEDGE_WRITE = "knowledge:write"
     JOBS_READ = "jobs:read"
     JOBS_WRITE = "jobs:write"
     MODELS_READ = "models:read"

@@ -75,6 +75,7 @@ ROLE_SCOPES: Final = {
             Scope.CONVERSATIONS_WRITE,
             Scope.TICKETS_WRITE,
             Scope.DESK_READ,
+            Scope.KNOWLEDGE_READ,
         }
     ),
 }

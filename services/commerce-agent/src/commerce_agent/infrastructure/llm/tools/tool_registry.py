@@ -13,6 +13,7 @@ from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.catalogue_tools import catalogue_tools
 from commerce_agent.infrastructure.llm.tools.customer_tools import customer_tools
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import hand_over_tools
+from commerce_agent.infrastructure.llm.tools.knowledge_tools import knowledge_tools
 from commerce_agent.infrastructure.llm.tools.label_tools import label_tools
 from commerce_agent.infrastructure.llm.tools.order_tools import order_tools
 from commerce_agent.infrastructure.llm.tools.payment_tools import payment_tools
@@ -24,7 +25,7 @@ _PAYMENT = ("initiate_payment", "check_payment_status")
 _CUSTOMER = ("get_customer_profile", "update_customer_profile")
 _TICKETS = ("create_ticket", "get_ticket_status")
 _LABELS = ("label_conversation", "get_available_labels", "remove_label")
-_STAFF = (*_TICKETS, *_LABELS, "hand_over_to_human")
+_STAFF = ("search_knowledge", *_TICKETS, *_LABELS, "hand_over_to_human")
 """Offered in every state: a complaint can come at any time."""
 
 TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
@@ -107,6 +108,7 @@ class ToolRegistry:
     def __init__(self, executors: Mapping[str, ToolExecutor]) -> None:
         made = (
             *catalogue_tools(executors),
+            *knowledge_tools(executors),
             *order_tools(executors),
             *payment_tools(executors),
             *label_tools(executors),

@@ -1,0 +1,1 @@
+"""The shop's knowledge: entries, documents, search and unanswered questions."""

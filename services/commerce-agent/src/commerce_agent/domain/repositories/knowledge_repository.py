@@ -1,0 +1,26 @@
+"""Repository interface for knowledge entries."""
+
+from collections.abc import Sequence
+from typing import Protocol
+
+from commerce_agent.domain.entities.knowledge import KnowledgeEntry
+from commerce_agent.domain.services.knowledge.passages import Passage
+from commerce_agent.domain.value_objects.ids import KnowledgeId
+
+
+class KnowledgeRepository(Protocol):
+    """A tenant's knowledge entries and their search index."""
+
+    async def get(self, entry_id: KnowledgeId, /) -> KnowledgeEntry:
+        """Raises `EntryNotFound`."""
+        ...
+
+    async def is_empty(self) -> bool: ...
+
+    def add(self, entry: KnowledgeEntry, /) -> None: ...
+
+    async def remove(self, entry: KnowledgeEntry, /) -> None: ...
+
+    async def index(self, entry: KnowledgeEntry, passages: Sequence[Passage]) -> None:
+        """Save the entry and replace its passages."""
+        ...

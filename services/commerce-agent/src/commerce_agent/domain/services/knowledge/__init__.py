@@ -1,0 +1,1 @@
+"""Rules for splitting, indexing and ranking the shop's knowledge."""

@@ -1,0 +1,67 @@
+"""Fusion of lexical and semantic rankings, and the test of whether a passage answers a query."""
+
+import math
+from collections.abc import Collection, Hashable, Mapping, Sequence
+from typing import Final, TypeVar
+
+from commerce_agent.domain.services.knowledge.terms import QueryWord, content_words, index_terms
+
+K = TypeVar("K", bound=Hashable)
+
+SEMANTIC_WEIGHT: Final = 0.5
+_MIN_COVERAGE: Final = 0.6
+_MIN_COVERAGE_WITH_TITLE: Final = 0.3
+
+
+def fuse(
+    lexical: Mapping[K, float], semantic: Mapping[K, float], weight: float = SEMANTIC_WEIGHT
+) -> dict[K, float]:
+    """Combine two sets of scores into one between 0 and 1, best first.
+
+    Scores are scaled and added. Unlike rank fusion, this lets a clear lexical match stay on top.
+    """
+    if not semantic:
+        weight = 0.0
+    scores = dict.fromkeys([*lexical, *semantic], 0.0)
+    for key, score in lexical.items():
+        scores[key] += (1 - weight) * score / max(lexical.values())
+    lowest, highest = min([0.0, *semantic.values()]), max(semantic.values(), default=0.0)
+    for key, score in semantic.items():
+        scores[key] += weight * (score - lowest) / (highest - lowest or 1.0)
+    return dict(sorted(scores.items(), key=lambda each: -each[1]))
+
+
+def topic_weights(
+    words: Sequence[QueryWord], frequencies: Mapping[int, int], passages: int
+) -> dict[str, float]:
+    """Weigh the words that say what a query is about by their rarity.
+
+    ``frequencies`` has the number of passages that match the word at each index.
+    """
+    has_topic = any(not word.is_generic for word in words)
+    return {
+        word.text: math.log(1 + passages / max(frequencies.get(index, 0), 1))
+        for index, word in enumerate(words)
+        if not (has_topic and word.is_generic)
+    }
+
+
+def coverage(weights: Mapping[str, float], matched: Collection[str]) -> float:
+    """Return the share of a query's weight that the matched words have."""
+    return sum(weights[word] for word in weights if word in matched) / (sum(weights.values()) or 1)
+
+
+def words_in(text: str, words: Sequence[QueryWord]) -> frozenset[str]:
+    """Return the query words that a text matches."""
+    terms = {term for word in content_words(text) for term in index_terms(word)}
+    return frozenset(word.text for word in words if not terms.isdisjoint(word.terms))
+
+
+def is_relevant(
+    weights: Mapping[str, float], *, matched: Collection[str], in_title: Collection[str]
+) -> bool:
+    """Check whether a passage is about the query, rather than sharing a word with it."""
+    return (
+        coverage(weights, matched) >= _MIN_COVERAGE
+        or coverage(weights, in_title) >= _MIN_COVERAGE_WITH_TITLE
+    )

@@ -1,0 +1,1 @@
+"""SQL storage and search for the shop's knowledge."""

@@ -1,0 +1,103 @@
+"""SQL storage for knowledge entries and their passages."""
+
+from collections.abc import Sequence
+from typing import Final
+
+from sqlalchemy import RowMapping, delete, exists, select, text
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.entities.knowledge import (
+    EntryKind,
+    EntryNotFound,
+    EntryStatus,
+    KnowledgeEntry,
+)
+from commerce_agent.domain.services.knowledge.passages import Passage
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
+from commerce_agent.infrastructure.persistence.knowledge.tables import (
+    knowledge_entries,
+    knowledge_passages,
+    knowledge_terms,
+)
+from shared.kernel.ids import TenantId
+
+_INSERT_PASSAGES: Final = text(
+    """
+    WITH passages AS (
+        INSERT INTO knowledge_passages (tenant_id, entry_id, position, length, text)
+        SELECT :tenant, :entry, position - 1, length, text
+        FROM unnest(CAST(:lengths AS int[]), CAST(:texts AS text[]))
+             WITH ORDINALITY AS p(length, text, position)
+    )
+    INSERT INTO knowledge_terms (tenant_id, entry_id, position, count, length, term)
+    SELECT :tenant, :entry, position, count, (CAST(:lengths AS int[]))[position + 1], term
+    FROM unnest(CAST(:positions AS int[]), CAST(:counts AS int[]), CAST(:terms AS text[]))
+         AS t(position, count, term)
+    """
+)
+
+
+class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        super().__init__(connection, tenant_id, _ENTRIES)
+
+    async def is_empty(self) -> bool:
+        has_entries = exists().where(knowledge_entries.c.tenant_id == self._tenant_id)
+        return not await self._connection.scalar(select(has_entries))
+
+    async def index(self, entry: KnowledgeEntry, passages: Sequence[Passage]) -> None:
+        await self.flush()  # locks the entry's row, so concurrent edits cannot mix their passages
+        for table in (knowledge_terms, knowledge_passages):
+            await self._connection.execute(
+                delete(table).where(
+                    table.c.tenant_id == self._tenant_id, table.c.entry_id == entry.id
+                )
+            )
+        await self._connection.execute(
+            _INSERT_PASSAGES,
+            {
+                "tenant": self._tenant_id,
+                "entry": entry.id,
+                "lengths": [passage.length for passage in passages],
+                "texts": [passage.text for passage in passages],
+                "positions": [at for at, passage in enumerate(passages) for _ in passage.terms],
+                "counts": [count for passage in passages for count in passage.terms.values()],
+                "terms": [term for passage in passages for term in passage.terms],
+            },
+        )
+
+
+def _to_row(entry: KnowledgeEntry) -> Row:
+    return {
+        "kind": entry.kind.value,
+        "title": entry.title,
+        "text": entry.text,
+        "source": entry.source,
+        "status": entry.status.value,
+        "error": entry.error,
+        "updated_at": entry.updated_at,
+    }
+
+
+def _to_entry(row: RowMapping) -> KnowledgeEntry:
+    return KnowledgeEntry(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        kind=EntryKind(row["kind"]),
+        title=row["title"],
+        text=row["text"],
+        source=row["source"],
+        status=EntryStatus(row["status"]),
+        error=row["error"],
+        updated_at=row["updated_at"],
+        version=row["version"],
+    )
+
+
+_ENTRIES: Final = AggregateMapping(
+    table=knowledge_entries, to_row=_to_row, from_row=_to_entry, missing=EntryNotFound
+)

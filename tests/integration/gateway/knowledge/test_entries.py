@@ -1,0 +1,101 @@
+"""A shop adds, finds, edits and deletes knowledge over REST."""
+
+import pytest
+
+from ai_platform.demo.shop import kopi_braga
+from tests.integration.gateway.conftest import a_key, a_shop
+
+
+class Knowledge:
+    """One shop's knowledge routes."""
+
+    def __init__(self, http, shop, key):
+        self.http, self.shop, self.key = http, shop, key
+        self.url = f"/v1/crm/tenants/{shop.slug}/knowledge"
+
+    async def call(self, method, path="", headers=None, **options):
+        headers = self.key | (headers or {})
+        return await self.http.request(method, self.url + path, headers=headers, **options)
+
+    async def add(self, title, text):
+        response = await self.call("POST", json={"title": title, "text": text})
+        assert response.status_code == 201, response.text
+        return response.json()
+
+    async def search(self, query, **params):
+        response = await self.call("GET", "/search", params={"q": query, **params})
+        assert response.status_code == 200, response.text
+        return response.json()["data"]
+
+
+@pytest.fixture
+async def knowledge(http, shop, gateway_db):
+    return Knowledge(http, shop, await a_key(gateway_db, shop, "knowledge:write"))
+
+
+async def test_search_follows_every_change_at_once(knowledge):
+    await knowledge.add("Parkir", "Motor bisa parkir di samping kedai.")
+    entry = await knowledge.add("Ada wifi?", "Ada, sandinya kopienak.")
+    assert entry["kind"] == "qa"
+    assert [hit["entry_id"] for hit in await knowledge.search("wi-fi nya ada?")] == [entry["id"]]
+
+    path = f"/{entry['id']}"
+    await knowledge.call("PATCH", path, json={"text": "Sandinya tehmanis."})
+    assert await knowledge.search("kopienak") == []
+    assert (await knowledge.search("tehmanis"))[0]["text"] == "Sandinya tehmanis."
+    stale = await knowledge.call("PATCH", path, {"if-match": '"1"'}, json={"text": "X"})
+    assert stale.status_code == 412
+
+    assert (await knowledge.call("DELETE", path)).status_code == 204
+    assert await knowledge.search("wifi") == []
+    assert [each["title"] for each in (await knowledge.call("GET")).json()["data"]] == ["Parkir"]
+
+
+async def test_a_shop_finds_only_its_own_knowledge(knowledge, http, gateway_db):
+    await knowledge.add("Resep", "Resep rahasia kami memakai pandan.")
+    shop = await a_shop(gateway_db)
+    other = Knowledge(http, shop, await a_key(gateway_db, shop, "knowledge:read"))
+
+    assert await other.search("resep rahasia") == []
+
+
+async def test_empty_text_is_refused_and_any_query_is_accepted(knowledge):
+    response = await knowledge.call("POST", json={"title": "Jam buka", "text": " \n "})
+    assert (response.status_code, response.json()["detail"]) == (422, "text must not be empty")
+    for query in ("", "?!", "' OR 1=1 --", "a:* & !b", "😀", "x" * 1000):
+        assert await knowledge.search(query) == []
+
+
+DEMO_QUESTIONS = {
+    "kak ini halal ga?": "halal",
+    "is it halal?": "halal",
+    "can I return it?": "diretur",
+    "klo barangnya mau dituker bs?": "diretur",
+    "password wifinya apa": "wifi",
+    "parkirannya dmn ya min": "parkir",
+    "do you have parking?": "parkir",
+    "ongkirnya brp": "ongkir",
+    "bisa dikirim ke luar kota?": "luar kota",
+    "bisa COD?": "pembayaran",
+    "selamat pagi, tutup jam brp?": "tutup",
+    "tokonya dimana": "alamat",
+    "ada mushola?": "musala",
+    "boleh bawa kucing?": "hewan",
+    "ada lowongan barista?": None,
+    "saya Hartono dari Yayasan Pelita": None,
+    "ada live music malam minggu?": None,
+    "kopinya pakai mesin merek apa?": None,
+}
+
+
+async def test_the_demo_faq_answers_chat_language_and_admits_what_it_lacks(knowledge):
+    for question, answer in kopi_braga().faq:
+        await knowledge.add(question, answer)
+
+    wrong = {}
+    for question, topic in DEMO_QUESTIONS.items():
+        titles = [hit["title"] for hit in await knowledge.search(question) if hit["relevant"]]
+        if not (titles and topic in titles[0] if topic else not titles):
+            wrong[question] = titles
+
+    assert wrong == {}
