@@ -1,11 +1,14 @@
 """Faults of money and stock: what is believed, what is counted, what is given away."""
 
+from pathlib import Path
+
 from tests.mutants.mutant import DID_NOT_RAISE, Mutant
 
 AGENT = "services/commerce-agent/src/commerce_agent"
 SERVICES = f"{AGENT}/application/services"
 STOCK = f"{AGENT}/infrastructure/persistence/catalogue/stock.py"
 MIGRATION = "shared/persistence/migrations/versions/0009_payments.py"
+[RECORDED] = map(str, Path(MIGRATION).parent.glob("*_recorded_payments.py"))
 OUTCOMES = "tests/integration/commerce_agent/payments/test_payment_outcomes.py"
 CANCELLATION = "tests/integration/commerce_agent/payments/test_cancellation.py"
 GRAPH = "tests/integration/commerce_agent/payments/test_payment_graph.py"
@@ -64,7 +67,7 @@ MONEY = (
     Mutant(
         name="second-page-possible",
         breaks="the database would take two open pages of one order",
-        file=MIGRATION,
+        file=RECORDED,
         old="CREATE UNIQUE INDEX uq_payments_open",
         new="CREATE INDEX uq_payments_open",
         tests=(f"{GRAPH}::test_an_order_has_one_open_payment",),

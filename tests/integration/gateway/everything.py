@@ -33,6 +33,8 @@ BODIES: dict[str, Any] = {
     "/items/{variant_id}": {"quantity": 1},
     "/delivery": {"method": "pick_up"},
     "/confirm": {"recap": "0" * 64},
+    "/record-payment": {"method": "cash", "amount": {"amount": 1, "currency": "IDR"}},
+    "/reverse-payment": {"reason": "X"},
     "/merge": {"customer_id": str(new_id())},
     "/preview": {"text": "X"},
     "/orders": {"customer_id": str(new_id())},

@@ -40,8 +40,8 @@ RULES = (
     ),
     Rule(
         name="payment-without-evidence",
-        promise="No more money is booked than the provider confirmed for that reference and"
-        " environment.",
+        promise="No more money is booked than the provider confirmed, or staff recorded, for that"
+        " reference and environment.",
         query="""
             WITH said AS (
                 SELECT tenant_id, payment_id, sum(amount) AS amount FROM (
@@ -85,7 +85,9 @@ RULES = (
                        count(DISTINCT p.id) AS payments
                 FROM ledger_entries e
                 JOIN payments p ON p.tenant_id = e.tenant_id AND p.id = e.payment_id
-                WHERE e.tenant_id = ANY(:tenants) AND e.account = 'allocated' GROUP BY 1, 2
+                WHERE e.tenant_id = ANY(:tenants) AND e.account = 'allocated'
+                  AND p.status <> 'reversed'
+                GROUP BY 1, 2
             )
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
                    'is ' || o.status || ' with ' || coalesce(a.paid, 0) || ' of ' || o.total

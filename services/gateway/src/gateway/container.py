@@ -36,6 +36,7 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
@@ -189,6 +190,7 @@ class CommerceServices:
     orders: OrderService
     order_queries: OrderQueries
     payments: PaymentService
+    manual_payments: ManualPaymentService = added_service()
     payment_queries: PaymentQueries
     payment_accounts: PaymentAccountService
     payment_probe: PaymentAccountProbe

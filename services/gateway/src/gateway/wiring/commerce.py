@@ -9,6 +9,7 @@ from commerce_agent.application.services.imports.customer_service import Custome
 from commerce_agent.application.services.imports.runner import SheetImport
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
@@ -53,6 +54,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
         orders=OrderService(uow, checks),
         order_queries=SqlOrderQueries(database),
         payments=PaymentService(uow, resources.gateways, checks, random.Random()),
+        manual_payments=ManualPaymentService(uow, checks, random.Random()),
         payment_queries=SqlPaymentQueries(database),
         payment_accounts=resources.gateways.accounts,
         payment_probe=PaymentAccountProbe(resources.gateways),

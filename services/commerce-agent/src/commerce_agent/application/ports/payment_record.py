@@ -15,6 +15,8 @@ class ProviderOperation(StrEnum):
     STATUS = "status"
     END = "end"
     REFUND = "refund"
+    RECORD = "record"
+    """No provider was asked: staff stated what happened."""
 
 
 class PaymentAuditLog(Protocol):

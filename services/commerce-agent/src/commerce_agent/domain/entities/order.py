@@ -17,6 +17,7 @@ from commerce_agent.domain.events.order_events import (
     OrderPaid,
     OrderPrepared,
     OrderRefunded,
+    OrderReopened,
     OrderRepriced,
     OrderReversed,
     OrderShipped,
@@ -474,6 +475,23 @@ class Order(Aggregate):
                 number=self.number or "",
                 amount=self.total.amount,
                 currency=self.currency,
+            )
+        )
+
+    def reopen(self, *, hold: timedelta, at: datetime) -> None:
+        """Wait for payment again, after a payment that was recorded by mistake is reversed.
+
+        This is the one change outside the `OrderStatus` transitions.
+
+        Raises:
+            IllegalOrderTransition: the order is not paid, or has left the shop.
+        """
+        if self.status not in (OrderStatus.PAID, OrderStatus.PROCESSING):
+            raise IllegalOrderTransition(f"an order that is {self.status.value} cannot be reopened")
+        self.status, self.expires_at = OrderStatus.CONFIRMED, at + hold
+        self._record(
+            OrderReopened(
+                **self._event_fields(at), number=self.number or "", expires_at=self.expires_at
             )
         )
 

@@ -9,12 +9,14 @@ from commerce_agent.domain.events.payment_events import (
     PaymentDisputed,
     PaymentEnded,
     PaymentReceived,
+    PaymentRecorded,
     PaymentRefunded,
     PaymentReversed,
     PaymentStarted,
 )
 from commerce_agent.domain.value_objects.balance import Balance, Posting
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
+from commerce_agent.domain.value_objects.payment_method import ManualMethod
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
@@ -75,13 +77,13 @@ class Payment(Aggregate):
     """A checkout page at a provider, permanently bound to one account and environment.
 
     The status is what the provider reported. The balance tracks the money, and the ledger mirrors
-    it posting by posting.
+    it posting by posting. A payment that staff recorded has no account and no page.
     """
 
     id: PaymentId
     tenant_id: TenantId
     order_id: OrderId
-    account_id: PaymentAccountId
+    account_id: PaymentAccountId | None
     is_production: bool
     reference: str
     """Our reference at the provider: ``[A-Za-z0-9-]{1,50}``, unique within the account."""
@@ -118,6 +120,11 @@ class Payment(Aggregate):
     refund_reason: str = ""
     refunds_dropped: int = 0
     """Number of requested refunds that were abandoned."""
+    recorded_by: str = ""
+    """Who took the money outside a provider; empty for a provider's payment."""
+    note: str = ""
+    reversed_by: str = ""
+    reversal_reason: str = ""
     version: int = 1
     _postings: list[Posting] = field(default_factory=list, init=False, repr=False)
 
@@ -161,6 +168,54 @@ class Payment(Aggregate):
             )
         )
         return payment
+
+    @classmethod
+    def record(
+        cls,
+        *,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        is_production: bool,
+        reference: str,
+        amount: Money,
+        received: Money,
+        method: ManualMethod,
+        actor: str,
+        note: str,
+        at: datetime,
+    ) -> "Payment":
+        """Create a payment for money that staff took themselves. `receive` books the money."""
+        payment = cls(
+            id=PaymentId(new_id()),
+            tenant_id=tenant_id,
+            order_id=order_id,
+            account_id=None,
+            is_production=is_production,
+            reference=reference,
+            amount=amount,
+            created_at=at,
+            closes_at=at,
+            status_at=at,
+            method=method.value,
+            balance=Balance(currency=amount.currency),
+            recorded_by=actor,
+            note=note,
+        )
+        payment._record(
+            PaymentRecorded(
+                **payment._event_fields(at),
+                amount=received.amount,
+                currency=received.currency,
+                method=method.value,
+                actor=actor,
+            )
+        )
+        return payment
+
+    @property
+    def is_recorded(self) -> bool:
+        """True if staff took the money, so that there is no provider to ask."""
+        return self.account_id is None
 
     @property
     def refund_due(self) -> Money | None:
@@ -305,15 +360,18 @@ class Payment(Aggregate):
         )
         self.refund_asked = max(self.refund_asked, self.balance.refunded)
 
-    def reverse(self, *, at: datetime) -> None:
-        """Record a reversal by the provider. Raises `IllegalPaymentTransition`."""
+    def reverse(self, *, at: datetime, actor: str = "", reason: str = "") -> None:
+        """Record a reversal by the provider, or by ``actor``. Raises `IllegalPaymentTransition`."""
         self._transition_to(PaymentStatus.REVERSED, at)
+        self.reversed_by, self.reversal_reason = actor, reason
         taken = self.balance.left
         self.balance, postings = self.balance.reverse()
         self._postings.extend(postings)
         self.paid_ids, self.refund_asked, self.customer_fee = (), self.balance.refunded, 0
         self._record(
-            PaymentReversed(**self._event_fields(at), amount=taken, currency=self.balance.currency)
+            PaymentReversed(
+                **self._event_fields(at), amount=taken, currency=self.balance.currency, actor=actor
+            )
         )
 
     def dispute(self, *, at: datetime) -> None:

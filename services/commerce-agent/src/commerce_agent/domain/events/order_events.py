@@ -123,3 +123,13 @@ class OrderReversed(OrderEvent):
     number: str
     amount: int
     currency: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderReopened(OrderEvent):
+    """The order's recorded payment was reversed, and it waits for payment again."""
+
+    name: ClassVar[str] = "order.reopened"
+
+    number: str
+    expires_at: datetime

@@ -25,8 +25,20 @@ class PaymentStarted(PaymentEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class PaymentRecorded(PaymentEvent):
+    """Staff recorded money that they took outside a provider."""
+
+    name: ClassVar[str] = "payment.recorded"
+
+    amount: int
+    currency: str
+    method: str
+    actor: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentReceived(PaymentEvent):
-    """The provider captured money; ``applied`` is true if it pays for the order."""
+    """Money was received; ``applied`` is true if it pays for the order."""
 
     name: ClassVar[str] = "payment.received"
 
@@ -51,12 +63,13 @@ class PaymentRefunded(PaymentEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentReversed(PaymentEvent):
-    """The provider reversed a payment that it had confirmed."""
+    """The provider reversed a payment that it had confirmed, or ``actor`` a recorded one."""
 
     name: ClassVar[str] = "payment.reversed"
 
     amount: int
     currency: str
+    actor: str = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -12,6 +12,8 @@ class PaymentIssue(StrEnum):
 
     UNDERPAID = "underpaid"
     OVERPAID = "overpaid"
+    SURPLUS = "surplus"
+    """Staff recorded more than the total: the order is paid, and the rest is owed."""
     WRONG_CURRENCY = "wrong_currency"
     PAID_TWICE = "paid_twice"
     PAID_AFTER_CANCELLATION = "paid_after_cancellation"

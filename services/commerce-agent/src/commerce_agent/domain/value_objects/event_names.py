@@ -15,8 +15,8 @@ EVENTS: Final = frozenset(
         "job": "cancelled completed created failed retrying",
         "member": "added changed",
         "order": "cancelled confirmed delivered expired hold_extended line_set paid processing"
-        " refunded repriced reversed shipped started",
-        "payment": "disputed ended received refunded reversed started",
+        " refunded reopened repriced reversed shipped started",
+        "payment": "disputed ended received recorded refunded reversed started",
         "payment_account": "added updated",
         "product": "created restored retired updated",
         "send": "cancelled failed sent unknown",

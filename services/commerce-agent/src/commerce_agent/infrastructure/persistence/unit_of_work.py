@@ -39,6 +39,7 @@ from commerce_agent.domain.events.order_events import (
     OrderExpired,
     OrderPaid,
     OrderRefunded,
+    OrderReopened,
     OrderReversed,
     OrderShipped,
 )
@@ -131,6 +132,7 @@ _FLUSH_ORDER = (
 """The repositories that hold aggregates, in the order in which they are flushed."""
 _ORDER_STATUS_EVENTS = (
     OrderConfirmed, OrderPaid, OrderShipped, OrderDelivered, OrderCancelled, OrderExpired,
+    OrderReopened,
 )  # fmt: skip
 """Events after which the state of the customer's conversations may be out of date."""
 
@@ -325,7 +327,7 @@ class SqlUnitOfWork:
             [
                 event.customer_id
                 for event in events
-                if isinstance(event, OrderPaid | OrderRefunded | OrderReversed)
+                if isinstance(event, OrderPaid | OrderRefunded | OrderReversed | OrderReopened)
             ]
             + [
                 (await self.orders.get(event.order_id)).customer_id

@@ -31,6 +31,8 @@ class Scope(StrEnum):
     CUSTOMERS_WRITE = "customers:write"
     ORDERS_READ = "orders:read"
     ORDERS_WRITE = "orders:write"
+    PAYMENTS_RECORD = "payments:record"
+    """Record and reverse payments taken outside a provider."""
     PAYMENT_ACCOUNTS_READ = "payment-accounts:read"
     PAYMENT_ACCOUNTS_WRITE = "payment-accounts:write"
     CONVERSATIONS_READ = "conversations:read"

@@ -6,6 +6,7 @@ from pydantic import Field
 
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
+from commerce_agent.domain.value_objects.payment_method import ManualMethod
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, read_fields
 from shared.kernel.money import Money
@@ -29,10 +30,25 @@ class Refund(RequestBody):
     )
 
 
+class PaymentRecord(RequestBody):
+    """Money that the shop received outside a provider."""
+
+    method: ManualMethod
+    amount: MoneyAmount = Field(description="What the shop received: the order's total.")
+    note: str = Field(default="", max_length=200, description="Such as the transfer's reference.")
+    allow_overpayment: bool = Field(
+        default=False, description="Accept more than the total, and book the rest as unapplied."
+    )
+
+
+class PaymentReversal(RequestBody):
+    reason: str = Field(min_length=1, max_length=200)
+
+
 class PaymentResponse(ResponseBody):
     id: PaymentId
     order_id: OrderId
-    account_id: PaymentAccountId
+    account_id: PaymentAccountId | None = Field(description="Null for a recorded payment.")
     is_production: bool = Field(description="The payment moves real money.")
     reference: str = Field(description="The payment's reference at the provider.")
     status: PaymentStatus
@@ -51,6 +67,10 @@ class PaymentResponse(ResponseBody):
         default=False,
         description="The provider reported a payment that its status has not confirmed.",
     )
+    recorded_by: str = Field(default="", description="Who took the money outside a provider.")
+    note: str = ""
+    reversed_by: str = Field(default="", description="Who reversed a recorded payment.")
+    reversal_reason: str = ""
     created_at: datetime
     closes_at: datetime
 

@@ -101,9 +101,15 @@ class OrderNotifier:
             | {"amount": format_money(_payload_amount(claim) or order.total, language)},
             language,
         )
-        reply_id = ReplyId(uuid5(order.id, claim.key))
+        reply_id = ReplyId(uuid5(order.id, claim.key + _repeat_suffix(occasion, payments)))
         if text and not await uow.sends.has(reply_id):
             await notify(uow, conversation, text, author=AUTHOR, reply_id=reply_id)
+
+
+def _repeat_suffix(occasion: NotificationKind, payments: Sequence[Payment]) -> str:
+    """Tell the notification of a reopened order's payment from that of the reversed one."""
+    reversals = sum(1 for each in payments if each.reversed_by)
+    return f" {reversals}" if reversals and occasion is NotificationKind.PAID else ""
 
 
 def _payload_amount(claim: Claim) -> Money | None:
@@ -122,6 +128,8 @@ def _is_still_true(
         return order.status.holds_stock and not (order.is_overdue(at) or order.called_off)
     if occasion is NotificationKind.EXPIRED:
         return order.status is OrderStatus.EXPIRED
+    if occasion is NotificationKind.PAID:
+        return not order.status.holds_stock  # a recorded payment may have been reversed since
     if occasion is NotificationKind.UNMATCHED:
         return any(each.balance.unapplied for each in payments)
     return True

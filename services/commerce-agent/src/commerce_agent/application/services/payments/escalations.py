@@ -27,6 +27,10 @@ _TICKET_TEXTS: Final[Mapping[PaymentIssue, tuple[str, str]]] = {
         "Order {number}: more was paid than asked",
         "The order is not paid. Refund the money, and ask the customer to pay again.",
     ),
+    PaymentIssue.SURPLUS: (
+        "Order {number}: paid too much",
+        "The order is paid. Return the difference to the customer, then record the refund.",
+    ),
     PaymentIssue.WRONG_CURRENCY: (
         "Order {number}: paid in another currency",
         "The order is not paid. Refund the money, and ask the customer to pay again.",
@@ -137,9 +141,18 @@ async def resolve_ticket(
     uow: UnitOfWork, payment: Payment, trouble: PaymentIssue, *, at: datetime
 ) -> None:
     """Resolve the ticket of a payment issue, if it has an unsolved one."""
-    ticket = await uow.tickets.find_by_source(_source_key(payment, trouble))
+    await _resolve(uow, _source_key(payment, trouble), at)
+
+
+async def resolve_missing_account(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Resolve the ticket that asks staff to tell the customer how to pay."""
+    await _resolve(uow, _missing_account_key(order), at)
+
+
+async def _resolve(uow: UnitOfWork, source_key: str, at: datetime) -> None:
+    ticket = await uow.tickets.find_by_source(source_key)
     if ticket is not None and ticket.status.is_unsolved:
-        tenant = await uow.tenants.get(payment.tenant_id)
+        tenant = await uow.tenants.get(ticket.tenant_id)
         ticket.move(TicketStatus.RESOLVED, actor=OPENED_BY, sla=tenant.sla, at=at)
 
 
@@ -186,9 +199,13 @@ async def escalate_missing_account(
         links=TicketLinks(
             conversation_id=conversation_id, customer_id=order.customer_id, order_id=order.id
         ),
-        source_key=f"order {order.id} no_payment_account",
+        source_key=_missing_account_key(order),
     )
     await open_ticket(uow, draft, opened_by=OPENED_BY)
+
+
+def _missing_account_key(order: Order) -> str:
+    return f"order {order.id} no_payment_account"
 
 
 def _source_key(payment: Payment, trouble: PaymentIssue) -> str:

@@ -99,21 +99,13 @@ class PaymentOutcome:
             at=self.at,
         )
         if issue is None:
-            self.order.pay(at=self.at)
-            await self.uow.stock.consume(self.order)
-            await self._close_others()
+            await complete_sale(self.uow, self.order, at=self.at)
             if self.order.called_off is not None:
                 await self._escalate(PaymentIssue.PAID_THOUGH_CALLED_OFF)
         else:
             asked = format_money(self.payment.amount, "en")
             detail = f"Received {format_money(money, 'en')}, asked for {asked}."
             await self._escalate(issue, detail)
-
-    async def _close_others(self) -> None:
-        """Schedule checks that end the order's other open pages, to prevent a second payment."""
-        for other in await self.uow.payments.of_order(self.order.id):
-            if other.status.is_open:
-                await self.uow.tx.enqueue(check_task(other.id))
 
     async def _record_refunds(self) -> None:
         """Record what the provider has refunded since the last check."""
@@ -202,6 +194,15 @@ class PaymentOutcome:
 
     async def _escalate(self, issue: PaymentIssue, detail: str = "") -> None:
         await escalate_to_staff(self.uow, self.order, self.payment, issue, detail=detail)
+
+
+async def complete_sale(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Mark the order paid, deduct its stock, and queue checks that close its open payment pages."""
+    order.pay(at=at)
+    await uow.stock.consume(order)
+    for other in await uow.payments.of_order(order.id):
+        if other.status.is_open:
+            await uow.tx.enqueue(check_task(other.id))
 
 
 async def refund(

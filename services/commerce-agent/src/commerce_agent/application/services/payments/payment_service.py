@@ -171,6 +171,7 @@ class PaymentService:
         """Refund ``amount``, or the whole remaining balance.
 
         ``by_hand`` records a refund that staff made themselves, without calling the provider.
+        A recorded payment has no provider, so its refunds are always by hand.
 
         Raises:
             PaymentNotFound, BadRefund, RefundInProgress, BadText: nothing is changed.
@@ -182,13 +183,15 @@ class PaymentService:
             payment = await uow.payments.get(payment_id)
             order = await uow.orders.get(payment.order_id)
             at = await uow.now()
+            by_hand = by_hand or payment.is_recorded
             refund_amount = payment.balance.left if amount is None else amount
             refund_reason = optional_line(reason, field="reason", longest=200)
             payment.ask_refund(refund_amount, actor=actor, reason=refund_reason, by_hand=by_hand)
             if by_hand:
                 await refund(uow, order, payment, refund_amount, by_hand=True, at=at)
-            payment.schedule_check(at)
-            await uow.tx.enqueue(check_task(payment.id, payment.check_at))
+            if not payment.is_recorded:
+                payment.schedule_check(at)
+                await uow.tx.enqueue(check_task(payment.id, payment.check_at))
             await uow.commit()
         if by_hand:
             return payment

@@ -152,6 +152,7 @@ class PaymentStatusSync:
         """
         for _ in range(_MAX_ATTEMPTS):
             snapshot = await self._load(tenant_id, payment_id, effect)
+            assert snapshot.payment.account_id is not None  # recorded payments are never checked
             gateway = await self.gateways.open(tenant_id, snapshot.payment.account_id)
             result = await _call_provider(gateway, snapshot)
             try:

@@ -50,6 +50,9 @@ _CLEAR_FREE_TEXT: Final = """
         UPDATE orders SET delivery = NULL, note = '', tracking = '', version = version + 1
         WHERE tenant_id = :tenant AND customer_id = :customer
         RETURNING id
+    ), paid AS (
+        UPDATE payments SET note = '', reversal_reason = '', version = version + 1
+        WHERE tenant_id = :tenant AND order_id IN (SELECT id FROM bought) AND account_id IS NULL
     )
     SELECT forget_words(ARRAY(SELECT id FROM theirs), ARRAY(SELECT id FROM bought))
 """

@@ -22,7 +22,7 @@ from shared.kernel.ids import TenantId
 _NEXT = text(
     """
     SELECT p.id FROM payments p JOIN tenants t ON t.id = p.tenant_id
-    WHERE p.tenant_id = :tenant AND p.status <> 'failed'
+    WHERE p.tenant_id = :tenant AND p.status <> 'failed' AND p.account_id IS NOT NULL
       AND p.created_at >= CAST(:day AS date)::timestamp AT TIME ZONE t.timezone
       AND p.created_at < (CAST(:day AS date) + 1)::timestamp AT TIME ZONE t.timezone
       AND p.id > coalesce((SELECT r.last_id FROM reconciliations r

@@ -54,7 +54,7 @@ class SqlPaymentRepository:
     async def find_by_reference(
         self, reference: str, account_id: PaymentAccountId | None = None
     ) -> Payment | None:
-        which = payments.c.reference == reference
+        which = (payments.c.reference == reference) & payments.c.account_id.is_not(None)
         if account_id is not None:
             which &= payments.c.account_id == account_id
         return next(iter(await self._select(which)), None)
@@ -213,6 +213,10 @@ def _to_row(payment: Payment) -> Row:
         "refunds_dropped": payment.refunds_dropped,
         "refund_actor": payment.refund_actor,
         "refund_reason": payment.refund_reason,
+        "recorded_by": payment.recorded_by,
+        "note": payment.note,
+        "reversed_by": payment.reversed_by,
+        "reversal_reason": payment.reversal_reason,
     }
 
 
@@ -221,7 +225,7 @@ def to_payment(row: Mapping[Any, Any]) -> Payment:
         id=PaymentId(row["id"]),
         tenant_id=TenantId(row["tenant_id"]),
         order_id=OrderId(row["order_id"]),
-        account_id=PaymentAccountId(row["account_id"]),
+        account_id=row["account_id"] and PaymentAccountId(row["account_id"]),
         is_production=row["is_production"],
         reference=row["reference"],
         amount=Money(row["amount"], row["currency"]),
@@ -251,5 +255,9 @@ def to_payment(row: Mapping[Any, Any]) -> Payment:
         refunds_dropped=row["refunds_dropped"],
         refund_actor=row["refund_actor"],
         refund_reason=row["refund_reason"],
+        recorded_by=row["recorded_by"],
+        note=row["note"],
+        reversed_by=row["reversed_by"],
+        reversal_reason=row["reversal_reason"],
         version=row["version"],
     )

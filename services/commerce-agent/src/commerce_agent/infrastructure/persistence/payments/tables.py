@@ -56,7 +56,7 @@ payments = Table(
     tenant_id(),
     Column("id", UUID, nullable=False),
     Column("order_id", UUID, nullable=False),
-    Column("account_id", UUID, nullable=False),
+    Column("account_id", UUID),
     Column("is_production", Boolean, nullable=False),
     Column("reference", Text, nullable=False),
     Column("status", Text, nullable=False, server_default="starting"),
@@ -84,6 +84,10 @@ payments = Table(
     Column("unconfirmed_id", Text, nullable=False, server_default=""),
     timestamp_column("unconfirmed_at"),
     Column("customer_fee", BigInteger, nullable=False, server_default="0"),
+    Column("recorded_by", Text, nullable=False, server_default=""),
+    Column("note", Text, nullable=False, server_default=""),
+    Column("reversed_by", Text, nullable=False, server_default=""),
+    Column("reversal_reason", Text, nullable=False, server_default=""),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
@@ -107,12 +111,13 @@ payments = Table(
     ),
     CheckConstraint("by_hand between 0 and refunded", name="by_hand"),
     CheckConstraint("refund_asked between refunded and captured", name="refund_asked"),
+    CheckConstraint("(account_id is null) = (recorded_by <> '')", name="source"),
     Index(
         "uq_payments_open",
         "tenant_id",
         "order_id",
         unique=True,
-        postgresql_where=text("status in ('starting', 'open')"),
+        postgresql_where=text("status in ('starting', 'open') and account_id is not null"),
     ),
     Index("ix_payments_order", "tenant_id", "order_id"),
     Index("ix_payments_account", "tenant_id", "account_id"),
@@ -120,7 +125,7 @@ payments = Table(
     Index("ix_payments_checks", "check_at", postgresql_where=text("check_at is not null")),
     Index("ix_payments_created", "created_at"),
 )
-"""Payment attempts, one per hosted page.
+"""Payment attempts, one per hosted page, and payments that staff recorded, which have no account.
 
 The trigger ``payments_follow_the_graph`` enforces the `PaymentStatus` transitions and accepts only
 amounts that `payment_events` has evidence for.
