@@ -43,6 +43,7 @@ from commerce_agent.application.services.payments.payment_account_service import
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
+from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
@@ -195,6 +196,7 @@ class CommerceServices:
     payment_accounts: PaymentAccountService
     payment_probe: PaymentAccountProbe
     sandbox_page: SandboxPage
+    reports: ReportService = added_service()
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -21,6 +21,7 @@ from commerce_agent.infrastructure.persistence.knowledge import tables as knowle
 from commerce_agent.infrastructure.persistence.orders import tables as order_tables
 from commerce_agent.infrastructure.persistence.payments import sandbox_tables
 from commerce_agent.infrastructure.persistence.payments import tables as payment_tables
+from commerce_agent.infrastructure.persistence.reports import tables as report_tables
 from commerce_agent.infrastructure.persistence.tenants import tables as member_tables
 from commerce_agent.infrastructure.persistence.tickets import tables as ticket_tables
 from gateway.infrastructure.persistence import tables as gateway_tables
@@ -40,6 +41,7 @@ CONTEXTS = (
     knowledge_tables,
     member_tables,
     order_tables,
+    report_tables,
     payment_tables,
     sandbox_tables,
     ticket_tables,

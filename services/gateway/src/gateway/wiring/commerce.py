@@ -13,6 +13,7 @@ from commerce_agent.application.services.payments.manual_payments import ManualP
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.infrastructure.payment.sandbox_client import notification
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
@@ -20,6 +21,7 @@ from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalo
 from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -50,6 +52,9 @@ def build_commerce(resources: Resources) -> CommerceServices:
         pictures=ProductImageService(resources.media, product_service),
         catalogue_sheets=CatalogueSheets(files, sheets, products, utc_now),
         customer_queries=customers,
+        reports=ReportService(
+            SqlReportTotals(database), SqlTenantQueries(database), products, files, utc_now
+        ),
         customer_sheets=CustomerSheets(files, sheets, customers, utc_now),
         orders=OrderService(uow, checks),
         order_queries=SqlOrderQueries(database),

@@ -17,6 +17,7 @@ from commerce_agent.application.tasks.tickets import clock_task
 from commerce_agent.application.tasks.turns import turn_task
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
+from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
 from llm_worker.infrastructure.persistence.overdue_jobs import recover_overdue_job
 from shared.jobs import dispatch_events_task
@@ -147,6 +148,7 @@ _JOBS = text(
     ORDER BY j.deadline_at LIMIT :most
     """
 )
+_SHOPS_WITH_REPORT_CHANGES = text("SELECT DISTINCT tenant_id FROM report_changes")
 _CHANNELS = text(
     "SELECT c.tenant_id, c.id FROM channels c JOIN tenants t ON t.id = c.tenant_id"
     " WHERE c.kind = 'waha' AND c.active AND t.status = 'active' ORDER BY c.tenant_id, c.id"
@@ -225,6 +227,13 @@ class SqlSweeper:
             (row.tenant_id, reconcile_task(row.day)) for row in await self._find(_UNRECONCILED_DAYS)
         ]
         await self._enqueue_all(found)
+        return len(found)
+
+    async def refresh_reports(self) -> int:
+        """Update the report totals of every shop with changes, so readers find little to do."""
+        found = await self._find(_SHOPS_WITH_REPORT_CHANGES)
+        for row in found:
+            await SqlReportTotals(self._database).refresh(row.tenant_id, seconds=5)
         return len(found)
 
     async def _find(self, query: TextClause) -> Sequence[Row[Any]]:

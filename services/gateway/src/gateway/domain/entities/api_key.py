@@ -27,6 +27,9 @@ class Scope(StrEnum):
     CHANNELS_WRITE = "channels:write"
     PRODUCTS_READ = "products:read"
     PRODUCTS_WRITE = "products:write"
+    STOCK_WRITE = "stock:write"
+    """Change stock but not prices. Included in ``products:write``."""
+    REPORTS_READ = "reports:read"
     CUSTOMERS_READ = "customers:read"
     CUSTOMERS_WRITE = "customers:write"
     ORDERS_READ = "orders:read"
@@ -139,5 +142,7 @@ def validate_scopes(wanted: Iterable[str], *, operator: bool) -> Collection[Scop
 
 
 def _write_scope(scope: Scope) -> str:
+    if scope is Scope.STOCK_WRITE:
+        return Scope.PRODUCTS_WRITE
     subject, _, verb = scope.partition(":")
     return f"{subject}:write" if verb == "read" else scope

@@ -70,6 +70,7 @@ ROLE_SCOPES: Final = {
             Scope.MEMBERS_READ,
             Scope.CHANNELS_READ,
             Scope.PRODUCTS_READ,
+            Scope.STOCK_WRITE,
             Scope.CUSTOMERS_WRITE,
             Scope.ORDERS_WRITE,
             Scope.CONVERSATIONS_WRITE,

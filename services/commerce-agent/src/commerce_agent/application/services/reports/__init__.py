@@ -1,0 +1,1 @@
+"""Shop reports and their export."""

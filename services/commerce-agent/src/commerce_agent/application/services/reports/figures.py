@@ -1,0 +1,193 @@
+"""The rows of each report, and how they follow from summed totals."""
+
+import datetime
+from collections import Counter
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Generic, Self, TypeAlias, TypeVar
+
+from commerce_agent.application.ports.report_totals import RESPONSE_LIMITS_SECONDS, Metric
+from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.period import Period
+
+Row = TypeVar("Row", covariant=True)
+Sums: TypeAlias = Counter[tuple[str, str]]
+"""Values by metric and key."""
+
+
+@dataclass(frozen=True, slots=True)
+class Amount:
+    """Minor units of a currency. Revenue is negative on a day with more refunds than sales."""
+
+    amount: int
+    currency: str
+
+
+@dataclass(frozen=True, slots=True)
+class Dollars:
+    """An exact cost in US dollars."""
+
+    amount: Decimal
+    currency: str = "USD"
+
+    @classmethod
+    def of_nanos(cls, nanos: int) -> Self:
+        return cls(Decimal(f"{Decimal(nanos).scaleb(-9).normalize():f}"))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Ranking(Generic[Row]):
+    """A report that lists the largest entries of a period."""
+
+    period: Period
+    rows: tuple[Row, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Series(Ranking[Row]):
+    """A report with a row for each day, week or month, and one for the whole period."""
+
+    total: Row
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SalesRow:
+    date: datetime.date
+    revenue: Amount
+    sales: Amount
+    refunds: Amount
+    orders_placed: int
+    orders_paid: int
+    average_order: Amount | None
+
+    @classmethod
+    def of(cls, day: datetime.date, sums: Sums, currency: str) -> Self:
+        sales, refunds = sums[Metric.SALES, currency], sums[Metric.REFUNDS, currency]
+        paid = sums[Metric.ORDERS_PAID, ""]
+        return cls(
+            date=day,
+            revenue=Amount(sales - refunds, currency),
+            sales=Amount(sales, currency),
+            refunds=Amount(refunds, currency),
+            orders_placed=sums[Metric.ORDERS_PLACED, ""],
+            orders_paid=paid,
+            average_order=Amount(round(sales / paid), currency) if paid else None,
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FunnelRow:
+    date: datetime.date
+    chats: int
+    started: int
+    placed: int
+    paid: int
+    conversion: float | None
+
+    @classmethod
+    def of(cls, day: datetime.date, sums: Sums) -> Self:
+        stages = {key: sums[Metric.FUNNEL, key] for key in ("chats", "started", "placed", "paid")}
+        return cls(date=day, **stages, conversion=_share(stages["paid"], stages["chats"]))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AiShareRow:
+    date: datetime.date
+    chats: int
+    solved_by_ai: int
+    needed_staff: int
+    unanswered: int
+    ai_share: float | None
+
+    @classmethod
+    def of(cls, day: datetime.date, sums: Sums) -> Self:
+        ai, staff, nobody = (sums[Metric.OUTCOMES, key] for key in ("ai", "staff", "unanswered"))
+        chats = ai + staff + nobody
+        return cls(
+            date=day,
+            chats=chats,
+            solved_by_ai=ai,
+            needed_staff=staff,
+            unanswered=nobody,
+            ai_share=_share(ai, chats),
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ResponseTimeRow:
+    date: datetime.date
+    responses: int
+    average_seconds: float | None
+    ai_average_seconds: float | None
+    staff_average_seconds: float | None
+    under_1_minute: int
+    under_5_minutes: int
+    under_1_hour: int
+    slower: int
+
+    @classmethod
+    def of(cls, day: datetime.date, sums: Sums) -> Self:
+        classes = range(len(RESPONSE_LIMITS_SECONDS) + 1)
+
+        def average(*responders: str) -> float | None:
+            count = sum(sums[Metric.RESPONSES, f"{by} {n}"] for by in responders for n in classes)
+            milliseconds = sum(sums[Metric.RESPONSE_TIME, by] for by in responders)
+            return round(milliseconds / count / 1000, 1) if count else None
+
+        counts = [
+            sums[Metric.RESPONSES, f"ai {n}"] + sums[Metric.RESPONSES, f"staff {n}"]
+            for n in classes
+        ]
+        return cls(
+            date=day,
+            responses=sum(counts),
+            average_seconds=average("ai", "staff"),
+            ai_average_seconds=average("ai"),
+            staff_average_seconds=average("staff"),
+            under_1_minute=counts[0],
+            under_5_minutes=counts[1],
+            under_1_hour=counts[2],
+            slower=counts[3],
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AiCostRow:
+    date: datetime.date
+    cost: Dollars
+    orders_paid: int
+    cost_per_paid_order: Dollars | None
+
+    @classmethod
+    def of(cls, day: datetime.date, sums: Sums) -> Self:
+        nanos, paid = sums[Metric.AI_COST, ""], sums[Metric.ORDERS_PAID, ""]
+        return cls(
+            date=day,
+            cost=Dollars.of_nanos(nanos),
+            orders_paid=paid,
+            cost_per_paid_order=Dollars.of_nanos(nanos // paid) if paid else None,
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TopProductRow:
+    product_id: ProductId
+    name: str
+    units: int
+    sales: Amount
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HandOverRow:
+    reason: str
+    hand_overs: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MissedSearchRow:
+    query: str
+    searches: int
+
+
+def _share(part: int, whole: int) -> float | None:
+    return round(part / whole, 4) if whole else None

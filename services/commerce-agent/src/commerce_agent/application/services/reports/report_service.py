@@ -1,0 +1,179 @@
+"""A shop's reports for a period. ``docs/reports.md`` defines every figure."""
+
+from collections import Counter
+from collections.abc import AsyncIterator, Callable, Sequence
+from dataclasses import dataclass, fields, replace
+from datetime import date
+from decimal import Decimal
+from functools import partial
+from typing import Any, Final, TypeVar
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+from commerce_agent.application.ports.report_totals import Metric, ReportTotals
+from commerce_agent.application.ports.sheets import RowBatches, SheetFiles, SheetFormat, Value
+from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
+from commerce_agent.application.services.reports.figures import (
+    AiCostRow,
+    AiShareRow,
+    Amount,
+    Dollars,
+    FunnelRow,
+    HandOverRow,
+    MissedSearchRow,
+    Ranking,
+    ResponseTimeRow,
+    SalesRow,
+    Series,
+    Sums,
+    TopProductRow,
+)
+from commerce_agent.domain.services.text.money_format import in_major_units
+from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.period import Interval, Period
+from shared.kernel.clock import Clock
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+T = TypeVar("T")
+
+REFRESH_SECONDS: Final = 20.0
+"""How long a reader waits for a backlog, such as the history after an upgrade."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Reports:
+    """The reports of one shop and period."""
+
+    totals: ReportTotals
+    products: ProductQueries
+    shop: TenantRow
+    today: date
+    period: Period
+    interval: Interval
+    limit: int
+    """The length of rankings."""
+    is_complete: bool
+    """False while older orders and chats are still being counted."""
+
+    @property
+    def previous(self) -> "Reports":
+        """The reports of the period before, for comparison."""
+        return replace(self, period=self.period.previous, interval=Interval.MONTH)
+
+    async def sales(self) -> Series[SalesRow]:
+        metrics = (Metric.SALES, Metric.REFUNDS, Metric.ORDERS_PLACED, Metric.ORDERS_PAID)
+        return await self._series(partial(SalesRow.of, currency=self.shop.currency), *metrics)
+
+    async def funnel(self) -> Series[FunnelRow]:
+        return await self._series(FunnelRow.of, Metric.FUNNEL)
+
+    async def ai_share(self) -> Series[AiShareRow]:
+        return await self._series(AiShareRow.of, Metric.OUTCOMES)
+
+    async def response_times(self) -> Series[ResponseTimeRow]:
+        return await self._series(ResponseTimeRow.of, Metric.RESPONSES, Metric.RESPONSE_TIME)
+
+    async def ai_cost(self) -> Series[AiCostRow]:
+        return await self._series(AiCostRow.of, Metric.AI_COST, Metric.ORDERS_PAID)
+
+    async def top_products(self) -> Ranking[TopProductRow]:
+        units = await self._largest(Metric.PRODUCT_UNITS)
+        sales = await self._largest(Metric.PRODUCT_SALES, keys=list(units))
+        ids = [ProductId(UUID(key)) for key in units]
+        rows = tuple(
+            TopProductRow(
+                product_id=product.id,
+                name=product.name,
+                units=units[str(product.id)],
+                sales=Amount(sales.get(str(product.id), 0), self.shop.currency),
+            )
+            for product in await self.products.get_many(self.shop.id, ids)
+        )
+        return Ranking(period=self.period, rows=rows)
+
+    async def hand_overs(self) -> Ranking[HandOverRow]:
+        counts = await self._largest(Metric.HAND_OVERS)
+        rows = tuple(HandOverRow(reason=key, hand_overs=n) for key, n in counts.items())
+        return Ranking(period=self.period, rows=rows)
+
+    async def missed_searches(self) -> Ranking[MissedSearchRow]:
+        counts = await self._largest(Metric.MISSED_SEARCHES)
+        rows = tuple(MissedSearchRow(query=key, searches=n) for key, n in counts.items())
+        return Ranking(period=self.period, rows=rows)
+
+    async def _largest(self, metric: Metric, keys: Sequence[str] | None = None) -> dict[str, int]:
+        return await self.totals.by_key(
+            self.shop.id, metric, self.period, limit=self.limit, keys=keys
+        )
+
+    async def _series(self, row_of: Callable[[date, Sums], T], *metrics: Metric) -> Series[T]:
+        period = self.period
+        whole: Sums = Counter()
+        parts: dict[date, Sums] = {start: Counter() for start in period.starts(self.interval)}
+        for day, metric, key, value in await self.totals.by_day(self.shop.id, metrics, period):
+            parts[period.start_of(day, self.interval)][metric, key] += value
+            whole[metric, key] += value
+        return Series(
+            period=period,
+            rows=tuple(row_of(start, sums) for start, sums in parts.items()),
+            total=row_of(period.first, whole),
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class ReportService:
+    """Opens a shop's reports and exports them."""
+
+    totals: ReportTotals
+    tenants: TenantQueries
+    products: ProductQueries
+    files: SheetFiles
+    now: Clock
+
+    async def open(
+        self,
+        tenant_id: TenantId,
+        first: date | None = None,
+        last: date | None = None,
+        *,
+        interval: Interval = Interval.DAY,
+        limit: int = 10,
+        refresh_seconds: float = REFRESH_SECONDS,
+    ) -> Reports:
+        """Bring the shop's totals up to date and return its reports. Raises `BadPeriod`."""
+        shop = await self.tenants.get(tenant_id)
+        today = self.now().astimezone(ZoneInfo(shop.timezone)).date()
+        return Reports(
+            totals=self.totals,
+            products=self.products,
+            shop=shop,
+            today=today,
+            period=Period.of(first, last, today=today),
+            interval=interval,
+            limit=limit,
+            is_complete=await self.totals.refresh(tenant_id, seconds=refresh_seconds),
+        )
+
+    def export(
+        self, rows: Sequence[object], row_type: type[Any], form: SheetFormat
+    ) -> AsyncIterator[bytes]:
+        """Write a report's rows as a spreadsheet, with amounts in major units."""
+        columns = [column.name for column in fields(row_type)]
+
+        async def batches() -> RowBatches:
+            yield [[_cell(getattr(row, name)) for name in columns] for row in rows]
+
+        return self.files.write(form, columns, batches())
+
+
+def _cell(value: object) -> Value:
+    if isinstance(value, Amount):
+        size = in_major_units(Money(abs(value.amount), value.currency))
+        return -size if value.amount < 0 else size
+    if isinstance(value, Dollars):
+        return value.amount
+    if isinstance(value, float):
+        return Decimal(str(value))
+    return value if value is None or isinstance(value, int) else str(value)

@@ -1,0 +1,155 @@
+"""The definition of every `Metric`, as SQL over a batch of changed orders and conversations.
+
+Lookups are lateral subqueries with ``OFFSET 0``, which the planner cannot turn into a join over
+all of a shop's rows, however wrong its statistics are.
+"""
+
+from typing import Final
+
+from commerce_agent.application.ports.report_totals import RESPONSE_LIMITS_SECONDS
+from shared.persistence.tables import ACTIVITY
+
+CHANGED: Final = """
+    changed AS (
+        SELECT id, CAST(since AT TIME ZONE :zone AS date) - 7 AS first_day
+        FROM unnest(CAST(:ids AS uuid[]), CAST(:since AS timestamptz[])) AS changed (id, since)
+    )
+"""
+"""The batch. A reply changes the facts of the day it answers, up to a week earlier."""
+
+_IS_PAID = "o.status IN ('paid', 'processing', 'shipped', 'delivered', 'refunded')"
+_ORDERS = f"""
+    sold AS MATERIALIZED (
+        SELECT o.*, CASE WHEN {_IS_PAID} AND NOT o.is_reversed THEN coalesce(
+                   (SELECT max(e.created_at) FROM payments p, LATERAL (
+                        SELECT created_at FROM ledger_entries
+                        WHERE tenant_id = p.tenant_id AND payment_id = p.id
+                          AND account = 'allocated' AND amount < 0 OFFSET 0) e
+                    WHERE p.tenant_id = :tenant AND p.order_id = o.id),
+                   o.confirmed_at, o.created_at) END AS paid_at
+        FROM changed, LATERAL (
+            SELECT id, status, currency, total, is_reversed, confirmed_at, created_at FROM orders
+            WHERE tenant_id = :tenant AND id = changed.id AND NOT is_test OFFSET 0) o
+    ), order_figures AS (
+        SELECT id, confirmed_at AS at, 'orders_placed' AS metric, '' AS key, 1::bigint AS value
+        FROM sold WHERE confirmed_at IS NOT NULL
+        UNION ALL
+        SELECT id, paid_at, f.* FROM sold,
+            LATERAL (VALUES ('orders_paid', '', 1), ('sales', currency, total)) f
+        WHERE paid_at IS NOT NULL
+        UNION ALL
+        SELECT o.id, e.created_at, 'refunds', o.currency, e.amount FROM sold o,
+            LATERAL (SELECT id FROM payments
+                     WHERE tenant_id = :tenant AND order_id = o.id AND refunded > 0 OFFSET 0) p,
+            LATERAL (SELECT amount, created_at, account,
+                            bool_or(account = 'refunded') OVER (PARTITION BY posting_id) AS refund
+                     FROM ledger_entries WHERE tenant_id = :tenant AND payment_id = p.id) e
+        WHERE o.paid_at IS NOT NULL AND e.account = 'allocated' AND e.refund
+        UNION ALL
+        SELECT o.id, o.paid_at, f.metric, l.product_id::text, f.value FROM sold o,
+            LATERAL (SELECT product_id, quantity, unit_price FROM order_lines
+                     WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0) l,
+            LATERAL (VALUES ('product_units', l.quantity),
+                            ('product_sales', l.quantity * l.unit_price)) f (metric, value)
+        WHERE o.paid_at IS NOT NULL AND o.status <> 'refunded'
+    )
+"""  # noqa: S608 - constants
+
+_ACTIVITY = f"""
+    chats AS MATERIALIZED (
+        SELECT c.*, CAST(first_day AS timestamp) AT TIME ZONE :zone AS since
+        FROM changed, LATERAL (
+            SELECT id, customer_id, channel_id FROM conversations
+            WHERE tenant_id = :tenant AND id = changed.id OFFSET 0) c
+        WHERE c.channel_id NOT IN (SELECT id FROM channels WHERE tenant_id = :tenant AND is_test)
+    ), activity AS MATERIALIZED (
+        SELECT c.id, c.customer_id, a.*, CAST(a.at AT TIME ZONE :zone AS date) AS day
+        FROM chats c, LATERAL (
+            SELECT least(sent_at, received_at) AS at,
+                   CASE direction WHEN 'in' THEN 'customer' ELSE 'staff' END AS kind,
+                   '' AS key, 0::bigint AS value
+            FROM messages WHERE tenant_id = :tenant AND conversation_id = c.id
+              AND received_at >= c.since AND kind = 'message'
+            UNION ALL
+            SELECT created_at, kind, '', 0 FROM sends
+            WHERE tenant_id = :tenant AND conversation_id = c.id AND kind IN ('ai', 'staff')
+            UNION ALL
+            SELECT occurred_at, CASE name WHEN 'conversation.handed_over' THEN 'hand_overs'
+                                          ELSE 'taken_over' END, body ->> 'reason', 1
+            FROM domain_events WHERE conversation_key = c.id::text AND {ACTIVITY}
+              AND name IN ('conversation.handed_over', 'conversation.taken_over')
+            UNION ALL
+            SELECT s.* FROM turns t, LATERAL (
+                SELECT created_at,
+                       CASE kind WHEN 'model' THEN 'ai_cost' ELSE 'missed_searches' END,
+                       body #>> '{{request,args,query}}',
+                       CASE kind WHEN 'model' THEN (body ->> 'cost_nanos')::bigint ELSE 1 END
+                FROM turn_steps WHERE tenant_id = :tenant AND turn_id = t.id
+                  AND (kind = 'model' OR kind = 'tool' AND name = 'search_products'
+                       AND strpos(result, '"products":[]') > 0) OFFSET 0) s
+            WHERE t.conversation_id = c.id AND t.started_at >= c.since - interval '1 day'
+            OFFSET 0) a
+        WHERE a.at >= c.since
+    )
+"""  # noqa: S608 - constants
+
+_RESPONSE_LIMITS = ", ".join(map(str, RESPONSE_LIMITS_SECONDS))
+_CHATS = f"""
+    chat_days AS (
+        SELECT id, customer_id, day, min(at) FILTER (WHERE kind = 'customer') AS asked_at,
+               bool_or(kind IN ('staff', 'hand_overs', 'taken_over')) AS needed_staff
+        FROM activity GROUP BY id, customer_id, day HAVING bool_or(kind = 'customer')
+    ), exchange AS (
+        SELECT *, max(at) FILTER (WHERE kind = 'customer')
+                      OVER (PARTITION BY id ORDER BY at) AS asked_at
+        FROM (SELECT id, customer_id, asked_at AS at, 'customer' AS kind, needed_staff
+              FROM chat_days
+              UNION ALL
+              SELECT id, customer_id, at, kind, false FROM activity WHERE kind IN ('ai', 'staff')
+        ) events
+    ), answered AS (
+        SELECT id, customer_id, asked_at, CAST(asked_at AT TIME ZONE :zone AS date) AS day,
+               bool_or(needed_staff) AS needed_staff,
+               (array_agg(kind ORDER BY at) FILTER (WHERE kind <> 'customer'))[1] AS responder,
+               round(extract(epoch FROM min(at) FILTER (WHERE kind <> 'customer') - asked_at)
+                     * 1000)::bigint AS milliseconds
+        FROM exchange WHERE at < asked_at + interval '7 days' GROUP BY id, customer_id, asked_at
+    ), chat_figures AS (
+        SELECT a.id, a.asked_at AS at, f.metric, f.key, f.value FROM answered a, LATERAL (
+            SELECT count(*) > 0 AS started,
+                   bool_or(o.confirmed_at IS NOT NULL AND is_of_day) AS placed,
+                   bool_or({_IS_PAID} AND NOT o.is_reversed AND is_of_day) AS paid
+            FROM orders o, LATERAL (SELECT a.day = CAST(
+                coalesce(o.confirmed_at, o.created_at) AT TIME ZONE :zone AS date) AS is_of_day) d
+            WHERE o.tenant_id = :tenant AND o.customer_id = a.customer_id AND NOT o.is_test
+              AND o.created_at < a.asked_at + interval '25 hours'
+              AND (is_of_day OR a.day = CAST(o.created_at AT TIME ZONE :zone AS date))
+        ) o, LATERAL (VALUES
+            ('funnel', 'chats', 1::bigint),
+            ('funnel', 'started', o.started::int),
+            ('funnel', 'placed', o.placed::int),
+            ('funnel', 'paid', o.paid::int),
+            ('outcomes', CASE WHEN a.needed_staff OR a.responder = 'staff' THEN 'staff'
+                              ELSE coalesce(a.responder, 'unanswered') END, 1),
+            ('response_time', a.responder, a.milliseconds),
+            ('responses', a.responder || ' '
+                || width_bucket(a.milliseconds / 1000.0, ARRAY[{_RESPONSE_LIMITS}]::numeric[]),
+             (a.milliseconds IS NOT NULL)::int)
+        ) f (metric, key, value)
+        UNION ALL
+        SELECT id, at, kind,
+               left(lower(btrim(regexp_replace(coalesce(key, ''), '\\s+', ' ', 'g'))), 100), value
+        FROM activity WHERE kind IN ('hand_overs', 'ai_cost', 'missed_searches')
+    )
+"""  # noqa: S608 - constants
+
+FACTS: Final = f"""
+    {_ORDERS}, {_ACTIVITY}, {_CHATS}, facts AS (
+        SELECT id, day, jsonb_agg(jsonb_build_array(metric, key, value)) AS figures FROM (
+            SELECT id, CAST(at AT TIME ZONE :zone AS date) AS day, metric, key, sum(value) AS value
+            FROM (TABLE order_figures UNION ALL TABLE chat_figures) figures
+            WHERE value <> 0 AND (metric, key) <> ('missed_searches', '') GROUP BY 1, 2, 3, 4
+        ) summed GROUP BY id, day
+    )
+"""  # noqa: S608 - constants
+"""Common table expressions that follow `CHANGED` and end in ``facts (id, day, figures)``."""

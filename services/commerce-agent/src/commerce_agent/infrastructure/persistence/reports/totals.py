@@ -1,0 +1,164 @@
+"""SQL report totals: refreshed from what changed, and read at a cost that volume does not raise."""
+
+import time
+from collections.abc import Sequence
+from datetime import date, timedelta
+from typing import Final
+
+from sqlalchemy import select, text
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.application.ports.report_totals import DayTotal, Metric
+from commerce_agent.domain.value_objects.period import Period, next_month
+from commerce_agent.infrastructure.persistence.reports.facts import CHANGED, FACTS
+from commerce_agent.infrastructure.persistence.reports.tables import report_totals
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+
+_CHANGES_PER_BATCH: Final = 2000
+
+_HAS_CHANGES = text("SELECT EXISTS (SELECT FROM report_changes WHERE tenant_id = :tenant)")
+# The lock lets one refresh run per shop. Plans are made for each batch, because a plan that was
+# cached while the shop was empty would scan all of it.
+_BEGIN = text(
+    """
+    SELECT pg_advisory_xact_lock(hashtextextended('reports ' || CAST(:tenant AS uuid), 0)),
+           set_config('jit', 'off', true), set_config('enable_seqscan', 'off', true),
+           set_config('plan_cache_mode', 'force_custom_plan', true)
+    """
+)
+_TAKE_CHANGES = text(
+    """
+    WITH taken AS (
+        DELETE FROM report_changes WHERE tenant_id = :tenant AND subject_id <= (
+            SELECT subject_id FROM (SELECT subject_id FROM report_changes WHERE tenant_id = :tenant
+                                    ORDER BY subject_id LIMIT :limit) batch
+            ORDER BY subject_id DESC LIMIT 1)
+        RETURNING subject_id, since
+    )
+    SELECT array_agg(subject_id) AS ids, array_agg(since) AS since,
+           (SELECT count(*) FROM taken) AS taken,
+           (SELECT timezone FROM tenants WHERE id = :tenant) AS zone
+    FROM (SELECT subject_id, min(since) AS since FROM taken GROUP BY subject_id) subjects
+    """
+)
+_ADD_TO_TOTALS = """
+    INSERT INTO report_totals AS t (tenant_id, metric, span, day, key, value)
+    SELECT :tenant, figure ->> 0, s.span, s.day, figure ->> 1, {sign} sum((figure ->> 2)::bigint)
+    FROM {facts} f, jsonb_array_elements(f.figures) AS figure,
+         LATERAL (VALUES ('day', f.day),
+                         ('month', date_trunc('month', f.day::timestamp)::date)) s (span, day)
+    GROUP BY 2, 3, 4, 5
+    ON CONFLICT (tenant_id, metric, span, day, key) DO UPDATE SET value = t.value + excluded.value
+"""
+_SUBTRACT_OLD_FACTS = text(
+    f"""
+    WITH {CHANGED}, old AS (
+        DELETE FROM report_facts WHERE ctid = ANY(ARRAY(
+            SELECT f.ctid FROM changed, LATERAL (
+                SELECT ctid FROM report_facts WHERE tenant_id = :tenant
+                  AND subject_id = changed.id AND day >= changed.first_day OFFSET 0) f))
+        RETURNING day, figures
+    ) {_ADD_TO_TOTALS.format(facts="old", sign="-")}
+    """  # noqa: S608 - constants
+)
+_ADD_NEW_FACTS = text(
+    f"""
+    WITH {CHANGED}, {FACTS}, new AS (
+        INSERT INTO report_facts (tenant_id, subject_id, day, figures)
+        SELECT :tenant, id, day, figures FROM facts RETURNING day, figures
+    ) {_ADD_TO_TOTALS.format(facts="new", sign="")}
+    """  # noqa: S608 - constants
+)
+_DELETE_EMPTY_TOTALS = text("DELETE FROM report_totals WHERE tenant_id = :tenant AND value = 0")
+_BY_KEY = text(
+    """
+    SELECT key, sum(value)::bigint AS value
+    FROM (VALUES ('day', CAST(:first AS date), CAST(:months_from AS date)),
+                 ('month', :months_from, :months_until),
+                 ('day', :months_until, :until)) part (span, first_day, until), LATERAL (
+        SELECT key, value FROM report_totals
+        WHERE tenant_id = :tenant AND metric = :metric AND span = part.span
+          AND day >= part.first_day AND day < part.until OFFSET 0) t
+    WHERE CAST(:keys AS text[]) IS NULL OR key = ANY(:keys)
+    GROUP BY key ORDER BY value DESC, key LIMIT :limit
+    """
+)
+
+
+class SqlReportTotals:
+    """SQL implementation of `ReportTotals`."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def refresh(self, tenant_id: TenantId, *, seconds: float) -> bool:
+        deadline = time.monotonic() + seconds
+        while True:
+            async with Transaction(self._database, tenant_id) as tx:
+                taken = await _refresh_batch(tx.connection, tenant_id)
+                await tx.commit()
+            if taken < _CHANGES_PER_BATCH:
+                return True
+            if time.monotonic() >= deadline:
+                return False
+
+    async def by_day(
+        self, tenant_id: TenantId, metrics: Sequence[Metric], period: Period
+    ) -> Sequence[DayTotal]:
+        columns = report_totals.c
+        query = select(columns.day, columns.metric, columns.key, columns.value).where(
+            columns.tenant_id == tenant_id,
+            columns.metric.in_(metrics),
+            columns.span == "day",
+            columns.day.between(period.first, period.last),
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            return [DayTotal(*row) for row in await tx.connection.execute(query)]
+
+    async def by_key(
+        self,
+        tenant_id: TenantId,
+        metric: Metric,
+        period: Period,
+        *,
+        limit: int,
+        keys: Sequence[str] | None = None,
+    ) -> dict[str, int]:
+        until = period.last + timedelta(days=1)
+        months_from, months_until = _whole_months(period.first, until)
+        values = {
+            "tenant": tenant_id,
+            "metric": metric,
+            "first": period.first,
+            "months_from": months_from,
+            "months_until": months_until,
+            "until": until,
+            "keys": keys,
+            "limit": limit,
+        }
+        async with Transaction(self._database, tenant_id) as tx:
+            return {row.key: row.value for row in await tx.connection.execute(_BY_KEY, values)}
+
+
+async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> int:
+    """Replace the facts of some changed subjects, and return the number of changes taken."""
+    tenant = {"tenant": tenant_id}
+    if not await connection.scalar(_HAS_CHANGES, tenant):
+        return 0
+    await connection.execute(_BEGIN, tenant)
+    batch = (await connection.execute(_TAKE_CHANGES, tenant | {"limit": _CHANGES_PER_BATCH})).one()
+    if batch.ids:
+        values = tenant | batch._asdict()
+        await connection.execute(_SUBTRACT_OLD_FACTS, values)
+        await connection.execute(_ADD_NEW_FACTS, values)
+        await connection.execute(_DELETE_EMPTY_TOTALS, tenant)
+    return int(batch.taken)
+
+
+def _whole_months(first: date, until: date) -> tuple[date, date]:
+    """Return the range of the whole months within a range of days; it may be empty."""
+    start = first if first.day == 1 else next_month(first)
+    end = until.replace(day=1)
+    return (start, end) if start < end else (until, until)

@@ -1,0 +1,125 @@
+"""Routes for a shop's reports, as JSON or as a spreadsheet."""
+
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Depends, Query, Request
+from fastapi.responses import StreamingResponse
+
+from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.services.reports import figures
+from commerce_agent.application.services.reports.report_service import Reports, ReportService
+from commerce_agent.domain.value_objects.period import Interval
+from gateway.crm.dependencies import PathTenant, get_container
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.reports import RankingResponse, SeriesResponse
+from shared.kernel.ids import TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/reports", tags=["reports"], route_class=ApiRoute
+)
+
+
+@dataclass(frozen=True, slots=True)
+class ReportKind:
+    read: Callable[[Reports], Awaitable[figures.Ranking[Any]]]
+    row: type[Any]
+    description: str
+    is_series: bool = True
+
+
+REPORTS: Final = {
+    "sales": ReportKind(
+        Reports.sales, figures.SalesRow, "Get revenue, net of refunds, and orders over time."
+    ),
+    "funnel": ReportKind(
+        Reports.funnel,
+        figures.FunnelRow,
+        "Get how many chats led to a started, placed and paid order.",
+    ),
+    "ai-share": ReportKind(
+        Reports.ai_share, figures.AiShareRow, "Get the share of chats that the AI solved alone."
+    ),
+    "response-times": ReportKind(
+        Reports.response_times, figures.ResponseTimeRow, "Get the time to a chat's first response."
+    ),
+    "ai-cost": ReportKind(
+        Reports.ai_cost, figures.AiCostRow, "Get the cost of the AI's replies, and per paid order."
+    ),
+    "top-products": ReportKind(
+        Reports.top_products, figures.TopProductRow, "List products by units sold.", is_series=False
+    ),
+    "hand-overs": ReportKind(
+        Reports.hand_overs,
+        figures.HandOverRow,
+        "List the reasons for which the AI handed chats over to staff.",
+        is_series=False,
+    ),
+    "missed-searches": ReportKind(
+        Reports.missed_searches,
+        figures.MissedSearchRow,
+        "List what the AI searched the catalogue for without a result.",
+        is_series=False,
+    ),
+}
+"""The reports by the name in their URL."""
+
+
+async def download(
+    service: ReportService, reports: Reports, name: str, form: SheetFormat
+) -> StreamingResponse:
+    """Return a report as a file."""
+    kind, period = REPORTS[name], reports.period
+    file_name = f"{name}-{period.first}-{period.last}.{form}"
+    return StreamingResponse(
+        service.export((await kind.read(reports)).rows, kind.row, form),
+        media_type=form.media_type,
+        headers={"content-disposition": f'attachment; filename="{file_name}"'},
+    )
+
+
+def _add_route(name: str, kind: ReportKind) -> None:
+    schema: Any = SeriesResponse if kind.is_series else RankingResponse
+
+    @router.get(
+        f"/{name}",
+        name=f"report_{name.replace('-', '_')}",
+        description=kind.description,
+        response_model=schema[kind.row],
+    )
+    async def get_report(
+        request: Request,
+        tenant: Annotated[TenantId, Depends(PathTenant(Scope.REPORTS_READ))],
+        first: Annotated[
+            date | None,
+            Query(alias="from", description="The first day; by default 29 days before `to`."),
+        ] = None,
+        last: Annotated[
+            date | None,
+            Query(alias="to", description="The last day; by default today in the shop's zone."),
+        ] = None,
+        interval: Annotated[Interval, Query(description="For reports over time.")] = Interval.DAY,
+        limit: Annotated[int, Query(ge=1, le=200, description="For rankings.")] = 10,
+        format: Annotated[SheetFormat | None, Query(description="Download the rows.")] = None,
+    ) -> Any:
+        service = get_container(request).reports
+        reports = await service.open(tenant, first, last, interval=interval, limit=limit)
+        if format is not None:
+            return await download(service, reports, name, format)
+        report = await kind.read(reports)
+        return {
+            "first": reports.period.first,
+            "last": reports.period.last,
+            "timezone": reports.shop.timezone,
+            "is_complete": reports.is_complete,
+            "interval": interval,
+            "total": report.total if isinstance(report, figures.Series) else None,
+            "data": report.rows,
+        }
+
+
+for _name, _kind in REPORTS.items():
+    _add_route(_name, _kind)
