@@ -88,7 +88,7 @@ def print_report(report: ImportReport, console: Console) -> None:
 def report_as_json(report: ImportReport) -> dict[str, Any]:
     """The report with the fields that the REST API returns."""
     fields = asdict(report) | {"rows": report.rows}
-    del fields["expected"]
+    del fields["expected"], fields["sample"]
     return fields
 
 

@@ -31,6 +31,7 @@ CHANNEL_SWEEP_INTERVAL: Final = timedelta(minutes=4)
 """Short enough that messages missed in an outage are found within five minutes of its end."""
 EVENT_SWEEP_INTERVAL: Final = timedelta(seconds=2)
 """Webhook endpoints receive new events within a few seconds."""
+IMPORT_SWEEP_INTERVAL: Final = timedelta(hours=1)
 REPORT_SWEEP_INTERVAL: Final = timedelta(seconds=15)
 RECONCILIATION_SWEEP_INTERVAL: Final = timedelta(minutes=15)
 
@@ -73,6 +74,7 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
         group.create_task(
             _repeat(sweeper.refresh_reports, REPORT_SWEEP_INTERVAL, stop, routine=True)
         )
+        group.create_task(_repeat(sweeper.delete_old_imports, IMPORT_SWEEP_INTERVAL, stop))
         group.create_task(_repeat(sweeper.look_after_channels, CHANNEL_SWEEP_INTERVAL, stop))
         group.create_task(_repeat(sweeper.reconcile_payments, RECONCILIATION_SWEEP_INTERVAL, stop))
 

@@ -11,6 +11,7 @@ from commerce_agent.application.ports.webhook_secrets import WebhookSecrets
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.queries.customer_timeline import CustomerTimeline
 from commerce_agent.application.queries.helpdesk_queries import HelpdeskQueries
 from commerce_agent.application.queries.inbox_queries import InboxQueries
 from commerce_agent.application.queries.knowledge_queries import KnowledgeQueries
@@ -30,6 +31,7 @@ from commerce_agent.application.services.conversations.inbox_service import Inbo
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
+from commerce_agent.application.services.imports.wizard import ImportWizard
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.label_service import LabelService
@@ -197,6 +199,8 @@ class CommerceServices:
     payment_probe: PaymentAccountProbe
     sandbox_page: SandboxPage
     reports: ReportService = added_service()
+    customer_timeline: CustomerTimeline = added_service()
+    import_wizard: ImportWizard = added_service()
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -17,6 +17,7 @@ from sqlalchemy.ext.asyncio import create_async_engine
 
 from commerce_agent.infrastructure.persistence import tables as commerce_tables
 from commerce_agent.infrastructure.persistence.helpdesk import tables as desk_tables
+from commerce_agent.infrastructure.persistence.imports import tables as import_tables
 from commerce_agent.infrastructure.persistence.knowledge import tables as knowledge_tables
 from commerce_agent.infrastructure.persistence.orders import tables as order_tables
 from commerce_agent.infrastructure.persistence.payments import sandbox_tables
@@ -42,6 +43,7 @@ CONTEXTS = (
     member_tables,
     order_tables,
     report_tables,
+    import_tables,
     payment_tables,
     sandbox_tables,
     ticket_tables,

@@ -118,7 +118,7 @@ class PathTenant:
 
     def __init__(self, scope: Scope) -> None:
         self._scope = scope
-        self.opens = (scope,)
+        self.opens = (scope, Scope.PRODUCTS_WRITE) if scope is Scope.STOCK_WRITE else (scope,)
 
     async def __call__(self, tenant_id: str, request: Request) -> TenantId:
         caller = await current_caller(request)

@@ -6,7 +6,9 @@ from functools import partial
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
+from commerce_agent.application.services.imports.options import ListKind
 from commerce_agent.application.services.imports.runner import SheetImport
+from commerce_agent.application.services.imports.wizard import ImportWizard
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
@@ -19,6 +21,8 @@ from commerce_agent.infrastructure.payment.sandbox_client import notification
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
+from commerce_agent.infrastructure.persistence.customers.timeline import SqlCustomerTimeline
+from commerce_agent.infrastructure.persistence.imports.store import SqlImportStore
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
@@ -42,6 +46,13 @@ def build_commerce(resources: Resources) -> CommerceServices:
     product_service = ProductService(uow, utc_now)
     files = SpreadsheetFiles()
     sheets = SheetImport(uow, SqlUnitOfWork.joining)
+    catalogue_sheets = CatalogueSheets(files, sheets, products, utc_now)
+    customer_sheets = CustomerSheets(files, sheets, customers, utc_now)
+    wizard = ImportWizard(
+        SqlImportStore(database),
+        {ListKind.PRODUCTS: catalogue_sheets, ListKind.CUSTOMERS: customer_sheets},
+    )
+    database.on_close(wizard.close)
     checks = PaymentStatusSync(uow, resources.gateways)
     return CommerceServices(
         tenants=TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now),
@@ -50,12 +61,14 @@ def build_commerce(resources: Resources) -> CommerceServices:
         product_queries=products,
         catalogue_search=SqlCatalogueSearch(database),
         pictures=ProductImageService(resources.media, product_service),
-        catalogue_sheets=CatalogueSheets(files, sheets, products, utc_now),
+        catalogue_sheets=catalogue_sheets,
         customer_queries=customers,
         reports=ReportService(
             SqlReportTotals(database), SqlTenantQueries(database), products, files, utc_now
         ),
-        customer_sheets=CustomerSheets(files, sheets, customers, utc_now),
+        customer_sheets=customer_sheets,
+        customer_timeline=SqlCustomerTimeline(database),
+        import_wizard=wizard,
         orders=OrderService(uow, checks),
         order_queries=SqlOrderQueries(database),
         payments=PaymentService(uow, resources.gateways, checks, random.Random()),

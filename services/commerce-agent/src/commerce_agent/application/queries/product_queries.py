@@ -60,6 +60,15 @@ class ProductQueries(Protocol):
         cursor: str | None = None,
         category: str | None = None,
         active: bool | None = None,
+        search: str | None = None,
+        sold_out: bool = False,
+        by_name: bool = False,
     ) -> Page[ProductRow]:
-        """List products, oldest first. Raises `BadCursor`, `BadLimit`."""
+        """List products, oldest first or by name.
+
+        Each word of ``search`` must be part of the name or category, or of a variant's name or SKU.
+        ``sold_out`` selects the products with a variant that is on sale but out of stock.
+
+        Raises `BadCursor`, `BadLimit`.
+        """
         ...

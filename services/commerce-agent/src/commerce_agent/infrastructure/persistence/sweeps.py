@@ -9,6 +9,7 @@ from uuid import UUID
 
 from sqlalchemy import Row, TextClause, text
 
+from commerce_agent.application.ports.import_store import LIFETIME as IMPORT_LIFETIME
 from commerce_agent.application.tasks.backfill import repair_task
 from commerce_agent.application.tasks.conversations import timer_task
 from commerce_agent.application.tasks.orders import expiry_task
@@ -16,6 +17,7 @@ from commerce_agent.application.tasks.payments import check_task, reconcile_task
 from commerce_agent.application.tasks.tickets import clock_task
 from commerce_agent.application.tasks.turns import turn_task
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
+from commerce_agent.infrastructure.persistence.imports.store import SqlImportStore
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
@@ -149,6 +151,10 @@ _JOBS = text(
     """
 )
 _SHOPS_WITH_REPORT_CHANGES = text("SELECT DISTINCT tenant_id FROM report_changes")
+_SHOPS_WITH_OLD_IMPORTS = text(
+    "SELECT DISTINCT tenant_id FROM import_runs"
+    " WHERE updated_at < platform_now() - CAST(:lifetime AS interval)"
+).bindparams(lifetime=IMPORT_LIFETIME)
 _CHANNELS = text(
     "SELECT c.tenant_id, c.id FROM channels c JOIN tenants t ON t.id = c.tenant_id"
     " WHERE c.kind = 'waha' AND c.active AND t.status = 'active' ORDER BY c.tenant_id, c.id"
@@ -234,6 +240,13 @@ class SqlSweeper:
         found = await self._find(_SHOPS_WITH_REPORT_CHANGES)
         for row in found:
             await SqlReportTotals(self._database).refresh(row.tenant_id, seconds=5)
+        return len(found)
+
+    async def delete_old_imports(self) -> int:
+        """Delete the import wizard's expired files and reports. Return the number of shops."""
+        found = await self._find(_SHOPS_WITH_OLD_IMPORTS)
+        for row in found:
+            await SqlImportStore(self._database).delete_expired(row.tenant_id)
         return len(found)
 
     async def _find(self, query: TextClause) -> Sequence[Row[Any]]:

@@ -6,6 +6,7 @@ from typing import Literal
 
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.product import (
+    BadProduct,
     Product,
     ProductDraft,
     SkuTaken,
@@ -198,6 +199,26 @@ class ProductService:
     ) -> Product:
         """Set a variant's stock on hand, including reserved units."""
         return await self.update_variant(tenant_id, product_id, variant_id, on_hand=on_hand)
+
+    async def set_available(
+        self, tenant_id: TenantId, product_id: ProductId, variant_id: VariantId | None, units: int
+    ) -> Product:
+        """Set the units that can still be sold, of one variant or of all. Zero means sold out.
+
+        Units that orders have reserved stay reserved.
+
+        Raises:
+            ProductNotFound, VariantNotFound, BadProduct: nothing is changed.
+        """
+        if units < 0:
+            raise BadProduct("stock must not be negative")
+        async with self.uow(tenant_id) as uow:
+            product = await uow.products.get(product_id)
+            chosen = product.variants if variant_id is None else [product.variant(variant_id)]
+            for variant in chosen:
+                product.set_stock(variant.id, variant.reserved + units, at=self.now())
+            await uow.commit()
+        return product
 
 
 async def _get_at_version(uow: UnitOfWork, product_id: ProductId, expected: int | None) -> Product:

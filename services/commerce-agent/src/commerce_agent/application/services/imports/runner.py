@@ -16,6 +16,7 @@ from shared.persistence.unit_of_work import Transaction
 
 ROWS_PER_BATCH: Final = 200
 """Rows per transaction: few enough that orders barely wait for the stock locks."""
+SAMPLE_ROWS: Final = 5
 MAX_REPORTED_ERRORS: Final = 1000
 """Errors beyond this number are only counted."""
 
@@ -43,6 +44,8 @@ class ImportReport(FileReport):
     failed: int = 0
     faults: list[RowError] = field(default_factory=list)
     """The first `MAX_REPORTED_ERRORS` errors, in file order."""
+    sample: list[dict[str, str]] = field(default_factory=list, compare=False)
+    """In a dry run, the first valid rows as they were read."""
 
     @property
     def rows(self) -> int:
@@ -147,7 +150,10 @@ class SheetImport:
         rows = sheet.rows()
         while batch := await _next_batch(rows):
             async with self.uow(tenant_id) as uow:
-                report.add(await writer.take(uow, batch, lock=False))
+                outcomes = await writer.take(uow, batch, lock=False)
+            report.add(outcomes)
+            valid = (row for row in batch if isinstance(outcomes.get(row.number), RowOutcome))
+            report.sample += map(_as_text, islice(valid, SAMPLE_ROWS - len(report.sample)))
             show(report)
         return report
 
@@ -172,6 +178,10 @@ class SheetImport:
                 show(report)
             await outer.commit()
         return report
+
+
+def _as_text(row: SheetRow) -> dict[str, str]:
+    return {name: str(cell)[:200] for name, cell in row.cells.items()}
 
 
 async def _next_batch(rows: Iterator[SheetRow]) -> Sequence[SheetRow]:

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, or_, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.page import (
@@ -53,31 +53,62 @@ class SqlProductQueries:
         cursor: str | None = None,
         category: str | None = None,
         active: bool | None = None,
+        search: str | None = None,
+        sold_out: bool = False,
+        by_name: bool = False,
     ) -> Page[ProductRow]:
         limit = validate_limit(limit)
         which = []
         if cursor is not None:
-            which.append(products.c.id > decode_cursor(cursor, id=UUID)["id"])
+            which.append(_after(decode_cursor(cursor, id=UUID)["id"], by_name=by_name))
+        which += map(_contains, (search or "").replace("\0", "").split())
+        if sold_out:
+            which.append(_has_variant(variants.c.active, variants.c.on_hand <= variants.c.reserved))
         if category is not None:
             which.append(products.c.category == category)
         if active is not None:
             which.append(products.c.active.is_(active))
-        rows = await self._select(tenant_id, *which, limit=limit + 1)
+        rows = await self._select(tenant_id, *which, limit=limit + 1, by_name=by_name)
         return page_of(rows, limit, lambda row: encode_cursor(id=row.id))
 
     async def _select(
-        self, tenant_id: TenantId, *which: ColumnElement[bool], limit: int | None = None
+        self,
+        tenant_id: TenantId,
+        *which: ColumnElement[bool],
+        limit: int | None = None,
+        by_name: bool = False,
     ) -> Sequence[ProductRow]:
         query = (
             select(*PRODUCT_COLUMNS)
             .where(products.c.tenant_id == tenant_id, *which)
-            .order_by(products.c.id)
+            .order_by(*((products.c.name,) if by_name else ()), products.c.id)
             .limit(limit)
         )
         async with Transaction(self._database, tenant_id) as tx:
             rows = (await tx.connection.execute(query)).mappings().all()
             by_product = await variants_of(tx.connection, tenant_id, [row["id"] for row in rows])
         return [to_product_row(row, by_product[row["id"]]) for row in rows]
+
+
+def _after(last_id: UUID, *, by_name: bool) -> ColumnElement[bool]:
+    if not by_name:
+        return products.c.id > last_id
+    last = products.alias()
+    name = select(last.c.name).where(last.c.id == last_id).scalar_subquery()
+    return (products.c.name >= name) & ((products.c.name > name) | (products.c.id > last_id))
+
+
+def _contains(word: str) -> ColumnElement[bool]:
+    def has_word(*columns: ColumnElement[str]) -> ColumnElement[bool]:
+        return or_(*(column.icontains(word, autoescape=True) for column in columns))
+
+    return has_word(products.c.name, products.c.category) | _has_variant(
+        has_word(variants.c.sku, variants.c.name)
+    )
+
+
+def _has_variant(*which: ColumnElement[bool]) -> ColumnElement[bool]:
+    return products.c.id.in_(select(variants.c.product_id).where(*which))
 
 
 async def variants_of(

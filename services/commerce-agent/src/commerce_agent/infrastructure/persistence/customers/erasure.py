@@ -75,6 +75,7 @@ _DELETE_ROWS: Final = tuple(
         ("queue_messages", "key = ANY(:keys)"),
         ("dead_letters", "key = ANY(:keys)"),
         ("conversations", "id = ANY(:conversations)"),
+        ("import_runs", "kind = 'customers'"),  # any uploaded contact list may name them
         ("simulator_messages", "address = ANY(:addresses)"),
         ("simulator_customers", "address = ANY(:addresses)"),
         ("customer_aliases", "customer_id = :customer"),

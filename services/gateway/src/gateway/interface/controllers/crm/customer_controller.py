@@ -2,12 +2,19 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query, Response
+from fastapi import APIRouter, Depends, Query, Request, Response
 
 from commerce_agent.application.queries.customer_queries import CustomerRow
+from commerce_agent.application.queries.customer_timeline import TimelineEntry, TimelineKind
 from commerce_agent.domain.value_objects.ids import CustomerId
-from gateway.crm.dependencies import CustomerList, Customers, PathTenant
-from gateway.domain.entities.api_key import Scope
+from gateway.crm.dependencies import (
+    CurrentCaller,
+    CustomerList,
+    Customers,
+    PathTenant,
+    get_container,
+)
+from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
@@ -77,6 +84,40 @@ async def get_customer(
     customer = await customers.get(tenant, customer_id)
     set_etag(response, customer.version)
     return customer
+
+
+@router.get("/{customer_id}/timeline")
+async def get_customer_timeline(
+    customer_id: CustomerId,
+    request: Request,
+    tenant: Reader,
+    caller: CurrentCaller,
+    customers: CustomerList,
+    limit: Limit = 50,
+    cursor: Cursor = None,
+) -> PageOf[TimelineEntry]:
+    """List a customer's chats, orders, payments, refunds and tickets, newest first.
+
+    Each kind is included only if the caller has the scope to read it.
+    """
+    await customers.get(tenant, customer_id)
+    page = await get_container(request).customer_timeline.list(
+        tenant,
+        customer_id,
+        kinds=timeline_kinds(caller),
+        viewer=caller.viewer,
+        limit=limit,
+        cursor=cursor,
+    )
+    return page_of(page, lambda entry: entry)
+
+
+def timeline_kinds(caller: Caller) -> frozenset[TimelineKind]:
+    """Return the kinds of timeline entries that the caller may read."""
+    scopes = {TimelineKind.CHAT: Scope.CONVERSATIONS_READ, TimelineKind.TICKET: Scope.TICKETS_READ}
+    return frozenset(
+        kind for kind in TimelineKind if caller.may(scopes.get(kind, Scope.ORDERS_READ))
+    )
 
 
 @router.patch("/{customer_id}", response_model=CustomerResponse, responses=errors(409, 412))

@@ -9,7 +9,14 @@ from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.application.services.product_images import IMAGE_TYPES
-from gateway.crm.dependencies import Catalogue, PathTenant, ProductImages, Products, Search
+from gateway.crm.dependencies import (
+    Catalogue,
+    CurrentCaller,
+    PathTenant,
+    ProductImages,
+    Products,
+    Search,
+)
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -39,6 +46,7 @@ router = APIRouter(
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_WRITE))]
+StockWriter = Annotated[TenantId, Depends(PathTenant(Scope.STOCK_WRITE))]
 ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
@@ -65,10 +73,20 @@ async def list_products(
     cursor: Cursor = None,
     category: Annotated[str | None, Query(max_length=100)] = None,
     active: bool | None = None,
+    search: Annotated[
+        str | None, Query(max_length=100, description="Parts of a name, category or SKU.")
+    ] = None,
+    sold_out: Annotated[bool, Query(description="Only those with a sold-out variant.")] = False,
 ) -> PageOf[ProductResponse]:
     """List products in order of creation, including inactive ones."""
     page = await catalogue.list(
-        tenant, limit=limit, cursor=cursor, category=category, active=active
+        tenant,
+        limit=limit,
+        cursor=cursor,
+        category=category,
+        active=active,
+        search=search,
+        sold_out=sold_out,
     )
     return page_of(page, ProductResponse.model_validate)
 
@@ -134,6 +152,20 @@ async def add_product_image(
     return product
 
 
+@router.post("/{product_id}/sold-out", response_model=ProductResponse, responses=errors(409))
+async def mark_sold_out(
+    product_id: ProductId,
+    tenant: StockWriter,
+    products: Products,
+    response: Response,
+    variant_id: Annotated[VariantId | None, Query(description="By default all variants.")] = None,
+) -> Product:
+    """Mark a product as sold out. Units that orders have reserved stay reserved."""
+    product = await products.set_available(tenant, product_id, variant_id, 0)
+    set_etag(response, product.version)
+    return product
+
+
 @router.post(
     "/{product_id}/variants",
     status_code=201,
@@ -165,17 +197,21 @@ async def update_variant(
     product_id: ProductId,
     variant_id: VariantId,
     body: VariantUpdate,
-    tenant: Writer,
+    tenant: StockWriter,
+    caller: CurrentCaller,
     products: Products,
     expected: ExpectedVersion,
     response: Response,
 ) -> Product:
     """Update a variant's price, stock on hand, name, attributes or active state.
 
+    The scope `stock:write` allows only `on_hand`; anything else needs `products:write`.
     Returns 409 `stock_below_reserved` if the stock would fall below what orders have reserved, and
     422 `currency_mismatch` if the price is not in the shop's currency.
     """
     changes = body.changes()
+    if changes.keys() - {"on_hand"}:
+        caller.require(Scope.PRODUCTS_WRITE)
     if body.price is not None:
         current = (await products.get(tenant, product_id)).variant(variant_id).price
         changes["price"] = Money(body.price.amount, body.price.currency or current.currency)

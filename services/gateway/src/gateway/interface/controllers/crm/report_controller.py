@@ -38,7 +38,7 @@ REPORTS: Final = {
     "funnel": ReportKind(
         Reports.funnel,
         figures.FunnelRow,
-        "Get how many chats led to a started, placed and paid order.",
+        "Get the funnel from chat to paid order.",
     ),
     "ai-share": ReportKind(
         Reports.ai_share, figures.AiShareRow, "Get the share of chats that the AI solved alone."

@@ -5,10 +5,12 @@ Everything that exists is noted as changed, so the first refresh fills in the hi
 Runs as the owner on PostgreSQL 15 to 18 with core features only.
 """
 
+# ruff: noqa: S608 - only constants are put into the SQL
+
 from alembic import op
 
-revision = "0045"
-down_revision = "0044"
+revision = "0047"
+down_revision = "0046"
 
 TENANT = "nullif(current_setting('app.tenant', true), '')::uuid"
 TABLES = {

@@ -1,0 +1,74 @@
+"""Port for uploaded files that are previewed and imported in the background."""
+
+from dataclasses import dataclass, field
+from datetime import timedelta
+from enum import StrEnum
+from typing import Any, Final, Protocol
+from uuid import UUID
+
+from commerce_agent.application.services.imports.options import ImportOptions, ListKind
+from commerce_agent.application.services.imports.runner import ImportReport
+from shared.kernel.errors import NotFound
+from shared.kernel.ids import TenantId
+
+LIFETIME: Final = timedelta(days=1)
+MAX_SILENCE: Final = timedelta(seconds=30)
+"""A run that saved no progress for this long has lost its process."""
+
+
+class ImportNotFound(NotFound):
+    code = "import_not_found"
+    message = "This import has expired. Upload the file again."
+
+
+class ImportState(StrEnum):
+    CHECKING = "checking"
+    PREVIEWED = "previewed"
+    IMPORTING = "importing"
+    DONE = "done"
+    FAILED = "failed"
+
+    @property
+    def is_running(self) -> bool:
+        return self in (ImportState.CHECKING, ImportState.IMPORTING)
+
+
+@dataclass(frozen=True, slots=True)
+class ImportFailure:
+    """The error that stopped a run as a whole."""
+
+    code: str
+    detail: str
+    data: dict[str, Any] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportRun:
+    """An uploaded file, and the progress or result of its latest pass."""
+
+    id: UUID
+    tenant_id: TenantId
+    kind: ListKind
+    file_name: str
+    state: ImportState
+    options: ImportOptions
+    report: ImportReport | None = None
+    failure: ImportFailure | None = None
+    attempt: int = 1
+    """Counts the passes. Only the latest may save its progress."""
+
+
+class ImportStore(Protocol):
+    async def add(self, run: ImportRun, file: bytes) -> None: ...
+
+    async def get(self, tenant_id: TenantId, run_id: UUID) -> ImportRun:
+        """Get a run; one that lost its process has failed. Raises `ImportNotFound`."""
+        ...
+
+    async def begin(self, run: ImportRun) -> bytes | None:
+        """Store the next attempt and return the file, or ``None`` if another began it first."""
+        ...
+
+    async def save(self, run: ImportRun) -> None:
+        """Store progress or a result. The file is deleted once the import is done."""
+        ...

@@ -1,0 +1,34 @@
+"""What real turns leave in the reports."""
+
+from datetime import date
+
+from commerce_agent.application.ports.report_totals import Metric
+from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
+from tests.integration.commerce_agent.agent.conftest import ask
+from tests.support.scripted_model import ScriptedModel, asks, says
+
+
+async def test_the_sweep_counts_empty_searches_and_hand_overs(open_shop):
+    model = ScriptedModel(
+        asks(("search_products", {"query": "Xylofon"})),
+        asks(("search_products", {"query": "kopi susu"})),
+        says("Maaf, belum ada."),
+        asks(("hand_over_to_human", {"reason": "Pesanan khusus", "summary": "Cari xylofon"})),
+    )
+    async with open_shop(model) as desk:
+        await ask(desk, "ada xylofon?")
+        await ask(desk, "tolong carikan ya")
+
+        assert await desk.container.sweeper.refresh_reports() == 1
+        assert await desk.container.sweeper.refresh_reports() == 0
+
+        totals, always = (
+            SqlReportTotals(desk.work.database),
+            Period(date(2020, 1, 1), date(2100, 1, 1)),
+        )
+        found = {
+            metric: await totals.by_key(desk.tenant, metric, always, limit=10)
+            for metric in (Metric.MISSED_SEARCHES, Metric.HAND_OVERS)
+        }
+    assert found == {"missed_searches": {"xylofon": 1}, "hand_overs": {"pesanan khusus": 1}}
