@@ -7,6 +7,7 @@ import asyncio
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
+from datetime import timedelta
 from io import BytesIO
 from typing import Final
 from uuid import UUID
@@ -94,7 +95,7 @@ class ImportWizard:
 
     def _require_capacity(self, tenant_id: TenantId) -> None:
         if list(self._running.values()).count(tenant_id) >= MAX_RUNS_PER_SHOP:
-            raise TooManyImports
+            raise TooManyImports(retry_after=timedelta(seconds=10))
 
     def _start(self, run: ImportRun, file: bytes) -> None:
         task = asyncio.create_task(self._run(run, file))

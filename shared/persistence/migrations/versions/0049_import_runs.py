@@ -5,8 +5,8 @@ Runs as the owner on PostgreSQL 15 to 18 with core features only.
 
 from alembic import op
 
-revision = "0048"
-down_revision = "0047"
+revision = "0049"
+down_revision = "0048"
 
 TENANT = "nullif(current_setting('app.tenant', true), '')::uuid"
 STATEMENTS = (

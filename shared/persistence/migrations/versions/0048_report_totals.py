@@ -9,8 +9,8 @@ Runs as the owner on PostgreSQL 15 to 18 with core features only.
 
 from alembic import op
 
-revision = "0047"
-down_revision = "0046"
+revision = "0048"
+down_revision = "0047"
 
 TENANT = "nullif(current_setting('app.tenant', true), '')::uuid"
 TABLES = {
