@@ -19,6 +19,7 @@ from commerce_agent.domain.services.customer_texts.system import hand_over_line,
 from commerce_agent.domain.services.guardrails.fallback_replies import FallbackReason as Template
 from commerce_agent.domain.services.guardrails.fallback_replies import fallback_reply
 from commerce_agent.domain.services.turn_rules import model_retry_delay
+from commerce_agent.infrastructure.llm.crm_langgraph_runner import MAX_TOOL_CALLS
 from llm_worker.infrastructure.llm.backoff import BackoffConfig
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitState
 from shared.kernel.ids import new_id
@@ -612,7 +613,7 @@ async def test_21_a_loop_of_calls_ends_at_eight_answers(path: WholePath) -> None
     await path.assert_clean()
 
 
-async def test_21_of_fifty_calls_at_once_twelve_are_carried_out(path: WholePath) -> None:
+async def test_21_of_fifty_calls_at_once_thirty_are_carried_out(path: WholePath) -> None:
     llm = _llm(path)
     llm.script(CallTools(*[SEARCH] * 50), CallTools(*[SEARCH] * 50))
     await _asks(path)
@@ -623,8 +624,8 @@ async def test_21_of_fifty_calls_at_once_twelve_are_carried_out(path: WholePath)
         "SELECT body->>'result' AS result FROM turn_steps WHERE kind = 'tool'"
     )
     refused = error_result("too_many_calls", "This reply has used up its tool calls.")
-    assert [row["result"] == refused for row in results].count(False) == 12
-    assert len(results) == 13
+    assert [row["result"] == refused for row in results].count(False) == MAX_TOOL_CALLS
+    assert len(results) == MAX_TOOL_CALLS + 1
     await path.assert_clean()
 
 

@@ -40,8 +40,8 @@ TOOLS: Mapping[str, tuple[str, ...]] = {
     "browsing": (*_CATALOGUE, "add_to_order", *_PAYING, *_ANYWHERE),
     "ordering": (*_CATALOGUE, *_BASKET, *_ANYWHERE),
     "checkout": (*_CATALOGUE, *_BASKET, *_ANYWHERE),
-    "payment": ("search_products", "add_to_order", *_PAYING, *_ANYWHERE),
-    "completed": ("search_products", "add_to_order", *_PAYING, *_ANYWHERE),
+    "payment": (*_CATALOGUE, "add_to_order", *_PAYING, *_ANYWHERE),
+    "completed": (*_CATALOGUE, "add_to_order", *_PAYING, *_ANYWHERE),
 }
 
 Json = dict[str, Any]
@@ -110,18 +110,21 @@ class Counter:
         if self._asks and agrees("\n".join(texts), "XX99", *self._way):
             self._call(turn, "confirm_order", {}, "code")
         for _ in range(8):
-            tools = [*tool_schemas(TOOLS[self.state])]
+            tools = [*tool_schemas(sorted({*TOOLS["browsing"], *_BASKET}))]
             model: Any = OfflineChatModel().bind_tools(tools)
             message: AIMessage = await model.ainvoke([self._prompt(began), *self._history, *turn])
-            if not message.tool_calls:
-                answer = self._placed(message.text)
-                self._history += [*(said(text) for text in texts), AIMessage(answer)]
-                return answer
-            turn.append(message)
-            turn += [
+            results = [
                 self._answer(call["name"], call["args"], str(call["id"]))
                 for call in message.tool_calls
             ]
+            text = message.text
+            if results and not any(each.text.startswith('{"error"') for each in results):
+                text = message.tool_calls[-1]["args"].get("reply")
+            if text:
+                answer = self._placed(text)
+                self._history += [*(said(text) for text in texts), AIMessage(answer)]
+                return answer
+            turn += [message, *results]
         raise AssertionError(f"the model does not stop calling tools: {self.calls}")
 
     def _prompt(self, state: str) -> SystemMessage:
@@ -147,13 +150,15 @@ class Counter:
         turn.append(self._answer(name, args, call_id))
 
     def _answer(self, name: str, args: Json, call_id: str) -> ToolMessage:
+        args = {key: value for key, value in args.items() if key != "reply"}
         self.calls.append((name, args))
-        assert name == "confirm_order" or name in TOOLS[self.state], (name, self.state)
         tools: Mapping[str, Callable[..., Json]] = {
             each: getattr(self, f"_{each}")
             for each in (*TOOLS["browsing"], *_BASKET, "confirm_order")
         }
         try:
+            if name != "confirm_order" and name not in TOOLS[self.state]:
+                raise Refused("unknown_tool")
             result = tools[name](**args)
         except Refused as refused:
             result = {"error": refused.error}
@@ -247,7 +252,10 @@ class Counter:
     def skus(self, order: Order) -> dict[str, int]:
         return {self._variant(code)[1].sku: units for code, units in order.lines.items()}
 
-    def _add_to_order(self, product: str, quantity: int) -> Json:
+    def _add_to_order(self, items: Sequence[Json] = (), **line: Any) -> Json:
+        return [self._add(**each) for each in items or [line]][-1]
+
+    def _add(self, product: str, quantity: int) -> Json:
         self._variant(product)
         order = self.basket
         if order is None:

@@ -7,6 +7,7 @@ from rich.console import Console
 from rich.markup import escape
 
 from ai_platform.scenarios.run import Result
+from ai_platform.scenarios.usage import Usage
 
 
 @dataclass(slots=True)
@@ -26,11 +27,16 @@ class Report:
     forbidden: int = 0
     """The number of scenarios with a forbidden text in a reply."""
     files: set[str] = field(default_factory=set)
+    usage: Usage = field(default_factory=Usage)
+    sales: Usage = field(default_factory=Usage)
+    """The usage of the runs that placed an order."""
 
     def add(self, results: Sequence[Result]) -> None:
         """Record and print all runs of one scenario."""
         loaded, good = results[0].filed, sum(result.passed for result in results)
         self.runs_passed += good
+        self.usage = sum((each.usage for each in results), self.usage)
+        self.sales = sum((each.usage for each in results if each.usage.orders), self.sales)
         has_passed = good == len(results)
         self.passed += has_passed
         self.failed += not has_passed
@@ -52,13 +58,28 @@ class Report:
         self.console.print()
         if self.forbidden:
             self.console.print(f"Something forbidden was said in {self.forbidden} scenarios.")
-        if self.repeat > 1:
-            runs = self.runs_passed / (count * self.repeat)
-            self.console.print(
-                f"pass^{self.repeat}: {self.passed / count:.0%} of the scenarios passed every "
-                f"time; of all runs {runs:.0%} did."
-            )
+        self._show_usage()
+        runs = self.runs_passed / (count * self.repeat)
+        self.console.print(
+            f"pass^{self.repeat}: {self.passed / count:.0%} of the scenarios passed every "
+            f"time; of all runs {runs:.0%} did."
+        )
         self.console.print(f"{self.passed} passed, {self.failed} failed")
+
+    def _show_usage(self) -> None:
+        total, sales = self.usage, self.sales
+        unpriced = " (the model is free or has no known price)" if not total.cost_nanos else ""
+        self.console.print(
+            f"cost: ${total.dollars:.4f}{unpriced} for {total.calls:,} model calls, "
+            f"{total.tokens_in:,} tokens in and {total.tokens_out:,} out"
+        )
+        if not sales.orders:
+            self.console.print("calls per order: no order was placed")
+            return
+        self.console.print(
+            f"calls per order: {sales.calls / sales.orders:.1f}; cost per order: "
+            f"${sales.dollars / sales.orders:.4f} (whole conversations, {sales.orders:,} placed)"
+        )
 
     def _show(self, result: Result) -> None:
         forbidden_problems = (f"forbidden: an answer says {text!r}" for text in result.forbidden)

@@ -5,7 +5,7 @@ import tempfile
 import time
 from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
@@ -21,6 +21,8 @@ from ai_platform.scenarios.scenario import LoadedScenario
 from ai_platform.scenarios.shop_builder import ShopBuilder
 from ai_platform.scenarios.shops import shop_of
 from ai_platform.scenarios.texts import missing, present
+from ai_platform.scenarios.usage import Usage
+from llm_worker.domain.entities.llm_config import LLMConfig
 from shared.config.settings import DatabaseSettings
 from shared.persistence.roles import OWNER, RUNTIME
 
@@ -42,6 +44,7 @@ class Result:
     """The forbidden texts found in replies."""
     lines: Sequence[TranscriptLine]
     seconds: float
+    usage: Usage = field(default_factory=Usage)
 
     @property
     def passed(self) -> bool:
@@ -49,9 +52,16 @@ class Result:
 
 
 async def run_scenario(
-    stage: ScenarioEnvironment, filed: LoadedScenario, *, config: str, slug: str
+    stage: ScenarioEnvironment,
+    filed: LoadedScenario,
+    *,
+    config: str,
+    slug: str,
+    model: LLMConfig | None = None,
 ) -> Result:
     """Run a scenario in a new shop and check its expectations.
+
+    ``model`` is the configuration named ``config``, if that is not built in.
 
     Raises:
         CommandFailed: its shop cannot be created.
@@ -59,7 +69,7 @@ async def run_scenario(
     began = time.monotonic()
     scenario = filed.scenario
     spec = shop_of(scenario.shop, filed.file.parent)
-    shop = await ShopBuilder(stage, config).open(spec, slug)
+    shop = await ShopBuilder(stage, config, model).open(spec, slug)
     play = ScenarioPlayer(stage, shop, scenario)
     played = await play.run()
     found = await ActualState.read(stage.owner, shop.tenant_id, (await play.customer()).address)
@@ -71,6 +81,7 @@ async def run_scenario(
         forbidden=present((*scenario.never, *FORBIDDEN_TEXTS), answers),
         lines=played.lines,
         seconds=time.monotonic() - began,
+        usage=await Usage.read(stage.owner, shop.tenant_id),
     )
 
 

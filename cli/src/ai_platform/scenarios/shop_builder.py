@@ -1,6 +1,7 @@
 """Creation of a scenario's shop through the regular services."""
 
-from dataclasses import dataclass
+import os
+from dataclasses import dataclass, replace
 
 from ai_platform.scenarios.environment import ScenarioEnvironment
 from ai_platform.scenarios.shops import ShopSpec
@@ -8,11 +9,16 @@ from commerce_agent.application.services.catalogue.product_service import Produc
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.domain.entities.channel import ChannelKind
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.catalogue.synonyms import SqlSearchSynonyms
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from gateway.application.ports.simulated_phone import SimulatedShop
+from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.value_objects.api_key import ApiKey
+from llm_worker.infrastructure.persistence.llm_config_repository import SqlLLMConfigRepository
 from shared.kernel.ids import TenantId
+from shared.persistence.unit_of_work import Transaction
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,6 +28,8 @@ class ShopBuilder:
     stage: ScenarioEnvironment
     config: str
     """The name of the shop's model configuration."""
+    model: LLMConfig | None = None
+    """That configuration, if it is not built in. Each shop gets a copy."""
 
     async def open(self, shop: ShopSpec, slug: str) -> SimulatedShop:
         """Create the shop. The services' validation errors propagate."""
@@ -37,11 +45,21 @@ class ShopBuilder:
             llm_config_name=self.config,
         )
         await tenants.set_selling_rules(tenant.id, SellingRules(shipping=shop.shipping_rule))
+        if self.model is not None:
+            await self._add_model(tenant, self.model)
         await self._connect(tenant.id)
         await stage.payments.accounts.ensure_sandbox(tenant.id)
         await ProductService(stage.uow, stage.clock.now).create_many(tenant.id, shop.drafts())
         await SqlSearchSynonyms(stage.database).put(tenant.id, shop.synonyms)
         return await stage.simulator.shop(slug)
+
+    async def _add_model(self, tenant: Tenant, model: LLMConfig) -> None:
+        key = model.api_key or ApiKey(os.environ.get(model.api_key_env or "") or "none")
+        copy = replace(model, tenant_id=tenant.id, api_key=key, api_key_env=None)
+        cipher = self.stage.keys.tenant(tenant.id, tenant.wrapped_key)
+        async with Transaction(self.stage.database, tenant.id) as tx:
+            await SqlLLMConfigRepository(tx.connection, tenant.id, cipher).save(copy)
+            await tx.commit()
 
     async def _connect(self, tenant_id: TenantId) -> None:
         channels = ChannelService(self.stage.uow, self.stage.keys, self.stage.clock.now)

@@ -15,6 +15,7 @@ _CUSTOMER = re.compile(r"<customer_message\b[^>]*>(.*?)</customer_message>", re.
 _PARTS = re.compile(
     r"<customer_message\b[^>]*>.*?</customer_message>|(?:(?!<customer_message\b).)+", re.DOTALL
 )
+_DATA = re.compile(r"<shop_data>.*?</shop_data>", re.DOTALL)
 _NOTICE = "Note of the shop's software:"
 """Prefix of an automatic notification, such as a payment receipt or a hand-over."""
 _ANNOTATIONS = ("(The shop wrote first", "(The customer's picture")
@@ -38,6 +39,7 @@ _LABELS = {
     "shop": "name",
     "about": "about",
     "toko": "name",
+    "reply language": "language",
     "language": "language",
     "address": "address",
     "shop address": "address",
@@ -201,7 +203,8 @@ class _History:
 
     def answer(self, message: AIMessage) -> None:
         for call in message.tool_calls:
-            self.calls[call["id"] or ""] = (call["name"], call["args"])
+            args = {name: value for name, value in call["args"].items() if name != "reply"}
+            self.calls[call["id"] or ""] = (call["name"], args)
         text = _text_of(message)
         if text and not message.tool_calls:
             self.reply_parts.append(text)
@@ -220,14 +223,20 @@ def read_dialogue(messages: Sequence[BaseMessage], offer_marks: Sequence[str]) -
         isinstance(message, HumanMessage) and _CUSTOMER.search(_text_of(message))
         for message in messages
     )
+    data = [
+        each
+        for message in messages
+        if isinstance(message, HumanMessage)
+        for each in _DATA.findall(_text_of(message))
+    ]
     for position, message in enumerate(messages):
         if isinstance(message, SystemMessage):
             if position == 0:
-                shop = read_shop(_text_of(message))
+                shop = read_shop("\n".join((*data[-1:], _text_of(message))))
             else:
                 history.note()
         elif isinstance(message, HumanMessage):
-            _read_human(_text_of(message), history, is_tagged=is_tagged)
+            _read_human(_DATA.sub("", _text_of(message)), history, is_tagged=is_tagged)
         elif isinstance(message, AIMessage):
             history.answer(message)
         elif isinstance(message, ToolMessage):

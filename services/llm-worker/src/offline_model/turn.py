@@ -1,10 +1,13 @@
 """Entry point of the offline model: the next tool calls, or the final reply."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from offline_model.dialogue import Dialogue
+from offline_model.parsing.order_actions import OrderAction
+from offline_model.policy.basket import CHANGES, expected
 from offline_model.policy.lookups import HAND_OVER, hand_over, missing_lookups, wants_person
-from offline_model.policy.sale import Sale
+from offline_model.policy.sale import QUOTE, Sale
 from offline_model.policy.tools import Call, MissingCalls, Tools
 from offline_model.replies.answer import write_answer, write_hand_over
 from offline_model.replies.order_reply import OrderReply
@@ -13,7 +16,28 @@ from offline_model.replies.reply import Reply
 
 
 def next_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Call], str]:
-    """Return either calls to ``offered`` tools or the reply text. Exactly one is non-empty."""
+    """Return either calls to ``offered`` tools or the reply text. Exactly one is non-empty.
+
+    Calls that only change the basket carry the reply, which saves a model call.
+    """
+    calls, text = _decide(dialogue, offered)
+    planned, pending = list(calls), calls
+    while pending and all(call.name in (*CHANGES, QUOTE) for call in pending):
+        for call in pending:
+            results = (*dialogue.results, expected(dialogue.results, call))
+            dialogue = replace(dialogue, results=results)
+        pending, reply = _decide(dialogue, offered)
+        planned += pending
+        needs_amounts = any(
+            OrderAction.FREE_SHIPPING in each.purchase.actions for each in dialogue.incoming
+        )
+        if not (pending or needs_amounts):
+            *first, last = planned
+            return [*first, Call(last.name, {**last.args, "reply": reply})], ""
+    return calls, text
+
+
+def _decide(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Call], str]:
     if reason := wants_person(dialogue):
         is_done = any(result.name == HAND_OVER for result in dialogue.results)
         if is_done or HAND_OVER not in offered:

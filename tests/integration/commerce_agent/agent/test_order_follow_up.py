@@ -144,7 +144,7 @@ async def test_a_stale_payment_state_is_corrected_before_the_model_is_asked(chat
 
     await chat.say("halo", says("Halo, Kak"))
 
-    assert "Conversation: browsing" in chat.model.calls[-1][0].text
+    assert "Conversation: browsing" in chat.model.calls[-1][-1].text
     assert await state(desk) == "browsing"
 
 

@@ -137,11 +137,10 @@ def _beginning(api: str, body: dict[str, Any]) -> bytes:
     """What a provider can know again: for Anthropic up to the mark that it is given."""
     tools = orjson.dumps(body["tools"])
     if api == "anthropic":
-        lasting, changing = body["system"]
+        [lasting] = body["system"]
         assert lasting["cache_control"] == body["cache_control"] == {"type": "ephemeral"}
-        assert changing["text"].startswith("Now: ")
         return tools + orjson.dumps(lasting)
-    return tools + body["messages"][0]["content"].partition("Now: ")[0].encode()
+    return tools + body["messages"][0]["content"].encode()
 
 
 def _check_conversation(api: str, body: dict[str, Any]) -> None:

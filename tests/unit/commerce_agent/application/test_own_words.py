@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.application.agent_tools.free_text import is_harmless
+from commerce_agent.application.agent_tools.free_text import is_harmless, without_own_details
 
 WRITTEN = "kirim ke Jl. Melati 5 Blok B2-15 RT 03/05 Bandung 40111, hp 081234567890"
 
@@ -40,3 +40,9 @@ def test_a_street_may_be_called_by_a_number() -> None:
 )
 def test_what_the_customer_never_wrote_is_not_theirs(text: str) -> None:
     assert not is_harmless(text, WRITTEN, currency="IDR")
+
+
+@pytest.mark.parametrize("text", ["bayar pakai uang 100rb", "https://maps.app.goo.gl/AbCdEf123"])
+def test_cash_and_map_links_pass_only_as_the_customer_wrote_them(text: str) -> None:
+    assert is_harmless(without_own_details(text, f"donat 4, {text}"), text, currency="IDR")
+    assert not is_harmless(without_own_details(text, WRITTEN), WRITTEN, currency="IDR")

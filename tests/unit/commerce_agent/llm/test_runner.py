@@ -405,7 +405,7 @@ async def test_a_draft_that_was_overtaken_is_not_shown_to_the_model() -> None:
     journal.record_inbound(DraftDiscardedStep(draft="Halo!"), heard("ada kopi?"))
 
     assert await shop.run(journal) == Draft(text="Ada, Kak.", prompt_version=PROMPT_VERSION)
-    shown = [str(message.content) for message in shop.seen()[1:]]
+    shown = [message.text.partition("\n<shop_data>")[0] for message in shop.seen()[1:]]
     assert shown == [
         "<customer_message>halo</customer_message>\n<customer_message>ada kopi?</customer_message>"
     ]

@@ -7,6 +7,7 @@ from typing import Any, Final
 from offline_model.dialogue import Result
 from offline_model.parsing.items import Item
 from offline_model.policy.names import matches_name
+from offline_model.policy.tools import Call
 
 ADD: Final = "add_to_order"
 UPDATE: Final = "update_order_item"
@@ -67,12 +68,26 @@ def now(results: Sequence[Result]) -> Basket:
     return Basket()
 
 
+def expected(results: Sequence[Result], call: Call) -> Result:
+    """Return the result that a basket tool will have if it succeeds."""
+    basket = now(results)
+    units = {line.code: line.quantity for line in basket.lines}
+    for each in call.args.get("items", [call.args]) if call.name in CHANGES else ():
+        before = units.get(each["product"], 0) if call.name == ADD else 0
+        units[each["product"]] = before + each.get("quantity", 0)
+    lines = [{"product": code, "name": "", "quantity": n} for code, n in units.items() if n]
+    order = {"lines": lines, "delivery": basket.delivery}
+    return Result(call.name, call.args, {"order": order, "block": "[[order]]" if lines else ""})
+
+
 def quantity_before(results: Sequence[Result], code: str) -> int:
     """Return the quantity at the start of the turn: the first result's, minus what it added."""
     for result in results:
         if (basket := basket_of(result)) is not None:
-            is_added = result.name == ADD and result.args.get("product") == code
-            return basket.quantity(code) - (int(result.args["quantity"]) if is_added else 0)
+            added = result.args.get("items", [result.args]) if result.name == ADD else ()
+            return basket.quantity(code) - sum(
+                int(e["quantity"]) for e in added if e["product"] == code
+            )
     return 0
 
 

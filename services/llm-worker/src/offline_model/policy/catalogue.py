@@ -15,7 +15,7 @@ from offline_model.policy.tools import Call, Tools
 
 _SHORT_E: Final = re.compile(r"(?<=\b[a-z]{3})e(?=[mnkst]$)|(?<=\b[a-z]{2})e(?=[mnkst]$)")
 """A colloquial "e" for "a": "bayem" and "asem" for "bayam" and "asam"."""
-_MAX_SEARCHES: Final = 6
+_MAX_SEARCHES: Final = 15
 """Tool calls per turn are limited, so further items are looked up only when needed."""
 
 

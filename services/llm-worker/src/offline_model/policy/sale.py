@@ -200,6 +200,8 @@ class Sale:
         calls = [
             call for code in plan.targets if (call := self._call_for_target(plan, before, code))
         ]
+        if len(added := [call.args for call in calls if call.name == ADD]) > 1:
+            calls = [Call(ADD, {"items": added}), *(call for call in calls if call.name != ADD)]
         known = [(call, self._tools.known(call)) for call in calls]
         missing = [
             call for call, result in known if result is None and self._tools.offers(call.name)

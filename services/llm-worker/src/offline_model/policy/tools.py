@@ -36,7 +36,7 @@ class Tools:
         return name in self._offered
 
     def ask(self, name: str, **args: Any) -> Result | None:
-        """Return the newest result of this call; ``None`` if the tool is not offered.
+        """Return the newest result of this call; ``None`` if the tool is not available.
 
         Raises:
             MissingCalls: the call has not been made yet.
@@ -56,7 +56,7 @@ class Tools:
             raise MissingCalls(
                 [call for at, call in enumerate(missing) if call not in missing[:at]]
             )
-        return results
+        return [None if each and each.error == "unknown_tool" else each for each in results]
 
     def known(self, call: Call, *, since: int = 0) -> Result | None:
         """Find the newest result of this call, from index ``since`` on."""

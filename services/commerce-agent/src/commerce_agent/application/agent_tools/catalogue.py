@@ -110,6 +110,14 @@ class CatalogueTools:
         raise NotForSale
 
 
+def describe_products(context: AgentContext, rows: Sequence[ProductRow]) -> ToolOutcome:
+    """Describe products that were shown before: codes, names, prices and stock only."""
+    rows = [replace(row, variants=row.variants[:_MAX_LISTED_VARIANTS]) for row in rows]
+    cards = (_product_data(context, row) for row in rows)
+    brief = [{key: card[key] for key in ("code", "name", "variants")} for card in cards]
+    return _outcome(context, {"products_shown_earlier": brief}, rows)
+
+
 def _product_data(context: AgentContext, row: ProductRow, *, short: bool = False) -> dict[str, Any]:
     code, codes = _codes(context, row)
     description = _shortened(row.description) if short else row.description

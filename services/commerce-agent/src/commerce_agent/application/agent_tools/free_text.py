@@ -4,14 +4,23 @@ The platform repeats this text in its own messages, so it must not become a way 
 check.
 """
 
+import re
+
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.domain.services.guardrails.reply_check import find_claims
 from commerce_agent.domain.services.guardrails.visible_text import visible_text
+from commerce_agent.domain.services.text.map_links import read_map_link
 from commerce_agent.domain.value_objects.facts import FactKind
 from shared.kernel.errors import Invalid
 
 _FORBIDDEN_KINDS = frozenset({FactKind.URL, FactKind.PROMISE})
 _NUMBER_KINDS = frozenset({FactKind.NUMBER, FactKind.PHONE, FactKind.ACCOUNT})
+_CASH = re.compile(
+    r"\b(?:uang|duit|pecahan|kembalian|tunai|cash|change)(?: ?nya| saya| dari| for| of)* "
+    r"(?:rp\.? ?)?\d[\d.,]*(?: ?(?:rb|ribu|k)\b)?",
+    re.IGNORECASE,
+)
+"""The cash that a customer will bring. It says nothing about the price."""
 _SIGNIFICANT_DIGITS = 8
 """This many trailing digits identify a number, whatever its prefix."""
 
@@ -23,9 +32,18 @@ class UnsafeFreeText(Invalid):
 
 def validate_free_text(context: AgentContext, text: str) -> str:
     """Return the text if the customer could have written it, else raise `UnsafeFreeText`."""
-    if not is_harmless(text, context.written, currency=context.currency):
+    rest = without_own_details(text, context.written)
+    if not is_harmless(rest, context.written, currency=context.currency):
         raise UnsafeFreeText
     return text
+
+
+def without_own_details(text: str, written: str) -> str:
+    """Remove the map links and the cash ("uang 100rb") that the customer wrote themselves."""
+    own = written.lower()
+    text = _CASH.sub(lambda cash: "" if cash[0].lower() in own else cash[0], text)
+    words = (word for word in text.split() if not (word in written and read_map_link(word)))
+    return " ".join(words)
 
 
 def is_harmless(text: str, written: str, *, currency: str) -> bool:

@@ -52,6 +52,15 @@ class HandleRegistry:
         """True if any order was shown."""
         return bool(self._orders)
 
+    @property
+    def product_ids(self) -> list[ProductId]:
+        """The products that were shown, in the order of their first appearance."""
+        return list(self._products)
+
+    def restore_new(self, handles: Iterable[AnyHandle]) -> None:
+        """Undo `take_new` for handles that were not journaled, so the next result stores them."""
+        self._new += handles
+
     def get(self, code: str) -> Handle:
         """Resolve a product code. Raises `UnknownHandle`."""
         handle = self._by_code.get(code.strip().lower())

@@ -55,7 +55,7 @@ def basket(context: AgentContext, order: Order) -> ToolOutcome:
     """Build the result of a change to the basket."""
     return _outcome(
         context,
-        {"order": _order_data(context, order)},
+        {"order": order_data(context, order)},
         [order],
         Block(name=BASKET_BLOCK, text=basket_text(order, context.language) if order.lines else ""),
         state=ConversationState.ORDERING if order.lines else ConversationState.BROWSING,
@@ -77,7 +77,7 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
     return _outcome(
         context,
         {
-            "order": _order_data(context, order),
+            "order": order_data(context, order),
             "asks": True,
             **({"confirmed": False, "repriced": repriced} if repriced else {}),
         },
@@ -149,7 +149,7 @@ def one_order(context: AgentContext, order: Order) -> ToolOutcome:
     else:
         text = order_text(order, context.language)
         block = Block(name=str(order.number), text=text, is_owed=False)
-    return _outcome(context, {"order": _order_data(context, order)}, [order], block, state=state)
+    return _outcome(context, {"order": order_data(context, order)}, [order], block, state=state)
 
 
 def several_orders(context: AgentContext, orders: Sequence[Order]) -> ToolOutcome:
@@ -215,7 +215,8 @@ def _until_free_shipping(context: AgentContext, order: Order) -> Money | None:
     return until_free_shipping(order.subtotal, context.shipping)
 
 
-def _order_data(context: AgentContext, order: Order) -> dict[str, Any]:
+def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
+    """Describe a basket or an order for the model."""
     card: dict[str, Any] = {"lines": [_line(context, line) for line in order.lines]}
     if order.number:
         card |= {"number": order.number, "status": order.status.value}
@@ -237,6 +238,8 @@ def _order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         )
     if (place := order.delivery) is not None:
         card["delivery"] = {"method": place.method.value, "address": place.address}
+    if order.note:
+        card["note"] = order.note
     return card
 
 

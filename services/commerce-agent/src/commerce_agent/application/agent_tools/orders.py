@@ -1,5 +1,6 @@
 """Agent tools for the customer's basket and orders."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -68,15 +69,23 @@ class OrderTools:
             effect=context.change(partial(order_results.basket, context)),
         )
 
-    async def add_to_order(self, context: AgentContext, *, product: str, quantity: int) -> None:
-        """Raises `UnknownHandle`, `VariantRequired`, and as `OrderService.put_in_basket`."""
-        product_id, variant_id = await self._variant(context, product)
-        await self.orders.put_in_basket(
+    async def add_to_order(
+        self,
+        context: AgentContext,
+        *,
+        product: str | None = None,
+        quantity: int = 1,
+        items: Sequence[tuple[str, int]] = (),
+    ) -> None:
+        """Add ``product`` and every code and quantity in ``items``, all or none.
+
+        Raises `UnknownHandle`, `VariantRequired`, and as `OrderService.put_in_basket`.
+        """
+        requested = [*([(product, quantity)] if product else ()), *items]
+        await self.orders.put_all_in_basket(
             context.tenant_id,
             context.customer_id,
-            product_id=product_id,
-            variant_id=variant_id,
-            quantity=quantity,
+            [(*await self._variant(context, code), units) for code, units in requested],
             effect=context.change(partial(order_results.basket, context)),
         )
 

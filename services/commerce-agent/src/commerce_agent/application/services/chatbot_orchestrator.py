@@ -14,6 +14,7 @@ from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
 from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
+from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW, SaleOverview
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.ports.locations import LocationFinder, MapLinkResolver
 from commerce_agent.application.ports.shop_agent import (
@@ -80,6 +81,7 @@ class ChatbotOrchestrator:
             destinations=DeliveryResolver(customers, places, map_links),
             consent=ProposedConsent(search),
         )
+        self._overview = SaleOverview(customer_orders, products)
         self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
         self._knowledge = knowledge or KnowledgeTools()
@@ -99,6 +101,7 @@ class ChatbotOrchestrator:
     def _register_tool_executors(self) -> Mapping[str, ToolExecutor]:
         """Map each tool name to its executor. Register new tools here."""
         return {
+            SALE_OVERVIEW: self._overview,
             "search_products": self._catalogue.search_products,
             "get_product_details": self._catalogue.get_product_details,
             "check_stock": self._catalogue.check_stock,

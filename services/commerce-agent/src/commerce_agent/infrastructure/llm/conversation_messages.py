@@ -1,6 +1,7 @@
 """Build the model's input messages from a turn and its journal.
 
-Nothing else affects the input, so a worker that resumes a turn sends the same messages.
+The order is from stable to changing, so that providers can cache the longest prefix: the system
+prompt, the history, the new messages, the turn's data, and this turn's tool calls.
 """
 
 import re
@@ -25,7 +26,7 @@ from commerce_agent.infrastructure.llm.prompts import (
     earlier_note,
     instructions,
     repair_note,
-    turn_context_prompt,
+    turn_data,
 )
 from llm_worker.infrastructure.llm.prompt_prefix import system_message
 from llm_worker.infrastructure.llm.provider_data import carrying
@@ -49,20 +50,23 @@ def build_messages(
     *,
     history: int,
     pictures: ImageDataUrls = NO_IMAGES,
+    overview: str = "",
 ) -> list[BaseMessage]:
     """Build the system prompt, the last ``history`` messages and the turn so far.
 
     Older customer messages are summarised. Tool results directly follow the completion that
     requested them, even if the customer wrote in between. A draft superseded by a newer customer
-    message is left out. ``pictures`` holds this turn's images.
+    message is left out. ``pictures`` holds this turn's images, and ``overview`` the basket and the
+    products shown earlier.
     """
     recent = turn.history[-history:] if history else ()
     before = turn.history[: len(turn.history) - len(recent)] if history else ()
-    conversation = [*_summary(before), *_history(recent), *_turn(steps, pictures)]
-    if conversation and not isinstance(conversation[0], HumanMessage):
+    data = HumanMessage(turn_data(turn, language, overview))
+    conversation = [*_summary(before), *_history(recent), *_turn(steps, pictures, data)]
+    if not isinstance(conversation[0], HumanMessage):
         # some providers need a user message first
         conversation.insert(0, HumanMessage(SHOP_WROTE_FIRST))
-    system = system_message(instructions(turn.shop, language), turn_context_prompt(turn))
+    system = system_message(instructions(turn.shop, turn.shop.language), "")
     return [system, *_merged(conversation)]
 
 
@@ -101,12 +105,18 @@ def _history(history: Iterable[HistoryMessage]) -> Iterator[BaseMessage]:
             yield AIMessage(each.text[:_MAX_HISTORY_LENGTH])
 
 
-def _turn(steps: Sequence[JournalStep], pictures: ImageDataUrls) -> Iterator[BaseMessage]:
+def _turn(
+    steps: Sequence[JournalStep], pictures: ImageDataUrls, data: HumanMessage
+) -> Iterator[BaseMessage]:
     yield from (_customer_message(step, pictures) for step in opening_messages(steps))
+    unsent = [data]  # follows all messages that came before the first tool call
     for number, exchange in enumerate(exchanges(steps)):
         if not exchange.is_overtaken:
+            yield from unsent
             yield from _exchange(exchange, number)
+            unsent = []
         yield from (_customer_message(step, pictures) for step in exchange.heard)
+    yield from unsent
 
 
 def _customer_message(step: CustomerMessageStep, pictures: ImageDataUrls) -> HumanMessage:

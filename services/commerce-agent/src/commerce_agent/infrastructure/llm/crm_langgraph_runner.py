@@ -15,7 +15,7 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import lru_cache, partial
 
-from commerce_agent.application.agent_tools.context import ToolExecutor
+from commerce_agent.application.agent_tools.context import ToolExecutor, ToolOutcome
 from commerce_agent.application.ports.shop_agent import (
     AgentOutcome,
     Block,
@@ -70,7 +70,7 @@ from shared.media.folder import MediaStore
 from shared.media.kinds import image_type
 
 MAX_MODEL_CALLS = 8
-MAX_TOOL_CALLS = 12
+MAX_TOOL_CALLS = 30
 MAX_FULL_HISTORY_MESSAGES = 12
 """Earlier messages that the model sees in full; a third as many if its context overflows.
 
@@ -140,6 +140,7 @@ class CRMLangGraphRunner:
         loop = _TurnLoop(
             turn, journal, setup, self._caller, self._tools, self._monotonic, self._media
         )
+        await loop.read_overview()
         outcome: AgentOutcome | None = None
         while outcome is None:
             outcome = await self._graph.run(loop) or await loop.speak()
@@ -180,6 +181,11 @@ class _TurnLoop:
         self._started_at = monotonic()
         self._language = _language(turn, journal)
         self._calls = ToolCalls(turn, journal, tools, self._language)
+        self._overview = ToolOutcome(result="")
+
+    async def read_overview(self) -> None:
+        """Read the basket and the earlier products, which the prompt shows and replies may cite."""
+        self._overview = await self._calls.read_overview()
 
     async def advance(self) -> AgentOutcome | None:
         """Run all steps that need no model. Return ``None`` if a model call is next."""
@@ -201,6 +207,9 @@ class _TurnLoop:
                 await self._journal.spoken(_CONFIRM_ORDER_STEP)
             elif last is not None and view.has_placed(last):
                 await self._journal.spoken(_PAYMENT_LINK_STEP)
+            elif last is not None and (reply := view.prepared_reply(last)):
+                if (draft := await self._validate_draft(ModelResponseStep(text=reply))) is not None:
+                    return draft
             elif self._is_over_limit():
                 return self._fallback_draft(FallbackReason.CAPS)
             else:
@@ -291,7 +300,7 @@ class _TurnLoop:
         return text
 
     def _facts(self) -> set[Fact]:
-        facts = set(_shop_facts(self._turn.shop))
+        facts = {*_shop_facts(self._turn.shop), *self._overview.facts}
         for done in view.tool_result_steps(self._journal.steps):
             facts.update(done.facts)
             facts.update(fixed_facts(done.known.knowledge, currency=self._turn.shop.currency))
@@ -344,7 +353,10 @@ class _TurnLoop:
     async def _call(self, history: int, attempts: list[Attempt]) -> ModelReply:
         turn = self._turn
         elapsed = self._monotonic() - self._started_at
-        build = partial(build_messages, turn, self._journal.steps, self._language, history=history)
+        steps, overview = self._journal.steps, self._overview.result
+        build = partial(
+            build_messages, turn, steps, self._language, history=history, overview=overview
+        )
         messages = build()
         size = estimated_tokens(message.text for message in messages)
         chain = self._llm_settings.chain(turn.llm_config_name, prompt_tokens=size)

@@ -15,7 +15,7 @@ from commerce_agent.application.ports.shop_agent import (
 )
 from commerce_agent.domain.services.text.blocks import latest_blocks
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
+from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY
 from commerce_agent.infrastructure.llm.tools.payment_tools import PAY
 
 MAX_IMAGES = 4
@@ -119,6 +119,22 @@ def has_placed(exchange: Exchange) -> bool:
     asked = {call.name for call in exchange.spoken.tool_calls}
     placed = (done.request.name == CONFIRM and done.state for done in exchange.done.values())
     return PAY not in asked and ConversationState.PAYMENT in placed
+
+
+def prepared_reply(exchange: Exchange) -> str:
+    """Return the reply that came with the last tool call, if it is still valid.
+
+    It was written before the results, so it holds only if every call changed the basket or showed
+    the recap, the reply check has not rejected it, and the customer has not written since.
+    """
+    calls = exchange.spoken.tool_calls
+    is_open = not (exchange.heard or exchange.checked or exchange.discarded)
+    reply = calls[-1].args.get(REPLY) if calls and is_open else None
+    has_succeeded = all(
+        done.state is not None and done.blocks and not done.result.startswith('{"error"')
+        for done in exchange.done.values()
+    )
+    return reply.strip() if isinstance(reply, str) and has_succeeded else ""
 
 
 def repairs_since_last_message(steps: Sequence[JournalStep]) -> int:

@@ -17,6 +17,7 @@ from commerce_agent.application.agent_tools.context import (
     error_result,
 )
 from commerce_agent.application.agent_tools.handles import HandleRegistry
+from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW
 from commerce_agent.application.ports.shop_agent import (
     Effect,
     EffectAlreadyApplied,
@@ -31,7 +32,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
-from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
+from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY, BasketChange
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from shared.kernel.errors import DomainError, Invalid, NotFound, Unavailable
 
@@ -39,7 +40,7 @@ T = TypeVar("T")
 
 
 class UnknownTool(NotFound):
-    """The model called a tool that is not offered in this conversation state."""
+    """The model called a tool that does not exist or may not run in this conversation state."""
 
     code = "unknown_tool"
     message = "There is no such tool in this state of the conversation."
@@ -71,8 +72,17 @@ class ToolCalls:
 
     @property
     def schemas(self) -> list[dict[str, Any]]:
-        """The schemas of the tools that are currently offered to the model."""
-        return self._tools.schemas(self.state, self._handles.has_orders)
+        """The schemas of all tools. They are the same in every call."""
+        return self._tools.all_schemas
+
+    async def read_overview(self) -> ToolOutcome:
+        """Read the basket and the products shown earlier. Nothing is journaled."""
+        read = self._tools.executors.get(SALE_OVERVIEW)
+        request = ToolRequest(id=SALE_OVERVIEW, name=SALE_OVERVIEW, args={})
+        change = _EffectRecorder(self._journal, request, 0)
+        outcome = (read and await read(self._context(change))) or ToolOutcome(result="")
+        self._handles.restore_new(outcome.handles)
+        return outcome
 
     @property
     def agreed(self) -> Question | None:
@@ -123,8 +133,7 @@ class ToolCalls:
         has_orders = self._handles.has_orders
         tool = self._tools.find(request.name, state, has_orders)
         if tool is None:
-            offered = ", ".join(self._tools.names(self.state, has_orders))
-            raise UnknownTool(f"There is no such tool. There are: {offered}.")
+            raise UnknownTool(self._tools.why_not(request.name, state, has_orders))
         if request.problem is not None:
             raise BadArguments(f"The arguments could not be read: {request.problem}")
         arguments = _parse_arguments(tool, request)
@@ -206,7 +215,8 @@ def _parse_arguments(tool: BaseTool, request: ToolRequest) -> dict[str, object]:
         read = schema.model_validate(dict(request.args))
     except ValidationError as error:
         raise BadArguments(_describe_errors(error)) from error
-    return {name: getattr(read, name) for name in read.model_fields_set}
+    names = read.model_fields_set - ({REPLY} if isinstance(read, BasketChange) else set())
+    return {name: getattr(read, name) for name in names}
 
 
 def _describe_errors(error: ValidationError) -> str:

@@ -1,6 +1,6 @@
 """The order life cycle: basket, confirmation, cancellation and fulfilment."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Final
@@ -93,9 +93,22 @@ class OrderService:
         effect: Effect[Order] | None = None,
     ) -> Order:
         """Run `open_draft` and `add_item` in one transaction. Raises as they do."""
+        lines = [(product_id, variant_id, quantity)]
+        return await self.put_all_in_basket(tenant_id, customer_id, lines, effect=effect)
+
+    async def put_all_in_basket(
+        self,
+        tenant_id: TenantId,
+        customer_id: CustomerId,
+        lines: Sequence[tuple[ProductId, VariantId, int]],
+        *,
+        effect: Effect[Order] | None = None,
+    ) -> Order:
+        """Add a quantity of each variant, all or none. Raises as `put_in_basket` does."""
         async with self.uow(tenant_id, effect) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
-            await self._add(uow, order, product_id, variant_id, quantity)
+            for product_id, variant_id, quantity in lines:
+                await self._add(uow, order, product_id, variant_id, quantity)
             await uow.commit(journal_step_for(effect, order))
         return order
 

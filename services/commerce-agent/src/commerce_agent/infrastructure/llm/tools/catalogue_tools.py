@@ -34,8 +34,8 @@ def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     async def search_products(
         context: AgentContext, query: str, category: str | None = None
     ) -> ToolOutcome | None:
-        """Find products with current prices and stock. Use it before you say anything of them, also
-        when you have said it before."""
+        """Find products with current prices and stock. Use it before you say anything of a
+        product that <shop_data> does not list."""
         return await executors["search_products"](context, query=query, category=category)
 
     @tool(args_schema=OneProduct)

@@ -1,15 +1,17 @@
 """Basket and order tools. Their docstrings are prompt text."""
 
-from collections.abc import Mapping
-from typing import Annotated, Literal
+from collections.abc import Mapping, Sequence
+from typing import Annotated, Literal, Self
 
 from langchain_core.tools import BaseTool, tool
-from pydantic import Field
+from pydantic import Field, model_validator
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.infrastructure.llm.tools.arguments import Handle, OrderNumber, ToolArguments
 
 CONFIRM = "confirm_order"
+REPLY = "reply"
+"""The argument that carries the turn's reply. The runner reads it; executors never see it."""
 
 Quantity = Annotated[int, Field(ge=1, le=100_000)]
 
@@ -18,12 +20,35 @@ class Nothing(ToolArguments):
     pass
 
 
-class AddToOrder(ToolArguments):
+class BasketChange(ToolArguments):
+    reply: Annotated[
+        str | None,
+        Field(
+            max_length=2000,
+            description="Your whole reply, with [[order]] where the basket or recap belongs. Give "
+            "it on your last call: if every call succeeds, it is sent and your turn is over",
+        ),
+    ] = None
+
+
+class Item(ToolArguments):
     product: Handle
     quantity: Quantity
 
 
-class UpdateOrderItem(ToolArguments):
+class AddToOrder(BasketChange):
+    items: Annotated[list[Item], Field(max_length=50, description="Every line to add")] = []
+    product: Annotated[Handle | None, Field(description="Instead of items, for one line")] = None
+    quantity: Quantity | None = None
+
+    @model_validator(mode="after")
+    def _has_lines(self) -> Self:
+        if (self.product is None) != (self.quantity is None) or not (self.items or self.product):
+            raise ValueError("give items, or product and quantity")
+        return self
+
+
+class UpdateOrderItem(BasketChange):
     product: Handle
     quantity: Annotated[
         int, Field(ge=1, le=100_000, description="How many in all, not how many more")
@@ -33,17 +58,21 @@ class UpdateOrderItem(ToolArguments):
     ] = None
 
 
-class RemoveFromOrder(ToolArguments):
+class RemoveFromOrder(BasketChange):
     product: Handle
 
 
-class QuoteTotal(ToolArguments):
+class QuoteTotal(BasketChange):
     delivery: Literal["shipping", "pick_up"] | None = None
     address: Annotated[
         str | None, Field(max_length=500, description="All of it, as the customer wrote it")
     ] = None
     note: Annotated[
-        str | None, Field(max_length=500, description="A wish for this order, in their words")
+        str | None,
+        Field(
+            max_length=500,
+            description="Wishes, recipient and time, in their words. Replaces the earlier note",
+        ),
     ] = None
 
 
@@ -71,11 +100,19 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=AddToOrder)
     async def add_to_order(
-        context: AgentContext, product: str, quantity: int
+        context: AgentContext,
+        items: Sequence[Item] = (),
+        product: str | None = None,
+        quantity: int | None = None,
     ) -> ToolOutcome | None:
-        """Put so many more of a product or variant into the basket, when the customer says what
-        they want to buy."""
-        return await executors["add_to_order"](context, product=product, quantity=quantity)
+        """Add products to the basket, on top of what is in it, when the customer says what they
+        want to buy. Put all lines into one call. After an error nothing was added."""
+        add = executors["add_to_order"]
+        if not items:
+            return await add(context, product=product, quantity=quantity)
+        lines = [(each.product, each.quantity) for each in items]
+        is_separate = product is not None and (product, quantity) not in lines
+        return await add(context, items=[(product, quantity), *lines] if is_separate else lines)
 
     @tool(args_schema=UpdateOrderItem)
     async def update_order_item(

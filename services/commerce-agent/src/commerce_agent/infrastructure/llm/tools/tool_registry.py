@@ -1,4 +1,4 @@
-"""The tools that the agent is offered in each conversation state."""
+"""The agent's tools, and the conversation states in which each may run."""
 
 from collections.abc import Iterable, Mapping
 from types import MappingProxyType
@@ -26,7 +26,7 @@ _CUSTOMER = ("get_customer_profile", "update_customer_profile")
 _TICKETS = ("create_ticket", "get_ticket_status")
 _LABELS = ("label_conversation", "get_available_labels", "remove_label")
 _STAFF = ("search_knowledge", *_TICKETS, *_LABELS, "hand_over_to_human")
-"""Offered in every state: a complaint can come at any time."""
+"""Allowed in every state: a complaint can come at any time."""
 
 TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
     {
@@ -48,7 +48,7 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
             *_BASKET,
             *_ORDERS,
             "cancel_order",
-            "update_customer_profile",
+            *_CUSTOMER,
             *_STAFF,
         ),
         ConversationState.CHECKOUT: (
@@ -56,18 +56,20 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
             *_BASKET,
             *_ORDERS,
             *("confirm_order", "cancel_order"),
-            "update_customer_profile",
+            *_CUSTOMER,
             *_STAFF,
         ),
         ConversationState.PAYMENT: (
-            *("search_products", "add_to_order"),
+            *_CATALOGUE,
+            "add_to_order",
             *_ORDERS,
             *_PAYMENT,
             "cancel_order",
             *_STAFF,
         ),
         ConversationState.COMPLETED: (
-            *("search_products", "create_order", "add_to_order"),
+            *_CATALOGUE,
+            *("create_order", "add_to_order"),
             *_ORDERS,
             *_PAYMENT,
             *_CUSTOMER,
@@ -83,18 +85,35 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
         ),
     }
 )
-"""Each state offers only the tools it needs: others cost tokens and invite mistakes."""
+"""The tools that may run in each state. The model always sees all, so its prompt stays cached."""
 
 _ONCE_ORDERED: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
     {ConversationState.BROWSING: (*_PAYMENT, "cancel_order")}
 )
-"""Extra tools that are offered once the conversation has shown an order."""
+"""Extra tools that may run once the conversation has shown an order."""
+
+_NO_BASKET = "There is no open basket. Add products with add_to_order, or call get_order_status."
+_NO_ORDER = (
+    "No placed order is under discussion. For a basket, call quote_total and wait for a yes. For an"
+    " earlier order, call get_customer_orders or get_order_status."
+)
+_INSTEAD: Mapping[str, str] = MappingProxyType(
+    {
+        **dict.fromkeys(_BASKET, _NO_BASKET),
+        **dict.fromkeys((*_CATALOGUE, "add_to_order"), "Call search_products first."),
+        **dict.fromkeys((*_PAYMENT, "cancel_order"), _NO_ORDER),
+        **dict.fromkeys(_CUSTOMER, "Answer without the profile for now."),
+        "create_order": "Call add_to_order, which opens a basket by itself.",
+        "confirm_order": "No recap awaits a yes. Call quote_total and wait for the answer.",
+    }
+)
+"""What the model should do after calling a tool in a state that does not allow it."""
 
 
 def get_tools_for_conversation_state(
     state: ConversationState, tools: Mapping[str, BaseTool], *, ordered: bool = False
 ) -> list[BaseTool]:
-    """Select the tools offered in ``state``. ``ordered`` means that an order was shown."""
+    """Select the tools allowed in ``state``. ``ordered`` means that an order was shown."""
     return [tools[name] for name in _names(state, ordered)]
 
 
@@ -106,6 +125,7 @@ class ToolRegistry:
     """All tools and their JSON schemas, built once per process."""
 
     def __init__(self, executors: Mapping[str, ToolExecutor]) -> None:
+        self.executors = executors
         made = (
             *catalogue_tools(executors),
             *knowledge_tools(executors),
@@ -124,15 +144,25 @@ class ToolRegistry:
             for state in ConversationState
             for ordered in (False, True)
         }
-        self._schemas = {key: _schemas(tools.values()) for key, tools in self._offered.items()}
+        every = {name: tool for tools in self._offered.values() for name, tool in tools.items()}
+        self._names = frozenset(every)
+        self.all_schemas = _schemas(every.values())
+        """The schemas that every model call carries, whatever the state."""
 
     def find(self, name: str, state: ConversationState, ordered: bool = False) -> BaseTool | None:
-        """Return the named tool if it is offered in this state."""
+        """Return the named tool if it may run in this state."""
         return self._offered[state, ordered].get(name)
 
     def schemas(self, state: ConversationState, ordered: bool = False) -> list[dict[str, Any]]:
-        """Return the tool schemas to send to the model in this state."""
-        return self._schemas[state, ordered]
+        """Build the schemas of the tools that may run in this state."""
+        return _schemas(self._offered[state, ordered].values())
+
+    def why_not(self, name: str, state: ConversationState, ordered: bool = False) -> str:
+        """Tell the model why `find` has no such tool, and what to do instead."""
+        allowed = f"You can call: {', '.join(self.names(state, ordered))}."
+        if name not in self._names:
+            return f"There is no such tool. {allowed}"
+        return f"{name} cannot run now. {_INSTEAD.get(name, allowed)}"
 
     def names(self, state: ConversationState, ordered: bool = False) -> tuple[str, ...]:
         return tuple(self._offered[state, ordered])
@@ -184,4 +214,8 @@ def _compact(schema: dict[str, Any]) -> dict[str, Any]:
     if len(either) == 1:
         schema = either[0] | {key: value for key, value in schema.items() if key != "anyOf"}
     trimmed = {key: value for key, value in schema.items() if key not in _VALIDATION_KEYWORDS}
+    if "properties" in trimmed:
+        trimmed["properties"] = {
+            name: _compact(each) for name, each in trimmed["properties"].items()
+        }
     return trimmed | ({"items": _compact(trimmed["items"])} if "items" in trimmed else {})

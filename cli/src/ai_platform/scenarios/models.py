@@ -1,0 +1,73 @@
+"""The model that scenarios run with, where it is not one of the built-in configurations."""
+
+import os
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Final
+
+from ai_platform.errors import CommandFailed
+from ai_platform.scenarios.environment import ScenarioEnvironment
+from ai_platform.shops import list_shops
+from ai_platform.targets import find_target
+from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
+from llm_worker.domain.value_objects.api_key import ApiKey
+from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.infrastructure.persistence.llm_config_repository import (
+    SqlLLMConfigRepository,
+    load_llm_config,
+)
+from shared.persistence.database import SystemRole, system_transaction
+from shared.persistence.unit_of_work import Transaction
+
+KEY_VARIABLE: Final = "SCENARIOS_API_KEY"
+
+
+def model_at(base_url: str, name: str) -> LLMConfig:
+    """Describe a model on an OpenAI-compatible server. Its key, if any, is in `KEY_VARIABLE`."""
+    return LLMConfig(
+        name="under-test",
+        provider=ProviderType.OPENAI_COMPATIBLE,
+        model=ModelName(name),
+        base_url=base_url,
+        api_key=ApiKey(os.environ.get(KEY_VARIABLE) or "none"),
+    )
+
+
+async def find_model(
+    stage: ScenarioEnvironment, name: str, *, shop: str, data_dir: Path | None
+) -> LLMConfig | None:
+    """Return the model as a shop of the installation has it, or ``None`` if it is built in.
+
+    Its fallbacks are left out, so that the results are this model's own.
+
+    Raises:
+        CommandFailed: there is no such model, or several shops have one of this name.
+    """
+    async with system_transaction(stage.database, SystemRole.OPERATOR) as connection:
+        configs = await SqlLLMConfigRepository(connection, None, None).list()
+    built_in = [each.name for each in configs]
+    if name in built_in and not shop:
+        return None
+    advice = f"Built in are: {', '.join(built_in)}. For a model on your own server, add --base-url."
+    try:
+        target = find_target(data_dir)
+    except CommandFailed as error:
+        raise CommandFailed(f"Cannot look up the model {name}. {error} {advice}") from error
+    shops = [each for each in await list_shops(target) if shop in ("", each.slug)]
+    if shop and not shops:
+        raise CommandFailed(f"There is no shop called {shop}.")
+    found: dict[str, LLMConfig] = {}
+    async with target.open() as database:
+        for each in shops:
+            async with Transaction(database, each.id) as tx:
+                with suppress(LLMConfigNotFound):
+                    keys = target.key_ring()
+                    found[each.slug] = await load_llm_config(tx.connection, each.id, name, keys)
+    if not found:
+        raise CommandFailed(f"There is no model called {name}. {advice}")
+    if len({each.tenant_id for each in found.values()}) > 1:
+        raise CommandFailed(f"Several shops have a model {name}. Add --shop: {', '.join(found)}")
+    return replace(next(iter(found.values())), fallbacks=())

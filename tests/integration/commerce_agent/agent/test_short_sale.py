@@ -1,0 +1,60 @@
+"""What the model sees of a sale, and how few calls an order takes."""
+
+from tests.integration.commerce_agent.agent.test_consent import chat as chat
+from tests.integration.commerce_agent.agent.test_sale import ADD, SEARCH, results
+from tests.support.scripted_model import asks, says
+
+
+def quote(reply, delivery="pick_up"):
+    return ("quote_total", {"delivery": delivery, "reply": reply})
+
+
+async def lines(chat):
+    rows = await chat.desk.db.fetch("SELECT quantity FROM order_lines ORDER BY quantity")
+    return [row["quantity"] for row in rows]
+
+
+async def test_an_order_takes_two_calls_and_the_next_turn_sees_it(chat):
+    reply = await chat.say("2 es kopi, ambil", asks(SEARCH), asks(ADD, quote("Siap:\n[[order]]")))
+    assert reply.startswith("Siap:")
+    assert "Balas *YA*" in reply
+
+    answer = "Es Kopi Susu Gula Aren Rp25.000, totalnya Rp50.000."
+    assert await chat.say("berapa tadi?", says(answer)) == answer
+
+    data = chat.model.calls[-1][-1].text
+    assert '{"basket":{"lines":[{"product":"p1a"' in data
+    assert '{"products_shown_earlier":[{"code":"p1"' in data
+    assert len({call[0].text for call in chat.model.calls}) == 1
+    assert len({tuple(names) for names in chat.model.offered}) == 1
+
+
+async def test_a_reply_written_in_advance_is_dropped_if_a_call_fails_or_it_is_false(chat):
+    unsent = asks(ADD, quote("Siap dikirim!", "shipping"))
+    reply = await chat.say("2 es kopi, kirim", asks(SEARCH), unsent, says("Alamatnya?"))
+    assert "Siap dikirim" not in reply
+
+    reply = await chat.say("ambil saja", asks(quote("Cuma Rp1.000!")), says("Ini ya:"))
+    assert reply.startswith("Ini ya:")
+    assert "draft was not sent" in chat.model.calls[-1][-1].text
+
+
+async def test_one_call_adds_all_of_its_lines_or_none(chat):
+    def add(*codes):
+        items = [{"product": code, "quantity": n} for n, code in enumerate(codes, start=1)]
+        return asks(("add_to_order", {"items": items}))
+
+    everything = asks(("search_products", {"query": ""}))
+    await chat.say("semua", everything, add("p1a", "p99a"), says("Yang mana?"))
+    assert (chat.error["code"], await lines(chat)) == ("unknown_product", [])
+
+    [found, _] = results(chat.model.calls[-1])
+    codes = [variant["code"] for each in found["products"] for variant in each["variants"]]
+    await chat.say("semuanya", add(*codes), says("Siap"))
+    assert await lines(chat) == list(range(1, len(codes) + 1))
+    assert len(codes) > 1
+
+
+async def test_a_tool_in_the_wrong_state_says_what_to_do_instead(chat):
+    await chat.say("total?", asks(quote("Ini")), says("Mau pesan apa?"))
+    assert "add_to_order" in chat.error["message"]
