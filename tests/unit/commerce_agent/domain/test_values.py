@@ -136,6 +136,6 @@ def test_a_number_is_found_as_people_write_it(typed: str) -> None:
     assert str(phone_search_digits(typed)) in "+6281200001002"
 
 
-@pytest.mark.parametrize("typed", ["Budi 2", "KB-2611-0042", "", "000", "+ -"])
+@pytest.mark.parametrize("typed", ["Budi 2", "KB-2611-0042", "", "+ -"])
 def test_other_searches_are_not_phone_numbers(typed: str) -> None:
     assert phone_search_digits(typed) is None

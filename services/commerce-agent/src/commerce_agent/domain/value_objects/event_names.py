@@ -20,7 +20,7 @@ EVENTS: Final = frozenset(
         "payment_account": "added updated",
         "product": "created restored retired updated",
         "send": "cancelled failed sent unknown",
-        "tenant": "created resumed suspended updated",
+        "tenant": "ai_paused ai_resumed created resumed suspended updated",
         "ticket": "answered commented edited moved opened sla_breached sla_warned",
         "variant": "added price_changed stock_set updated",
         "webhook_endpoint": "stopped",

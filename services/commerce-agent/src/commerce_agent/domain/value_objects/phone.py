@@ -44,10 +44,10 @@ def parse_phone(text: str, *, region: str = "ID") -> Phone:
 def phone_search_digits(text: str) -> str | None:
     """Return the digits to look for in stored numbers, or ``None`` if the text is no number.
 
-    ``0812-34``, ``+62 812 34`` and ``81234`` all match ``+6281234…``: separators and leading zeros
-    are dropped, and so is a zero written after the country code.
+    ``0812-34``, ``+62 812 34`` and ``81234`` all match ``+6281234…``: separators are dropped, and
+    so is the trunk prefix 0, even after the country code.
     """
     if not _PHONE_TEXT.fullmatch(text.strip()):
         return None
     digits = re.sub(r"[^0-9]", "", text)
-    return re.sub(r"^620", "62", digits).lstrip("0") or None
+    return re.sub(r"^(62)?0(?=[1-9])", r"\1", digits) or None
