@@ -17,7 +17,7 @@ ENVIRONMENT := .venv/.synced
 BENCH_ENVIRONMENT := .venv/.synced-bench
 BIN := .venv/bin
 
-.PHONY: help setup run test scenarios fault mutants bench check docs images-check lock
+.PHONY: help setup run test screenshots scenarios fault mutants bench check docs images-check lock
 
 help: ## Show this
 	@grep -hE '^[.a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-12s %s\n", $$1, $$2}'
@@ -30,6 +30,9 @@ run: $(RUN_ENVIRONMENT) ## Start the platform here; ARGS="--port 8123 --data-dir
 # in the order of their folders: the long ones come first, and no process waits for the other's last
 test: $(ENVIRONMENT) ## Run the tests, two at a time; ARGS passes arguments on to pytest
 	$(BIN)/pytest -n 2 --dist loadfile --no-loadscope-reorder $(ARGS)
+
+screenshots: $(ENVIRONMENT) ## Render every console page for desktop and phone into build/screenshots
+	$(BIN)/python -m tests.screenshots $(ARGS)
 
 scenarios: $(ENVIRONMENT) ## Play every conversation of tests/scenarios; ARGS="--only discount -v" passes arguments on
 	$(BIN)/ai-platform scenarios run tests/scenarios $(ARGS)

@@ -7,6 +7,7 @@ from contextlib import asynccontextmanager
 from typing import Any
 
 import pytest
+from axe_playwright_python.async_playwright import Axe
 from playwright.async_api import Browser, FilePayload, Page, async_playwright
 
 CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium")
@@ -40,9 +41,10 @@ async def open_browser() -> AsyncIterator[Browser]:
 async def looking(
     browser: Browser, url: str, **context: Any
 ) -> AsyncIterator[tuple[Page, list[str]]]:
-    """A page as an Indonesian customer's browser shows it, and everything that went wrong on it."""
+    """A page and everything that went wrong on it. Staff read English, customers Indonesian."""
     troubles: list[str] = []
-    surroundings = await browser.new_context(locale="id-ID", timezone_id="Asia/Jakarta", **context)
+    context.setdefault("locale", "en-GB" if "/console" in url else "id-ID")
+    surroundings = await browser.new_context(timezone_id="Asia/Jakarta", **context)
     page = await surroundings.new_page()
     page.on("console", lambda said: troubles.append(f"{said.type}: {said.text}"))
     page.on("pageerror", lambda error: troubles.append(str(error)))
@@ -62,3 +64,14 @@ async def looking(
 def a_file(name: str, data: bytes) -> FilePayload:
     """A file as somebody picks it, of no type that the browser would know."""
     return {"name": name, "mimeType": "application/octet-stream", "buffer": data}
+
+
+async def accessibility_violations(page: Page) -> list[str]:
+    """What axe-core rates serious or critical on the page as it is now."""
+    results = await Axe().run(page)
+    return [
+        f"{violation['id']}: {node['target']} {node['failureSummary']}"
+        for violation in results.response["violations"]
+        if violation["impact"] in ("serious", "critical")
+        for node in violation["nodes"]
+    ]

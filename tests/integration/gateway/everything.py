@@ -11,6 +11,7 @@ from tests.support.postgres import TestDatabase
 from tests.support.rows import a_payment
 
 BODIES: dict[str, Any] = {
+    "/current/language": {"language": None},
     "/products/{product_id}/variants": {
         "sku": "X-1",
         "price": {"amount": 1, "currency": "IDR"},

@@ -11,17 +11,19 @@ from starlette.types import ASGIApp, Lifespan, Receive, Scope, Send
 
 from gateway.bootstrap import build
 from gateway.container import Container
-from gateway.interface import errors, openapi
+from gateway.interface import error_pages, openapi
 from gateway.interface.console.access import SignedOut, redirect_to_login
 from gateway.interface.controllers.crm import payment_webhook_controller, webhook_controller
 from gateway.interface.fast_path.protocol import FastPathHttp
 from gateway.interface.fast_path.submit_job import JobFastPath
 from gateway.interface.fast_path.whatsapp_webhook import WhatsAppFastPath
+from gateway.interface.http.compression import Compression
 from gateway.interface.http.context import RequestContext
 from gateway.interface.http.limits import RequestLimits
 from gateway.interface.http.protocol import BoundedHttp, max_connections
 from gateway.interface.http.route_access import require_key_by_default
 from gateway.interface.http.stream_guard import StreamGuard
+from gateway.interface.i18n.negotiation import PageLanguage
 from gateway.interface.pages import VendoredFiles
 from gateway.interface.routes.api import include_routes
 from shared.config.env_file import load_env_file
@@ -69,7 +71,8 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
         webhook_controller.PREFIX: webhook,
         payment_webhook_controller.PREFIX: payment_webhook,
     }
-    return _WebhookRouter(webhooks, RequestContext(RequestLimits(StreamGuard(api))))
+    pages = PageLanguage(Compression(StreamGuard(api)))
+    return _WebhookRouter(webhooks, RequestContext(RequestLimits(pages)))
 
 
 def create_api(lifespan: Lifespan[FastAPI] | None = None) -> FastAPI:
@@ -84,7 +87,7 @@ def create_api(lifespan: Lifespan[FastAPI] | None = None) -> FastAPI:
         # The gateway has its own metrics and logs; probing for telemetry slows each request.
         telemetry={"tracing": False, "metrics": False, "logs": False},
     )
-    errors.install(api)
+    error_pages.install(api)
     api.add_exception_handler(SignedOut, redirect_to_login)
     openapi.install(api)
     include_routes(api)

@@ -83,8 +83,7 @@ async def test_reactivating_a_member_does_not_revive_their_sessions(api, gateway
 async def test_the_console_changes_a_password(api, gateway_db, shop):
     email = (await add_member(api, gateway_db, shop))["email"]
     await api.post("/console/login", data={"email": email, "password": PASSWORD})
-    assert 'href="/console/password"' in (await api.get("/console/inbox")).text
-    page = (await api.get("/console/password")).text
+    page = (await api.get("/console/account")).text
     own = {"x-form-token": re.search(r'"x-form-token": "(\w+)"', page)[1]}
     form = {"current_password": PASSWORD, "new_password": NEW, "repeated_password": NEW}
 

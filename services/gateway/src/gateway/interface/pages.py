@@ -1,14 +1,18 @@
 """HTML rendering with auto-escaping templates and a strict Content Security Policy."""
 
+from collections.abc import Callable
+from contextvars import ContextVar
 from pathlib import Path
 from typing import Any
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
+from markupsafe import Markup
 from starlette.responses import HTMLResponse, Response
 from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
 from gateway.interface.console.formatting import FILTERS
+from gateway.interface.i18n import translations
 
 _HERE = Path(__file__).parent
 
@@ -17,7 +21,8 @@ STATIC = _HERE / "static"
 POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "
     "media-src 'self' blob:; "
-    "font-src 'self'; connect-src 'self'; manifest-src 'self'; base-uri 'none'; "
+    "font-src 'self'; connect-src 'self'; manifest-src 'self'; worker-src 'self'; "
+    "base-uri 'none'; "
     "form-action 'self'; frame-ancestors 'none'"
 )
 """Same-origin resources only, nothing inline. ``blob:`` allows images fetched with an API key."""
@@ -28,14 +33,50 @@ _templates = Environment(
     undefined=StrictUndefined,
     trim_blocks=True,
     lstrip_blocks=True,
+    extensions=["jinja2.ext.i18n"],
 )
+_regions: ContextVar[dict[str, Markup] | None] = ContextVar("regions", default=None)
+
+
+def _capture_region(name: str, caller: Callable[[], Markup]) -> Markup:
+    html = caller()
+    if (regions := _regions.get()) is not None:
+        regions[name] = html
+    return html
+
+
 _templates.filters |= FILTERS
+_templates.policies["ext.i18n.trimmed"] = True
+_templates.install_gettext_callables(  # type: ignore[attr-defined]
+    translations.gettext, translations.ngettext, newstyle=True, pgettext=translations.pgettext
+)
+_templates.globals |= {
+    "language": translations.current_language.get,
+    "script_messages": lambda: translations.messages_in(translations.SCRIPT_CONTEXT),
+    "capture_region": _capture_region,
+}
+_templates.globals["ui"] = _templates.get_template("console/ui.html").module
 
 
 def page(template: str, **values: Any) -> HTMLResponse:
     """Render a template as an HTML response."""
+    return _html(_templates.get_template(template).render(values))
+
+
+def region_of(template: str, region: str, /, **values: Any) -> Response:
+    """Render a page and return the content of one ``ui.region``, which is empty if it is gone."""
+    regions: dict[str, Markup] = {}
+    token = _regions.set(regions)
+    try:
+        _templates.get_template(template).render(values)
+    finally:
+        _regions.reset(token)
+    return _html(regions.get(region, ""))
+
+
+def _html(content: str) -> HTMLResponse:
     return HTMLResponse(
-        _templates.get_template(template).render(values),
+        content,
         headers={
             "content-security-policy": POLICY,
             "cache-control": "no-cache",

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import Protocol
 
 from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from shared.kernel.ids import TenantId
 
@@ -60,6 +61,8 @@ class Session:
     tenant_name: str
     ends_at: datetime
     email: str = ""
+    language: Language | None = None
+    """The console's language; ``None`` follows the browser."""
     agent_rights: frozenset[Right] = frozenset()
     """What the shop allows its agents."""
 
@@ -108,6 +111,8 @@ class Sessions(Protocol):
     async def replace_password(self, membership: Membership, password_hash: str) -> bool:
         """Set a new password, unless it has changed since the membership was read."""
         ...
+
+    async def set_language(self, session: Session, language: Language | None) -> None: ...
 
     async def find(self, digest: bytes) -> Session | None:
         """Return the session if its user, membership and shop are active, and record activity."""

@@ -11,6 +11,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session
 from gateway.domain.entities.staff import TooManyLogins
@@ -49,10 +50,13 @@ _REPLACE_PASSWORD = text(
     "UPDATE memberships SET password_hash = :new, version = version + 1"
     " WHERE tenant_id = :tenant AND id = :user AND active AND password_hash = :hash"
 )
+_SET_LANGUAGE = text(
+    "UPDATE memberships SET language = :language WHERE tenant_id = :tenant AND id = :user"
+)
 _FIND = text(
     """
     SELECT s.user_id, s.tenant_id, s.ends_at, m.name, m.email, m.role, m.team, m.sees,
-           t.slug, t.name AS tenant_name, t.agent_rights
+           m.language, t.slug, t.name AS tenant_name, t.agent_rights
     FROM login_sessions s
     JOIN users u ON u.id = s.user_id AND u.active
     JOIN memberships m ON m.tenant_id = s.tenant_id AND m.id = s.user_id AND m.active
@@ -156,6 +160,12 @@ class SqlSessions:
             await tx.commit()
         return result.rowcount == 1
 
+    async def set_language(self, session: Session, language: Language | None) -> None:
+        async with Transaction(self._database, session.tenant_id) as tx:
+            member = {"tenant": session.tenant_id, "user": session.user_id}
+            await tx.connection.execute(_SET_LANGUAGE, member | {"language": language})
+            await tx.commit()
+
     async def find(self, digest: bytes) -> Session | None:
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
             found = await _session(connection, digest)
@@ -215,5 +225,6 @@ async def _session(connection: AsyncConnection, digest: bytes) -> Session | None
         tenant_name=row.tenant_name,
         ends_at=row.ends_at,
         email=row.email,
+        language=Language(row.language) if row.language else None,
         agent_rights=frozenset(right for right in Right if right in row.agent_rights),
     )

@@ -6,6 +6,7 @@ Signing in from another machine requires TLS, because plain HTTP would expose th
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Annotated
+from urllib.parse import quote, unquote, urlsplit
 
 from fastapi import Depends, Request
 from starlette.responses import RedirectResponse, Response
@@ -17,10 +18,13 @@ from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.http.origin import client_address, host_of, is_loopback
 from gateway.interface.http.route_access import controls_access
 from gateway.interface.http.stream_guard import set_caller
+from gateway.interface.i18n.translations import current_language
 from shared.kernel.errors import Forbidden
 from shared.kernel.ids import TenantId
 
 LOGIN = "/console/login"
+RETURN_COOKIE = "return_to"
+_RETURN_SECONDS = 3600
 _FORM_TOKEN = "x-form-token"  # noqa: S105 - a header's name
 
 
@@ -117,6 +121,9 @@ async def require_console_session(request: Request) -> ConsoleSession:
         current = await login.session(token, max_age)
         return caller_of(current) if current else None
 
+    if session.language:
+        current_language.set(session.language)
+        request.scope["state"]["language"] = session.language
     caller = caller_of(session)
     set_caller(request, caller, reauthenticate)
     return ConsoleSession(session=session, caller=caller, form_token=login.form_token(token))
@@ -128,6 +135,34 @@ CurrentSession = Annotated[ConsoleSession, Depends(require_console_session)]
 async def redirect_to_login(_: Request, error: Exception) -> Response:
     """Redirect to the login page. For an htmx request, tell htmx to load the full page."""
     assert isinstance(error, SignedOut)
-    if "hx-request" in error.request.headers:
-        return Response(status_code=401, headers={"hx-redirect": LOGIN})
-    return RedirectResponse(LOGIN, status_code=303)
+    request = error.request
+    response: Response = RedirectResponse(LOGIN, status_code=303)
+    address = str(request.url) if "text/html" in request.headers.get("accept", "") else ""
+    if "hx-request" in request.headers:
+        response = Response(status_code=401, headers={"hx-redirect": LOGIN})
+        address = request.headers.get("hx-current-url", "")
+    if path := _console_path(address):
+        response.set_cookie(
+            RETURN_COOKIE,
+            quote(path, safe=""),
+            max_age=_RETURN_SECONDS,
+            secure=is_secure(request),
+            httponly=True,
+        )
+    return response
+
+
+def return_path(request: Request) -> str | None:
+    """Return the console page that the browser asked for before it had to sign in."""
+    return _console_path(unquote(request.cookies.get(RETURN_COOKIE, "")))
+
+
+def _console_path(address: str) -> str | None:
+    """Reduce an address to its path and query, so that it cannot lead to another site."""
+    try:
+        parts = urlsplit(address[:1000])
+    except ValueError:
+        return None
+    if not parts.path.startswith("/console/") or parts.path == LOGIN:
+        return None
+    return parts.path + (f"?{parts.query}" if parts.query else "")

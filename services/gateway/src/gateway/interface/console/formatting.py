@@ -2,10 +2,13 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
+from decimal import Decimal
 from typing import Any, Final
 
 import orjson
+from babel.dates import format_date
+from babel.numbers import format_decimal
 from jinja2 import pass_context
 from jinja2.runtime import Context
 from markupsafe import Markup, escape
@@ -16,9 +19,9 @@ from commerce_agent.application.queries.conversation_queries import (
     MessageRow,
     TurnRow,
 )
-from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.services.text.money_format import format_money, in_major_units
 from commerce_agent.domain.value_objects.conversation_state import Owner
-from commerce_agent.domain.value_objects.language import Language
+from gateway.interface.i18n.translations import _, current_language
 from shared.kernel.money import Money
 
 _LINK: Final = re.compile(r"https?://[^\s<>\"']+[^\s<>\"'.,;:!?)\]]")
@@ -78,14 +81,33 @@ def time_of_day(context: Context, at: datetime) -> str:
 def day(context: Context, at: datetime) -> str:
     """Format the date in the shop's time zone."""
     local = at.astimezone(context["zone"])
-    return "Today" if _is_today(context, local) else f"{local.day} {local:%B %Y}"
+    return _("Today") if _is_today(context, local) else _date(local, "d MMMM y")
 
 
 @pass_context
 def time_or_date(context: Context, at: datetime) -> str:
     """Format today's timestamps as a time, and older ones as a date."""
     local = at.astimezone(context["zone"])
-    return f"{local:%H:%M}" if _is_today(context, local) else f"{local.day} {local:%b}"
+    return f"{local:%H:%M}" if _is_today(context, local) else _date(local, "d MMM")
+
+
+@pass_context
+def date_and_time(context: Context, at: datetime) -> str:
+    """Format a moment in the shop's time zone, with the year unless it is the current one."""
+    local = at.astimezone(context["zone"])
+    pattern = "d MMM" if local.year == context["now"].year else "d MMM y"
+    return f"{_date(local, pattern)}, {local:%H:%M}"
+
+
+@pass_context
+def short_date(context: Context, at: date) -> str:
+    """Format a date, or a moment's date in the shop's time zone."""
+    return _date(at.astimezone(context["zone"]) if isinstance(at, datetime) else at, "d MMM y")
+
+
+def number(value: float | Decimal) -> str:
+    """Format a number with the language's separators."""
+    return str(format_decimal(value, locale=current_language.get().value))
 
 
 def attachment_details(message: MessageRow) -> Mapping[str, Any] | None:
@@ -110,8 +132,10 @@ def ago(context: Context, since: datetime) -> str:
     """Format the elapsed time in a single unit. The page's script keeps it up to date."""
     minutes = int((context["now"] - since).total_seconds() // 60)
     if minutes < 60:
-        return f"{max(minutes, 0)} min"
-    return f"{minutes // 60} h" if minutes < 60 * 24 else f"{minutes // (60 * 24)} d"
+        return _("%(count)s min", count=max(minutes, 0))
+    if minutes < 60 * 24:
+        return _("%(count)s h", count=minutes // 60)
+    return _("%(count)s d", count=minutes // (60 * 24))
 
 
 @pass_context
@@ -156,7 +180,15 @@ def dollars(nanos: int) -> str:
 
 
 def money(amount: Money) -> str:
-    return format_money(amount, Language.ENGLISH)
+    return format_money(amount, current_language.get())
+
+
+def money_input(amount: Money | None) -> str:
+    """Format an amount for an input field, without its currency."""
+    if amount is None:
+        return ""
+    value = in_major_units(amount)
+    return f"{value:,}".replace(",", ".") if amount.currency == "IDR" else str(value)
 
 
 def name(row: ConversationRow) -> str:
@@ -182,6 +214,10 @@ FILTERS: Final = {
     "time_of_day": time_of_day,
     "day": day,
     "time_or_date": time_or_date,
+    "date_and_time": date_and_time,
+    "short_date": short_date,
+    "number": number,
+    "money_input": money_input,
     "ago": ago,
     "waiting": waiting,
     "describe_activity": describe_activity,
@@ -194,6 +230,10 @@ FILTERS: Final = {
     "name": name,
     "pretty_json": pretty_json,
 }
+
+
+def _date(local: date, pattern: str) -> str:
+    return str(format_date(local, pattern, locale=current_language.get().value))
 
 
 def _is_today(context: Context, local: datetime) -> bool:

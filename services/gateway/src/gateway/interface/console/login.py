@@ -9,23 +9,25 @@ from gateway.crm.dependencies import get_container
 from gateway.domain.entities.staff import NoShop, PasswordNotSet, TooManyLogins, WrongLogin
 from gateway.interface.console.access import (
     LOGIN,
+    RETURN_COOKIE,
     CsrfCheckFailed,
     CurrentSession,
     client_address_of,
     cookie_name,
     delete_session_cookie,
     may_sign_in,
+    return_path,
     set_session_cookie,
 )
 from gateway.interface.http.origin import origin_of
 from gateway.interface.http.route_access import PUBLIC
+from gateway.interface.i18n.errors import error_message
 from gateway.interface.pages import page
 from shared.kernel.clock import utc_now
 
 router = APIRouter(include_in_schema=False)
 
 HOME = "/console/inbox"
-_DEMO_HINT = "The demo shop's login is shown in the terminal where the platform runs."
 
 
 @router.get(LOGIN, dependencies=PUBLIC)
@@ -48,10 +50,12 @@ async def sign_in(request: Request) -> Response:
             email, form.get("password", ""), tenant=shop or None, client=client_address_of(request)
         )
     except (WrongLogin, TooManyLogins, NoShop, PasswordNotSet) as error:
-        response = _login_form(request, email=email, shop=shop, refusal=error.detail)
+        response = _login_form(request, email=email, shop=shop, refusal=error_message(error))
         response.status_code = 429 if isinstance(error, TooManyLogins) else 403
         return response
-    response = RedirectResponse(HOME, status_code=303)
+    response = RedirectResponse(return_path(request) or HOME, status_code=303)
+    if RETURN_COOKIE in request.cookies:
+        response.delete_cookie(RETURN_COOKIE)
     seconds = (signed_in.session.ends_at - utc_now()).total_seconds()
     set_session_cookie(request, response, signed_in.token, int(seconds))
     return response
@@ -91,7 +95,7 @@ def _login_form(
         shop=shop,
         refusal=refusal,
         password_changed=password_changed,
-        hint=_DEMO_HINT if has_demo else "",
+        has_demo=has_demo,
     )
 
 

@@ -24,7 +24,8 @@ async def stream(
 ) -> AsyncIterator[ServerSentEvent]:
     """Send `changed` at once and after each change that the member may see.
 
-    The stream ends after ten minutes; the page then reconnects with its last event id.
+    All but the first name the event and the ids that it concerns. The stream ends after ten
+    minutes; the page then reconnects.
     """
     desk.require(Scope.CONVERSATIONS_READ)
     async for event in live.news(
@@ -33,5 +34,9 @@ async def stream(
         if isinstance(event, TransientEvent):
             yield ServerSentEvent(event=event.kind, data={})
             continue
-        cursor = event if isinstance(event, StreamCursor) else event.place
-        yield ServerSentEvent(event="changed", id=str(cursor), data={})
+        if isinstance(event, StreamCursor):
+            yield ServerSentEvent(event="changed", id=str(event), data={})
+            continue
+        ids = {name: value for name, value in event.body.items() if name.endswith("_id")}
+        data = {"name": event.name, "ids": ids}
+        yield ServerSentEvent(event="changed", id=str(event.place), data=data)

@@ -10,6 +10,7 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import bearer
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.schemas.sessions import (
+    LanguageChange,
     NewSessionResponse,
     PasswordChange,
     SessionCreate,
@@ -73,4 +74,12 @@ async def change_password(
     await get_container(request).login.change_password(
         session, body.current_password, body.new_password, client=client_address_of(request)
     )
+    return Response(status_code=204)
+
+
+@own.put("/v1/sessions/current/language", status_code=204)
+async def set_language(body: LanguageChange, request: Request, caller: CurrentCaller) -> Response:
+    """Set your language for the console. Returns 403 `members_only` for an API key."""
+    session = await get_session(request, caller)
+    await get_container(request).login.set_language(session, body.language)
     return Response(status_code=204)

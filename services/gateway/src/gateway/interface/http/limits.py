@@ -23,6 +23,7 @@ _CHAT = re.compile(
     r"/(?:v1/crm/tenants/[^/]+/conversations|simulator/api/tenants/[^/]+/customers)/[^/]+/messages"
 )
 _CONSOLE_FILES = re.compile(r"/console/inbox/[^/]+/files")
+_CONSOLE_UPLOAD = re.compile(r"/console/.+/upload")
 _READ_TIMEOUT = timedelta(seconds=20)
 _LARGE_BODY_TIMEOUT_SECONDS = 120.0
 """The read timeout for routes that accept large bodies."""
@@ -95,7 +96,7 @@ def _limit(scope: Scope) -> int:
         return MAX_CHAT_FILE_BODY_BYTES
     if _CONSOLE_FILES.fullmatch(scope["path"]):
         return MAX_CHAT_FILE_BYTES
-    if _is_sheet(scope):
+    if _is_sheet(scope) or _CONSOLE_UPLOAD.fullmatch(scope["path"]):
         return MAX_SHEET_BYTES
     if scope["path"].startswith("/v1/crm/tenants/") and scope["path"].endswith("/images"):
         return MAX_PRODUCT_IMAGE_BYTES

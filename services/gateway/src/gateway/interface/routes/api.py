@@ -2,7 +2,7 @@
 
 from fastapi import FastAPI
 
-from gateway.interface.console import inbox, login, password, tickets
+from gateway.interface.console import inbox, login, password, shell, tickets
 from gateway.interface.console import participants as people
 from gateway.interface.console import stream as console_stream
 from gateway.interface.controllers import (
@@ -50,6 +50,7 @@ def include_routes(app: FastAPI) -> None:
         health_controller.router,
         login.router,
         password.router,
+        shell.router,
         console_stream.router,
         inbox.router,
         people.router,

@@ -5,6 +5,7 @@ from datetime import datetime
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Role, Visibility
 from gateway.application.ports.staff import Session
 from gateway.interface.schemas.common import RequestBody, ResponseBody
@@ -27,6 +28,10 @@ class PasswordChange(RequestBody):
     new_password: Password
 
 
+class LanguageChange(RequestBody):
+    language: Language | None = Field(description="`null` follows the browser.")
+
+
 class StaffSessionResponse(ResponseBody):
     user_id: UserId
     name: str
@@ -37,6 +42,7 @@ class StaffSessionResponse(ResponseBody):
     tenant_slug: str
     tenant_name: str
     ends_at: datetime
+    language: Language | None = None
 
 
 class NewSessionResponse(StaffSessionResponse):

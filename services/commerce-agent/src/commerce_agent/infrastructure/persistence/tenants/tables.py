@@ -30,6 +30,7 @@ memberships = Table(
     Column("available", Boolean, nullable=False, server_default=text("true")),
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("password_hash", Text),
+    Column("language", Text),
     timestamp_column("seen_at"),
     timestamp_column("given_at"),
     Column("version", Integer, nullable=False, server_default="1"),

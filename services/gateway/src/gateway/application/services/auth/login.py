@@ -13,6 +13,7 @@ import structlog
 from pydantic import SecretStr
 
 from commerce_agent.domain.entities.member import BadEmail, normalize_email
+from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Right, Role, Viewer, Visibility
 from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session, Sessions
 from gateway.application.services.auth.passwords import Passwords
@@ -108,6 +109,11 @@ class StaffLogin:
             raise WrongPassword from None
         if not await self._store.replace_password(membership, await self._passwords.hash(new)):
             raise WrongPassword
+        self.clear_cache()
+
+    async def set_language(self, session: Session, language: Language | None) -> None:
+        """Set the member's language for the console and alerts; ``None`` follows the browser."""
+        await self._store.set_language(session, language)
         self.clear_cache()
 
     async def session(

@@ -1,0 +1,70 @@
+"""Form handling: errors beside their fields, amounts as people type them, and success responses.
+
+A form stays on the page when it is refused, so nothing that was typed or attached is lost.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Final
+from urllib.parse import quote
+
+from pydantic import BaseModel, ConfigDict
+from starlette.responses import Response
+
+from commerce_agent.domain.services.imports.cells import read_money
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import _
+from shared.kernel.errors import DomainError
+from shared.kernel.money import Money
+
+_MAX_AMOUNT: Final = 10**14
+
+
+class FormModel(BaseModel):
+    """The fields of a form, for ``Annotated[…, Form()]``. An empty field counts as absent."""
+
+    model_config = ConfigDict(str_strip_whitespace=True)
+
+
+class FieldError(Exception):
+    """A refusal to show beside one field of the submitted form. ``message`` is translated."""
+
+    def __init__(self, field: str, message: str) -> None:
+        super().__init__(message)
+        self.field, self.message = field, message
+
+
+@contextmanager
+def errors_on(field: str, *kinds: type[DomainError]) -> Iterator[None]:
+    """Show these errors beside a field instead of below the whole form."""
+    try:
+        yield
+    except kinds as error:
+        raise FieldError(field, error_message(error)) from error
+
+
+def parse_money(field: str, text: str, currency: str) -> Money:
+    """Read an amount such as ``25.000``, ``Rp25.000`` or ``25rb``. Raises `FieldError`."""
+    message = _("Enter an amount, such as 25.000.")
+    try:
+        money = read_money(text.strip(), currency)
+    except DomainError as error:
+        raise FieldError(field, message) from error
+    if not 0 <= money.amount < _MAX_AMOUNT:
+        raise FieldError(field, message)
+    return money
+
+
+def done(message: str = "", *, go_to: str | None = None, reload: bool = False) -> Response:
+    """Confirm an action: show ``message``, close its dialog and refresh the page's regions.
+
+    Args:
+        go_to: open this page instead; the message shows there.
+        reload: load the whole page again, for a change outside its regions.
+    """
+    headers = {"x-done": quote(message)}
+    if go_to:
+        headers["hx-redirect"] = go_to
+    elif reload:
+        headers["hx-refresh"] = "true"
+    return Response(status_code=204, headers=headers)

@@ -1,0 +1,50 @@
+"""The router of console pages, which checks the session before it reads a request's body."""
+
+from collections.abc import Callable, Coroutine
+from typing import Any
+
+from fastapi import APIRouter, Depends, Request, Response
+from fastapi.routing import APIRoute
+
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.access import CurrentSession, require_console_session
+from gateway.interface.console.forms import FieldError
+from gateway.interface.i18n.translations import _
+
+
+class ConsoleRoute(APIRoute):
+    """A route for signed-in members. FastAPI alone would parse a stranger's upload first."""
+
+    def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
+        handle = super().get_route_handler()
+
+        async def handle_signed_in(request: Request) -> Response:
+            await require_console_session(request)
+            await _reject_nul(request)
+            return await handle(request)
+
+        return handle_signed_in
+
+
+def console_router(prefix: str, scope: Scope | None = None) -> APIRouter:
+    """Create the router of a group of pages, all of which need ``scope``."""
+
+    async def require_scope(session: CurrentSession) -> None:
+        if scope is not None:
+            session.require(scope)
+
+    return APIRouter(
+        prefix=prefix,
+        route_class=ConsoleRoute,
+        dependencies=[Depends(require_scope)],
+        include_in_schema=False,
+    )
+
+
+async def _reject_nul(request: Request) -> None:
+    """PostgreSQL cannot store NUL, which text pasted from a PDF sometimes holds."""
+    if not request.headers.get("content-type", "").startswith("multipart/"):
+        await request.body()  # cached, so that the route can still read it
+    for name, value in (await request.form()).multi_items():
+        if isinstance(value, str) and "\0" in value:
+            raise FieldError(name, _("This text holds a hidden character. Type it again."))

@@ -1,0 +1,41 @@
+"""What the shell shows on every page: the counts in the navigation, and disconnected numbers."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from commerce_agent.application.queries.channel_queries import ChannelRow
+from commerce_agent.application.queries.conversation_queries import ConversationFilter
+from commerce_agent.domain.entities.channel import ChannelState
+from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
+from gateway.container import Container
+from gateway.domain.entities.api_key import Caller
+from shared.kernel.ids import TenantId
+
+_MAX_COUNT: Final = 100
+_NOT_DOWN: Final = (ChannelState.WORKING, ChannelState.STARTING, ChannelState.UNKNOWN)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ShopStatus:
+    counts: Mapping[str, int]
+    """What waits for a person, by section."""
+    disconnected: Sequence[ChannelRow]
+
+
+async def load_status(container: Container, caller: Caller, tenant_id: TenantId) -> ShopStatus:
+    """Load the status with the member's visibility."""
+    helpdesk = container.desk_for(caller.viewer)
+    waiting = ConversationFilter(owner=Owner.PERSON, status=ConversationStatus.OPEN, unread=True)
+    chats = await helpdesk.conversation_queries.list(tenant_id, waiting, limit=_MAX_COUNT)
+    needs_person = len(chats.data)
+    channels = await container.channel_queries.list(tenant_id)
+    return ShopStatus(
+        counts={"inbox": needs_person, "tickets": await helpdesk.ticket_queries.to_do(tenant_id)},
+        disconnected=[channel for channel in channels.data if is_disconnected(channel)],
+    )
+
+
+def is_disconnected(channel: ChannelRow) -> bool:
+    """Check whether a number that is switched on cannot send or receive."""
+    return channel.active and channel.kind != "simulator" and channel.state not in _NOT_DOWN

@@ -1,0 +1,97 @@
+"""Render a console page inside the shell, or only one of its regions."""
+
+from dataclasses import dataclass
+from typing import Annotated, Any, Final
+from urllib.parse import urlencode
+from zoneinfo import ZoneInfo
+
+from fastapi import Depends, Request
+from starlette.responses import Response
+
+from commerce_agent.application.queries.tenant_queries import TenantRow
+from gateway.container import Container
+from gateway.crm.dependencies import get_container
+from gateway.domain.entities.api_key import Caller, Scope
+from gateway.interface.console.access import ConsoleSession, CurrentSession
+from gateway.interface.console.navigation import SECTIONS, visible
+from gateway.interface.console.shop_status import load_status
+from gateway.interface.pages import page, region_of
+from shared.kernel.clock import utc_now
+from shared.kernel.ids import TenantId
+
+_REGION_HEADER: Final = "x-region"
+
+
+@dataclass(frozen=True, slots=True)
+class View:
+    """One request of a signed-in member, with their shop."""
+
+    request: Request
+    session: ConsoleSession
+    shop: TenantRow
+
+    @property
+    def tenant_id(self) -> TenantId:
+        return self.shop.id
+
+    @property
+    def caller(self) -> Caller:
+        return self.session.caller
+
+    @property
+    def zone(self) -> ZoneInfo:
+        return ZoneInfo(self.shop.timezone)
+
+    @property
+    def container(self) -> Container:
+        return get_container(self.request)
+
+    @property
+    def region(self) -> str | None:
+        """The id of the only region that is asked for; a route may skip the others' queries."""
+        return self.request.headers.get(_REGION_HEADER)
+
+    def require(self, scope: Scope) -> None:
+        """Check that the member has the scope. Raises `ScopeMissing`."""
+        self.caller.require(scope)
+
+    async def page(self, template: str, /, **values: Any) -> Response:
+        """Render a template that extends ``console/layout.html``."""
+        if self.region:
+            return region_of(template, self.region, **self._context(), status=None, **values)
+        status = await load_status(self.container, self.caller, self.tenant_id)
+        return self.fragment(template, status=status, **values)
+
+    def fragment(self, template: str, /, **values: Any) -> Response:
+        """Render a template that has no layout, such as a dialog's content."""
+        return page(template, **(self._context() | values))
+
+    def url_with(self, **changes: object) -> str:
+        """Return this page's address with other query parameters, at the first page of its list."""
+        current = dict(self.request.query_params) | {"cursor": None} | changes
+        query = urlencode(
+            {name: value for name, value in current.items() if value not in (None, "")}
+        )
+        return self.request.url.path + (f"?{query}" if query else "")
+
+    def _context(self) -> dict[str, Any]:
+        return {
+            "request": self.request,
+            "session": self.session.session,
+            "form_token": self.session.form_token,
+            "member": self.caller,
+            "may": lambda scope: self.caller.may(Scope(scope)),
+            "shop": self.shop,
+            "zone": self.zone,
+            "now": utc_now(),
+            "url_with": self.url_with,
+            "sections": visible(SECTIONS, self.caller),
+        }
+
+
+async def get_view(request: Request, session: CurrentSession) -> View:
+    shop = await get_container(request).tenant_queries.get(session.tenant_id)
+    return View(request, session, shop)
+
+
+CurrentView = Annotated[View, Depends(get_view)]

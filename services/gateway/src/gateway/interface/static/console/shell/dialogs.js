@@ -1,0 +1,37 @@
+// Dialogs: those in the page, those loaded into #modal, and the question before a destructive action.
+
+import { t } from "./i18n.js";
+import { toast } from "./toast.js";
+
+document.addEventListener("click", async ({ target }) => {
+  const control = target.closest("[data-opens], [data-closes], [data-copy], [data-print]");
+  if (!control) return;
+  const { opens, closes, copy } = control.dataset;
+  if (opens) document.getElementById(opens).showModal();
+  else if (closes !== undefined) control.closest("dialog").close();
+  else if (copy === undefined) print();
+  else navigator.clipboard.writeText(copy).then(() => toast(t("Copied")));
+});
+
+const modal = document.getElementById("modal");
+if (modal) {
+  new MutationObserver(() => {
+    if (modal.firstElementChild && !modal.open) modal.showModal();
+  }).observe(modal, { childList: true });
+  modal.addEventListener("close", () => modal.open || modal.replaceChildren());
+}
+
+// The confirming button repeats the action's own label, or its data-confirm-label.
+document.addEventListener("htmx:confirm", (event) => {
+  const dialog = document.getElementById("confirm");
+  if (!dialog) return;
+  event.preventDefault();
+  const { ctx, issueRequest, dropRequest } = event.detail;
+  const control = ctx.request.submitter ?? ctx.sourceElement;
+  const ownLabel = control.matches("button") && (control.textContent.trim() || control.ariaLabel);
+  dialog.querySelector("p").textContent = ctx.confirm;
+  dialog.querySelector("[value=yes]").textContent = control.dataset.confirmLabel || ownLabel || t("Continue");
+  dialog.returnValue = "";
+  dialog.onclose = () => (dialog.returnValue === "yes" ? issueRequest() : dropRequest());
+  dialog.showModal();
+});

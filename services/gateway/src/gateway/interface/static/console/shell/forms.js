@@ -1,0 +1,82 @@
+// What follows an action: errors beside their fields, or the confirmation and a refresh.
+
+import { t } from "./i18n.js";
+import { refreshAll } from "./regions.js";
+import { toast, toastOnNextPage } from "./toast.js";
+
+const formOf = (ctx) => ctx?.request?.form ?? null;
+
+function clearErrors(form) {
+  form.querySelectorAll(".field-error").forEach((each) => each.remove());
+  form.querySelectorAll(".form-error").forEach((each) => { each.hidden = true; });
+  for (const input of form.querySelectorAll("[aria-invalid]")) {
+    input.removeAttribute("aria-invalid");
+    input.removeAttribute("aria-describedby");
+  }
+}
+
+let errorCount = 0;
+function showFieldError(form, { pointer, detail }) {
+  const name = CSS.escape(pointer?.split("/")[1] ?? "");
+  const input = form.querySelector(`[name="${name}"]:not([type=hidden])`);
+  const field = input?.closest("fieldset.field") ?? input?.closest(".field");
+  if (!field?.checkVisibility()) return false;
+  const id = `field-error-${errorCount += 1}`;
+  field.append(Object.assign(document.createElement("p"), { id, className: "field-error", textContent: detail }));
+  input.setAttribute("aria-invalid", "true");
+  input.setAttribute("aria-describedby", id);
+  return true;
+}
+
+function showError(form, { detail, errors = [] }) {
+  const unplaced = errors.filter((error) => !form || !showFieldError(form, error));
+  form?.querySelector("[aria-invalid]")?.focus();
+  if (errors.length && !unplaced.length) return;
+  const text = unplaced[0]?.detail ?? detail;
+  const summary = form?.querySelector(".form-error");
+  if (!summary) return toast(text, { error: true });
+  summary.textContent = text;
+  summary.hidden = false;
+  summary.scrollIntoView({ block: "nearest" });
+}
+
+// Edited fields hold back their region's refresh until they are saved or reset.
+const forgetEdits = (element) => {
+  for (const each of [element, ...element.querySelectorAll("[data-edited]")]) each.removeAttribute("data-edited");
+};
+document.addEventListener("input", ({ target }) => {
+  if (!target.closest("[data-region]") || target.closest("[data-filters]")) return;
+  target.toggleAttribute("data-edited", target.value !== target.defaultValue || target.type === "checkbox");
+});
+document.addEventListener("reset", ({ target }) => forgetEdits(target));
+
+document.addEventListener("htmx:before:request", ({ detail: { ctx } }) => {
+  if (formOf(ctx)) clearErrors(formOf(ctx));
+});
+
+document.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
+  const { headers, status } = ctx.response;
+  const form = formOf(ctx);
+  if (status < 400) forgetEdits(form ?? ctx.sourceElement);
+  if (!headers.has("x-done")) return;
+  const message = decodeURIComponent(headers.get("x-done"));
+  if (headers.has("hx-redirect") || headers.has("hx-refresh")) return toastOnNextPage(message);
+  const dialog = ctx.sourceElement.closest("dialog");
+  dialog?.close();
+  if (dialog || form?.hasAttribute("data-reset")) form?.reset();
+  if (message) toast(message);
+  refreshAll();
+});
+
+document.addEventListener("htmx:response:error", ({ detail: { ctx } }) => {
+  const { headers, status } = ctx.response;
+  if (headers.has("hx-redirect")) return;
+  const isProblem = headers.get("content-type")?.startsWith("application/problem+json");
+  const problem = isProblem ? JSON.parse(ctx.text) : { detail: t("The server is not answering. Try again in a moment.") };
+  showError(formOf(ctx), status === 413 ? { detail: t("This is too large to send.") } : problem);
+});
+
+document.addEventListener("htmx:error", ({ detail: { ctx } }) => {
+  if (ctx?.request?.method === "GET" && ctx.sourceEvent?.isTrusted === false) return;
+  showError(formOf(ctx), { detail: t("No connection. Check it and try again.") });
+});

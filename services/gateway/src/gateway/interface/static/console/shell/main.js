@@ -1,0 +1,25 @@
+// The scripts of every console page.
+
+import { startAttention } from "./attention.js";
+import "./dialogs.js";
+import "./forms.js";
+import { t } from "./i18n.js";
+import { startLive } from "./live.js";
+
+const MINUTE = 60000;
+
+if (document.getElementById("status")) {
+  startLive();
+  startAttention();
+}
+
+// <time data-since datetime="…"> shows the time since then, as the filter `ago` does.
+setInterval(() => {
+  for (const time of document.querySelectorAll("[data-since]")) {
+    const minutes = Math.max(0, Math.floor((Date.now() - new Date(time.dateTime)) / MINUTE));
+    const hours = Math.floor(minutes / 60);
+    if (minutes < 60) time.textContent = t("%(count)s min", { count: minutes });
+    else if (hours < 24) time.textContent = t("%(count)s h", { count: hours });
+    else time.textContent = t("%(count)s d", { count: Math.floor(hours / 24) });
+  }
+}, MINUTE / 3);

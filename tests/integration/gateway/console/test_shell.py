@@ -1,0 +1,80 @@
+"""The shell of the console: navigation, languages, error pages and forms."""
+
+import pytest
+
+from shared.kernel.ids import new_id
+from tests.integration.gateway.conftest import a_channel, is_problem
+from tests.integration.gateway.console.conftest import BROWSER, INDONESIAN, field_errors
+from tests.integration.gateway.staff.conftest import PASSWORD, add_member
+
+
+async def test_the_navigation_offers_only_what_the_role_may_open(http, owner, agent):
+    for headers, offered in ((owner, True), (agent, False)):
+        page = (await http.get("/console/settings", headers=headers)).text
+        assert 'href="/console/orders"' in page
+        assert ('href="/console/ai"' in page) is offered
+        assert ('href="/console/settings/team"' in page) is offered
+
+
+async def test_the_language_follows_the_browser_until_the_member_sets_one(http, owner):
+    async def heading(**headers):
+        page = await http.get("/console/settings", headers=owner | headers)
+        return page.text.partition("<h1>")[2].partition("<")[0]
+
+    assert (await heading(), await heading(**INDONESIAN)) == ("Settings", "Pengaturan")
+    await http.post("/console/account/language", data={"language": "en"}, headers=owner)
+    assert await heading(**INDONESIAN) == "Settings"
+    await http.post("/console/account/language", data={"language": ""}, headers=owner)
+    assert await heading(**INDONESIAN) == "Pengaturan"
+
+
+@pytest.mark.parametrize(
+    "path", ["/console/nothing", f"/console/inbox/{new_id()}", "/console/inbox/x", "/pay/typo"]
+)
+async def test_a_browser_gets_an_error_page_in_its_language(http, owner, path):
+    page = await http.get(path, headers=owner | BROWSER | INDONESIAN)
+    assert page.status_code == 404
+    assert "<h1>Tidak ditemukan</h1>" in page.text
+
+
+async def test_the_rest_api_answers_a_browser_with_an_english_problem(http):
+    problem = is_problem(await http.get("/v1/x", headers=BROWSER | INDONESIAN), 404, "not_found")
+    assert problem["detail"] == "Not Found"
+
+
+async def test_a_refused_form_names_the_field_in_the_members_language(http, owner):
+    async def refused(path, **form):
+        return field_errors(await http.post(path, data=form, headers=owner | INDONESIAN))
+
+    assert await refused("/console/account/language", language="xx") == {
+        "language": "Pilih salah satu."
+    }
+    assert await refused("/console/password", new_password="x", repeated_password="x") == {
+        "new_password": "Kata sandi harus terdiri dari 10 sampai 200 karakter."
+    }
+    assert list(await refused("/console/password", new_password="a\0b")) == ["new_password"]
+
+
+async def test_a_disconnected_number_shows_a_banner(http, gateway_db, shop, owner, agent):
+    number = await a_channel(gateway_db, shop, channel_id=new_id(), kind="waha")
+    assert "not connected" not in (await http.get("/console/status", headers=owner)).text
+    await gateway_db.execute("UPDATE channels SET state = 'failed' WHERE id = $1", number)
+    assert "/console/settings/numbers" in (await http.get("/console/status", headers=owner)).text
+    assert "Tell the shop" in (await http.get("/console/account", headers=agent)).text
+
+
+@pytest.mark.parametrize(
+    ("asked", "opened"),
+    [
+        ("http://localhost:8000/console/tickets?done=true", "/console/tickets?done=true"),
+        ("https://elsewhere.example//elsewhere.example/console/", "/console/inbox"),
+    ],
+)
+async def test_signing_in_returns_to_the_page_that_was_asked_for(
+    http, gateway_db, shop, asked, opened
+):
+    email = (await add_member(http, gateway_db, shop))["email"]
+    await http.get("/console/status", headers={"hx-request": "true", "hx-current-url": asked})
+    signed_in = await http.post("/console/login", data={"email": email, "password": PASSWORD})
+    http.cookies.clear()
+    assert signed_in.headers["location"] == opened
