@@ -224,6 +224,22 @@ class HttpSettings(Group):
         return (self.public_base_url or here).rstrip("/")
 
 
+class EmailSettings(Group):
+    smtp_host: Text = None
+    """If unset, no e-mail is sent, and invitation and password links are only shown."""
+    smtp_port: int = Field(default=587, ge=1, le=65535)
+    """Port 465 uses TLS from the start; others use STARTTLS."""
+    smtp_username: Text = None
+    smtp_password: Secret = None
+    smtp_from: Text = None
+    """The sender's address. By default the user name."""
+
+    @property
+    def sender(self) -> str:
+        name = self.smtp_username or "no-reply"
+        return self.smtp_from or (name if "@" in name else f"{name}@{self.smtp_host}")
+
+
 class ConversationSettings(Group):
     message_buffer_initial_delay: SecondsOrZero = timedelta(seconds=2)
     """Quiet time after the customer's last message before the AI replies."""
@@ -261,6 +277,7 @@ class PlatformSettings(Group):
     http: HttpSettings = Field(default_factory=HttpSettings)
     conversation: ConversationSettings = Field(default_factory=ConversationSettings)
     observability: ObservabilitySettings = Field(default_factory=ObservabilitySettings)
+    email: EmailSettings = Field(default_factory=EmailSettings)
 
     @property
     def outbound_hosts(self) -> tuple[str, ...]:

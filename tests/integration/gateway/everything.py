@@ -29,6 +29,10 @@ BODIES: dict[str, Any] = {
     },
     "/messages": {"text": "X"},
     "/members": {"email": "x@example.com", "name": "X", "password": "0123456789"},
+    "/invitations": {"email": "y@example.com", "name": "Y"},
+    "/availability": {"available": True},
+    "/keys": {"name": "X", "scopes": ["orders:read"]},
+    "/devices": {"endpoint": "X", "keys": {"p256dh": "X", "auth": "X"}},
     "/customers": {"name": "X"},
     "/items": {"product_id": str(new_id()), "variant_id": str(new_id())},
     "/items/{variant_id}": {"quantity": 1},
@@ -247,6 +251,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
     )
     return shop, {
         "key_id": ids["key"],
+        "device_id": str(new_id()),
         "job_id": ids["job"],
         "batch_id": ids["batch"],
         "delivery_id": ids["delivery"],

@@ -9,16 +9,29 @@ from typing import Final
 
 import asyncpg
 
+from commerce_agent.application.tasks.alerts import DISPATCH_ALERTS_TASK, SEND_ALERT_TASK
+from commerce_agent.application.tasks.email import EMAIL_TASK
 from commerce_agent.application.tasks.orders import FOLLOW_UP_TASK, NOTIFICATION_TASK
 from commerce_agent.application.tasks.payments import CHECK_TASK
 from commerce_agent.application.tasks.turns import TURN_TASK
+from shared.alerts import WHATSAPP_ALERT_TASK
 from shared.jobs import CALLBACK, DISPATCH_EVENTS
 from shared.messaging.port import Queue
 
 REASON: Final = "restored"
 """The error code of sends and dead letters that a restore has ended."""
 
-_OUTGOING_TASKS: Final = ["send", TURN_TASK, FOLLOW_UP_TASK, CALLBACK, DISPATCH_EVENTS]
+_OUTGOING_TASKS: Final = [
+    "send",
+    TURN_TASK,
+    FOLLOW_UP_TASK,
+    CALLBACK,
+    DISPATCH_EVENTS,
+    DISPATCH_ALERTS_TASK,
+    SEND_ALERT_TASK,
+    WHATSAPP_ALERT_TASK,
+    EMAIL_TASK,
+]
 """The task kinds that send a message or a webhook, apart from notifications."""
 _FAIL_SENDS: Final = """
     UPDATE sends
@@ -62,13 +75,15 @@ _DROP_NOTIFICATIONS: Final = """
     DELETE FROM queue_messages WHERE kind = $1 AND available_at <= platform_now()
     """
 # Events are read in the order of transaction ids, which another server counts by itself. Those of
-# the backup must lie below every new one, and each endpoint goes on after them.
+# the backup must lie below every new one, and endpoints and alerts go on after them.
 _REBASE_EVENTS: Final = """
     WITH horizon AS (
         SELECT pg_snapshot_xmin(pg_current_snapshot()) AS tx, CAST(repeat('0', 32) AS uuid) AS id
     ), events AS (
         UPDATE domain_events e SET tx = (h.tx::text::bigint - 1)::text::xid8
         FROM horizon h WHERE e.tx >= h.tx
+    ), alerts AS (
+        UPDATE alert_senders SET seen_tx = h.tx, seen_id = h.id FROM horizon h
     )
     UPDATE webhook_endpoints SET seen_tx = h.tx, seen_id = h.id, asked_tx = h.tx, asked_id = h.id
     FROM horizon h

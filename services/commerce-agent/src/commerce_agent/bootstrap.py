@@ -56,10 +56,13 @@ from commerce_agent.application.services.webhooks.callback_service import (
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.turn_rules import BufferRule
+from commerce_agent.infrastructure.alerts.sender import AlertSender
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.cache.conversation_cache import ConversationCache
+from commerce_agent.infrastructure.email.smtp import SmtpMailer
 from commerce_agent.infrastructure.maps.short_links import HttpMapLinkResolver
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
+from commerce_agent.infrastructure.persistence.alerts.dispatch import SqlAlertDispatcher
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.channels.restore_gap import SqlRestoreGap
@@ -73,7 +76,7 @@ from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlEven
 from commerce_agent.infrastructure.waha.channel_files import StoredChannelFiles
 from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
 from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
-from commerce_agent.interface.handlers.routes import task_routes
+from commerce_agent.interface.handlers.routes import staff_routes, task_routes
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
@@ -189,15 +192,22 @@ def assemble(
     repair = HistoryBackfillService(uow=uow, servers=servers)
     rng = random.Random()
     checks = PaymentStatusSync(uow, gateways)
+    sender = sender or HttpCallbackSender(settings.security.outbound_allow_hosts)
+    to_staff = staff_routes(
+        dispatch=SqlAlertDispatcher(work.database).handle,
+        alert=AlertSender(work.database, keys, sender, settings.http.base_url).handle,
+        email=SmtpMailer(work.database, keys, settings.email).handle,
+    )
     callbacks = CallbackService(
         SqlDeliveryRepository(work.database, keys),
-        sender or HttpCallbackSender(settings.security.outbound_allow_hosts),
+        sender,
         CallLimiter(rng),
         rng,
     )
     return Container(
         work=work,
-        routes=task_routes(
+        routes=to_staff
+        | task_routes(
             messages=messages,
             files=AttachmentDownloader(
                 uow=uow,

@@ -30,7 +30,7 @@ NAME: Final = "commerce-agent"
 CHANNEL_SWEEP_INTERVAL: Final = timedelta(minutes=4)
 """Short enough that messages missed in an outage are found within five minutes of its end."""
 EVENT_SWEEP_INTERVAL: Final = timedelta(seconds=2)
-"""Webhook endpoints receive new events within a few seconds."""
+"""Webhook endpoints and alerts receive new events within a few seconds."""
 IMPORT_SWEEP_INTERVAL: Final = timedelta(hours=1)
 REPORT_SWEEP_INTERVAL: Final = timedelta(seconds=15)
 RECONCILIATION_SWEEP_INTERVAL: Final = timedelta(minutes=15)
@@ -75,6 +75,7 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
             _repeat(sweeper.refresh_reports, REPORT_SWEEP_INTERVAL, stop, routine=True)
         )
         group.create_task(_repeat(sweeper.delete_old_imports, IMPORT_SWEEP_INTERVAL, stop))
+        group.create_task(_repeat(sweeper.dispatch_alerts, EVENT_SWEEP_INTERVAL, stop, routine=True))
         group.create_task(_repeat(sweeper.look_after_channels, CHANNEL_SWEEP_INTERVAL, stop))
         group.create_task(_repeat(sweeper.reconcile_payments, RECONCILIATION_SWEEP_INTERVAL, stop))
 

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, NoReturn
 
+from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.ports.webhook_endpoints import WebhookEndpoints
 from commerce_agent.application.ports.webhook_secrets import WebhookSecrets
@@ -58,6 +59,7 @@ from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.auth.bearer import Authentication
 from gateway.application.services.auth.login import StaffLogin
+from gateway.application.services.auth.password_links import PasswordLinks
 from gateway.application.services.auth.staff import StaffService
 from gateway.application.services.conversations.attachments import MessageFileReader
 from gateway.application.services.conversations.live_stream import LiveStream
@@ -131,6 +133,8 @@ class AuthServices:
     authentication: Authentication
     login: StaffLogin
     staff: StaffService
+    password_links: PasswordLinks = added_service()
+    alert_settings: AlertSettings = added_service()
 
 
 @dataclass(frozen=True, kw_only=True)

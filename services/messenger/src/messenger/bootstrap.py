@@ -13,8 +13,10 @@ import httpx2
 from messenger.application.bulkhead import ChannelBulkhead
 from messenger.application.send_handler import SendHandler
 from messenger.domain import Pace, SendTimeouts
+from messenger.infrastructure.alerts import WhatsAppAlerts
 from messenger.infrastructure.channels import ChannelDirectory
 from messenger.infrastructure.sends import SqlSendRepository, give_up
+from shared.alerts import WHATSAPP_ALERT_TASK
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.config.settings import PlatformSettings
@@ -96,4 +98,9 @@ def make_routes(
         sleep=sleep,
         random=random or Random(),
     )
-    return {"send": Route(handle=handler.handle, give_up=give_up, deadline=_DEADLINE)}
+    return {
+        "send": Route(handle=handler.handle, give_up=give_up, deadline=_DEADLINE),
+        WHATSAPP_ALERT_TASK: Route(
+            handle=WhatsAppAlerts(database, directory).handle, deadline=_DEADLINE
+        ),
+    }

@@ -31,6 +31,8 @@ PUBLIC_ROUTES = {
     "GET /simulator",
     "GET /simulator/{tenant}",
     "POST /v1/sessions",
+    "POST /v1/password-resets",
+    "POST /v1/password-links/redeem",
 }
 
 

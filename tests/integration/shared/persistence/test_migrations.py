@@ -16,6 +16,7 @@ from sqlalchemy.dialects.postgresql.base import ischema_names
 from sqlalchemy.ext.asyncio import create_async_engine
 
 from commerce_agent.infrastructure.persistence import tables as commerce_tables
+from commerce_agent.infrastructure.persistence.alerts import tables as alert_tables
 from commerce_agent.infrastructure.persistence.helpdesk import tables as desk_tables
 from commerce_agent.infrastructure.persistence.imports import tables as import_tables
 from commerce_agent.infrastructure.persistence.knowledge import tables as knowledge_tables
@@ -40,6 +41,7 @@ CONTEXTS = (
     commerce_tables,
     desk_tables,
     knowledge_tables,
+    alert_tables,
     member_tables,
     order_tables,
     report_tables,

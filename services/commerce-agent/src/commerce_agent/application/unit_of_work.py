@@ -12,6 +12,7 @@ from datetime import datetime
 from types import TracebackType
 from typing import Any, Protocol, Self
 
+from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.channel_history import ChannelHistory
 from commerce_agent.application.ports.inbox import Inbox
 from commerce_agent.application.ports.message_store import MessageStore
@@ -85,6 +86,7 @@ class UnitOfWork(Protocol):
     scenes: TurnSnapshotReader
     inbox: Inbox
     history: ChannelHistory
+    alert_phones: AlertPhones
     tx: Transaction
 
     replayed: str | None

@@ -4,17 +4,21 @@ from functools import partial
 
 from pydantic import SecretStr
 
+from commerce_agent.infrastructure.persistence.alerts.settings import SqlAlertSettings
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.services.auth.bearer import Authentication
 from gateway.application.services.auth.login import StaffLogin
+from gateway.application.services.auth.password_links import PasswordLinks
 from gateway.application.services.auth.passwords import Passwords
 from gateway.application.services.auth.staff import StaffService
 from gateway.container import (
     AuthServices,
 )
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
+from gateway.infrastructure.persistence.password_links import SqlPasswordLinks
 from gateway.infrastructure.persistence.staff import SqlAccounts, SqlSessions
 from gateway.wiring.resources import Resources
+from shared.security.addresses import AllowedHosts
 
 
 def build_auth(resources: Resources, pepper: SecretStr) -> AuthServices:
@@ -23,8 +27,21 @@ def build_auth(resources: Resources, pepper: SecretStr) -> AuthServices:
     key_store = SqlApiKeyStore(database)
     passwords = Passwords()
     login = StaffLogin(SqlSessions(database), passwords, pepper)
+    staff = StaffService(uow, SqlAccounts(database), passwords, login.clear_cache)
+    settings = resources.settings
     return AuthServices(
         authentication=Authentication(key_store, pepper, staff=login),
         login=login,
-        staff=StaffService(uow, SqlAccounts(database), passwords, login.clear_cache),
+        staff=staff,
+        password_links=PasswordLinks(
+            staff=staff,
+            sessions=SqlSessions(database),
+            links=SqlPasswordLinks,
+            keys=resources.keys,
+            base_url=settings.http.base_url,
+            sends_email=settings.email.smtp_host is not None,
+        ),
+        alert_settings=SqlAlertSettings(
+            database, resources.keys, AllowedHosts(settings.security.outbound_allow_hosts)
+        ),
     )

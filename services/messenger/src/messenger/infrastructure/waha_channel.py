@@ -109,6 +109,10 @@ class WahaChannel:
                 )
         raise MediaNotSupported
 
+    async def send_alert(self, chat: str, text: str) -> None:
+        """Send a text that belongs to no conversation."""
+        await self._sender.send_text(chat, text)
+
     async def find(
         self, send: OutgoingMessage, since: datetime, taken: Collection[str]
     ) -> str | None:

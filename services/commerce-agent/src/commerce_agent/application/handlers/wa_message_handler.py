@@ -222,6 +222,10 @@ class WAMessageHandler:
         event: WahaEvent,
         addresses: tuple[str, ...],
     ) -> IngestResult:
+        # Otherwise an alert would open a chat, and the AI's reply to its answer could alert again.
+        is_real_chat = addresses and channel.kind is ChannelKind.WAHA
+        if is_real_chat and await uow.alert_phones.includes(addresses):
+            return ignored("alert_phone")
         match event:
             case MessageEvent(from_me=True):
                 return await self.own.take(uow, channel, arrival, event, addresses)

@@ -98,6 +98,11 @@ class Member(Aggregate):
     def has_password(self) -> bool:
         return self.password_hash is not None
 
+    @property
+    def is_invited(self) -> bool:
+        """True until an invited person has chosen a password."""
+        return not self.has_password and self.seen_at is None
+
     def is_online(self, at: datetime) -> bool:
         """Deprecated: the platform does not use it."""
         return self.active and self.seen_at is not None and at - self.seen_at < ONLINE_WINDOW

@@ -10,6 +10,7 @@ from uuid import UUID
 from sqlalchemy import Row, TextClause, text
 
 from commerce_agent.application.ports.import_store import LIFETIME as IMPORT_LIFETIME
+from commerce_agent.application.tasks.alerts import dispatch_alerts_task
 from commerce_agent.application.tasks.backfill import repair_task
 from commerce_agent.application.tasks.conversations import timer_task
 from commerce_agent.application.tasks.orders import expiry_task
@@ -139,6 +140,17 @@ _ENDPOINTS_WITH_EVENTS = text(
     ORDER BY p.tenant_id, p.id LIMIT :most
     """
 )
+_ALERT_SENDERS_WITH_EVENTS = text(
+    """
+    SELECT s.tenant_id FROM alert_senders s
+    WHERE EXISTS (SELECT FROM domain_events e WHERE e.tenant_id = s.tenant_id
+                  AND (e.tx, e.id) > (s.seen_tx, s.seen_id)
+                  AND e.tx < pg_snapshot_xmin(pg_current_snapshot()))
+      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = s.tenant_id
+                      AND q.queue = 'crm_tasks' AND q.kind = 'alert.dispatch')
+    ORDER BY s.tenant_id LIMIT :most
+    """
+)
 _JOBS = text(
     """
     SELECT j.tenant_id, j.id FROM jobs j
@@ -226,6 +238,12 @@ class SqlSweeper:
         ]
         await self._enqueue_all(found)
         return len(found)
+
+    async def dispatch_alerts(self) -> int:
+        """Enqueue an alert dispatch for every shop that uses alerts and has new events."""
+        rows = await self._find(_ALERT_SENDERS_WITH_EVENTS)
+        await self._enqueue_all([(row.tenant_id, dispatch_alerts_task()) for row in rows])
+        return len(rows)
 
     async def reconcile_payments(self) -> int:
         """Enqueue a reconciliation for each completed day that has unreconciled payments."""

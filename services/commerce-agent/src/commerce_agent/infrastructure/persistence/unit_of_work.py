@@ -6,6 +6,7 @@ from typing import Any, Self, cast
 
 from sqlalchemy import delete
 
+from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.channel_history import ChannelHistory
 from commerce_agent.application.ports.inbox import Inbox
 from commerce_agent.application.ports.message_store import MessageStore
@@ -67,6 +68,7 @@ from commerce_agent.domain.repositories.ticket_repository import (
 from commerce_agent.domain.services.alias_rules import fill_missing_profile
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.infrastructure.persistence.alerts.recipients import SqlAlertPhones
 from commerce_agent.infrastructure.persistence.base.lazy import (
     LazyStore,
     tenant_store,
@@ -178,6 +180,7 @@ class SqlUnitOfWork:
     scenes: LazyStore[TurnSnapshotReader] = tenant_store(SqlTurnSnapshotReader)
     inbox: LazyStore[Inbox] = LazyStore(lambda unit: SqlInbox(unit.tx))
     history: LazyStore[ChannelHistory] = tenant_store(SqlChannelHistory)
+    alert_phones: LazyStore[AlertPhones] = tenant_store(SqlAlertPhones)
 
     def __init__(
         self,

@@ -1,6 +1,6 @@
 """Task routing: the handler of each task kind, and its clean-up when the task is given up."""
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable
 from datetime import timedelta
 from typing import Final, TypeAlias
 
@@ -20,9 +20,11 @@ from commerce_agent.application.services.payments.webhooks import PaymentWebhook
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.turn_service import TurnService
 from commerce_agent.application.services.webhooks.callback_service import CallbackService
+from commerce_agent.application.tasks.alerts import DISPATCH_ALERTS_TASK, SEND_ALERT_TASK
 from commerce_agent.application.tasks.attachments import MEDIA_TASK, REMOVAL_TASK
 from commerce_agent.application.tasks.backfill import REPAIR_TASK
 from commerce_agent.application.tasks.conversations import CLOCK_TASK
+from commerce_agent.application.tasks.email import EMAIL_TASK
 from commerce_agent.application.tasks.orders import EXPIRE_TASK, FOLLOW_UP_TASK, NOTIFICATION_TASK
 from commerce_agent.application.tasks.payments import CHECK_TASK, RECONCILE_TASK
 from commerce_agent.application.tasks.tickets import TICKET_TASK
@@ -30,7 +32,7 @@ from commerce_agent.application.tasks.turns import TURN_TASK
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from shared.jobs import CALLBACK, DISPATCH_EVENTS
-from shared.messaging.port import Claim, GiveUp, Route
+from shared.messaging.port import Claim, GiveUp, Handle, Route
 from shared.persistence.unit_of_work import Transaction
 
 INBOX_TASK: Final = "inbox.waha"
@@ -61,7 +63,7 @@ def task_routes(
     notices: OrderNotifier,
     join: Join,
     follow_up: OrderFollowUp | None = None,
-) -> Mapping[str, Route]:
+) -> dict[str, Route]:
     """Build the commerce agent's routes, by task kind."""
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
     return {
@@ -89,6 +91,15 @@ def task_routes(
         FOLLOW_UP_TASK: Route(handle=follow_up.handle),
         DISPATCH_EVENTS: Route(handle=news.handle),
         CALLBACK: Route(handle=callbacks.handle, give_up=callbacks.desk.give_up),
+    }
+
+
+def staff_routes(*, dispatch: Handle, alert: Handle, email: Handle) -> dict[str, Route]:
+    """Build the routes of the tasks that reach a shop's members."""
+    return {
+        DISPATCH_ALERTS_TASK: Route(handle=dispatch),
+        SEND_ALERT_TASK: Route(handle=alert),
+        EMAIL_TASK: Route(handle=email),
     }
 
 

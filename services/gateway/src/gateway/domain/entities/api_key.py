@@ -63,6 +63,11 @@ class UnknownScope(Invalid):
     message = "There is no such scope."
 
 
+class ExpiryInPast(Invalid):
+    code = "expiry_in_past"
+    message = "A key must expire in the future."
+
+
 class ScopeMissing(Forbidden):
     code = "scope_missing"
     message = "This API key does not have the required scope."

@@ -107,3 +107,21 @@ login_sessions = Table(
     Index("ix_login_sessions_user_id", "user_id"),
 )
 """``digest``: HMAC of the token that the browser keeps."""
+
+password_links = Table(
+    "password_links",
+    metadata,
+    tenant_id(),
+    Column("digest", LargeBinary, nullable=False),
+    Column("member_id", UUID, nullable=False),
+    Column("issued_by", UUID),
+    timestamp_column("created_at", now=True),
+    timestamp_column("expires_at", required=True),
+    PrimaryKeyConstraint("tenant_id", "digest"),
+    ForeignKeyConstraint(["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"]),
+)
+"""One-time links that set a member's password. ``digest``: SHA-256 of the link's token.
+
+``issued_by`` is the member or API key that made the link, and null for "forgot password". A trigger
+on ``memberships`` deletes the links that a change of access makes unsafe.
+"""

@@ -1,6 +1,6 @@
 """Routes for staff sessions. A session token has the member's role and visibility."""
 
-from fastapi import APIRouter, Request, Response
+from fastapi import APIRouter, BackgroundTasks, Request, Response
 
 from gateway.application.ports.staff import Session
 from gateway.crm.dependencies import CurrentCaller, get_container
@@ -9,6 +9,7 @@ from gateway.interface.console.access import client_address_of, may_sign_in
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import bearer
 from gateway.interface.http.route_access import PUBLIC
+from gateway.interface.schemas.members import PasswordLinkRedemption, PasswordResetRequest
 from gateway.interface.schemas.sessions import (
     LanguageChange,
     NewSessionResponse,
@@ -36,6 +37,32 @@ async def sign_in(body: SessionCreate, request: Request) -> NewSessionResponse:
         body.email, body.password, tenant=body.tenant, client=client_address_of(request)
     )
     return NewSessionResponse.of(signed_in.session, signed_in.token)
+
+
+@router.post("/v1/password-resets", status_code=202, dependencies=PUBLIC, response_class=Response)
+async def request_password_reset(
+    body: PasswordResetRequest, request: Request, background: BackgroundTasks
+) -> None:
+    """E-mail a password link that is valid for an hour, if SMTP is set up.
+
+    The response is the same whether or not the address is a member's.
+    """
+    links = get_container(request).password_links
+    background.add_task(links.request, body.email, tenant=body.tenant)
+
+
+@router.post(
+    "/v1/password-links/redeem", status_code=204, responses=errors(403, 404), dependencies=PUBLIC
+)
+async def redeem_password_link(body: PasswordLinkRedemption, request: Request) -> None:
+    """Set a password with the token of an invitation or password link.
+
+    Returns 404 `link_expired` for a link that is unknown, used or too old, and 403 `tls_needed`
+    for a remote request without TLS.
+    """
+    if not may_sign_in(request):
+        raise TlsRequired
+    await get_container(request).password_links.redeem(body.token, body.password)
 
 
 @own.get("/v1/sessions/current", response_model=StaffSessionResponse, name="get_current_session")

@@ -1,6 +1,7 @@
 """The routers of the authenticated ``/v1/crm`` routes."""
 
 from gateway.interface.controllers.crm import (
+    alert_controller,
     api_key_controller,
     channel_controller,
     conversation_controller,
@@ -51,6 +52,7 @@ CRM_ROUTERS = tuple(
         payment_account_controller,
         member_controller,
         team_controller,
+        alert_controller,
         api_key_controller,
         dead_letter_controller,
         webhook_endpoint_controller,

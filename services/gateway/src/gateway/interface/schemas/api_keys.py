@@ -1,11 +1,11 @@
-"""Response schema for API keys."""
+"""Request and response schemas for API keys."""
 
 from datetime import datetime
 from uuid import UUID
 
-from pydantic import Field
+from pydantic import AwareDatetime, Field
 
-from gateway.interface.schemas.common import ResponseBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 
 
 class ApiKeyResponse(ResponseBody):
@@ -18,3 +18,13 @@ class ApiKeyResponse(ResponseBody):
     last_used_at: datetime | None
     expires_at: datetime | None
     revoked_at: datetime | None
+
+
+class ApiKeyCreate(RequestBody):
+    name: str = Field(min_length=1, max_length=80, description="Recorded as the actor of changes.")
+    scopes: list[str] = Field(min_length=1, max_length=50, examples=[["orders:read"]])
+    expires_at: AwareDatetime | None = None
+
+
+class NewApiKeyResponse(ApiKeyResponse):
+    key: str = Field(description="Shown only in this response.")

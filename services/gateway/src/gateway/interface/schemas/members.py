@@ -71,3 +71,34 @@ class AgentRightsUpdate(RequestBody):
 
     def rights(self) -> dict[Right, bool]:
         return {Right(name): value for name, value in self if value is not None}
+
+
+class InvitationCreate(RequestBody):
+    email: str = Field(max_length=254)
+    name: Name
+    role: Role = Role.AGENT
+    team: Team = ""
+    sees: Visibility = Visibility.ALL
+
+
+class PasswordLinkResponse(ResponseBody):
+    member: MemberResponse
+    url: str = Field(description="Works once, and is not shown again.")
+    expires_at: datetime
+    emailed: bool = Field(description="Whether an e-mail with the link was queued.")
+
+
+class PasswordResetRequest(RequestBody):
+    email: str = Field(max_length=254)
+    tenant: str | None = Field(
+        default=None, max_length=63, description="A shop's slug. By default all of the person's."
+    )
+
+
+class PasswordLinkRedemption(RequestBody):
+    token: str = Field(max_length=200, description="The last segment of the link.")
+    password: Password
+
+
+class Availability(RequestBody):
+    available: bool = Field(description="If false, no chats are assigned to you automatically.")

@@ -6,8 +6,10 @@ from datetime import datetime
 
 from pydantic import SecretStr
 
+from commerce_agent.domain.value_objects.text import line
 from gateway.application.ports.api_keys import ApiKeyStore, KeyRow, NewApiKey
-from gateway.domain.entities.api_key import validate_scopes
+from gateway.domain.entities.api_key import ExpiryInPast, validate_scopes
+from shared.kernel.clock import utc_now
 from shared.kernel.ids import TenantId, new_id
 from shared.security import api_keys
 
@@ -47,6 +49,26 @@ class ApiKeyService:
             )
         )
         return minted.plaintext
+
+    async def issue(
+        self,
+        tenant_id: TenantId,
+        name: str,
+        scopes: Iterable[str],
+        *,
+        expires_at: datetime | None = None,
+    ) -> tuple[str, KeyRow]:
+        """Create a shop's key from a user's input, and return its plaintext and its row.
+
+        Raises:
+            BadText, UnknownScope, ExpiryInPast: no key is created.
+        """
+        if expires_at is not None and expires_at <= utc_now():
+            raise ExpiryInPast
+        name = line(name, field="name", longest=80)
+        plaintext = await self.create(tenant_id, name, scopes, expires_at=expires_at)
+        prefix = api_keys.split(plaintext)
+        return plaintext, next(key for key in await self.list(tenant_id) if key.prefix == prefix)
 
     async def list(self, tenant_id: TenantId | None) -> Sequence[KeyRow]:
         """Return the keys of a tenant, or the operators' keys, including revoked ones."""

@@ -48,7 +48,7 @@ class StaffService:
             OwnersOnly: a non-owner tried to add an owner.
             TenantNotFound, AlreadyMember: the shop is unknown, or the person is already a member.
         """
-        _only_owners(by, role)
+        check_only_owners(by, role)
         hashed = await self.passwords.hash(check_password(password))
         user_id = await self.accounts.ensure(normalize_email(email), hashed)
         async with self.uow(tenant_id) as uow:
@@ -91,12 +91,12 @@ class StaffService:
         """
         hashed = None
         if password is not None:
-            _check_may_reset_password(by, user_id)
+            check_may_reset_password(by, user_id)
             hashed = await self.passwords.hash(check_password(password))
         async with self.uow(tenant_id) as uow:
             owners = await uow.members.owners()
             member = await uow.members.get(user_id)
-            _only_owners(by, member.role, role)
+            check_only_owners(by, member.role, role)
             was_owner = member.is_owner
             member.change(
                 at=await uow.now(),
@@ -146,13 +146,15 @@ class StaffService:
         return await self.accounts.set_password(normalize_email(email), hashed, tenant_id)
 
 
-def _check_may_reset_password(by: Caller | None, user_id: UserId) -> None:
+def check_may_reset_password(by: Caller | None, user_id: UserId) -> None:
+    """Check that the caller may replace this member's password without knowing it."""
     if by is not None and by.member_id == user_id:
         raise CurrentPasswordRequired  # a stolen session must not be enough to take the account
     if by is not None and Scope.ALL not in by.scopes:
         raise OwnersOnly("Only an owner sets another member's password.")
 
 
-def _only_owners(by: Caller | None, *roles: Role | None) -> None:
+def check_only_owners(by: Caller | None, *roles: Role | None) -> None:
+    """Check that only an owner acts on the role ``owner``."""
     if by is not None and Role.OWNER in roles and Scope.ALL not in by.scopes:
         raise OwnersOnly

@@ -1,0 +1,49 @@
+"""The wording of alerts, in Indonesian and English."""
+
+from collections.abc import Mapping
+from typing import Final
+
+from commerce_agent.domain.value_objects.alert import AlertKind
+from commerce_agent.domain.value_objects.language import Language
+
+_TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {
+    Language.INDONESIAN: {
+        AlertKind.NEEDS_PERSON: ("{name} perlu dibantu", "AI menyerahkan chat ini ke tim."),
+        AlertKind.CUSTOMER_REPLY: ("Pesan baru dari {name}", "Pelanggan menunggu balasan."),
+        AlertKind.ASSIGNED: ("Chat {name} ditugaskan ke Anda", "Buka chat untuk membalas."),
+        AlertKind.MENTIONED: ("{actor} menyebut Anda", "Ada catatan untuk Anda di chat {name}."),
+        AlertKind.ORDER_PAID: ("Pesanan {name} sudah dibayar", "{amount}, siap diproses."),
+        AlertKind.DISCONNECTED: (
+            "WhatsApp {name} terputus",
+            "Pelanggan tidak dibalas sampai nomor dihubungkan lagi.",
+        ),
+        None: ("Tes notifikasi", "Notifikasi dari toko Anda akan muncul seperti ini."),
+    },
+    Language.ENGLISH: {
+        AlertKind.NEEDS_PERSON: ("{name} needs a person", "The AI handed this chat to the team."),
+        AlertKind.CUSTOMER_REPLY: ("New message from {name}", "The customer is waiting."),
+        AlertKind.ASSIGNED: ("The chat with {name} is assigned to you", "Open it to reply."),
+        AlertKind.MENTIONED: ("{actor} mentioned you", "See the note in the chat with {name}."),
+        AlertKind.ORDER_PAID: ("Order {name} is paid", "{amount}, ready to prepare."),
+        AlertKind.DISCONNECTED: (
+            "WhatsApp {name} is disconnected",
+            "Customers get no replies until you reconnect the number.",
+        ),
+        None: ("Test alert", "Alerts from your shop will look like this."),
+    },
+}
+TEST_MARK: Final = {Language.INDONESIAN: "[Uji coba]", Language.ENGLISH: "[Test]"}
+_UNNAMED: Final = {Language.INDONESIAN: "Pelanggan", Language.ENGLISH: "A customer"}
+
+
+def alert_text(
+    kind: AlertKind | None, language: Language, *, name: str = "", actor: str = "", amount: str = ""
+) -> tuple[str, str]:
+    """Return the title and the body. ``name`` is the customer's, order's or number's.
+
+    A ``kind`` of ``None`` is the test alert. Messages and notes are never quoted, because alerts
+    appear on locked screens.
+    """
+    title, body = _TEXTS[language][kind]
+    values = {"name": name or _UNNAMED[language], "actor": actor, "amount": amount}
+    return title.format(**values), body.format(**values)

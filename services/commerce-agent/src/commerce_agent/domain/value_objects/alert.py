@@ -1,0 +1,79 @@
+"""Alerts to a shop's members: their kinds, a member's choices and a browser's subscription."""
+
+import base64
+from dataclasses import dataclass, field
+from enum import StrEnum
+from urllib.parse import urlsplit
+
+from cryptography.hazmat.primitives.asymmetric import ec
+
+from commerce_agent.domain.value_objects.phone import Phone
+from shared.kernel.errors import Invalid
+
+MAX_ENDPOINT_LENGTH = 2000
+_AUTH_BYTES = 16
+
+
+class BadPushSubscription(Invalid):
+    code = "bad_push_subscription"
+    message = "The push subscription is not valid."
+
+
+class AlertKind(StrEnum):
+    NEEDS_PERSON = "needs_person"
+    """The AI handed a chat over."""
+    CUSTOMER_REPLY = "customer_reply"
+    """A customer began to wait in a chat that staff answer, or while the shop's AI is paused."""
+    ASSIGNED = "assigned"
+    MENTIONED = "mentioned"
+    ORDER_PAID = "order_paid"
+    DISCONNECTED = "disconnected"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AlertPreferences:
+    """What one member is alerted to. It applies to all of their devices and to ``phone``."""
+
+    kinds: frozenset[AlertKind] = frozenset(AlertKind)
+    phone: Phone | None = None
+    """The member's own WhatsApp number. The shop ignores the chat with it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PushSubscription:
+    """A browser's push address and encryption keys (RFC 8291). Raises `BadPushSubscription`."""
+
+    endpoint: str = field(repr=False)
+    p256dh: str = field(repr=False)
+    auth: str = field(repr=False)
+
+    def __post_init__(self) -> None:
+        if not _is_url(self.endpoint):
+            raise BadPushSubscription("endpoint must be an https URL", field="endpoint")
+        try:
+            ec.EllipticCurvePublicKey.from_encoded_point(ec.SECP256R1(), _decode(self.p256dh, 65))
+        except ValueError as error:
+            detail = "p256dh must be a P-256 public key in base64url"
+            raise BadPushSubscription(detail, field="p256dh") from error
+        try:
+            _decode(self.auth, _AUTH_BYTES)
+        except ValueError as error:
+            raise BadPushSubscription("auth must be 16 bytes in base64url", field="auth") from error
+
+
+def _decode(text: str, size: int) -> bytes:
+    raw = base64.b64decode(text + "=" * (-len(text) % 4), altchars=b"-_", validate=True)
+    if len(raw) != size:
+        raise ValueError(f"expected {size} bytes")
+    return raw
+
+
+def _is_url(url: str) -> bool:
+    if len(url) > MAX_ENDPOINT_LENGTH or not url.isascii() or not url.isprintable() or " " in url:
+        return False
+    try:
+        parts = urlsplit(url)
+        host, _ = parts.hostname, parts.port
+    except ValueError:
+        return False
+    return parts.scheme in ("http", "https") and bool(host) and parts.username is None

@@ -1,0 +1,205 @@
+"""The handler that writes one alert and sends it to a device or passes it to the messenger."""
+
+import asyncio
+from dataclasses import asdict, dataclass
+from typing import Final
+from urllib.parse import urlsplit
+from uuid import UUID
+
+import orjson
+from sqlalchemy import delete, select, text, update
+
+from commerce_agent.application.ports.callbacks import CallbackResult, CallbackSender
+from commerce_agent.application.tasks.alerts import Alert
+from commerce_agent.domain.services.alert_texts import TEST_MARK, alert_text
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
+from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.infrastructure.alerts.web_push import push_request
+from commerce_agent.infrastructure.persistence.alerts.recipients import (
+    Recipient,
+    recipients,
+    sending_channel,
+)
+from commerce_agent.infrastructure.persistence.alerts.settings import AUTH_SECRET, VAPID_KEY
+from commerce_agent.infrastructure.persistence.alerts.tables import (
+    alert_senders,
+    push_subscriptions,
+)
+from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
+from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
+from shared.alerts import MAX_ALERT_AGE, whatsapp_alert_task
+from shared.kernel.errors import Unavailable
+from shared.kernel.money import Money
+from shared.messaging.port import Claim
+from shared.persistence.database import Database
+from shared.persistence.metadata import NOW
+from shared.persistence.unit_of_work import Transaction
+from shared.security.crypto import KeyRing
+from shared.waha.addresses import of_phone
+
+_GONE: Final = (404, 410)
+_CUSTOMER: Final = """
+    SELECT coalesce(nullif(customers.name, ''), customers.phone, '') FROM conversations
+    JOIN customers ON customers.tenant_id = conversations.tenant_id
+                  AND customers.id = conversations.customer_id
+    WHERE conversations.tenant_id = :tenant AND conversations.id = :id AND {visible}
+"""
+_ORDER: Final = text(
+    "SELECT number, total, currency, is_test FROM orders WHERE tenant_id = :tenant AND id = :id"
+)
+_CHANNEL: Final = text(
+    "SELECT coalesce(phone, name) FROM channels"
+    " WHERE tenant_id = :tenant AND id = :id AND state <> 'working'"
+)
+
+
+class PushServiceUnavailable(Unavailable):
+    code = "push_service_unavailable"
+    message = "The browser's push service cannot be reached."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Notification:
+    """What the console's service worker shows."""
+
+    title: str
+    body: str
+    url: str
+    lang: str
+    tag: str
+    """The same in every attempt, so a device shows a repeated delivery once."""
+
+
+@dataclass(frozen=True, slots=True)
+class AlertSender:
+    """Handles ``alert.send`` tasks.
+
+    An alert is dropped if its member has left, or may not see its chat, by the time it is sent.
+    """
+
+    database: Database
+    keys: KeyRing
+    http: CallbackSender
+    base_url: str
+
+    async def handle(self, claim: Claim) -> None:
+        """Send the alert. Raises `PushServiceUnavailable`, which defers the task."""
+        alert = Alert.of(claim)
+        async with Transaction(self.database, claim.tenant_id) as tx:
+            member = (await recipients(tx)).get(alert.member_id)
+            notification = push = None
+            if member and alert.device_id in member.targets and claim.age < MAX_ALERT_AGE:
+                notification = await _write(tx, alert, member, tag=claim.key)
+            if member and notification and alert.device_id is None:
+                await self._pass_to_messenger(tx, member, notification)
+            elif notification:
+                push = await self._load_device(tx, alert)
+            if notification is None or push is None:
+                tx.finish_with_commit(claim)
+                await tx.commit()
+                return
+        subscription, vapid_key = push
+        headers, body = await asyncio.to_thread(
+            push_request,
+            subscription,
+            orjson.dumps(asdict(notification)),
+            vapid_key=vapid_key,
+            contact=self._contact,
+        )
+        result = await self.http.send(subscription.endpoint, headers, body)
+        await self._record(claim, alert.device_id, result)
+
+    @property
+    def _contact(self) -> str:
+        """VAPID requires an https or mailto URL."""
+        if self.base_url.startswith("https://"):
+            return self.base_url
+        return f"mailto:postmaster@{urlsplit(self.base_url).hostname}"
+
+    async def _pass_to_messenger(
+        self, tx: Transaction, member: Recipient, notification: Notification
+    ) -> None:
+        channel_id, chat = await sending_channel(tx), of_phone(member.phone or "")
+        if channel_id is None or chat is None:
+            return
+        lines = (f"🔔 {notification.title}", notification.body, self.base_url + notification.url)
+        await tx.enqueue(
+            whatsapp_alert_task(
+                notification.tag, channel_id=channel_id, chat=chat, text="\n".join(lines)
+            )
+        )
+
+    async def _load_device(
+        self, tx: Transaction, alert: Alert
+    ) -> tuple[PushSubscription, str] | None:
+        """Return the device's subscription and the shop's private VAPID key."""
+        devices = push_subscriptions
+        query = (
+            select(devices, alert_senders.c.vapid_key_ciphertext)
+            .join(alert_senders, alert_senders.c.tenant_id == devices.c.tenant_id)
+            .where(devices.c.tenant_id == tx.tenant_id, devices.c.id == alert.device_id)
+        )
+        row = (await tx.connection.execute(query)).one_or_none()
+        if row is None:
+            return None
+        cipher = await cipher_of(tx.connection, tx.tenant_id, self.keys)
+        auth = cipher.open(row.auth_ciphertext, **AUTH_SECRET, row=row.member_id)
+        return (
+            PushSubscription(endpoint=row.endpoint, p256dh=row.p256dh, auth=auth),
+            cipher.open(row.vapid_key_ciphertext, **VAPID_KEY, row=tx.tenant_id),
+        )
+
+    async def _record(self, claim: Claim, device_id: UUID | None, result: CallbackResult) -> None:
+        device = {"tenant_id": claim.tenant_id, "id": device_id}
+        outcome = {"error": result.error} if result.error else {"error": None, "sent_at": NOW}
+        is_temporary = not result.final and (
+            result.status is None or result.status == 429 or result.status >= 500
+        )
+        async with Transaction(self.database, claim.tenant_id) as tx:
+            await tx.connection.execute(
+                delete(push_subscriptions).filter_by(**device)
+                if result.status in _GONE
+                else update(push_subscriptions).filter_by(**device).values(outcome)
+            )
+            if not is_temporary:
+                tx.finish_with_commit(claim)
+            await tx.commit()
+        if is_temporary:
+            raise PushServiceUnavailable(retry_after=result.retry_after)
+
+
+async def _write(
+    tx: Transaction, alert: Alert, member: Recipient, *, tag: str
+) -> Notification | None:
+    """Write the alert for its member. ``None`` if its subject is gone or hidden from them."""
+    subject = {"tenant": tx.tenant_id, "id": alert.subject_id}
+    amount, is_test = "", False
+    name: str | None
+    match alert.kind:
+        case None:
+            name, url = "", "/console/settings/alerts"
+        case AlertKind.ORDER_PAID:
+            order = (await tx.connection.execute(_ORDER, subject)).one_or_none()
+            name, url = order.number if order else None, f"/console/orders/{alert.subject_id}"
+            if order:
+                amount = format_money(Money(order.total, order.currency), member.language)
+                is_test = order.is_test
+        case AlertKind.DISCONNECTED:
+            name = await tx.connection.scalar(_CHANNEL, subject)
+            url = "/console/home" if member.role is Role.AGENT else "/console/settings/numbers"
+        case _:
+            seen = VisibilityFilter.by(member.viewer)
+            query = seen.text(_CUSTOMER.format(visible=seen.condition))
+            name = await tx.connection.scalar(query, subject)
+            url = f"/console/inbox/{alert.subject_id}"
+    if name is None:
+        return None
+    title, body = alert_text(
+        alert.kind, member.language, name=name, actor=alert.actor, amount=amount
+    )
+    if is_test:
+        title = f"{TEST_MARK[member.language]} {title}"
+    return Notification(
+        title=title, body=f"{member.shop}: {body}", url=url, lang=member.language, tag=tag
+    )

@@ -1,0 +1,179 @@
+"""The fan-out of a shop's new events into one alert task per member and device."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from typing import Any, Final
+from uuid import UUID
+
+from sqlalchemy import Row, select, text
+
+from commerce_agent.application.tasks.alerts import Alert, dispatch_alerts_task
+from commerce_agent.domain.entities.channel import ChannelState
+from commerce_agent.domain.entities.conversation import SHOP_PAUSE
+from commerce_agent.domain.events.conversation_events import (
+    ConversationAssigned,
+    ConversationHandedOver,
+    ConversationPaused,
+    MessageReceived,
+    NoteWritten,
+)
+from commerce_agent.domain.events.order_events import OrderPaid
+from commerce_agent.domain.events.tenant_events import ChannelStateChanged
+from commerce_agent.domain.value_objects.alert import AlertKind
+from commerce_agent.infrastructure.persistence.alerts.recipients import Recipient, recipients
+from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders
+from shared.alerts import MAX_ALERT_AGE
+from shared.messaging.port import Claim
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+
+_BATCH_SIZE: Final = 500
+_KINDS: Final = {
+    ConversationHandedOver.name: AlertKind.NEEDS_PERSON,
+    MessageReceived.name: AlertKind.CUSTOMER_REPLY,
+    ConversationPaused.name: AlertKind.CUSTOMER_REPLY,
+    ConversationAssigned.name: AlertKind.ASSIGNED,
+    NoteWritten.name: AlertKind.MENTIONED,
+    OrderPaid.name: AlertKind.ORDER_PAID,
+    ChannelStateChanged.name: AlertKind.DISCONNECTED,
+}
+# No new event can appear below the oldest running transaction, so events are read up to there.
+_NEW_EVENTS: Final = text(
+    """
+    WITH e AS MATERIALIZED (
+        SELECT e.id, e.tx, e.tenant_id, e.name, e.occurred_at,
+               CASE WHEN e.name = ANY(CAST(:names AS text[])) THEN e.body END AS body
+        FROM alert_senders s JOIN domain_events e
+            ON e.tenant_id = s.tenant_id AND (e.tx, e.id) > (s.seen_tx, s.seen_id)
+        WHERE s.tenant_id = :tenant AND e.tx < pg_snapshot_xmin(pg_current_snapshot())
+        ORDER BY e.tx, e.id LIMIT :most
+    )
+    SELECT e.id, CAST(e.tx AS text) AS tx, e.name, e.body,
+           e.occurred_at > platform_now() - CAST(:max_age AS interval) AS is_recent,
+           c.id AS conversation_id, c.assignee,
+           CASE e.name
+               WHEN 'conversation.paused' THEN
+                   c.owner_reason = :shop_pause AND c.waiting_since IS NOT NULL
+               ELSE (c.owner = 'person' OR c.owner_reason = :shop_pause)
+                   AND c.owner_since < e.occurred_at AND c.waiting_since = e.occurred_at
+           END AS starts_wait,
+           n.id AS channel_id, n.state AS channel_state, n.phone IS NOT NULL AS was_paired
+    FROM e
+    LEFT JOIN conversations c
+        ON c.tenant_id = e.tenant_id AND c.id = CAST(e.body->>'conversation_id' AS uuid)
+    LEFT JOIN channels n
+        ON n.tenant_id = e.tenant_id AND n.id = CAST(e.body->>'channel_id' AS uuid) AND n.active
+    ORDER BY e.tx, e.id
+    """
+)
+_ADVANCE: Final = text(
+    """
+    UPDATE alert_senders SET seen_tx = CAST(CAST(:tx AS text) AS xid8), seen_id = :event,
+                             down_channels = CAST(:down AS uuid[])
+    WHERE tenant_id = :tenant
+    """
+)
+
+
+@dataclass(frozen=True, slots=True)
+class SqlAlertDispatcher:
+    """Handles ``alert.dispatch`` tasks.
+
+    The alerts and the cursor are written in one transaction, so each event is dispatched once.
+    Whether a member may see a chat is checked later, when the alert is sent.
+    """
+
+    database: Database
+
+    async def handle(self, claim: Claim) -> None:
+        async with Transaction(self.database, claim.tenant_id) as tx:
+            lock = select(alert_senders.c.down_channels).filter_by(tenant_id=tx.tenant_id)
+            down = await tx.connection.scalar(lock.with_for_update())
+            if down is not None:
+                await _dispatch(tx, set(down))
+            tx.finish_with_commit(claim)
+            await tx.commit()
+
+
+async def _dispatch(tx: Transaction, down: set[UUID]) -> None:
+    values = {"tenant": tx.tenant_id, "most": _BATCH_SIZE, "max_age": MAX_ALERT_AGE}
+    values |= {"names": [*_KINDS], "shop_pause": SHOP_PAUSE}
+    events = (await tx.connection.execute(_NEW_EVENTS, values)).all()
+    if not events:
+        return
+    members = (await recipients(tx)).values()
+    # one action can record several events, such as a hand-over and its assignment
+    alerted: set[tuple[str, UUID, UUID]] = set()
+    for event in events:
+        kind = _KINDS.get(event.name)
+        subject = kind and _subject(kind, event, down)
+        if kind is None or subject is None or not event.is_recent:
+            continue
+        for member in _audience(kind, event, members):
+            if kind in member.muted or (event.tx, subject, member.id) in alerted:
+                continue
+            alerted.add((event.tx, subject, member.id))
+            for target in member.targets:
+                alert = Alert(
+                    kind=kind,
+                    subject_id=subject,
+                    member_id=member.id,
+                    device_id=target,
+                    actor=event.body.get("actor", ""),
+                )
+                await tx.enqueue(alert.task(event.id))
+    cursor = {"tx": events[-1].tx, "event": events[-1].id, "down": sorted(down)}
+    await tx.connection.execute(_ADVANCE, {"tenant": tx.tenant_id, **cursor})
+    if len(events) == _BATCH_SIZE:
+        await tx.enqueue(dispatch_alerts_task())
+
+
+def _subject(kind: AlertKind, event: Row[Any], down: set[UUID]) -> UUID | None:
+    """Return what the event's alert is about, or ``None`` if it calls for no alert."""
+    if kind is AlertKind.ORDER_PAID:
+        return UUID(event.body["order_id"])
+    if kind is AlertKind.DISCONNECTED:
+        return event.channel_id if _starts_outage(event, down) else None
+    if kind is AlertKind.CUSTOMER_REPLY and not event.starts_wait:
+        return None
+    conversation_id: UUID | None = event.conversation_id
+    return conversation_id
+
+
+def _starts_outage(event: Row[Any], down: set[UUID]) -> bool:
+    """Track the channel in ``down``, so that an outage with many states is reported once."""
+    state = ChannelState(event.body["state"])
+    if state is ChannelState.WORKING:
+        down.discard(event.channel_id)
+        return False
+    if state in (ChannelState.STARTING, ChannelState.UNKNOWN) or event.channel_id in (None, *down):
+        return False
+    is_first_pairing = not event.was_paired and state not in (
+        ChannelState.FAILED,
+        ChannelState.STOPPED,
+    )
+    if is_first_pairing or event.channel_state == ChannelState.WORKING:
+        return False
+    down.add(event.channel_id)
+    return True
+
+
+def _audience(
+    kind: AlertKind, event: Row[Any], members: Collection[Recipient]
+) -> Iterator[Recipient]:
+    for member in members:
+        is_assignee = member.id == event.assignee
+        is_own_action = member.name == event.body.get("actor")
+        match kind:
+            case AlertKind.NEEDS_PERSON:
+                included = is_assignee or member.available
+            case AlertKind.CUSTOMER_REPLY:
+                included = is_assignee or (event.assignee is None and member.available)
+            case AlertKind.ASSIGNED:
+                included = event.body["assignee"] == str(member.id) and not is_own_action
+            case AlertKind.MENTIONED:
+                included = str(member.id) in event.body["mentions"] and not is_own_action
+            case _:
+                included = True
+        if included:
+            yield member

@@ -1,0 +1,111 @@
+"""SQL that finds who receives a shop's alerts, and where."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+from uuid import UUID
+
+from sqlalchemy import text
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.role import Role, Viewer, Visibility
+from shared.kernel.ids import ChannelId, TenantId
+from shared.persistence.driver.prepared import Prepared
+from shared.persistence.unit_of_work import Transaction
+
+_RECIPIENTS: Final = text(
+    """
+    SELECT m.id, m.name, m.role, m.team, m.sees, m.available, p.muted, t.name AS shop,
+           CASE WHEN m.role <> 'agent' THEN p.phone END AS phone,
+           coalesce(m.language, p.language, t.language) AS language,
+           ARRAY(SELECT s.id FROM push_subscriptions s
+                 WHERE s.tenant_id = m.tenant_id AND s.member_id = m.id) AS devices
+    FROM alert_preferences p
+    JOIN memberships m ON m.tenant_id = p.tenant_id AND m.id = p.member_id AND m.active
+    JOIN tenants t ON t.id = p.tenant_id AND t.status = 'active'
+    WHERE p.tenant_id = :tenant
+    """
+)
+_SENDING_CHANNEL: Final = text(
+    "SELECT id FROM channels WHERE tenant_id = :tenant AND kind = 'waha' AND active"
+    " AND state = 'working' ORDER BY id LIMIT 1"
+)
+# A chat may come under a hidden address alone, if a customer record links it to the number.
+_IS_ALERT_PHONE: Final = Prepared(
+    """
+    SELECT EXISTS (
+        SELECT FROM alert_preferences p
+        JOIN memberships m ON m.tenant_id = p.tenant_id AND m.id = p.member_id,
+        LATERAL (SELECT substr(p.phone, 2) || '@c.us' AS address) AS own
+        WHERE p.tenant_id = :tenant AND p.phone IS NOT NULL AND m.active AND m.role <> 'agent'
+          AND (own.address = ANY(CAST(:addresses AS text[])) OR EXISTS (
+              SELECT FROM customer_aliases a JOIN customer_aliases b USING (tenant_id, customer_id)
+              WHERE a.tenant_id = p.tenant_id AND a.address = own.address
+                AND b.address = ANY(CAST(:addresses AS text[])))))
+    """
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Recipient:
+    """An active member who has set up alerts."""
+
+    id: UserId
+    name: str
+    shop: str
+    role: Role
+    viewer: Viewer | None
+    available: bool
+    muted: Sequence[str]
+    language: Language
+    phone: str | None
+    devices: Sequence[UUID]
+
+    @property
+    def targets(self) -> Sequence[UUID | None]:
+        """The devices' ids, and ``None`` for the phone."""
+        return [*self.devices, None] if self.phone else self.devices
+
+
+async def recipients(tx: Transaction) -> dict[UserId, Recipient]:
+    rows = await tx.connection.execute(_RECIPIENTS, {"tenant": tx.tenant_id})
+    return {
+        row.id: Recipient(
+            id=row.id,
+            name=row.name,
+            shop=row.shop,
+            role=Role(row.role),
+            viewer=Viewer(
+                tenant_id=tx.tenant_id, id=row.id, team=row.team, sees=Visibility(row.sees)
+            )
+            if row.role == Role.AGENT
+            else None,
+            available=row.available,
+            muted=row.muted,
+            language=Language(row.language),
+            phone=row.phone,
+            devices=row.devices,
+        )
+        for row in rows
+    }
+
+
+async def sending_channel(tx: Transaction) -> ChannelId | None:
+    """Return a connected number from which WhatsApp alerts can be sent."""
+    found = await tx.connection.scalar(_SENDING_CHANNEL, {"tenant": tx.tenant_id})
+    return None if found is None else ChannelId(found)
+
+
+class SqlAlertPhones:
+    """Implements `AlertPhones`."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+
+    async def includes(self, addresses: Sequence[str]) -> bool:
+        values = {"tenant": self._tenant_id, "addresses": list(addresses)}
+        [(found,)] = await _IS_ALERT_PHONE.fetch(self._connection, values)
+        return bool(found)

@@ -1,0 +1,201 @@
+"""SQL storage for members' alert choices, their devices and the shop's VAPID key."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, fields
+from typing import Any, Final
+from uuid import UUID
+
+from sqlalchemy import delete, select, text
+from sqlalchemy.dialects.postgresql import insert
+
+from commerce_agent.application.ports.alerts import (
+    AlertPhoneNotAllowed,
+    Device,
+    DeviceNotFound,
+    NowhereToAlert,
+)
+from commerce_agent.application.tasks.alerts import Alert
+from commerce_agent.domain.value_objects.alert import (
+    AlertKind,
+    AlertPreferences,
+    BadPushSubscription,
+    PushSubscription,
+)
+from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.phone import parse_phone
+from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.text import tidy_line
+from commerce_agent.infrastructure.alerts.web_push import new_vapid_key
+from commerce_agent.infrastructure.persistence.alerts.recipients import recipients, sending_channel
+from commerce_agent.infrastructure.persistence.alerts.tables import (
+    alert_preferences,
+    alert_senders,
+    push_subscriptions,
+)
+from commerce_agent.infrastructure.persistence.tenants.tables import memberships
+from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
+from shared.kernel.ids import TenantId, new_id
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+from shared.security.addresses import AllowedHosts
+from shared.security.crypto import KeyRing
+
+VAPID_KEY: Final = {"table": "alert_senders", "column": "vapid_key_ciphertext"}
+AUTH_SECRET: Final = {"table": "push_subscriptions", "column": "auth_ciphertext"}
+_MAX_DEVICES: Final = 10
+_DEVICE_COLUMNS: Final = [push_subscriptions.c[each.name] for each in fields(Device)]
+
+
+@dataclass(frozen=True, slots=True)
+class SqlAlertSettings:
+    """Implements `AlertSettings`."""
+
+    database: Database
+    keys: KeyRing
+    hosts: AllowedHosts
+
+    async def public_key(self, tenant_id: TenantId) -> str:
+        async with Transaction(self.database, tenant_id) as tx:
+            key = await self._ensure_sender(tx)
+            await tx.commit()
+        return key
+
+    async def preferences(self, tenant_id: TenantId, member_id: UserId) -> AlertPreferences:
+        async with Transaction(self.database, tenant_id) as tx:
+            member = (await recipients(tx)).get(member_id)
+        if member is None:
+            return AlertPreferences()
+        return AlertPreferences(
+            kinds=frozenset(kind for kind in AlertKind if kind not in member.muted),
+            phone=parse_phone(member.phone) if member.phone else None,
+        )
+
+    async def set_preferences(
+        self,
+        tenant_id: TenantId,
+        member_id: UserId,
+        *,
+        kinds: Collection[AlertKind],
+        phone: str | None,
+        language: Language | None = None,
+    ) -> AlertPreferences:
+        number = parse_phone(phone) if phone and phone.strip() else None
+        muted = [kind.value for kind in AlertKind if kind not in kinds]
+        role = select(memberships.c.role).filter_by(tenant_id=tenant_id, id=member_id)
+        async with Transaction(self.database, tenant_id) as tx:
+            # the shop ignores this number's chat, so an agent could otherwise silence a customer
+            if number and await tx.connection.scalar(role) == Role.AGENT:
+                raise AlertPhoneNotAllowed
+            await self._save(tx, member_id, language, muted=muted, phone=number)
+            await tx.commit()
+        return AlertPreferences(kinds=frozenset(kinds), phone=number)
+
+    async def devices(self, tenant_id: TenantId, member_id: UserId) -> Sequence[Device]:
+        query = (
+            select(*_DEVICE_COLUMNS)
+            .filter_by(tenant_id=tenant_id, member_id=member_id)
+            .order_by(push_subscriptions.c.id)
+        )
+        async with Transaction(self.database, tenant_id) as tx:
+            return [Device(**row) for row in (await tx.connection.execute(query)).mappings()]
+
+    async def subscribe(
+        self,
+        tenant_id: TenantId,
+        member_id: UserId,
+        subscription: PushSubscription,
+        *,
+        name: str = "",
+        language: Language | None = None,
+    ) -> Device:
+        if reason := self.hosts.refusal(subscription.endpoint):
+            raise BadPushSubscription(reason, field="endpoint")
+        devices = push_subscriptions
+        async with Transaction(self.database, tenant_id) as tx:
+            await self._save(tx, member_id, language)
+            cipher = await cipher_of(tx.connection, tenant_id, self.keys)
+            # A browser has one endpoint, which belongs to the member who subscribed it last.
+            row = {
+                "member_id": member_id,
+                "p256dh": subscription.p256dh,
+                "auth_ciphertext": cipher.seal(subscription.auth, **AUTH_SECRET, row=member_id),
+                "name": tidy_line(name, longest=80),
+            }
+            saved = await tx.connection.execute(
+                insert(devices)
+                .values(tenant_id=tenant_id, id=new_id(), endpoint=subscription.endpoint, **row)
+                .on_conflict_do_update(index_elements=["tenant_id", "endpoint"], set_=row)
+                .returning(*_DEVICE_COLUMNS)
+            )
+            device = Device(**saved.mappings().one())
+            surplus = (
+                select(devices.c.id)
+                .filter_by(tenant_id=tenant_id, member_id=member_id)
+                .where(devices.c.id != device.id)
+                .order_by(devices.c.id.desc())
+                .offset(_MAX_DEVICES - 1)
+            )
+            await tx.connection.execute(
+                delete(devices).filter_by(tenant_id=tenant_id).where(devices.c.id.in_(surplus))
+            )
+            await tx.commit()
+        return device
+
+    async def unsubscribe(self, tenant_id: TenantId, member_id: UserId, device_id: UUID) -> None:
+        statement = delete(push_subscriptions).filter_by(
+            tenant_id=tenant_id, member_id=member_id, id=device_id
+        )
+        async with Transaction(self.database, tenant_id) as tx:
+            if not (await tx.connection.execute(statement)).rowcount:
+                raise DeviceNotFound
+            await tx.commit()
+
+    async def send_test(self, tenant_id: TenantId, member_id: UserId) -> int:
+        async with Transaction(self.database, tenant_id) as tx:
+            member = (await recipients(tx)).get(member_id)
+            if member is None:
+                raise NowhereToAlert
+            targets = member.targets if await sending_channel(tx) else member.devices
+            if not targets:
+                raise NowhereToAlert
+            for target in targets:
+                alert = Alert(
+                    kind=None, subject_id=member_id, member_id=member_id, device_id=target
+                )
+                await tx.enqueue(alert.task(new_id()))
+            await tx.commit()
+        return len(targets)
+
+    async def _save(
+        self, tx: Transaction, member_id: UserId, language: Language | None, **values: Any
+    ) -> None:
+        await self._ensure_sender(tx)
+        values["member_id"] = member_id
+        if language is not None:
+            values["language"] = language.value
+        await tx.connection.execute(
+            insert(alert_preferences)
+            .values(tenant_id=tx.tenant_id, **values)
+            .on_conflict_do_update(index_elements=["tenant_id", "member_id"], set_=values)
+        )
+
+    async def _ensure_sender(self, tx: Transaction) -> str:
+        """Return the public key. On first use, generate it and start following the events."""
+        stored = select(alert_senders.c.vapid_public_key).filter_by(tenant_id=tx.tenant_id)
+        if key := await tx.connection.scalar(stored):
+            return str(key)
+        private, public = new_vapid_key()
+        cipher = await cipher_of(tx.connection, tx.tenant_id, self.keys)
+        await tx.connection.execute(
+            insert(alert_senders)
+            .values(
+                tenant_id=tx.tenant_id,
+                vapid_public_key=public,
+                vapid_key_ciphertext=cipher.seal(private, **VAPID_KEY, row=tx.tenant_id),
+                seen_tx=text("pg_snapshot_xmin(pg_current_snapshot())"),
+                seen_id=UUID(int=0),
+            )
+            .on_conflict_do_nothing()
+        )
+        return str(await tx.connection.scalar(stored))

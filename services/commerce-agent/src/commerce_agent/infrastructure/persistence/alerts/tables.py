@@ -1,0 +1,65 @@
+"""The tables of alerts."""
+
+from sqlalchemy import (
+    Column,
+    ForeignKeyConstraint,
+    LargeBinary,
+    PrimaryKeyConstraint,
+    Table,
+    Text,
+    UniqueConstraint,
+    text,
+)
+from sqlalchemy.dialects.postgresql import ARRAY, UUID
+
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.tables import Xid8
+
+alert_senders = Table(
+    "alert_senders",
+    metadata,
+    tenant_id(),
+    Column("vapid_public_key", Text, nullable=False),
+    Column("vapid_key_ciphertext", LargeBinary, nullable=False),
+    Column("seen_tx", Xid8, nullable=False),
+    Column("seen_id", UUID, nullable=False),
+    Column("down_channels", ARRAY(UUID), nullable=False, server_default=text("'{}'")),
+    PrimaryKeyConstraint("tenant_id"),
+    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+)
+"""One row per shop that uses alerts.
+
+``seen_tx`` and ``seen_id`` are the cursor of the last dispatched event. ``down_channels`` are the
+numbers whose outage has been reported.
+"""
+
+alert_preferences = Table(
+    "alert_preferences",
+    metadata,
+    tenant_id(),
+    Column("member_id", UUID, nullable=False),
+    Column("muted", ARRAY(Text), nullable=False, server_default=text("'{}'")),
+    Column("phone", Text),
+    Column("language", Text),
+    PrimaryKeyConstraint("tenant_id", "member_id"),
+    ForeignKeyConstraint(["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"]),
+)
+"""``muted`` lists the kinds that are off, so a kind added by an upgrade starts on."""
+
+push_subscriptions = Table(
+    "push_subscriptions",
+    metadata,
+    tenant_id(),
+    Column("id", UUID, nullable=False),
+    Column("member_id", UUID, nullable=False),
+    Column("endpoint", Text, nullable=False),
+    Column("p256dh", Text, nullable=False),
+    Column("auth_ciphertext", LargeBinary, nullable=False),
+    Column("name", Text, nullable=False),
+    timestamp_column("created_at", now=True),
+    timestamp_column("sent_at"),
+    Column("error", Text),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    UniqueConstraint("tenant_id", "endpoint"),
+    ForeignKeyConstraint(["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"]),
+)

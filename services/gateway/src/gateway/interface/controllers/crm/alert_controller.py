@@ -1,0 +1,88 @@
+"""Routes for the signed-in member's alerts. An API key gets 403 `members_only`."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Request
+
+from commerce_agent.application.ports.alerts import AlertSettings
+from commerce_agent.domain.value_objects.alert import AlertKind
+from gateway.crm.dependencies import PathTenant, SignedInMember, get_container
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.alerts import (
+    AlertPreferencesBody,
+    AlertSettingsResponse,
+    DeviceResponse,
+    PushSubscriptionBody,
+    TestAlertResponse,
+)
+from shared.kernel.ids import TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/me/alerts", tags=["alerts"], route_class=ApiRoute
+)
+
+
+async def _alert_settings(request: Request) -> AlertSettings:
+    return get_container(request).alert_settings
+
+
+Alerts = Annotated[AlertSettings, Depends(_alert_settings)]
+Shop = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_READ))]
+
+
+@router.get("")
+async def get_alert_settings(
+    tenant: Shop, member: SignedInMember, alerts: Alerts
+) -> AlertSettingsResponse:
+    """Get what you are alerted to, your devices and the shop's public key for Web Push."""
+    preferences = await alerts.preferences(tenant, member)
+    devices = await alerts.devices(tenant, member)
+    return AlertSettingsResponse(
+        kinds=[kind for kind in AlertKind if kind in preferences.kinds],
+        phone=preferences.phone,
+        public_key=await alerts.public_key(tenant),
+        devices=[DeviceResponse.model_validate(device) for device in devices],
+    )
+
+
+@router.put("")
+async def set_alert_preferences(
+    body: AlertPreferencesBody, tenant: Shop, member: SignedInMember, alerts: Alerts
+) -> AlertSettingsResponse:
+    """Choose your alerts.
+
+    Returns 422 `bad_phone`, and 403 `alert_phone_not_allowed` if an agent gives a phone number.
+    """
+    await alerts.set_preferences(tenant, member, kinds=body.kinds, phone=body.phone)
+    return await get_alert_settings(tenant, member, alerts)
+
+
+@router.post("/devices", status_code=201)
+async def add_alert_device(
+    body: PushSubscriptionBody, tenant: Shop, member: SignedInMember, alerts: Alerts
+) -> DeviceResponse:
+    """Send your alerts to a browser by Web Push.
+
+    Returns 422 `bad_push_subscription` for invalid keys or an endpoint that is not public https.
+    """
+    device = await alerts.subscribe(tenant, member, body.subscription(), name=body.name)
+    return DeviceResponse.model_validate(device)
+
+
+@router.delete("/devices/{device_id}", status_code=204)
+async def remove_alert_device(
+    device_id: UUID, tenant: Shop, member: SignedInMember, alerts: Alerts
+) -> None:
+    """Stop sending your alerts to a device."""
+    await alerts.unsubscribe(tenant, member, device_id)
+
+
+@router.post("/test", status_code=202, responses=errors(409))
+async def send_test_alert(
+    tenant: Shop, member: SignedInMember, alerts: Alerts
+) -> TestAlertResponse:
+    """Send a test alert to your devices and phone. Returns 409 `nowhere_to_alert` without any."""
+    return TestAlertResponse(queued=await alerts.send_test(tenant, member))

@@ -1,0 +1,16 @@
+"""The queue task by which the commerce agent has the messenger send an alert to a member."""
+
+from datetime import timedelta
+from typing import Final
+
+from shared.kernel.ids import ChannelId
+from shared.kernel.tasks import Queue, Task
+
+WHATSAPP_ALERT_TASK: Final = "alert.whatsapp"
+MAX_ALERT_AGE: Final = timedelta(hours=1)
+"""An alert that could not be sent within this time is dropped."""
+
+
+def whatsapp_alert_task(key: str, *, channel_id: ChannelId, chat: str, text: str) -> Task:
+    payload = {"channel_id": str(channel_id), "chat": chat, "text": text}
+    return Task(queue=Queue.WA_MESSAGES, kind=WHATSAPP_ALERT_TASK, key=key, payload=payload)

@@ -1,0 +1,264 @@
+"""Alerts by Web Push, read by a local push service that decrypts them, and by WhatsApp."""
+
+import os
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from dataclasses import dataclass, field
+from uuid import uuid4
+
+import http_ece
+import orjson
+import pytest_asyncio
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+from py_vapid import Vapid
+
+from commerce_agent.domain.entities.conversation import HandOver
+from commerce_agent.domain.events.order_events import OrderPaid
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.ids import new_id
+from tests.integration.gateway.conftest import KEYS, a_member, a_shop, is_problem
+from tests.support.receiver import Reply
+from tests.support.waha_webhooks import SECRET, Webhooks
+
+HOOKS = Webhooks()
+OWNER_CHAT = "6281299990000@c.us"
+
+
+@dataclass
+class Browser:
+    """A member's browser, which holds the keys of its push subscription."""
+
+    platform: object
+    id: object
+    headers: dict
+    url: str
+    path: str = field(default_factory=lambda: f"/push/{uuid4()}")
+    key: ec.EllipticCurvePrivateKey = field(
+        default_factory=lambda: ec.generate_private_key(ec.SECP256R1())
+    )
+    auth: bytes = field(default_factory=lambda: os.urandom(16))
+
+    @property
+    def subscription(self):
+        public = self.key.public_key().public_bytes(Encoding.X962, PublicFormat.UncompressedPoint)
+        keys = {"p256dh": public, "auth": self.auth}
+        return {
+            "endpoint": f"http://127.0.0.1:{self.platform.push.port}{self.path}",
+            "expirationTime": None,
+            "keys": {
+                name: urlsafe_b64encode(raw).decode().rstrip("=") for name, raw in keys.items()
+            },
+        }
+
+    @property
+    def requests(self):
+        return [got for got in self.platform.push.got if got.path == self.path]
+
+    @property
+    def alerts(self):
+        return [
+            orjson.loads(http_ece.decrypt(got.body, private_key=self.key, auth_secret=self.auth))
+            for got in self.requests
+        ]
+
+    @property
+    def titles(self):
+        return [alert["title"] for alert in self.alerts]
+
+    async def call(self, method, path="", body=None):
+        return await self.platform.http.request(
+            method, self.url + path, json=body, headers=self.headers
+        )
+
+
+async def a_browser(platform, shop, role="agent", **member):
+    url = f"/v1/crm/tenants/{shop.slug}/me/alerts"
+    browser = Browser(platform, *await a_member(platform.db, shop, role, **member), url)
+    answer = await browser.call("POST", "/devices", browser.subscription)
+    assert answer.status_code == 201, answer.text
+    return browser
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def shop(platform):
+    shop = await a_shop(platform.db, kind="waha", secret=SECRET)
+    api_key = KEYS.tenant(shop.id, shop.wrapped_key).seal(
+        platform.waha.api_key, table="channels", column="api_key_ciphertext", row=shop.channel_id
+    )
+    await platform.db.execute(
+        "UPDATE channels SET base_url = $2, api_key_ciphertext = $3 WHERE tenant_id = $1",
+        *(shop.id, platform.waha.url, api_key),
+    )
+    return shop
+
+
+async def deliver(platform, shop, *webhooks):
+    for webhook in webhooks:
+        body = webhook.body
+        answer = await platform.http.post(shop.webhook, content=body, headers=shop.signed(body))
+        assert answer.status_code == 200, answer.text
+        assert await platform.work() == []
+
+
+async def a_handed_over_chat(platform, shop):
+    await deliver(platform, shop, HOOKS.message("Halo"))
+    chat = await platform.db.fetchval("SELECT id FROM conversations WHERE tenant_id = $1", shop.id)
+    async with SqlUnitOfWork(platform.agent.work.database, shop.id) as uow:
+        conversation = await uow.conversations.get(chat)
+        conversation.hand_over(HandOver(reason="complaint", summary=""), at=await uow.now())
+        conversation.settle(oldest_waiting=None)
+        await uow.commit()
+    assert await platform.work() == []
+    return chat
+
+
+async def test_a_hand_over_alerts_once_those_who_may_see_the_chat(platform, shop):
+    owner = await a_browser(platform, shop, "owner")
+    limited = await a_browser(platform, shop, sees="own")
+    resting, muted, gone = [await a_browser(platform, shop) for _ in range(3)]
+    stranger = await a_browser(platform, await a_shop(platform.db), "owner")
+    await platform.db.execute("UPDATE memberships SET available = false WHERE id = $1", resting.id)
+    await platform.db.execute("UPDATE memberships SET active = false WHERE id = $1", gone.id)
+    await muted.call("PUT", body={"kinds": ["order_paid"]})
+
+    chat = await a_handed_over_chat(platform, shop)
+    await platform.retry()
+
+    assert [(a["title"], a["url"]) for a in owner.alerts] == [
+        ("Budi perlu dibantu", f"/console/inbox/{chat}")
+    ]
+    assert not any(each.alerts for each in (limited, resting, muted, gone, stranger))
+    authorization = owner.requests[0].headers["authorization"]
+    claims = orjson.loads(urlsafe_b64decode(authorization.split(".")[1] + "=="))
+    assert Vapid.verify(authorization)
+    assert authorization.endswith((await owner.call("GET")).json()["public_key"])
+    assert claims["aud"] == f"http://127.0.0.1:{platform.push.port}"
+
+
+async def test_assignments_mentions_and_replies_reach_the_member_concerned(platform, shop):
+    chat = await a_handed_over_chat(platform, shop)
+    await platform.db.execute("UPDATE tenants SET language = 'en' WHERE id = $1", shop.id)
+    owner = await a_browser(platform, shop, "owner", name="Sari")
+    ani = await a_browser(platform, shop, name="Ani", sees="own")
+    eka = await a_browser(platform, shop, name="Eka", sees="own")
+    url = f"/v1/crm/tenants/{shop.slug}/conversations/{chat}"
+
+    await platform.http.patch(url, json={"assignee": str(ani.id)}, headers=owner.headers)
+    await platform.http.post(f"{url}/notes", json={"text": "@Eka @Sari"}, headers=owner.headers)
+    await platform.work()
+    await deliver(platform, shop, HOOKS.message("Halo?"), HOOKS.message("Kak?"))
+
+    assert ani.titles == ["The chat with Budi is assigned to you", "New message from Budi"]
+    assert eka.titles == ["Sari mentioned you"]
+    assert not [title for title in owner.titles if "needs a person" not in title]
+
+
+async def test_a_customer_who_waits_while_the_ai_is_paused_is_announced(platform, shop):
+    owner = await a_browser(platform, shop, "owner")
+    await deliver(platform, shop, HOOKS.message("Halo"))
+    chat = await platform.db.fetchval("SELECT id FROM conversations WHERE tenant_id = $1", shop.id)
+    assert owner.titles == []
+
+    async with SqlUnitOfWork(platform.agent.work.database, shop.id) as uow:
+        (await uow.conversations.get(chat)).pause(at=await uow.now(), whole_shop=True)
+        await uow.commit()
+    await deliver(platform, shop, HOOKS.message("Halo?"))
+
+    assert owner.titles == ["Pesan baru dari Budi"]
+
+
+async def test_a_paid_order_is_announced(platform, shop):
+    owner = await a_browser(platform, shop, "owner")
+    await deliver(platform, shop, HOOKS.message("Halo"))
+    order = new_id()
+    customer = await platform.db.fetchval(
+        "INSERT INTO orders (tenant_id, id, customer_id, currency, number, status, charged, total)"
+        " SELECT $1, $2, id, 'IDR', 'KB-1', 'draft', 150000, 150000 FROM customers"
+        " WHERE tenant_id = $1 RETURNING customer_id",
+        *(shop.id, order),
+    )
+    async with SqlUnitOfWork(platform.agent.work.database, shop.id) as uow:
+        ids = {"tenant_id": shop.id, "order_id": order, "customer_id": customer}
+        at = await uow.now()
+        uow.tx.record(
+            OrderPaid(**ids, occurred_at=at, number="KB-1", amount=150000, currency="IDR")
+        )
+        await uow.commit()
+
+    await platform.work()
+
+    assert owner.titles == ["Pesanan KB-1 sudah dibayar"]
+    assert "Rp150.000" in owner.alerts[0]["body"]
+
+
+async def test_each_outage_is_announced_once(platform, shop):
+    owner = await a_browser(platform, shop, "owner")
+
+    async def count_after(*states):
+        await deliver(platform, shop, *map(HOOKS.session_status, states))
+        return sum("terputus" in title for title in owner.titles)
+
+    assert await count_after("STARTING", "WORKING") == 0
+    assert await count_after("FAILED", "STARTING", "SCAN_QR_CODE", "FAILED") == 1
+    assert await count_after("WORKING", "SCAN_QR_CODE") == 2
+
+
+async def test_a_busy_push_service_is_retried_and_a_gone_device_removed(platform, shop):
+    browser = await a_browser(platform, shop)
+    platform.push.script(Reply(503), Reply(201), Reply(410))
+
+    assert (await browser.call("POST", "/test")).json() == {"queued": 1}
+    assert await platform.work() == ["push_service_unavailable"]
+    await platform.retry()
+    [device] = (await browser.call("GET")).json()["devices"]
+    assert device["sent_at"]
+    assert browser.alerts[0] == browser.alerts[1]
+
+    await browser.call("POST", "/test")
+    assert await platform.work() == []
+    is_problem(await browser.call("POST", "/test"), 409, "nowhere_to_alert")
+
+
+async def test_bad_subscriptions_are_refused_and_a_browser_has_one_member(platform, shop):
+    first, second = await a_browser(platform, shop), await a_browser(platform, shop)
+    good = first.subscription
+    for bad in (
+        {"endpoint": "not a url"},
+        {"endpoint": f"http://localhost:{platform.push.port}/not-allowed"},
+        {"keys": good["keys"] | {"auth": "abc"}},
+        {"keys": good["keys"] | {"p256dh": "B" + "A" * 86}},
+    ):
+        is_problem(await first.call("POST", "/devices", good | bad), 422, "bad_push_subscription")
+
+    device = (await second.call("POST", "/devices", good)).json()["id"]
+
+    assert (await first.call("GET")).json()["devices"] == []
+    is_problem(await first.call("DELETE", f"/devices/{device}"), 404, "device_not_found")
+    assert (await second.call("DELETE", f"/devices/{device}")).status_code == 204
+
+
+async def test_a_whatsapp_alert_starts_no_conversation(platform, shop):
+    owner, agent = await a_browser(platform, shop, "owner"), await a_browser(platform, shop)
+    choice = {"phone": "0812-9999-0000"}
+    is_problem(await agent.call("PUT", body=choice), 403, "alert_phone_not_allowed")
+    is_problem(await owner.call("PUT", body={"phone": "abc"}), 422, "bad_phone")
+    assert (await owner.call("PUT", body=choice)).json()["phone"] == "+6281299990000"
+
+    chat = await a_handed_over_chat(platform, shop)
+    [text] = platform.waha.texts(OWNER_CHAT)
+    assert "Budi perlu dibantu" in text
+    assert text.endswith(f"/console/inbox/{chat}")
+
+    async def chats():
+        query = "SELECT count(*) FROM conversations WHERE tenant_id = $1"
+        return await platform.db.fetchval(query, shop.id)
+
+    echo, reply = (
+        HOOKS.own(text, source="api", chat=OWNER_CHAT),
+        HOOKS.message("ok", chat=OWNER_CHAT),
+    )
+    await deliver(platform, shop, echo, reply)
+    assert await chats() == 1
+    await owner.call("PUT", body={"phone": None})
+    await deliver(platform, shop, HOOKS.message("pesan kopi", chat=OWNER_CHAT))
+    assert await chats() == 2
