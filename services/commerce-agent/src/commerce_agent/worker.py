@@ -75,7 +75,9 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
             _repeat(sweeper.refresh_reports, REPORT_SWEEP_INTERVAL, stop, routine=True)
         )
         group.create_task(_repeat(sweeper.delete_old_imports, IMPORT_SWEEP_INTERVAL, stop))
-        group.create_task(_repeat(sweeper.dispatch_alerts, EVENT_SWEEP_INTERVAL, stop, routine=True))
+        group.create_task(
+            _repeat(sweeper.dispatch_alerts, EVENT_SWEEP_INTERVAL, stop, routine=True)
+        )
         group.create_task(_repeat(sweeper.look_after_channels, CHANNEL_SWEEP_INTERVAL, stop))
         group.create_task(_repeat(sweeper.reconcile_payments, RECONCILIATION_SWEEP_INTERVAL, stop))
 

@@ -34,6 +34,7 @@ class Device:
 
     id: UUID
     name: str
+    endpoint: str
     created_at: datetime
     sent_at: datetime | None
     """When its push service last accepted an alert."""

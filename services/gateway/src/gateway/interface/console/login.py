@@ -41,7 +41,7 @@ async def sign_in(request: Request) -> Response:
     """Check the password and set the session cookie."""
     if not may_sign_in(request):
         return _login_form(request)
-    _check_origin(request)
+    check_origin(request)
     form = await read_form(request)
     email, shop = form.get("email", ""), form.get("shop", "")
     login = get_container(request).login
@@ -99,7 +99,7 @@ def _login_form(
     )
 
 
-def _check_origin(request: Request) -> None:
+def check_origin(request: Request) -> None:
     """Check the origin, so that another site cannot sign a browser in to its own account."""
     host = request.headers.get("host", "")
     # behind a proxy that does not pass the Host header on, only PUBLIC_BASE_URL names the origin

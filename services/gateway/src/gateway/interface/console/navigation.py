@@ -92,13 +92,13 @@ SETTINGS: Final = {
             Scope.TENANT_READ,
             N_("Be told when something needs you"),
         ),
-        Link("account", N_("Your account"), Scope.TENANT_READ, N_("Language and password")),
+        Link("account", N_("Your account"), Scope.TENANT_READ, N_("Breaks, language and password")),
     ),
     N_("For developers"): (
         Link(
             "settings/api-keys",
             N_("API keys"),
-            Scope.TENANT_WRITE,
+            Scope.ALL,
             N_("Let other programs use your shop"),
         ),
         Link(

@@ -11,6 +11,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.shop_status import load_status
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n import negotiation
+from gateway.interface.i18n.translations import _
 
 router = console_router("/console")
 
@@ -34,7 +35,17 @@ async def settings_page(view: CurrentView) -> Response:
 
 @router.get("/account")
 async def account_page(view: CurrentView) -> Response:
-    return await view.page("console/shell/account.html")
+    me = await view.container.staff.get(view.tenant_id, view.session.session.user_id)
+    return await view.page("console/shell/account.html", on_break=not me.available)
+
+
+@router.post("/account/availability")
+async def set_availability(
+    view: CurrentView, on_break: Annotated[bool, Form()] = False
+) -> Response:
+    member = view.session.session.user_id
+    await view.container.staff.change(view.tenant_id, member, available=not on_break)
+    return done(_("You are on a break.") if on_break else _("You are available again."))
 
 
 @router.post("/account/language")

@@ -2,9 +2,26 @@
 
 from fastapi import FastAPI
 
-from gateway.interface.console import inbox, login, password, shell, tickets
+from gateway.interface.console import (
+    inbox,
+    installable,
+    login,
+    password,
+    password_links,
+    shell,
+    tickets,
+)
 from gateway.interface.console import participants as people
 from gateway.interface.console import stream as console_stream
+from gateway.interface.console.settings import (
+    alerts,
+    api_keys,
+    labels,
+    notifications,
+    quick_replies,
+    team,
+    webhooks,
+)
 from gateway.interface.controllers import (
     agent_config_controller,
     health_controller,
@@ -50,6 +67,15 @@ def include_routes(app: FastAPI) -> None:
         health_controller.router,
         login.router,
         password.router,
+        password_links.router,
+        installable.router,
+        team.router,
+        alerts.router,
+        notifications.router,
+        labels.router,
+        quick_replies.router,
+        api_keys.router,
+        webhooks.router,
         shell.router,
         console_stream.router,
         inbox.router,

@@ -29,6 +29,11 @@ class StaffService:
         async with self.uow(tenant_id) as uow:
             return sorted(await uow.members.all(), key=lambda member: member.name.lower())
 
+    async def get(self, tenant_id: TenantId, user_id: UserId) -> Member:
+        """Raises `MemberNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            return await uow.members.get(user_id)
+
     async def add(
         self,
         tenant_id: TenantId,

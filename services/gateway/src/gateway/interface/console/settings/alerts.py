@@ -1,0 +1,87 @@
+"""The page for a member's own alerts."""
+
+from typing import Annotated, Final
+from uuid import UUID
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
+from commerce_agent.domain.value_objects.phone import BadPhone
+from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import N_, _, current_language
+
+router = console_router("/console/settings/alerts")
+
+KINDS: Final = {
+    AlertKind.NEEDS_PERSON: N_("A chat needs a person"),
+    AlertKind.CUSTOMER_REPLY: N_("A customer writes in a chat of mine, or in an unassigned one"),
+    AlertKind.ASSIGNED: N_("A chat is assigned to me"),
+    AlertKind.MENTIONED: N_("Somebody mentions me in a note"),
+    AlertKind.ORDER_PAID: N_("An order is paid"),
+    AlertKind.DISCONNECTED: N_("The WhatsApp number is disconnected"),
+}
+
+
+class PreferencesForm(FormModel):
+    kinds: list[AlertKind] = []
+    phone: str = Field(default="", max_length=40)
+
+
+class DeviceForm(FormModel):
+    endpoint: str
+    p256dh: str
+    auth: str
+    name: str = ""
+
+
+@router.get("")
+async def alerts_page(view: CurrentView) -> Response:
+    alerts, member = view.container.alert_settings, view.session.session.user_id
+    return await view.page(
+        "console/settings/alerts.html",
+        kinds=KINDS,
+        preferences=await alerts.preferences(view.tenant_id, member),
+        devices=await alerts.devices(view.tenant_id, member),
+        public_key=await alerts.public_key(view.tenant_id),
+    )
+
+
+@router.post("")
+async def save_preferences(view: CurrentView, form: Annotated[PreferencesForm, Form()]) -> Response:
+    with errors_on("phone", BadPhone):
+        await view.container.alert_settings.set_preferences(
+            view.tenant_id,
+            view.session.session.user_id,
+            kinds=form.kinds,
+            phone=form.phone,
+            language=current_language.get(),
+        )
+    return done(_("Saved"))
+
+
+@router.post("/devices")
+async def add_device(view: CurrentView, form: Annotated[DeviceForm, Form()]) -> Response:
+    await view.container.alert_settings.subscribe(
+        view.tenant_id,
+        view.session.session.user_id,
+        PushSubscription(endpoint=form.endpoint, p256dh=form.p256dh, auth=form.auth),
+        name=form.name,
+        language=current_language.get(),
+    )
+    return done(_("Alerts are on for this device."))
+
+
+@router.post("/devices/{device_id}/delete")
+async def remove_device(view: CurrentView, device_id: UUID) -> Response:
+    member = view.session.session.user_id
+    await view.container.alert_settings.unsubscribe(view.tenant_id, member, device_id)
+    return done(_("That device gets no more alerts."))
+
+
+@router.post("/test")
+async def send_test(view: CurrentView) -> Response:
+    await view.container.alert_settings.send_test(view.tenant_id, view.session.session.user_id)
+    return done(_("The test is on its way."))

@@ -1,0 +1,130 @@
+"""The page for the texts that tell customers about their orders."""
+
+from typing import Annotated, Final
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.domain.services.customer_texts.order_notifications import (
+    DEFAULT_TEMPLATES,
+    NotificationKind,
+)
+from commerce_agent.domain.value_objects.language import Language
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import N_, _
+from shared.kernel.errors import Invalid
+
+router = console_router("/console/settings/notifications", Scope.TENANT_WRITE)
+
+OCCASIONS: Final = {
+    NotificationKind.PAID: N_("When the payment arrives"),
+    NotificationKind.SHIPPED: N_("When the order is shipped"),
+    NotificationKind.READY: N_("When the order is ready for pick-up"),
+    NotificationKind.REFUNDED: N_("When money is refunded"),
+    NotificationKind.UNMATCHED: N_("When a payment does not match the order"),
+    NotificationKind.EXPIRED: N_("When the order was not paid in time"),
+    NotificationKind.CANCELLED: N_("When a cancellation is completed"),
+    NotificationKind.REMINDER: N_("Shortly before the time to pay ends"),
+}
+PLACEHOLDERS: Final = {
+    "name": N_("Customer's name"),
+    "shop": N_("Shop's name"),
+    "number": N_("Order number"),
+    "total": N_("Order total"),
+    "items": N_("Ordered items"),
+    "address": N_("Customer's address"),
+}
+OWN_PLACEHOLDERS: Final = {
+    NotificationKind.SHIPPED: {"tracking?": N_("Tracking number")},
+    NotificationKind.REFUNDED: {"amount": N_("Amount")},
+    NotificationKind.UNMATCHED: {"amount": N_("Amount")},
+    NotificationKind.REMINDER: {
+        "held_until": N_("Time limit"),
+        "payment_link?": N_("Payment link"),
+    },
+}
+"""Placeholders that have a value on one occasion only."""
+
+
+class NotificationForm(FormModel):
+    text: str = Field(min_length=1, max_length=2000)
+    is_sent: bool = False
+
+
+@router.get("")
+async def notifications_page(view: CurrentView, language: Language | None = None) -> Response:
+    language = language or Language(view.shop.language)
+    templates = [
+        (each, _preview(view, each.text, language))
+        for each in await view.container.notices.list(view.tenant_id)
+        if each.language == language
+    ]
+    return await view.page(
+        "console/settings/notifications.html",
+        templates=templates,
+        chosen=language,
+        occasions=OCCASIONS,
+    )
+
+
+@router.get("/{occasion}/{language}")
+async def notification_dialog(
+    view: CurrentView, occasion: NotificationKind, language: Language
+) -> Response:
+    template = next(
+        each
+        for each in await view.container.notices.list(view.tenant_id)
+        if (each.occasion, each.language) == (occasion, language)
+    )
+    return view.fragment(
+        "console/settings/notification.html",
+        notification=template,
+        title=_(OCCASIONS[occasion]),
+        placeholders=PLACEHOLDERS | OWN_PLACEHOLDERS.get(occasion, {}),
+        preview=_preview(view, template.text, language),
+        refusal=None,
+    )
+
+
+@router.post("/{occasion}/{language}/preview")
+async def preview(
+    view: CurrentView, language: Language, text: Annotated[str, Form()] = ""
+) -> Response:
+    """Render the text as it is typed. A mistake is shown in its place and moves no focus."""
+    try:
+        rendered, refusal = _preview(view, text, language), None
+    except Invalid as error:
+        rendered, refusal = "", error_message(error)
+    return view.fragment("console/settings/preview.html", preview=rendered, refusal=refusal)
+
+
+@router.post("/{occasion}/{language}")
+async def save_notification(
+    view: CurrentView,
+    occasion: NotificationKind,
+    language: Language,
+    form: Annotated[NotificationForm, Form()],
+) -> Response:
+    notices = view.container.notices
+    if form.is_sent and form.text.replace("\r\n", "\n") == DEFAULT_TEMPLATES[occasion][language]:
+        await notices.reset(view.tenant_id, occasion, language)
+    else:
+        with errors_on("text", Invalid):
+            await notices.put(view.tenant_id, occasion, language, **dict(form))
+    return done(_("Saved"))
+
+
+@router.post("/{occasion}/{language}/reset")
+async def reset_notification(
+    view: CurrentView, occasion: NotificationKind, language: Language
+) -> Response:
+    await view.container.notices.reset(view.tenant_id, occasion, language)
+    return done(_("The standard text is back."))
+
+
+def _preview(view: CurrentView, text: str, language: Language) -> str:
+    return view.container.notices.preview(text, language, {"shop": view.shop.name})

@@ -1,0 +1,86 @@
+"""The page for a shop's quick replies."""
+
+from typing import Annotated, Final
+
+from fastapi import Form, Query, Response
+from pydantic import Field
+
+from commerce_agent.domain.entities.quick_reply import BadShortcut, ReplyDraft, ShortcutTaken
+from commerce_agent.domain.value_objects.ids import QuickReplyId
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import N_, _
+from shared.kernel.errors import Invalid
+
+router = console_router("/console/settings/quick-replies", Scope.DESK_WRITE)
+
+PLACEHOLDERS: Final = {
+    "customer.name": N_("Customer's name"),
+    "staff.name": N_("Sender's name"),
+    "shop.name": N_("Shop's name"),
+    "shop.address": N_("Shop's address"),
+    "shop.hours": N_("Opening hours"),
+    "order.number": N_("Order number"),
+    "order.total": N_("Order total"),
+}
+
+
+class QuickReplyForm(FormModel):
+    shortcut: str = Field(min_length=1, max_length=33)
+    content: str = Field(min_length=1, max_length=4000)
+    category: str = Field(default="", max_length=60)
+
+
+class QuickReplyUpdateForm(QuickReplyForm):
+    active: bool = False
+
+
+@router.get("")
+async def quick_replies_page(
+    view: CurrentView, q: Annotated[str, Query(max_length=100)] = "", cursor: str | None = None
+) -> Response:
+    queries = view.container.desk_for(None).desk_queries
+    search = q.replace("\0", "").strip()
+    replies = await queries.quick_replies(view.tenant_id, cursor=cursor, search=search or None)
+    return await view.page("console/settings/quick_replies.html", replies=replies, search=search)
+
+
+@router.get("/new")
+async def new_quick_reply_dialog(view: CurrentView) -> Response:
+    return view.fragment("console/settings/quick_reply.html", reply=None, placeholders=PLACEHOLDERS)
+
+
+@router.post("")
+async def create_quick_reply(
+    view: CurrentView, form: Annotated[QuickReplyForm, Form()]
+) -> Response:
+    replies = view.container.desk_for(None).quick_replies
+    with errors_on("content", Invalid), errors_on("shortcut", BadShortcut, ShortcutTaken):
+        await replies.create(view.tenant_id, ReplyDraft(**dict(form)))
+    return done(_("Saved"))
+
+
+@router.get("/{reply_id}")
+async def quick_reply_dialog(view: CurrentView, reply_id: QuickReplyId) -> Response:
+    reply = await view.container.desk_for(None).desk_queries.quick_reply(view.tenant_id, reply_id)
+    return view.fragment(
+        "console/settings/quick_reply.html", reply=reply, placeholders=PLACEHOLDERS
+    )
+
+
+@router.post("/{reply_id}")
+async def update_quick_reply(
+    view: CurrentView, reply_id: QuickReplyId, form: Annotated[QuickReplyUpdateForm, Form()]
+) -> Response:
+    replies = view.container.desk_for(None).quick_replies
+    with errors_on("content", Invalid), errors_on("shortcut", BadShortcut, ShortcutTaken):
+        await replies.change(view.tenant_id, reply_id, **dict(form))
+    return done(_("Saved"))
+
+
+@router.post("/{reply_id}/delete")
+async def delete_quick_reply(view: CurrentView, reply_id: QuickReplyId) -> Response:
+    await view.container.desk_for(None).quick_replies.remove(view.tenant_id, reply_id)
+    return done(_("Quick reply deleted."))

@@ -1,0 +1,148 @@
+"""The team page: members, invitations, password links and the rights of agents."""
+
+from typing import Annotated, Final
+from urllib.parse import quote
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.domain.entities.member import AlreadyMember, BadEmail, Member
+from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.role import Right, Role, Visibility
+from gateway.application.services.auth.password_links import IssuedLink
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import N_, _
+
+router = console_router("/console/settings/team", Scope.MEMBERS_WRITE)
+
+ROLES: Final = {
+    Role.AGENT: (N_("Staff member"), N_("Answers chats and handles orders and tickets.")),
+    Role.ADMIN: (N_("Admin"), N_("Also changes products, settings and the team.")),
+    Role.OWNER: (N_("Owner"), N_("Also manages other owners, passwords and API keys.")),
+}
+VISIBILITIES: Final = {
+    Visibility.ALL: N_("All chats"),
+    Visibility.TEAM: N_("Their team's chats and unassigned ones"),
+    Visibility.OWN: N_("Only chats assigned to them"),
+}
+
+
+class MemberForm(FormModel):
+    name: str = Field(min_length=1, max_length=80)
+    role: Role = Role.AGENT
+    team: str = Field(default="", max_length=80)
+    sees: Visibility = Visibility.ALL
+
+
+class InvitationForm(MemberForm):
+    email: str = Field(max_length=254)
+
+
+class RightsForm(FormModel):
+    refund: bool = False
+    export: bool = False
+
+
+@router.get("")
+async def team_page(view: CurrentView) -> Response:
+    staff = view.container.staff
+    return await view.page(
+        "console/settings/team.html",
+        members=await staff.list(view.tenant_id),
+        rights=await staff.agent_rights(view.tenant_id),
+        expiries=await view.container.password_links.expiries(view.tenant_id),
+        roles=ROLES,
+        visibilities=VISIBILITIES,
+    )
+
+
+@router.post("/rights")
+async def set_agent_rights(view: CurrentView, form: Annotated[RightsForm, Form()]) -> Response:
+    changes = {Right(name): granted for name, granted in form}
+    await view.container.staff.change_agent_rights(view.tenant_id, changes)
+    return done(_("Saved"))
+
+
+@router.get("/new")
+async def invitation_dialog(view: CurrentView) -> Response:
+    return await _member_dialog(view, None)
+
+
+@router.post("")
+async def invite(view: CurrentView, form: Annotated[InvitationForm, Form()]) -> Response:
+    links = view.container.password_links
+    with errors_on("email", BadEmail, AlreadyMember):
+        link = await links.invite(view.tenant_id, **dict(form), by=view.caller)
+    return _link_dialog(view, link)
+
+
+@router.get("/{member_id}")
+async def member_dialog(view: CurrentView, member_id: UserId) -> Response:
+    return await _member_dialog(view, await view.container.staff.get(view.tenant_id, member_id))
+
+
+@router.post("/{member_id}")
+async def update_member(
+    view: CurrentView, member_id: UserId, form: Annotated[MemberForm, Form()]
+) -> Response:
+    member = await view.container.staff.change(
+        view.tenant_id, member_id, **dict(form), by=view.caller
+    )
+    is_self = member_id == view.caller.member_id
+    if is_self and member.role is Role.AGENT:
+        return done(_("Saved"), go_to="/console/settings")
+    return done(_("Saved"), reload=is_self)
+
+
+@router.post("/{member_id}/link")
+async def issue_link(view: CurrentView, member_id: UserId) -> Response:
+    links = view.container.password_links
+    return _link_dialog(view, await links.issue(view.tenant_id, member_id, by=view.caller))
+
+
+@router.post("/{member_id}/deactivate")
+async def deactivate(view: CurrentView, member_id: UserId) -> Response:
+    staff = view.container.staff
+    member = await staff.change(view.tenant_id, member_id, active=False, by=view.caller)
+    return done(_("%(name)s no longer has access.", name=member.name))
+
+
+@router.post("/{member_id}/reactivate")
+async def reactivate(view: CurrentView, member_id: UserId) -> Response:
+    staff = view.container.staff
+    member = await staff.change(view.tenant_id, member_id, active=True, by=view.caller)
+    return done(_("%(name)s has access again.", name=member.name))
+
+
+async def _member_dialog(view: CurrentView, person: Member | None) -> Response:
+    members = await view.container.staff.list(view.tenant_id)
+    is_owner = view.caller.may(Scope.ALL)
+    return view.fragment(
+        "console/settings/member.html",
+        person=person,
+        roles=[
+            (role, _(label), _(hint))
+            for role, (label, hint) in ROLES.items()
+            if is_owner or role is not Role.OWNER
+        ],
+        visibilities=[(each, _(label)) for each, label in VISIBILITIES.items()],
+        teams=sorted({member.team for member in members if member.team}),
+    )
+
+
+def _link_dialog(view: CurrentView, link: IssuedLink) -> Response:
+    # without a public https address, the configured one may be internal, as it is in Compose
+    url = link.url
+    if not url.startswith("https://"):
+        url = str(view.request.base_url).rstrip("/") + link.path
+    message = _(
+        "Hello %(name)s, choose your password for %(shop)s here: %(url)s",
+        name=link.member.name,
+        shop=view.shop.name,
+        url=url,
+    )
+    share = f"https://wa.me/?text={quote(message, safe='')}"
+    return view.fragment("console/settings/link.html", link=link, url=url, share=share)
