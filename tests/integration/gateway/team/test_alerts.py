@@ -24,6 +24,13 @@ HOOKS = Webhooks()
 OWNER_CHAT = "6281299990000@c.us"
 
 
+def push_keys(key=None, auth=bytes(16)):
+    key = key or ec.generate_private_key(ec.SECP256R1())
+    public = key.public_key().public_bytes(Encoding.X962, PublicFormat.UncompressedPoint)
+    keys = {"p256dh": public, "auth": auth}
+    return {name: urlsafe_b64encode(raw).decode().rstrip("=") for name, raw in keys.items()}
+
+
 @dataclass
 class Browser:
     """A member's browser, which holds the keys of its push subscription."""
@@ -40,14 +47,11 @@ class Browser:
 
     @property
     def subscription(self):
-        public = self.key.public_key().public_bytes(Encoding.X962, PublicFormat.UncompressedPoint)
-        keys = {"p256dh": public, "auth": self.auth}
+        endpoint = f"http://127.0.0.1:{self.platform.push.port}{self.path}"
         return {
-            "endpoint": f"http://127.0.0.1:{self.platform.push.port}{self.path}",
+            "endpoint": endpoint,
             "expirationTime": None,
-            "keys": {
-                name: urlsafe_b64encode(raw).decode().rstrip("=") for name, raw in keys.items()
-            },
+            "keys": push_keys(self.key, self.auth),
         }
 
     @property

@@ -1,0 +1,106 @@
+"""The scripts of the settings pages and the service worker, in Chromium on a phone's screen."""
+
+import asyncio
+from contextlib import asynccontextmanager
+
+import httpx2
+import orjson
+from playwright.async_api import expect
+
+from gateway.main import serve
+from tests.integration.gateway.conftest import settings_for
+from tests.integration.gateway.console.conftest import console_member
+from tests.integration.gateway.team.test_alerts import push_keys
+from tests.support.browser import PATIENCE, open_browser
+from tests.support.console import PHONE, page_problems
+from tests.support.ports import free_port
+
+# Subscribing would contact the browser vendor's push service, so the page gets a stand-in.
+PUSH_MANAGER = """(subscription) => {
+    let current = null;
+    Notification.requestPermission = async () => "granted";
+    Object.defineProperty(Notification, "permission", { value: "granted" });
+    PushManager.prototype.getSubscription = async () => current;
+    PushManager.prototype.subscribe = async () =>
+        (current = { endpoint: subscription.endpoint, toJSON: () => subscription });
+}"""
+
+
+@asynccontextmanager
+async def served(database):
+    port, stop = free_port(), asyncio.Event()
+    server = asyncio.create_task(serve(settings_for(database, http_port=port), stop))
+    url = f"http://127.0.0.1:{port}"
+    async with httpx2.AsyncClient(transport=httpx2.AsyncHTTPTransport(retries=8)) as http:
+        await http.get(f"{url}/health")
+    try:
+        yield url
+    finally:
+        stop.set()
+        await server
+
+
+async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
+    _, owner = await console_member(gateway_db, shop)
+    subscription = {"endpoint": "https://push.example/1", "keys": push_keys()}
+    async with open_browser() as browser:
+        async with served(gateway_db) as url:
+            context = await browser.new_context(viewport=PHONE, locale="en")
+            cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+            await context.add_cookies([cookie])
+            await context.add_init_script(
+                f"({PUSH_MANAGER})({orjson.dumps(subscription).decode()})"
+            )
+            page, errors = await context.new_page(), []
+            page.on("pageerror", lambda error: errors.append(str(error)))
+            page.on("console", lambda message: errors.append(message.text))
+
+            async def press(name):
+                await page.get_by_role("button", name=name, exact=True).click()
+
+            async def shows(selector, text):
+                await expect(page.locator(selector)).to_contain_text(text, timeout=PATIENCE)
+
+            await page.goto(f"{url}/console/settings/team")
+            await press("Invite")
+            await page.locator("[name=name]").fill("Eka")
+            await page.locator("[name=email]").fill("eka@example.com")
+            await press("Create invitation")
+            await shows("#members", "Invited")
+            await shows("#modal", f"{url}/console/join/")
+            assert await page_problems(page) == []
+            await press("Done")
+            await press("Eka")
+            await press("Save")
+            await expect(page.locator("#modal")).to_be_hidden()
+
+            await page.goto(f"{url}/console/settings/notifications")
+            await press("When the payment arrives")
+            await page.locator("[name=text]").fill("Lunas, ")
+            await press("Customer's name")
+            await shows("#preview", "Lunas, Sari")
+            await press("Save")
+            await shows("#notifications", "Lunas, Sari")
+
+            await page.goto(f"{url}/console/settings/alerts")
+            await press("Turn on alerts")
+            await shows("#devices", "Chrome")
+            await expect(page.locator("[data-state=on]")).to_be_visible()
+            assert errors == []
+
+            [worker] = context.service_workers
+            shown = await worker.evaluate(
+                """async (data) => {
+                    const shown = [];
+                    registration.showNotification = (title, { data }) => shown.push(title, data);
+                    ExtendableEvent.prototype.waitUntil = () => {};
+                    dispatchEvent(new PushEvent("push", { data }));
+                    return shown;
+                }""",
+                '{"title": "Budi", "body": "", "url": "/console/inbox", "tag": "1", "lang": "id"}',
+            )
+            assert shown == ["Budi", "/console/inbox"]
+            await page.goto("about:blank")
+
+        await page.goto(f"{url}/console/orders")
+        await shows("h1", "No connection")
