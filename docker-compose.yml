@@ -13,7 +13,9 @@ x-service: &service
     RABBITMQ_URL: amqp://platform:${RABBITMQ_PASSWORD:?run make .env first}@rabbitmq:5672/ai_platform
     WAHA_SERVER_URL: http://waha:3000
     # WAHA sends its webhooks here, so the URL must also work from inside the containers
-    PUBLIC_BASE_URL: ${PUBLIC_BASE_URL:-http://gateway:8000}
+    PUBLIC_BASE_URL: ${PUBLIC_BASE_URL:-http${PUBLIC_DOMAIN:+s}://${PUBLIC_DOMAIN:-gateway:8000}}
+    # Caddy connects from one of Docker's networks
+    TRUSTED_PROXIES: ${TRUSTED_PROXIES:-${PUBLIC_DOMAIN:+172.16.0.0/12,192.168.0.0/16}}
     HTTP_HOST: 0.0.0.0
     HTTP_PORT: "8000"
     RUN_DIR: /dev/shm/ai-platform
@@ -189,6 +191,22 @@ services:
     deploy: {resources: {limits: {memory: 2G}}}
     logging: *logging
 
+  # HTTPS for the domain in PUBLIC_DOMAIN, with a certificate that Caddy obtains and renews:
+  #   docker compose --profile https up --detach
+  caddy:
+    image: caddy:2
+    profiles: [https]
+    command: [caddy, reverse-proxy, "--from=${PUBLIC_DOMAIN}", "--to=gateway:8000"]
+    ports: ["0.0.0.0:80:80", "0.0.0.0:443:443"]
+    volumes: [caddy:/data]
+    depends_on: [gateway]
+    networks:
+      # WAHA reaches the public address directly, also where the router does not loop back
+      default: {aliases: ["${PUBLIC_DOMAIN:-caddy}"]}
+    restart: unless-stopped
+    deploy: {resources: {limits: {memory: 256M}}}
+    logging: *logging
+
 configs:
   rabbitmq.conf:
     content: |
@@ -210,6 +228,7 @@ networks:
   servers: {internal: true}
 
 volumes:
+  caddy: {}
   media: {}
   postgres: {}
   rabbitmq: {}

@@ -39,7 +39,9 @@ _PRIVATE_PATTERNS = (
     re.compile(r"\b\d{5,}@(?:c\.us|lid|s\.whatsapp\.net)\b"),
     re.compile(r"(?<![\w-])\+?\d[\d\s().-]{7,}\d(?![\w-])"),
 )
-_SAFE_NAMES = frozenset({"event", "level", "timestamp", "logger", "service", "exc_type"})
+_SAFE_NAMES = frozenset(
+    {"event", "level", "timestamp", "logger", "service", "exc_type", "setup_link"}
+)
 _HARMLESS = frozenset({int, float, bool, type(None)})
 _ID_KEYS = re.compile(r"(^|_)id$|^(queue|kind|key|state|outcome|code|error|tenant|route)$")
 

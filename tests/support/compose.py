@@ -9,8 +9,9 @@ import yaml
 
 ROOT = Path(__file__).parents[2]
 TEXT = (ROOT / "docker-compose.yml").read_text()
-VARIABLE = re.compile(r"\$\{([A-Z_]+)(?::([-?])([^}]*))?\}")
-"""Name, then ``-`` and a default, or ``?`` and what to say when it is missing."""
+VARIABLE = re.compile(r"\$\{([A-Z_]+)(?::([-?+])([^{}]*))?\}")
+"""An innermost variable: its name, then ``-`` and a default, ``+`` and what replaces a value, or
+``?`` and what to say when it is missing."""
 
 OURS = ("gateway", "commerce-agent", "llm-worker", "messenger")
 
@@ -30,17 +31,20 @@ def load(env: Mapping[str, str]) -> dict[str, Any]:
 
     def value(found: re.Match[str]) -> str:
         name, kind, text = found.groups()
+        if kind == "+":
+            return text if env.get(name) else ""
         if given := env.get(name):
             return given
         if kind == "?":
             raise LookupError(f"{name}: {text}")
         return text or ""
 
-    loaded: dict[str, Any] = yaml.safe_load(VARIABLE.sub(value, TEXT))
+    loaded: dict[str, Any] = yaml.safe_load(VARIABLE.sub(value, VARIABLE.sub(value, TEXT)))
     return loaded
 
 
 def environment(service: Mapping[str, Any], env: Mapping[str, str]) -> dict[str, str]:
     """What a container of the service finds in its environment, beside what its image sets."""
     from_file = env if "env_file" in service else {}
-    return {**from_file, **service.get("environment", {})}
+    own = {name: value or "" for name, value in service.get("environment", {}).items()}
+    return {**from_file, **own}

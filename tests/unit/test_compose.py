@@ -49,7 +49,7 @@ def test_the_configuration_reference_lists_every_variable() -> None:
 
 def test_a_default_of_the_file_is_the_settings_own() -> None:
     defaults = {name: text for name, kind, text in VARIABLE.findall(TEXT) if kind == "-"}
-    del defaults["PUBLIC_BASE_URL"]  # WAHA asks for it from inside
+    del defaults["PUBLIC_DOMAIN"]  # without one, containers use their own names
     assert defaults == {name: TOLD[name] for name in defaults}
 
 
@@ -67,9 +67,23 @@ def test_no_service_knows_the_owner_of_the_database(services: dict[str, Any]) ->
 
 
 def test_only_the_gateway_can_be_reached_from_outside(services: dict[str, Any]) -> None:
-    assert [name for name, service in services.items() if "ports" in service] == ["gateway"]
+    published = {name: each.get("profiles") for name, each in services.items() if "ports" in each}
+    assert published == {"gateway": None, "caddy": ["https"]}
     [port] = services["gateway"]["ports"]
     assert port == {"host_ip": "127.0.0.1", "published": "8000", "target": 8000}
+
+
+@pytest.mark.parametrize(
+    ("given", "url", "trusts_docker"),
+    [
+        ({}, "http://gateway:8000", False),
+        ({"PUBLIC_DOMAIN": "toko.example"}, "https://toko.example", True),
+        ({"PUBLIC_BASE_URL": "https://own.example"}, "https://own.example", False),
+    ],
+)
+def test_one_domain_sets_the_public_address(given, url, trusts_docker) -> None:
+    gateway = load(SECRETS | given)["services"]["gateway"]["environment"]
+    assert (gateway["PUBLIC_BASE_URL"], bool(gateway["TRUSTED_PROXIES"])) == (url, trusts_docker)
 
 
 def test_any_service_may_run_several_times(services: dict[str, Any]) -> None:

@@ -24,6 +24,7 @@ from ai_platform.commands import (
     queues,
     scenarios,
     services,
+    setup_link,
     shops,
     up,
     users,
@@ -42,7 +43,7 @@ cli = typer.Typer(
 )
 for command in (
     *(up, services, database, migrate, backup, shops, keys, users, demo, catalog, chat),
-    *(jobs, queues, dead_letters, audit, doctor, scenarios),
+    *(jobs, queues, dead_letters, audit, doctor, scenarios, setup_link),
 ):
     command.register(cli)
 

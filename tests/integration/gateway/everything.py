@@ -21,6 +21,8 @@ BODIES: dict[str, Any] = {
         "variants": [{"sku": "X-2", "price": {"amount": 1, "currency": "IDR"}}],
     },
     "/channels": {"kind": "simulator", "name": "X"},
+    "/ai/model": {"provider": "openai_compatible"},
+    "/ai/playground": {"text": "X"},
     "/payment-accounts": {
         "provider": "midtrans",
         "name": "X",

@@ -103,3 +103,19 @@ async def test_what_cannot_be_a_signature_is_refused_before_the_body(
 
 async def test_secrets_are_not_shown() -> None:
     assert "one" not in repr(Endpoint(FIRST, ("one",)))
+
+
+async def test_a_new_channel_is_found_right_after_a_read_that_lacked_it() -> None:
+    source = Source([Endpoint(FIRST, ("one",))])
+    known = access(source)
+    await known.endpoint(TENANT, FIRST)
+    source.endpoints = [Endpoint(FIRST, ("one",)), Endpoint(SECOND, ("two",))]
+    signature = hmac_sha512("two", BODY)
+
+    await known.admit(TENANT, SECOND, signature)
+
+    assert await known.verify(TENANT, SECOND, BODY, signature) == SECOND
+    for _ in range(10):
+        with pytest.raises(UnknownEndpoint):
+            await known.endpoint(TENANT, ChannelId(UUID(int=30)))
+    assert source.asked == 3

@@ -37,6 +37,7 @@ class Screen:
         took: timedelta,
         demo: DemoCredentials | None,
         has_simulator: bool = True,
+        setup_link: str | None = None,
     ) -> None:
         """Print the addresses and credentials once the platform is ready."""
         self._line("")
@@ -50,6 +51,9 @@ class Screen:
             self._line("Answers come from the [bold]offline demo model[/], not from a real one.")
         if demo is None or demo.api_key is None:
             self._line(escape(_without_login(options)))
+        if setup_link is not None:
+            self._line("[bold]Create your own shop[/] with this link, which works once:")
+            self._rows({"Set up": setup_link})
         self._line("Stop with Ctrl-C.")
 
     def _rows(self, rows: dict[str, str]) -> None:

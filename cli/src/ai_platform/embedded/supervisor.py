@@ -21,6 +21,7 @@ from pydantic import SecretStr
 
 from ai_platform.backup.automatic import AutomaticBackups
 from ai_platform.demo.opening import close_demo_login, ensure_demo_shop
+from ai_platform.demo.shop import kopi_braga
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import Credentials, DemoCredentials
 from ai_platform.embedded.data_dir import RunningServer, runtime_dir
@@ -91,8 +92,9 @@ class Supervisor:
                 await self._close_demo_login(environment)
             await self._start_services(environment)
             demo = await self._open_shop(environment)
+            setup_link = await self._setup_link(environment)
             await self._until_ready()
-            self._announce(addresses, demo)
+            self._announce(addresses, demo, setup_link)
             if self._backups is not None:
                 self._spawn(self._backups.run_daily())
             await asyncio.gather(*self._tasks)
@@ -171,6 +173,16 @@ class Supervisor:
                 login=self._options.is_private,
             )
 
+    async def _setup_link(self, environment: Mapping[str, str]) -> str | None:
+        # imported late, while the services are starting
+        from gateway.application.services.setup.link import SetupLinks
+        from gateway.infrastructure.persistence.setup import SqlSetup
+
+        url = SecretStr(environment["DATABASE_URL"])
+        async with open_database(DatabaseSettings(database_url=url)) as database:
+            links = SetupLinks(SqlSetup(database), environment["PUBLIC_BASE_URL"])
+            return await links.issue_first(demo_slug=kopi_braga().slug)
+
     def _watch(self, process: SupervisedProcess) -> None:
         self._spawn(keep_running(process, say=self._screen.note, monotonic=time.monotonic))
 
@@ -194,7 +206,9 @@ class Supervisor:
                 warn_at += _SLOW_START_SECONDS
             await asyncio.sleep(0.1)
 
-    def _announce(self, addresses: Addresses, demo: DemoCredentials | None) -> None:
+    def _announce(
+        self, addresses: Addresses, demo: DemoCredentials | None, setup_link: str | None
+    ) -> None:
         # the operator's own URLs may contain passwords, so they are not written to the file
         self._options.data_dir.announce(
             RunningServer(
@@ -208,7 +222,11 @@ class Supervisor:
         )
         took = timedelta(seconds=time.monotonic() - self._began)
         self._screen.ready(
-            self._options, took=took, demo=demo, has_simulator=has_simulator(os.environ)
+            self._options,
+            took=took,
+            demo=demo,
+            has_simulator=has_simulator(os.environ),
+            setup_link=setup_link,
         )
 
     def _kill_services(self) -> None:

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
+from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
@@ -28,6 +29,7 @@ from gateway.wiring.conversations import build_conversations
 from gateway.wiring.jobs import build_jobs
 from gateway.wiring.knowledge import build_knowledge
 from gateway.wiring.resources import Resources
+from gateway.wiring.setup import build_setup
 from gateway.wiring.webhooks import build_webhooks
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
@@ -95,6 +97,7 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
             **vars(build_conversations(resources)),
             **vars(build_commerce(resources)),
         )
+        container = replace(container, setup=build_setup(resources, pepper, container))
         async with seeding(*_seeds(settings, container)):
             yield container
 

@@ -56,6 +56,7 @@ from commerce_agent.application.services.tickets.ticket_service import TicketSer
 from commerce_agent.domain.value_objects.role import Viewer
 from gateway.application.ports.idempotency import IdempotencyStore
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
+from gateway.application.ports.setup import SetupQueries
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.auth.bearer import Authentication
 from gateway.application.services.auth.login import StaffLogin
@@ -75,6 +76,12 @@ from gateway.application.services.llm.configs import LLMConfigs
 from gateway.application.services.llm.templates import PromptTemplates
 from gateway.application.services.product_images import ProductImageService
 from gateway.application.services.readiness import ReadinessService
+from gateway.application.services.setup.link import SetupLinks
+from gateway.application.services.setup.model_choice import ModelChoice
+from gateway.application.services.setup.numbers import HostedNumbers
+from gateway.application.services.setup.opening import ShopOpening
+from gateway.application.services.setup.playground import Playground
+from gateway.application.services.setup.public_address import PublicAddressCheck
 from gateway.application.services.webhooks.payment_signature import PaymentWebhookAccess
 from gateway.application.services.webhooks.whatsapp_signature import WebhookAccess
 from gateway.application.services.whatsapp.sending import WhatsAppSender
@@ -208,6 +215,19 @@ class CommerceServices:
 
 
 @dataclass(frozen=True, kw_only=True)
+class SetupServices:
+    """Setting up a shop in the browser."""
+
+    links: SetupLinks
+    opening: ShopOpening
+    queries: SetupQueries
+    address: PublicAddressCheck
+    numbers: HostedNumbers
+    models: ModelChoice
+    playground: Playground
+
+
+@dataclass(frozen=True, kw_only=True)
 class Container(AuthServices, WebhookServices, JobServices, ConversationServices, CommerceServices):
     """Every object that lives as long as the process."""
 
@@ -218,5 +238,6 @@ class Container(AuthServices, WebhookServices, JobServices, ConversationServices
     idempotency: IdempotencyStore
     readiness: ReadinessService
     addresses: PublicAddresses
+    setup: SetupServices = added_service()
     media: MediaStore
     knowledge: KnowledgeServices = added_service()

@@ -3,8 +3,10 @@
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator, Iterator, Mapping
+from functools import partial
 from typing import Any
 
+import structlog
 import uvicorn
 from fastapi import FastAPI
 from starlette.types import ASGIApp, Lifespan, Receive, Scope, Send
@@ -32,6 +34,8 @@ from shared.observability import logging
 from shared.observability.heartbeat import heartbeat
 from shared.observability.process import run_service
 from shared.version import VERSION
+
+log = structlog.get_logger()
 
 SERVICE = "gateway"
 _GRACE_SECONDS = 10
@@ -125,8 +129,12 @@ class CannotListen(Exception):
     """The address is in use or not available on this host."""
 
 
-async def serve(settings: PlatformSettings, stop: asyncio.Event) -> None:
+async def serve(
+    settings: PlatformSettings, stop: asyncio.Event, *, logs_setup_link: bool = False
+) -> None:
     """Serve on HTTP_HOST and HTTP_PORT until ``stop``, then give open requests ten seconds.
+
+    With ``logs_setup_link``, an installation without a shop logs the link that creates one.
 
     Raises:
         CannotListen: the address cannot be bound.
@@ -134,6 +142,8 @@ async def serve(settings: PlatformSettings, stop: asyncio.Event) -> None:
     """
     BoundedHttp.most = max_connections()
     async with build(settings, stop) as container:
+        if logs_setup_link and (link := await container.setup.links.issue_first()):
+            log.warning("setup_needed", hint="Open this link to create your shop", setup_link=link)
         server = _Server(
             uvicorn.Config(
                 create_app(settings, container),
@@ -170,7 +180,7 @@ async def _exit_on_stop(stop: asyncio.Event, server: uvicorn.Server) -> None:
 
 
 def main() -> None:
-    run_service(SERVICE, serve)
+    run_service(SERVICE, partial(serve, logs_setup_link=True))
 
 
 def __getattr__(name: str) -> Any:

@@ -30,6 +30,7 @@ PUBLIC_ROUTES = {
     "GET /favicon.ico",
     "GET /favicon.svg",
     "GET /health",
+    "GET /health/proof",
     "GET /ready",
     "GET /media/{path:path}",
     "GET /pay/{code}",

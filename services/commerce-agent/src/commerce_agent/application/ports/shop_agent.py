@@ -70,6 +70,9 @@ class ShopInfo:
     links: tuple[str, ...] = ()
     """The URLs that the agent may send."""
     persona: str = ""
+    tone: str = "polite"
+    hand_over_rules: tuple[str, ...] = ()
+    hand_over_words: tuple[str, ...] = ()
     shipping: ShippingRule = field(default_factory=ShippingRule)
     """For fees that depend on the basket. General terms are among the policies."""
 

@@ -1,6 +1,7 @@
 """Channel entity: a shop's WhatsApp number, real or simulated."""
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
@@ -18,6 +19,9 @@ from commerce_agent.domain.value_objects.text import line
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, TenantId
+
+PLAYGROUND_SESSION = "playground"
+"""The session name of a test channel that a shop got later, for trying its AI."""
 
 
 class ChannelNotFound(NotFound):
@@ -125,6 +129,11 @@ class Channel(Aggregate):
         )
         return channel
 
+    @property
+    def is_hosted(self) -> bool:
+        """True if it runs on the platform's WAHA server, whose key the shop does not know."""
+        return self.session.startswith(hosted_session_prefix(self.tenant_id))
+
     def update(
         self,
         *,
@@ -135,7 +144,7 @@ class Channel(Aggregate):
         api_key_ciphertext: bytes | None = None,
         active: bool | None = None,
     ) -> None:
-        """Update the given fields; ``None`` leaves a field unchanged."""
+        """Update the given fields; ``None`` leaves a field unchanged. Raises `BadChannel`."""
         wanted = {
             "name": None if name is None else line(name, field="name", longest=100),
             "session": None if session is None else _session(session),
@@ -148,6 +157,9 @@ class Channel(Aggregate):
             for field, value in wanted.items()
             if value is not None and value != getattr(self, field)
         }
+        if self.is_hosted and api_key_ciphertext is None and changes.keys() & _ADDRESS_FIELDS:
+            # the platform's key must reach neither another server nor another shop's session
+            raise BadChannel("moving this number to another server or session needs an api_key")
         for changed, value in changes.items():
             setattr(self, changed, value)
         if changes:
@@ -191,6 +203,17 @@ class Channel(Aggregate):
             )
 
 
+def hosted_session_prefix(tenant_id: TenantId) -> str:
+    """Return how the names of a shop's sessions on the platform's WAHA server begin."""
+    return f"shop-{tenant_id.hex}-"
+
+
+def was_made_by_setup(channels: Iterable[Channel]) -> bool:
+    """Check whether a shop with these channels was made through the set-up link."""
+    return any(channel.is_test and channel.session != PLAYGROUND_SESSION for channel in channels)
+
+
+_ADDRESS_FIELDS = frozenset({"session", "base_url"})
 _SESSION = re.compile(r"[A-Za-z0-9_-]{1,54}")
 
 

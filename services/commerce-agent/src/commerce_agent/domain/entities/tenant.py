@@ -16,6 +16,7 @@ from commerce_agent.domain.events.tenant_events import (
     TenantSuspended,
     TenantUpdated,
 )
+from commerce_agent.domain.services.customer_texts.hours import describe_hours
 from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.currency import currency as read_currency
@@ -61,6 +62,15 @@ class TenantStatus(StrEnum):
     SUSPENDED = "suspended"
 
 
+class Tone(StrEnum):
+    """How the agent sounds."""
+
+    POLITE = "polite"
+    FRIENDLY = "friendly"
+    CASUAL = "casual"
+    FORMAL = "formal"
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ShopProfile:
     """Validated shop details that prompts and templates may use.
@@ -73,12 +83,17 @@ class ShopProfile:
     about: str = ""
     address: str = ""
     hours: str = ""
-    """Opening hours as free text."""
+    """Opening hours as free text. If empty, the business hours are described instead."""
     persona: str = ""
     """The agent's tone of voice."""
     policies: tuple[str, ...] = ()
     links: tuple[str, ...] = ()
     """URLs that the agent may send."""
+    tone: Tone = Tone.POLITE
+    hand_over_rules: tuple[str, ...] = ()
+    """Situations, in the shop's words, in which the model is told to call a person."""
+    hand_over_words: tuple[str, ...] = ()
+    """Words and phrases that call a person without asking the model."""
 
     def __post_init__(self) -> None:
         checked = {
@@ -88,6 +103,13 @@ class ShopProfile:
             "persona": paragraph(self.persona, field="persona", longest=1000),
             "policies": lines(self.policies, field="policies", most=30, longest=500),
             "links": _links(self.links),
+            "tone": Tone(self.tone),
+            "hand_over_rules": lines(
+                self.hand_over_rules, field="hand_over_rules", most=20, longest=200
+            ),
+            "hand_over_words": lines(
+                self.hand_over_words, field="hand_over_words", most=50, longest=50
+            ),
         }
         for name, value in checked.items():
             object.__setattr__(self, name, value)
@@ -208,6 +230,10 @@ class Tenant(Aggregate):
         """The staff's working hours, in the shop's time zone."""
         rules = self.service
         return BusinessHours(week=rules.week, holidays=rules.holidays, zone=ZoneInfo(self.timezone))
+
+    def hours_text(self, at: datetime | None = None) -> str:
+        """Return the hours that customers are told; with ``at``, also the next holidays."""
+        return self.profile.hours or describe_hours(self.business_hours, self.language.value, at)
 
     @property
     def sla(self) -> Sla:

@@ -1,6 +1,6 @@
 """Business hours and working-time arithmetic."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
 from itertools import count, pairwise
@@ -133,3 +133,35 @@ def _minutes(text: str) -> int:
 
 def _format_time(minutes: int) -> str:
     return f"{minutes // 60:02}:{minutes % 60:02}"
+
+
+Opening = tuple[time, time]
+"""Opening and closing time as on a shop's door. One that does not close later ends the next day."""
+
+
+def week_of(days: Sequence[Sequence[Opening]]) -> tuple[tuple[Shift, ...], ...]:
+    """Convert seven days of openings to shifts, splitting those that pass midnight."""
+    week: list[list[Shift]] = [[] for _ in days]
+    for number, openings in enumerate(days):
+        for opening in openings:
+            opens, closes = (each.hour * 60 + each.minute for each in opening)
+            week[number].append(Shift(opens, closes if closes > opens else _DAY))
+            if 0 < closes <= opens:
+                week[(number + 1) % len(days)].append(Shift(0, closes))
+    return tuple(tuple(sorted(shifts)) for shifts in week)
+
+
+def openings_of(week: Sequence[Sequence[Shift]]) -> list[list[Opening]]:
+    """Convert shifts to openings, joining those that continue after midnight."""
+    days = [[(shift.opens, shift.closes) for shift in shifts] for shifts in week]
+    for today, tomorrow in zip(days, [*days[1:], *days[:1]], strict=True):
+        if today and tomorrow and today[-1][1] == _DAY and tomorrow[0][0] == 0:
+            opens, closes = today[-1][0], tomorrow[0][1]
+            if closes <= opens:
+                today[-1] = (opens, closes)
+                del tomorrow[0]
+    return [[(_time(opens), _time(closes)) for opens, closes in day] for day in days]
+
+
+def _time(minutes: int) -> time:
+    return time(*divmod(minutes % _DAY, 60))

@@ -33,6 +33,7 @@ from commerce_agent.domain.services.guardrails.fallback_replies import (
     fallback_reply,
 )
 from commerce_agent.domain.services.guardrails.reply_check import check_draft, fixed_facts
+from commerce_agent.domain.services.intents.hand_over_words import hand_over_reason
 from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.intents.staff_request import asks_for_staff
 from commerce_agent.domain.services.text.blocks import (
@@ -224,12 +225,14 @@ class _TurnLoop:
         return None
 
     def _staff_request(self) -> ModelResponseStep | None:
-        """Return a synthetic hand-over step if the customer asked for staff."""
+        """Return a synthetic hand-over step if the customer asked for staff or used a set word."""
         steps = self._journal.steps
         texts = [without_quote(each.text) for each in view.customer_messages(steps)]
-        if view.called_tool_since_last_message(steps, HAND_OVER) or not asks_for_staff(texts):
+        reason = hand_over_reason(texts, self._turn.shop.hand_over_words, self._turn.shop.language)
+        if asks_for_staff(texts):
+            reason = _STAFF_REQUESTED.get(self._turn.shop.language, _STAFF_REQUESTED["id"])
+        if reason is None or view.called_tool_since_last_message(steps, HAND_OVER):
             return None
-        reason = _STAFF_REQUESTED.get(self._turn.shop.language, _STAFF_REQUESTED["id"])
         text = " ".join(" / ".join(texts).split())[-300:]
         args = {"reason": reason, "summary": f"{reason}: {text}"}
         return ModelResponseStep(

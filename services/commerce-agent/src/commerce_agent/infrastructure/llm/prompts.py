@@ -56,6 +56,12 @@ Your draft was not sent: it says things that no tool and no text of the shop sup
 Write the reply again without them. Use only what tool results of this turn say, or say politely
 that you are not sure. Do not mention this note."""
 
+_TONES: Final = {
+    "friendly": 'Warm and cheerful, with an emoji now and then. In Indonesian say "Kak".',
+    "casual": 'Relaxed everyday chat in short sentences. In Indonesian say "aku" and "kamu".',
+    "formal": 'Formal, in full sentences, without slang or emoji. In Indonesian say "Bapak/Ibu".',
+}
+
 _MAX_EARLIER_MESSAGES: Final = 8
 _MAX_EARLIER_LENGTH: Final = 60
 
@@ -110,9 +116,14 @@ def _shop(shop: ShopInfo, language: str) -> list[str]:
         "Address": shop.address,
         "Hours": shop.hours,
         "Manner": shop.persona,
+        "Tone": _TONES.get(shop.tone, ""),
     }
     lines += [f"{label}: {_one_line(text)}" for label, text in texts.items() if text.strip()]
-    for label, values in (("Policies", shop.policies), ("Links", shop.links)):
+    for label, values in (
+        ("Policies", shop.policies),
+        ("Links", shop.links),
+        ("Call hand_over_to_human at once when", shop.hand_over_rules),
+    ):
         if values:
             lines += [f"{label}:", *(f"- {_one_line(value)}" for value in values)]
     return lines

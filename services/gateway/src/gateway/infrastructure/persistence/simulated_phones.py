@@ -163,7 +163,9 @@ class SqlSimulatedPhones:
     async def _shop(self, row: Row[Any]) -> SimulatedShop:
         async with Transaction(self._database, TenantId(row.tenant_id)) as tx:
             settings = (
-                await tx.connection.execute(sql.LANGUAGE_AND_MODEL, {"tenant": row.tenant_id})
+                await tx.connection.execute(
+                    sql.LANGUAGE_AND_MODEL, {"tenant": row.tenant_id, "channel": row.channel_id}
+                )
             ).one()
         return SimulatedShop(
             tenant_id=TenantId(row.tenant_id),

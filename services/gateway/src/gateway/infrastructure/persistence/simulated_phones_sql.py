@@ -6,7 +6,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 _SHOPS = """
     SELECT DISTINCT ON (t.id) t.id AS tenant_id, t.slug, t.name, c.id AS channel_id, c.session
     FROM tenants t JOIN channels c ON c.tenant_id = t.id AND c.kind = 'simulator' AND c.active
-    WHERE t.status = 'active' {which} ORDER BY t.id, c.id
+    WHERE t.status = 'active' {which} ORDER BY t.id, c.session = 'playground', c.id
 """
 ALL_SHOPS = text(_SHOPS.format(which=""))
 SHOP_BY_ID = text(_SHOPS.format(which="AND t.id = :tenant"))
@@ -14,7 +14,8 @@ SHOP_BY_SLUG = text(_SHOPS.format(which="AND t.slug = :tenant"))
 LANGUAGE_AND_MODEL = text(
     """
     SELECT t.language, m.model, m.provider,
-           EXISTS (SELECT FROM channels c WHERE c.tenant_id = t.id AND c.is_test) AS is_test
+           EXISTS (SELECT FROM channels c WHERE c.tenant_id = t.id AND c.id = :channel
+                                            AND c.is_test) AS is_test
     FROM tenants t LEFT JOIN LATERAL (
         SELECT model, provider FROM llm_configs l
         WHERE l.name = t.llm_config_name AND l.active

@@ -94,6 +94,14 @@ login_failures = Table(
 )
 """``key``: HMAC of a client's address, or of an e-mail address that has no account."""
 
+setup_links = Table(
+    "setup_links",
+    metadata,
+    Column("digest", LargeBinary, primary_key=True),
+    timestamp_column("expires_at", required=True),
+)
+"""The unused set-up link. ``digest``: SHA-256 of its token."""
+
 login_sessions = Table(
     "login_sessions",
     metadata,

@@ -3,8 +3,9 @@
 from fastapi import APIRouter, Depends, Request
 from prometheus_client import CONTENT_TYPE_LATEST
 from pydantic import BaseModel
-from starlette.responses import Response
+from starlette.responses import PlainTextResponse, Response
 
+from gateway.application.services.setup.public_address import PROOF_PATH
 from gateway.crm.dependencies import Readiness, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
@@ -31,6 +32,12 @@ class ReadinessResponse(BaseModel):
 async def health() -> HealthResponse:
     """Check that the gateway process is alive. No dependencies are checked."""
     return HealthResponse(status="ok")
+
+
+@router.get(PROOF_PATH, include_in_schema=False, dependencies=PUBLIC)
+async def prove_identity(request: Request, nonce: str = "") -> PlainTextResponse:
+    """Answer the check of the public address."""
+    return PlainTextResponse(get_container(request).setup.address.proof(nonce))
 
 
 @router.get(

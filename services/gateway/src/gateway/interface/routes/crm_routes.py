@@ -20,6 +20,7 @@ from gateway.interface.controllers.crm import (
     product_controller,
     quick_reply_controller,
     report_controller,
+    setup_controller,
     sheet_controller,
     team_controller,
     tenant_controller,
@@ -33,6 +34,7 @@ CRM_ROUTERS = tuple(
     for controller in (
         tenant_controller,
         channel_controller,
+        setup_controller,
         sheet_controller,  # before the routes that would match "export" as an id
         product_controller,
         order_controller,

@@ -1,13 +1,15 @@
-"""Access control for the simulator: open to this machine, otherwise by a shop's API key."""
+"""Access control for the simulator: open to this machine, otherwise by session or API key."""
 
 from typing import Annotated
 
 from fastapi import Depends, Request
 
 from gateway.application.ports.simulated_phone import SimulatedShop
+from gateway.application.ports.staff import Session
 from gateway.application.services.whatsapp.simulator import NoSimulator, SimulatorService
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Scope
+from gateway.interface.console.access import cookie_name, require_console_session
 from gateway.interface.http.api_route import authenticate
 from gateway.interface.http.origin import host_of, is_local, is_loopback
 from gateway.interface.http.route_access import controls_access
@@ -26,6 +28,8 @@ def is_open(request: Request) -> bool:
     machine, and not from another site's page in a local browser.
     """
     settings = get_container(request).settings.http
+    if not settings.simulator_enabled:
+        return False
     if settings.is_public or not is_loopback(settings.http_host) or not is_local(request):
         return False
     # After DNS rebinding to 127.0.0.1, the Host header still has the other site's name.
@@ -35,11 +39,24 @@ def is_open(request: Request) -> bool:
     return request.headers.get("origin") in (None, f"http://{host}", f"https://{host}")
 
 
+async def console_session(request: Request) -> Session | None:
+    """Return the browser's console session, unless the request has an API key."""
+    if "authorization" in request.headers:
+        return None
+    return await get_container(request).login.session(request.cookies.get(cookie_name(request)))
+
+
 async def simulator(request: Request) -> SimulatorService:
-    """Return the simulator service. Raises `SimulatorOff` if it is disabled."""
+    """Return the simulator service. Raises `SimulatorOff` if it is disabled.
+
+    Staff can always use their shop's test channel, where nothing real is at stake.
+    """
     container = get_container(request)
     if not container.settings.http.simulator_enabled:
-        raise SimulatorOff
+        session = await console_session(request)
+        shop = session and await container.simulator.phones.find_shop(str(session.tenant_id))
+        if shop is None or not shop.is_test:
+            raise SimulatorOff
     return container.simulator
 
 
@@ -51,7 +68,10 @@ async def caller_unless_open(request: Request, _: Simulator) -> Caller | None:
     """Return the caller, or ``None`` if no key is needed. Raises `Unauthorized`, `ScopeMissing`."""
     if is_open(request):
         return None
-    caller = await authenticate(request)
+    if await console_session(request) is None:
+        caller = await authenticate(request)
+    else:
+        caller = (await require_console_session(request)).caller
     caller.require(Scope.SIMULATOR)
     return caller
 

@@ -11,7 +11,7 @@ from commerce_agent.application.services.channels.secrets import (
     ChannelSecrets,
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channel import Channel, ChannelKind, was_made_by_setup
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.clock import Clock
@@ -46,7 +46,7 @@ class ChannelService:
     ) -> tuple[Channel, str]:
         """Connect a WhatsApp number.
 
-        In a shop that has a test channel, every further simulator is one too.
+        In a shop made through the set-up link, every simulator is a test channel.
 
         Returns:
             The channel and its webhook signing secret.
@@ -70,7 +70,7 @@ class ChannelService:
                     secret, column=WEBHOOK_SECRET, channel_id=channel_id
                 ),
                 api_key_ciphertext=_encrypt_api_key(cipher, api_key, channel_id),
-                is_test=is_test or any(other.is_test for other in await uow.channels.all()),
+                is_test=is_test or was_made_by_setup(await uow.channels.all()),
                 at=self.now(),
             )
             uow.channels.add(channel)

@@ -44,7 +44,7 @@ async def hand_over_to_staff(
         local_opening = opens.astimezone(ZoneInfo(tenant.timezone))
         line = away_line(language, local_opening, tenant.service.away)
     else:
-        line = hand_over_line(language, tenant.profile.hours)
+        line = hand_over_line(language, tenant.hours_text())
     await uow.sends.add(
         conversation, [MessagePart(body=line)], kind=SendKind.NOTICE, reply_id=reply_id
     )

@@ -15,7 +15,7 @@ async def load_template_values(uow: UnitOfWork, links: TicketLinks, *, staff: st
     tenant = await uow.tenants.get(uow.tx.tenant_id)
     profile = tenant.profile
     values: dict[str, dict[str, str | None]] = {
-        "shop": {"name": tenant.name, "address": profile.address, "hours": profile.hours},
+        "shop": {"name": tenant.name, "address": profile.address, "hours": tenant.hours_text()},
         "staff": {"name": staff},
     }
     if links.customer_id is not None:

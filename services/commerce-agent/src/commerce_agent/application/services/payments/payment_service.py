@@ -22,6 +22,7 @@ from commerce_agent.application.services.payments.status_sync import (
 from commerce_agent.application.tasks.orders import expiry_task
 from commerce_agent.application.tasks.payments import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.channel import was_made_by_setup
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
 from commerce_agent.domain.entities.payment_account import PaymentAccount
@@ -207,7 +208,7 @@ class PaymentService:
             is_simulated = await uow.conversations.is_simulated(order.customer_id)
             if not is_simulated and not await uow.payment_accounts.all():
                 return None  # asking for the default would give the shop a sandbox
-            tests_apart = any(channel.is_test for channel in await uow.channels.all())
+            tests_apart = was_made_by_setup(await uow.channels.all())
         if order.is_test:
             return await self.gateways.for_tests(tenant_id)
         account = await self.gateways.default(tenant_id)

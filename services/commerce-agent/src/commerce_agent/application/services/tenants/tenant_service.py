@@ -1,18 +1,42 @@
 """Tenant management: creating shops and changing their settings."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
+from datetime import date, timedelta
 from typing import Any
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.tenant import ShopProfile, Tenant
+from commerce_agent.domain.entities.tenant import ShopProfile, Tenant, Tone
 from commerce_agent.domain.repositories.tenant_repository import TenantRegistry
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.value_objects.business_hours import Shift
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.domain.value_objects.service_rules import ServiceRules
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId, new_id
 from shared.security.crypto import KeyRing
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AiBehaviour:
+    """How the shop's AI talks and when it hands over. See `ShopProfile` and `ServiceRules`."""
+
+    persona: str
+    tone: Tone
+    hand_over_rules: tuple[str, ...]
+    hand_over_words: tuple[str, ...]
+    returns_after: timedelta | None
+
+    @classmethod
+    def of(cls, tenant: Tenant) -> "AiBehaviour":
+        return cls(
+            persona=tenant.profile.persona,
+            tone=tenant.profile.tone,
+            hand_over_rules=tenant.profile.hand_over_rules,
+            hand_over_words=tenant.profile.hand_over_words,
+            returns_after=tenant.service.ai_returns_after,
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,6 +147,47 @@ class TenantService:
             tenant.set_service_rules(rules, at=self.now())
             await uow.commit()
         return rules
+
+    async def set_hours(
+        self,
+        tenant_id: TenantId,
+        *,
+        week: tuple[tuple[Shift, ...], ...],
+        holidays: frozenset[date],
+        away: str | None = None,
+    ) -> Tenant:
+        """Set the hours that count, and make them the ones that customers are told.
+
+        Raises:
+            BadBusinessHours, BadText: nothing is changed.
+        """
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            away = tenant.service.away if away is None else away
+            rules = replace(tenant.service, week=week, holidays=holidays, away=away)
+            tenant.set_service_rules(rules, at=self.now())
+            tenant.update(profile=replace(tenant.profile, hours=""), at=self.now())
+            await uow.commit()
+        return tenant
+
+    async def set_behaviour(self, tenant_id: TenantId, behaviour: AiBehaviour) -> Tenant:
+        """Set how the AI talks and when it hands over. Raises `BadText`, `BadServiceRules`."""
+        changes = asdict(behaviour)
+        returns_after = changes.pop("returns_after")
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.update(profile=replace(tenant.profile, **changes), at=self.now())
+            rules = replace(tenant.service, ai_returns_after=returns_after)
+            tenant.set_service_rules(rules, at=self.now())
+            await uow.commit()
+        return tenant
+
+    async def set_shipping(self, tenant_id: TenantId, rule: ShippingRule) -> None:
+        """Replace the shipping rule and leave the other selling rules as they are."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.set_selling_rules(replace(tenant.selling, shipping=rule), at=self.now())
+            await uow.commit()
 
     async def suspend(self, tenant_id: TenantId) -> Tenant:
         """Suspend a shop. Nothing is deleted."""

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Final
 
 from commerce_agent.application.ports.message_store import PendingMessage
@@ -201,7 +201,7 @@ def _build_turn(
         owner_epoch=conversation.owner_epoch,
         llm_config_name=snapshot.tenant.llm_config_name,
         state=conversation.state,
-        shop=shop_info(snapshot.tenant),
+        shop=shop_info(snapshot.tenant, snapshot.now),
         customer=snapshot.customer,
         history=history,
         handles=snapshot.handles,
@@ -211,7 +211,7 @@ def _build_turn(
     )
 
 
-def shop_info(tenant: Tenant) -> ShopInfo:
+def shop_info(tenant: Tenant, at: datetime | None = None) -> ShopInfo:
     """Collect the shop details that prompts and templates may use."""
     profile, language = tenant.profile, tenant.language.value
     delivery = delivery_terms(tenant.selling.shipping, tenant.currency, language)
@@ -222,9 +222,12 @@ def shop_info(tenant: Tenant) -> ShopInfo:
         language=language,
         about=profile.about,
         address=profile.address,
-        hours=profile.hours,
+        hours=tenant.hours_text(at),
         policies=(*profile.policies, *delivery),
         links=profile.links,
         persona=profile.persona,
+        tone=profile.tone.value,
+        hand_over_rules=profile.hand_over_rules,
+        hand_over_words=profile.hand_over_words,
         shipping=tenant.selling.shipping,
     )

@@ -84,24 +84,29 @@ class SqlTenantRegistry:
 
     async def add(self, tenant: Tenant) -> None:
         async with Transaction(self._database, tenant.id) as tx:
-            await tx.connection.execute(text(f"SET LOCAL ROLE {SystemRole.OPERATOR.value}"))
-            try:
-                await tx.connection.execute(
-                    insert(tenants).values(id=tenant.id, version=tenant.version, **_to_row(tenant))
-                )
-            except IntegrityError as error:
-                if violated_constraint(error) == "uq_tenants_slug":
-                    raise SlugTaken(slug=tenant.slug) from error
-                raise
-            await tx.connection.execute(text("SET LOCAL ROLE NONE"))
-            tx.record(*tenant.pull_events())
+            await insert_tenant(tx, tenant)
             await tx.commit()
+
+
+async def insert_tenant(tx: Transaction, tenant: Tenant) -> None:
+    """Insert a new tenant in a transaction that is bound to it. Raises `SlugTaken`."""
+    await tx.connection.execute(text(f"SET LOCAL ROLE {SystemRole.OPERATOR.value}"))
+    try:
+        await tx.connection.execute(
+            insert(tenants).values(id=tenant.id, version=tenant.version, **_to_row(tenant))
+        )
+    except IntegrityError as error:
+        if violated_constraint(error) == "uq_tenants_slug":
+            raise SlugTaken(slug=tenant.slug) from error
+        raise
+    await tx.connection.execute(text("SET LOCAL ROLE NONE"))
+    tx.record(*tenant.pull_events())
 
 
 def to_profile(stored: Mapping[str, Any]) -> ShopProfile:
     """Parse a stored profile. Unknown keys come from a newer version and are ignored."""
     known = {name: stored[name] for name in _PROFILE if name in stored}
-    for name in ("policies", "links"):
+    for name in ("policies", "links", "hand_over_rules", "hand_over_words"):
         if name in known:
             known[name] = tuple(known[name])
     return ShopProfile(**known)

@@ -35,6 +35,11 @@ class WebhookAccess:
         self._endpoints: TtlCache[TenantId, Sequence[Endpoint] | None] = TtlCache(
             source.of_tenant, ttl=SECRET_CACHE_TTL, now=now
         )
+        self._unknown: TtlCache[tuple[TenantId, ChannelId], Sequence[Endpoint] | None] = TtlCache(
+            lambda key: self._endpoints.get_newer(key[0], timedelta(0)),
+            ttl=SECRET_RELOAD_INTERVAL,
+            now=now,
+        )
 
     async def admit(
         self, tenant_id: TenantId, channel_id: ChannelId | None, signature: str | None
@@ -45,12 +50,7 @@ class WebhookAccess:
             UnknownEndpoint: the tenant or the channel does not exist.
             BadSignature: the signature is missing or has the wrong length.
         """
-        cached = self._endpoints.peek(tenant_id) or await self._endpoints.get(tenant_id)
-        chosen = _choose(cached, channel_id)
-        if not chosen:  # the channel may be newer than the cache entry
-            chosen = _choose(await self._reread(tenant_id), channel_id)
-        if not chosen:
-            raise UnknownEndpoint
+        await self._get(tenant_id, channel_id)
         if signature is None or len(signature.strip()) != SIGNATURE_LENGTH:
             raise BadSignature
 
@@ -84,10 +84,21 @@ class WebhookAccess:
         Raises:
             UnknownEndpoint: the channel is unknown or inactive.
         """
-        found = _choose(await self._endpoints.get(tenant_id), channel_id)
-        if not found:
+        return (await self._get(tenant_id, channel_id))[0]
+
+    async def _get(self, tenant_id: TenantId, channel_id: ChannelId | None) -> Sequence[Endpoint]:
+        """Return the endpoints at an address. A channel is found as soon as it exists."""
+        cached = self._endpoints.peek(tenant_id)
+        if chosen := _choose(cached, channel_id):
+            return chosen
+        if cached is None or channel_id is None:
+            chosen = _choose(await self._reread(tenant_id), channel_id)
+        if not chosen and channel_id is not None:
+            # limited per address, so that a recent read for another channel does not hide this one
+            chosen = _choose(await self._unknown.get((tenant_id, channel_id)), channel_id)
+        if not chosen:
             raise UnknownEndpoint
-        return found[0]
+        return chosen
 
     async def _reread(self, tenant_id: TenantId) -> Sequence[Endpoint] | None:
         return await self._endpoints.get_newer(tenant_id, SECRET_RELOAD_INTERVAL)

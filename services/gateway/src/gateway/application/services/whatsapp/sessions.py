@@ -8,8 +8,9 @@ from typing import Any, Final
 from pydantic import SecretStr
 
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
+from commerce_agent.application.tasks.backfill import repair_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channel import Channel, ChannelKind, ChannelState
 from commerce_agent.domain.value_objects.phone import parse_phone
 from gateway.application.public_urls import PublicAddresses
 from shared.kernel.errors import Conflict
@@ -73,6 +74,17 @@ class WhatsAppSessions:
         number = await self._load_context(tenant_id, channel_id)
         async with self._waha(number) as waha:
             return await waha.status()
+
+    async def observe(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
+        """Return the session's state, and have a worker store it if its webhook has not."""
+        number = await self._load_context(tenant_id, channel_id)
+        async with self._waha(number) as waha:
+            state = await waha.status()
+        if ChannelState(state.status) is not number.channel.state:
+            async with self.uow(tenant_id) as uow:
+                await uow.tx.enqueue(repair_task(channel_id))
+                await uow.commit()
+        return state
 
     async def qr(self, tenant_id: TenantId, channel_id: ChannelId) -> bytes:
         """Return the pairing QR code as PNG. It is valid for about twenty seconds."""

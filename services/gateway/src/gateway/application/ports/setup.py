@@ -1,0 +1,63 @@
+"""Storage interfaces for the set-up link and the checklist that follows it."""
+
+from dataclasses import astuple, dataclass
+from datetime import timedelta
+from typing import Protocol
+
+from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.member import Member
+from commerce_agent.domain.entities.tenant import Tenant
+from shared.kernel.ids import TenantId
+
+
+class SetupStore(Protocol):
+    """The installation's one valid set-up link, known by its digest."""
+
+    async def replace_link(self, digest: bytes, lifetime: timedelta) -> None:
+        """Store a link and invalidate the earlier one."""
+        ...
+
+    async def has_link(self, digest: bytes) -> bool: ...
+
+    async def has_shop(self, *, besides: str | None) -> bool:
+        """Check whether a shop exists whose slug is not ``besides``."""
+        ...
+
+    async def slugs_like(self, prefix: str) -> set[str]: ...
+
+    async def open_shop(
+        self, digest: bytes, tenant: Tenant, owner: Member, simulator: Channel
+    ) -> bool:
+        """Use up the link and store the shop in one transaction; false if the link is not valid.
+
+        Raises:
+            SlugTaken: nothing is changed.
+        """
+        ...
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetupProgress:
+    """What a shop has set up so far."""
+
+    profile: bool
+    """It says what it sells or where it is."""
+    hours: bool
+    model: bool
+    """A real model answers, not the offline one."""
+    catalogue: bool
+    """A product is on sale."""
+    payment: bool
+    """Real customers get links of Midtrans or Xendit."""
+    test_order: bool
+    """A test order was paid."""
+    whatsapp: bool
+    """A number is connected."""
+
+    @property
+    def is_complete(self) -> bool:
+        return all(astuple(self))
+
+
+class SetupQueries(Protocol):
+    async def progress(self, tenant_id: TenantId) -> SetupProgress: ...

@@ -1,0 +1,1 @@
+"""Setting up a shop in the browser: the first link, its model, numbers and playground."""

@@ -1,0 +1,46 @@
+"""The one-time link with which an owner creates her shop."""
+
+import hashlib
+import secrets
+import string
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Final
+from urllib.parse import urlsplit
+
+from gateway.application.ports.setup import SetupStore
+
+SETUP_PATH: Final = "/console/setup"
+LINK_LIFETIME: Final = timedelta(days=7)
+_TOKEN_LENGTH: Final = 32
+"""Letters only, which chat apps and the log's redaction leave whole. 182 bits."""
+
+
+@dataclass(frozen=True, slots=True)
+class SetupLinks:
+    """Issues set-up links. Only the newest one is valid."""
+
+    store: SetupStore
+    base_url: str
+
+    async def issue(self) -> str:
+        """Return the URL of a new link."""
+        token = "".join(secrets.choice(string.ascii_letters) for _ in range(_TOKEN_LENGTH))
+        await self.store.replace_link(digest_of(token), LINK_LIFETIME)
+        return f"{_for_browser(self.base_url)}{SETUP_PATH}?token={token}"
+
+    async def issue_first(self, *, demo_slug: str | None = None) -> str | None:
+        """Return a new link if the installation has no shop other than the demo."""
+        return None if await self.store.has_shop(besides=demo_slug) else await self.issue()
+
+
+def digest_of(token: str) -> bytes:
+    return hashlib.sha256(token.encode(errors="replace")).digest()
+
+
+def _for_browser(base_url: str) -> str:
+    """Replace a host that only containers know, or a wildcard address, with this machine."""
+    parts = urlsplit(base_url)
+    if parts.hostname in ("gateway", "0.0.0.0"):  # noqa: S104
+        return f"http://localhost:{parts.port or 80}"
+    return base_url.rstrip("/")

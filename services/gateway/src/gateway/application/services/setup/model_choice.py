@@ -1,0 +1,170 @@
+"""Choosing the model that answers a shop's customers: it is tested before it is used."""
+
+import secrets
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Final
+
+from commerce_agent.application.services.tenants.tenant_service import TenantService
+from gateway.application.services.llm.configs import LLMConfigs
+from llm_worker.application.probe import ProbeOutcome
+from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
+from llm_worker.domain.value_objects.api_key import ApiKey
+from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.preset import Preset
+from llm_worker.domain.value_objects.provider import ProviderType
+from shared.kernel.errors import Invalid
+from shared.kernel.ids import TenantId
+
+_NAME_PREFIX: Final = "shop-model-"
+
+
+class ModelFieldMissing(Invalid):
+    """``data['field']`` names the field."""
+
+    code = "model_field_missing"
+    message = "This provider needs this field."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ModelProvider:
+    """A provider that an owner can pick."""
+
+    title: str
+    kind: ProviderType = ProviderType.OPENAI_COMPATIBLE
+    preset: Preset | None = None
+    model: str = ""
+    """The model to use unless the owner names one."""
+    keys_url: str = ""
+    """Where its customers create a key."""
+    asks_address: bool = False
+
+    @property
+    def needs_key(self) -> bool:
+        return self.preset is None or self.preset.service.needs_key
+
+
+def _of(preset: Preset, model: str = "", keys_url: str = "") -> ModelProvider:
+    return ModelProvider(
+        title=preset.service.title,
+        kind=preset.service.provider,
+        preset=preset,
+        model=model,
+        keys_url=keys_url,
+        asks_address=not keys_url,
+    )
+
+
+PROVIDERS: Final = {
+    "openai": ModelProvider(
+        title="OpenAI",
+        kind=ProviderType.OPENAI,
+        model="gpt-5.4-mini",
+        keys_url="https://platform.openai.com/api-keys",
+    ),
+    "anthropic": ModelProvider(
+        title="Anthropic Claude",
+        kind=ProviderType.ANTHROPIC,
+        model="claude-haiku-4-5",
+        keys_url="https://console.anthropic.com/settings/keys",
+    ),
+    "gemini": _of(Preset.GEMINI, "gemini-3.1-flash-lite", "https://aistudio.google.com/apikey"),
+    "deepseek": _of(Preset.DEEPSEEK, "deepseek-v4-flash", "https://platform.deepseek.com/api_keys"),
+    "groq": _of(Preset.GROQ, "openai/gpt-oss-120b", "https://console.groq.com/keys"),
+    "openrouter": _of(Preset.OPENROUTER, "openai/gpt-5.4-mini", "https://openrouter.ai/keys"),
+    "azure": _of(Preset.AZURE),
+    "ollama": _of(Preset.OLLAMA),
+    "llama_cpp": _of(Preset.LLAMA_CPP),
+    "openai_compatible": ModelProvider(title="OpenAI-compatible", asks_address=True),
+}
+
+
+def provider_of(config: LLMConfig) -> str:
+    """Return the key in `PROVIDERS` that a remote model belongs to."""
+    return (config.preset or config.provider).value
+
+
+@dataclass(frozen=True, slots=True)
+class ModelChoice:
+    """Switches a shop's model. A model that fails its test never replaces the current one."""
+
+    tenants: TenantService
+    configs: LLMConfigs
+
+    async def current(self, tenant_id: TenantId) -> LLMConfig | None:
+        """Return the shop's model, or ``None`` if its configuration is gone."""
+        name = (await self.tenants.get(tenant_id)).llm_config_name
+        try:
+            return await self.configs.get(tenant_id, name)
+        except LLMConfigNotFound:
+            return None
+
+    async def connect(
+        self,
+        tenant_id: TenantId,
+        provider: ModelProvider,
+        *,
+        api_key: str = "",
+        model: str = "",
+        base_url: str = "",
+    ) -> ProbeOutcome:
+        """Test a provider's model and use it if it works.
+
+        Without ``api_key``, the current model's key is used, if it goes to the same address.
+
+        Raises:
+            ModelFieldMissing, InvalidLLMConfig, ProbeTimedOut: the shop keeps its model.
+        """
+        address = (base_url or None) if provider.asks_address else None
+        address = provider.preset.base_url(address) if provider.preset else address
+        current = await self.current(tenant_id)
+        key = ApiKey(api_key) if api_key else None
+        if current and (current.provider, current.base_url) == (provider.kind, address):
+            key = key or (current.api_key if current.tenant_id == tenant_id else None)
+        for field, is_missing in (
+            ("base_url", provider.asks_address and address is None),
+            ("api_key", provider.needs_key and key is None),
+            ("model", not (model or provider.model)),
+        ):
+            if is_missing:
+                raise ModelFieldMissing(field=field)
+        config = LLMConfig(
+            name=_NAME_PREFIX + secrets.token_hex(4),
+            tenant_id=tenant_id,
+            provider=provider.kind,
+            preset=provider.preset,
+            model=ModelName(model or provider.model),
+            base_url=address,
+            api_key=key,
+        )
+        if current and (current.model, current.base_url) == (config.model, address):
+            # a new key for the same model keeps its prices, limits and fallbacks
+            config = replace(
+                current, name=config.name, tenant_id=tenant_id, api_key=key, api_key_env=None
+            )
+        await self.configs.create(tenant_id, config)
+        try:
+            return await self.choose(tenant_id, config.name)
+        finally:
+            await self._discard_unused(tenant_id, config.name)
+
+    async def choose(self, tenant_id: TenantId, name: str) -> ProbeOutcome:
+        """Test a configured model and use it if it works.
+
+        Raises:
+            LLMConfigNotFound, ProbeTimedOut: the shop keeps its model.
+        """
+        outcome = await self.configs.test(tenant_id, name)
+        if outcome.ok:
+            previous = (await self.tenants.get(tenant_id)).llm_config_name
+            await self.tenants.update(tenant_id, llm_config_name=name)
+            await self._discard_unused(tenant_id, previous)
+        return outcome
+
+    async def _discard_unused(self, tenant_id: TenantId, name: str) -> None:
+        """Deactivate a configuration made by `connect`, unless the shop uses it."""
+        is_used = (await self.tenants.get(tenant_id)).llm_config_name == name
+        if name.startswith(_NAME_PREFIX) and not is_used:
+            with suppress(LLMConfigNotFound):
+                await self.configs.deactivate(tenant_id, name)

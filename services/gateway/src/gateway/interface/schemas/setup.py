@@ -1,0 +1,118 @@
+"""Request and response schemas for setting up a shop."""
+
+from datetime import date, datetime, timedelta
+from typing import Annotated, Literal
+
+from pydantic import Field, SecretStr
+
+from commerce_agent.application.services.tenants.tenant_service import AiBehaviour
+from commerce_agent.domain.entities.tenant import Tenant, Tone
+from gateway.application.services.setup.public_address import AddressState
+from gateway.interface.schemas.common import RequestBody, ResponseBody
+from gateway.interface.schemas.service import ServiceBody, ShiftBody
+from shared.kernel.clock import utc_now
+
+_MINUTE = timedelta(minutes=1)
+TEST_CHAT = r"^[0-9]{1,15}@c\.us$"
+
+
+class SetupResponse(ResponseBody):
+    """The steps of the checklist; true means done."""
+
+    profile: bool
+    hours: bool
+    model: bool
+    catalogue: bool
+    payment: bool
+    test_order: bool
+    whatsapp: bool
+
+
+class AddressCheckResponse(ResponseBody):
+    url: str
+    state: AddressState
+
+
+class HoursBody(RequestBody):
+    week: list[Annotated[list[ShiftBody], Field(max_length=6)]] = Field(
+        default=[], max_length=7, description="Seven days from Monday. Empty means always open."
+    )
+    holidays: list[date] = Field(default=[], max_length=400)
+
+
+class HoursResponse(ResponseBody):
+    week: list[list[ShiftBody]]
+    holidays: list[date]
+    text: str = Field(description="What the AI tells customers.")
+
+    @classmethod
+    def of(cls, tenant: Tenant) -> "HoursResponse":
+        rules = ServiceBody.of(tenant.service)
+        return cls(week=rules.week, holidays=rules.holidays, text=tenant.hours_text(utc_now()))
+
+
+class AiBehaviourBody(RequestBody):
+    """How the AI talks and when it hands over. Omitted fields get their defaults."""
+
+    persona: str = Field(default="", max_length=1000)
+    tone: Tone = Tone.POLITE
+    hand_over_rules: list[Annotated[str, Field(max_length=200)]] = Field(
+        default=[], max_length=20, description="Situations in which the model calls a person."
+    )
+    hand_over_words: list[Annotated[str, Field(max_length=50)]] = Field(
+        default=[], max_length=50, description="Words that call a person, whatever the model."
+    )
+    ai_returns_after: int | None = Field(
+        default=720, strict=True, ge=5, le=43_200, description="Minutes, as in the service rules."
+    )
+
+    def behaviour(self) -> AiBehaviour:
+        return AiBehaviour(
+            persona=self.persona,
+            tone=self.tone,
+            hand_over_rules=tuple(self.hand_over_rules),
+            hand_over_words=tuple(self.hand_over_words),
+            returns_after=self.ai_returns_after * _MINUTE if self.ai_returns_after else None,
+        )
+
+    @classmethod
+    def of(cls, tenant: Tenant) -> "AiBehaviourBody":
+        behaviour = AiBehaviour.of(tenant)
+        pause = behaviour.returns_after
+        return cls(
+            persona=behaviour.persona,
+            tone=behaviour.tone,
+            hand_over_rules=list(behaviour.hand_over_rules),
+            hand_over_words=list(behaviour.hand_over_words),
+            ai_returns_after=pause // _MINUTE if pause else None,
+        )
+
+
+class ModelConnection(RequestBody):
+    provider: Literal[
+        "openai", "anthropic", "gemini", "deepseek", "groq", "openrouter", "azure", "ollama",
+        "llama_cpp", "openai_compatible",
+    ]  # fmt: skip
+    api_key: SecretStr = Field(default=SecretStr(""), max_length=500)
+    model: str = Field(default="", max_length=200, description="Empty: a low-cost default.")
+    base_url: str = Field(default="", max_length=500)
+
+
+class HostedNumberCreate(RequestBody):
+    name: str = Field(default="WhatsApp", max_length=100)
+
+
+class PlaygroundMessage(RequestBody):
+    chat: str | None = Field(default=None, pattern=TEST_CHAT, description="Omit for a new chat.")
+    text: str = Field(min_length=1, max_length=4096, pattern=r"^[^\x00]*$")
+
+
+class PlaygroundLine(ResponseBody):
+    from_customer: bool
+    text: str
+    created_at: datetime
+
+
+class PlaygroundChat(ResponseBody):
+    chat: str
+    messages: list[PlaygroundLine]

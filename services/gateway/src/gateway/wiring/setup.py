@@ -1,0 +1,65 @@
+"""Setting up a shop in the browser."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+from functools import partial
+from urllib.parse import urlsplit
+
+import httpx2
+from pydantic import SecretStr
+
+from gateway.application.services.auth.passwords import Passwords
+from gateway.application.services.setup.link import SetupLinks
+from gateway.application.services.setup.model_choice import ModelChoice
+from gateway.application.services.setup.numbers import HostedNumbers
+from gateway.application.services.setup.opening import ShopOpening
+from gateway.application.services.setup.playground import Playground
+from gateway.application.services.setup.public_address import PublicAddressCheck
+from gateway.container import Container, SetupServices
+from gateway.infrastructure.persistence.setup import SqlSetup
+from gateway.infrastructure.persistence.staff import SqlAccounts
+from gateway.wiring.resources import Resources
+from shared.kernel.clock import utc_now
+from shared.security.addresses import AddressRefused
+from shared.security.crypto import read_secret_key
+from shared.security.outbound import open_client
+
+_FETCH_TIMEOUT = timedelta(seconds=3)
+_GATEWAY_ERRORS = (502, 503, 504)
+
+
+def build_setup(resources: Resources, pepper: SecretStr, others: Container) -> SetupServices:
+    settings, store = resources.settings, SqlSetup(resources.database)
+    base_url = settings.http.base_url
+    # the operator named both servers, and inside a network they may have private addresses
+    fetch = partial(_fetch, (*settings.outbound_hosts, urlsplit(base_url).hostname or ""))
+    return SetupServices(
+        links=SetupLinks(store, base_url),
+        opening=ShopOpening(
+            store, SqlAccounts(resources.database), Passwords(), resources.keys, utc_now
+        ),
+        queries=store,
+        address=PublicAddressCheck(base_url, fetch, read_secret_key(pepper, "API_KEY_PEPPER")),
+        numbers=HostedNumbers(
+            channels=others.channels,
+            server=settings.waha.waha_server_url,
+            api_key=settings.waha.waha_api_key,
+            default_tenant=settings.security.default_tenant,
+            fetch=fetch,
+        ),
+        models=ModelChoice(others.tenants, others.llm_configs),
+        playground=Playground(others.channels, others.simulator),
+    )
+
+
+async def _fetch(allow_hosts: Sequence[str], url: str) -> str | None:
+    try:
+        async with (
+            open_client(allow_hosts, timeout=_FETCH_TIMEOUT) as client,
+            client.stream("GET", url) as response,
+        ):
+            if response.status_code in _GATEWAY_ERRORS:
+                return None
+            return await anext(response.aiter_text(100), "")
+    except (httpx2.HTTPError, AddressRefused):
+        return None
