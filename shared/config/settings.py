@@ -155,7 +155,7 @@ class LlmSettings(Group):
 
 class WahaSettings(Group):
     waha_server_url: ServerAddress = None
-    """Seeds the WAHA channel of DEFAULT_TENANT; never a fallback for other tenants.
+    """Seeds the WAHA channel of DEFAULT_TENANT, and hosts the numbers of shops made by set-up link.
 
     Its host and port are allowed even if they are private or use plain HTTP.
     """

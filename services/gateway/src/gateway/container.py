@@ -39,6 +39,7 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
+from commerce_agent.application.services.payments.account_connection import PaymentAccountConnection
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
@@ -225,6 +226,7 @@ class SetupServices:
     numbers: HostedNumbers
     models: ModelChoice
     playground: Playground
+    payments: PaymentAccountConnection
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -26,6 +26,7 @@ PUBLIC_ROUTES = {
     "POST /console/join/{token}",
     "GET /console/offline",
     "GET /console/service-worker.js",
+    "POST /console/setup",
     "GET /docs",
     "GET /favicon.ico",
     "GET /favicon.svg",

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 import httpx2
 from pydantic import SecretStr
 
+from commerce_agent.application.services.payments.account_connection import PaymentAccountConnection
 from gateway.application.services.auth.passwords import Passwords
 from gateway.application.services.setup.link import SetupLinks
 from gateway.application.services.setup.model_choice import ModelChoice
@@ -49,6 +50,7 @@ def build_setup(resources: Resources, pepper: SecretStr, others: Container) -> S
         ),
         models=ModelChoice(others.tenants, others.llm_configs),
         playground=Playground(others.channels, others.simulator),
+        payments=PaymentAccountConnection(others.payment_accounts, others.payment_probe),
     )
 
 

@@ -40,6 +40,9 @@ SECTIONS: Final = (
 SETTINGS: Final = {
     N_("Your shop"): (
         Link(
+            "setup", N_("Set up your shop"), Scope.TENANT_WRITE, N_("The steps to your first order")
+        ),
+        Link(
             "settings/shop",
             N_("Shop profile"),
             Scope.TENANT_WRITE,

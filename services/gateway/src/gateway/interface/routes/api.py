@@ -22,6 +22,7 @@ from gateway.interface.console.settings import (
     team,
     webhooks,
 )
+from gateway.interface.console.setup.routers import SETUP_ROUTERS
 from gateway.interface.controllers import (
     agent_config_controller,
     health_controller,
@@ -77,6 +78,7 @@ def include_routes(app: FastAPI) -> None:
         api_keys.router,
         webhooks.router,
         shell.router,
+        *SETUP_ROUTERS,
         console_stream.router,
         inbox.router,
         people.router,

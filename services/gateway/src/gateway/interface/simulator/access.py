@@ -14,6 +14,7 @@ from gateway.interface.http.api_route import authenticate
 from gateway.interface.http.origin import host_of, is_local, is_loopback
 from gateway.interface.http.route_access import controls_access
 from shared.kernel.errors import NotFound
+from shared.kernel.ids import TenantId
 
 
 class SimulatorOff(NotFound):
@@ -46,16 +47,19 @@ async def console_session(request: Request) -> Session | None:
     return await get_container(request).login.session(request.cookies.get(cookie_name(request)))
 
 
-async def simulator(request: Request) -> SimulatorService:
-    """Return the simulator service. Raises `SimulatorOff` if it is disabled.
+async def has_simulator(request: Request, tenant_id: TenantId) -> bool:
+    """Check whether a shop's staff can use the simulator. A test channel always works."""
+    container = get_container(request)
+    shop = await container.simulator.phones.find_shop(str(tenant_id))
+    return shop is not None and (shop.is_test or container.settings.http.simulator_enabled)
 
-    Staff can always use their shop's test channel, where nothing real is at stake.
-    """
+
+async def simulator(request: Request) -> SimulatorService:
+    """Return the simulator service. Raises `SimulatorOff` if it is disabled."""
     container = get_container(request)
     if not container.settings.http.simulator_enabled:
         session = await console_session(request)
-        shop = session and await container.simulator.phones.find_shop(str(session.tenant_id))
-        if shop is None or not shop.is_test:
+        if session is None or not await has_simulator(request, session.tenant_id):
             raise SimulatorOff
     return container.simulator
 

@@ -8,39 +8,55 @@ from starlette.responses import HTMLResponse
 from gateway.application.ports.simulated_phone import SimulatedShop
 from gateway.application.services.whatsapp.simulator import NoSimulator
 from gateway.crm.dependencies import get_container
+from gateway.interface.console.access import require_console_session
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
-from gateway.interface.simulator.access import Simulator, is_open
+from gateway.interface.simulator.access import Simulator, console_session, is_open
 
 router = APIRouter(include_in_schema=False)
 
 
+async def _this_request(request: Request) -> Request:
+    return request
+
+
 @router.get("/simulator", dependencies=PUBLIC)
 async def shop_list_page(request: Request, simulator: Simulator) -> HTMLResponse:
-    """Render the simulator for the default tenant, or else the oldest one.
+    """Render the simulator for the member's shop, the default tenant, or else the oldest one.
 
     If a key is required, the page asks for it first and the key selects the shop.
     """
-    if not is_open(request):
-        return _page(None)
+    session = await console_session(request)
+    own = await simulator.phones.find_shop(str(session.tenant_id)) if session else None
+    if own is not None or not is_open(request):
+        return await _page(own, request)
     shops = await simulator.shops()
     if not shops:
         raise NoSimulator
     default = get_container(request).settings.security.default_tenant
-    return _page(next((shop for shop in shops if shop.slug == default), shops[0]))
+    return await _page(next((shop for shop in shops if shop.slug == default), shops[0]), request)
 
 
 @router.get("/simulator/{tenant}", dependencies=PUBLIC)
 async def simulator_page(
-    tenant: str, simulator: Simulator, needs_no_key: Annotated[bool, Depends(is_open)] = True
+    tenant: str,
+    simulator: Simulator,
+    needs_no_key: Annotated[bool, Depends(is_open)] = True,
+    request: Annotated[Request | None, Depends(_this_request)] = None,
 ) -> HTMLResponse:
     """Show a tenant's simulator. Where a key is needed, the page names no shop until it has one."""
-    return _page(await simulator.shop(tenant) if needs_no_key else None)
+    session = await console_session(request) if request else None
+    is_own = session is not None and tenant in (session.tenant_slug, str(session.tenant_id))
+    return await _page(await simulator.shop(tenant) if needs_no_key or is_own else None, request)
 
 
-def _page(shop: SimulatedShop | None) -> HTMLResponse:
+async def _page(shop: SimulatedShop | None, request: Request | None) -> HTMLResponse:
+    is_signed_in = request is not None and await console_session(request) is not None
+    session = await require_console_session(request) if request and is_signed_in else None
     return page(
         "simulator/page.html",
         tenant=shop.slug if shop else "",
         title=shop.name if shop else "WhatsApp simulator",
+        is_test=shop is not None and shop.is_test,
+        form_token=session.form_token if session else "",
     )

@@ -25,7 +25,8 @@ export class Api {
   }
 
   headers(more = {}) {
-    return this.key ? { ...more, authorization: `Bearer ${this.key}` } : more;
+    const own = this.key ? { authorization: `Bearer ${this.key}` } : { "x-form-token": document.body.dataset.formToken };
+    return { ...more, ...own };
   }
 
   info() {

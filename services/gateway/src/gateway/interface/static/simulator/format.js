@@ -41,7 +41,8 @@ function link(text) {
   const match = LINK.exec(text);
   if (!match) return null;
   const node = document.createElement("a");
-  node.href = match[0];
+  // under Compose without a domain, payment links name a host that only containers know
+  node.href = match[0].replace(/^http:\/\/gateway:8000\/pay\//, "/pay/");
   node.textContent = match[0];
   node.target = "_blank";
   node.rel = "noopener noreferrer nofollow";

@@ -12,6 +12,10 @@ const SUGGESTIONS = {
   id: ["halo, ada kopi apa?", "brp harga croissant?", "ada yg manis ga?", "mau bicara dengan orang"],
   en: ["hi, what coffee do you have?", "how much is a croissant?", "anything sweet?", "I want to talk to a person"],
 };
+const SUGGESTIONS_FOR_ANY_SHOP = {
+  id: ["halo, jual apa saja?", "buka jam berapa?", "ongkirnya berapa?", "mau bicara dengan orang"],
+  en: ["hi, what do you sell?", "when are you open?", "how much is delivery?", "I want to talk to a person"],
+};
 const OWNERS = {
   ai: { text: "AI", icon: "spark", who: "The AI answers. A person can take over at any time." },
   person: { text: "Staff", icon: "person", who: "A person has this conversation. The AI is silent until it is given back." },
@@ -175,7 +179,8 @@ function showShop(shops) {
   $("shop-select").addEventListener("change", (event) => {
     location.assign(`/simulator/${encodeURIComponent(event.target.value)}`);
   });
-  const tries = SUGGESTIONS[shop.language] || SUGGESTIONS.id;
+  const known = "test" in document.body.dataset ? SUGGESTIONS_FOR_ANY_SHOP : SUGGESTIONS;
+  const tries = known[shop.language] || known.id;
   for (const [box, texts] of [[$("tries"), tries], [$("suggestions"), tries.slice(0, 2)]]) {
     box.replaceChildren(...texts.map(suggestion));
   }

@@ -1,0 +1,185 @@
+"""``/console/ai``: how the AI talks, its model and budget, and the playground."""
+
+from dataclasses import replace
+from datetime import timedelta
+from decimal import Decimal
+from typing import Annotated, Any, Final
+
+from fastapi import Form, Query, Response
+from pydantic import Field
+
+from commerce_agent.application.services.tenants.tenant_service import AiBehaviour
+from commerce_agent.domain.entities.tenant import Tone
+from gateway.application.services.setup.model_choice import PROVIDERS, provider_of
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.setup.steps import errors_by_field, read_lines, step_done
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.errors import message_for_code
+from gateway.interface.i18n.translations import N_, _
+from gateway.interface.schemas.setup import TEST_CHAT
+from gateway.interface.simulator.delivery import Delivery
+from llm_worker.application.probe import ProbeOutcome
+from llm_worker.domain.entities.llm_config import InvalidLLMConfig
+from llm_worker.infrastructure.price_list import prices_of
+
+router = console_router("/console/ai", Scope.TENANT_WRITE)
+
+_MINUTE: Final = timedelta(minutes=1)
+_NANOS: Final = 10**9
+_FAILURES: Final = {
+    "model_key_invalid": ("api_key", N_("The provider does not accept this key.")),
+    "model_quota_spent": ("api_key", N_("This key has no credit left. Top it up at the provider.")),
+    "model_not_found": ("model", N_("The provider has no model with this name.")),
+    "model_unavailable": ("provider", N_("The provider did not answer. Try again in a moment.")),
+}
+"""The field and the message for a failed test, by its code."""
+
+
+class BehaviourForm(FormModel):
+    persona: str = Field(default="", max_length=1100)
+    tone: Tone = Tone.POLITE
+    hand_over_rules: str = ""
+    hand_over_words: str = ""
+    returns_after: int = Field(default=720, ge=0, le=43_200)
+    """Minutes; 0 for never."""
+
+
+class ModelForm(FormModel):
+    provider: str
+    api_key: str = Field(default="", max_length=500, pattern=r"^[!-~]*$", repr=False)
+    model: str = Field(default="", max_length=200)
+    base_url: str = Field(default="", max_length=500)
+
+
+class ExistingModelForm(FormModel):
+    name: str = Field(max_length=100)
+
+
+class BudgetForm(FormModel):
+    dollars: Decimal | None = Field(default=None, ge=0, le=1_000_000, allow_inf_nan=False)
+    tokens: int | None = Field(default=None, ge=0, le=2**53)
+
+
+class MessageForm(FormModel):
+    chat: str | None = Field(default=None, pattern=TEST_CHAT)
+    text: str = Field(min_length=1, max_length=4096)
+
+
+@router.get("")
+async def ai_page(view: CurrentView) -> Response:
+    container = view.container
+    behaviour = AiBehaviour.of(await container.tenants.get(view.tenant_id))
+    model = await container.setup.models.current(view.tenant_id)
+    async with container.open_models(view.tenant_id) as work:
+        budget, usage = await work.budget.get(), await work.budget.today()
+        configured = await work.models.list(inactive=False)
+    is_real = model is not None and model.provider.is_remote
+    limit = budget.cost_nanos_per_day
+    return await view.page(
+        "console/setup/ai.html",
+        behaviour=behaviour,
+        returns_after=behaviour.returns_after // _MINUTE if behaviour.returns_after else 0,
+        configured=configured,
+        providers=PROVIDERS,
+        provider_of=provider_of,
+        model=model,
+        chosen=provider_of(model) if model and is_real else "openai",
+        has_price=model is None or not is_real or prices_of(model).is_known,
+        budget=budget,
+        dollars=None if limit is None else f"{Decimal(limit) / _NANOS:f}",
+        usage=usage,
+        **await _playground(view, None),
+    )
+
+
+@router.post("/behaviour")
+async def save_behaviour(view: CurrentView, form: Annotated[BehaviourForm, Form()]) -> Response:
+    words = form.hand_over_words.replace(",", "\n")
+    behaviour = AiBehaviour(
+        persona=form.persona,
+        tone=form.tone,
+        hand_over_rules=read_lines("hand_over_rules", form.hand_over_rules, most=20, longest=200),
+        hand_over_words=read_lines("hand_over_words", words, most=50, longest=50),
+        returns_after=form.returns_after * _MINUTE or None,
+    )
+    with errors_by_field():
+        await view.container.tenants.set_behaviour(view.tenant_id, behaviour)
+    return done(_("Saved. The AI follows this from its next reply."))
+
+
+@router.get("/model/fields")
+async def provider_fields(view: CurrentView, provider: str = "openai") -> Response:
+    """Render the fields that a provider needs."""
+    return view.fragment(
+        "console/setup/provider_fields.html",
+        providers=PROVIDERS,
+        provider_of=provider_of,
+        chosen=provider if provider in PROVIDERS else "openai",
+        model=await view.container.setup.models.current(view.tenant_id),
+    )
+
+
+@router.post("/model")
+async def connect_model(view: CurrentView, form: Annotated[ModelForm, Form()]) -> Response:
+    view.require(Scope.MODELS_WRITE)
+    if form.provider not in PROVIDERS:
+        raise FieldError("provider", _("Choose one of the options."))
+    with errors_by_field(), errors_on("base_url", InvalidLLMConfig):
+        outcome = await view.container.setup.models.connect(
+            view.tenant_id, PROVIDERS[form.provider], **form.model_dump(exclude={"provider"})
+        )
+    return _tested(view, outcome)
+
+
+@router.post("/model/existing")
+async def choose_model(view: CurrentView, form: Annotated[ExistingModelForm, Form()]) -> Response:
+    view.require(Scope.MODELS_WRITE)
+    return _tested(view, await view.container.setup.models.choose(view.tenant_id, form.name))
+
+
+@router.post("/budget")
+async def save_budget(view: CurrentView, form: Annotated[BudgetForm, Form()]) -> Response:
+    view.require(Scope.MODELS_WRITE)
+    nanos = None if form.dollars is None else int(form.dollars * _NANOS)
+    async with view.container.open_models(view.tenant_id) as work:
+        budget = await work.budget.get()
+        await work.budget.save(
+            replace(budget, cost_nanos_per_day=nanos, tokens_per_day=form.tokens)
+        )
+        await work.commit()
+    return done(_("Budget saved"))
+
+
+@router.get("/playground")
+async def playground(
+    view: CurrentView, chat: Annotated[str | None, Query(pattern=TEST_CHAT)] = None
+) -> Response:
+    """Render a test chat, or an empty one."""
+    return await view.page("console/setup/playground.html", **await _playground(view, chat))
+
+
+@router.post("/playground")
+async def write_in_playground(
+    view: CurrentView, form: Annotated[MessageForm, Form()], deliver: Delivery
+) -> Response:
+    view.require(Scope.SIMULATOR)
+    chat = await view.container.setup.playground.send(
+        view.tenant_id, form.chat, form.text, name=view.caller.name, deliver=deliver
+    )
+    return view.fragment("console/setup/playground.html", **await _playground(view, chat))
+
+
+async def _playground(view: View, address: str | None) -> dict[str, Any]:
+    chat = await view.container.setup.playground.read(view.tenant_id, address) if address else None
+    return {"address": address, "chat": chat}
+
+
+def _tested(view: View, outcome: ProbeOutcome) -> Response:
+    if outcome.ok:
+        return step_done(view, _("The test passed. This model now answers your customers."))
+    code = outcome.code or ""
+    field, message = _FAILURES.get(code, ("provider", ""))
+    cause = _(message) if message else message_for_code(code, outcome.detail or "")
+    raise FieldError(field, _("%(cause)s Your model was not changed.", cause=cause))

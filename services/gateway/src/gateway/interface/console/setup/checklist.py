@@ -1,0 +1,120 @@
+"""``/console/setup``: the form behind the one-time link, and then the checklist."""
+
+from typing import Annotated, Final
+
+from fastapi import APIRouter, Form, Request, Response
+from pydantic import BaseModel, Field
+
+from commerce_agent.domain.entities.member import BadEmail
+from commerce_agent.domain.entities.tenant import UnknownTimezone
+from gateway.application.services.setup.link import SETUP_PATH
+from gateway.application.services.setup.opening import NewShop, SetupLinkInvalid
+from gateway.crm.dependencies import get_container
+from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.staff import BadPassword, TlsRequired, TooManyLogins
+from gateway.interface.console.access import (
+    LOGIN,
+    client_address_of,
+    may_sign_in,
+    require_console_session,
+    set_session_cookie,
+)
+from gateway.interface.console.forms import done, errors_on
+from gateway.interface.console.login import check_origin
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.setup.numbers import waha_state
+from gateway.interface.console.setup.steps import LANGUAGES, errors_by_field, time_zones
+from gateway.interface.console.view import CurrentView, get_view
+from gateway.interface.http.route_access import PUBLIC
+from gateway.interface.pages import page
+from gateway.interface.simulator.access import console_session, has_simulator
+from shared.kernel.clock import utc_now
+
+public = APIRouter(include_in_schema=False)
+router = console_router(SETUP_PATH, Scope.TENANT_WRITE)
+
+_CURRENCIES: Final = ("IDR", "MYR", "SGD", "PHP", "USD", "EUR")
+
+
+class NewShopForm(BaseModel):
+    """Not a `FormModel`, which would strip the spaces around a password."""
+
+    token: str = Field(default="", max_length=200)
+    shop_name: str = Field(max_length=100)
+    owner_name: str = Field(max_length=80)
+    email: str = Field(max_length=254)
+    password: str = Field(repr=False)
+    timezone: str = Field(default="Asia/Jakarta", max_length=64)
+    language: str = Field(default="id", max_length=2)
+    currency: str = Field(default="IDR", max_length=3)
+
+
+@public.get(SETUP_PATH, dependencies=PUBLIC)
+async def setup_page(request: Request, token: str | None = None) -> Response:
+    """Render the new shop's form for a link, or the checklist for a signed-in owner."""
+    if token is not None:
+        return await _link_page(request, token)
+    view = await get_view(request, await require_console_session(request))
+    view.require(Scope.TENANT_WRITE)
+    setup = view.container.setup
+    progress = await setup.queries.progress(view.tenant_id)
+    return await view.page(
+        "console/setup/checklist.html",
+        progress=progress,
+        waha=None if view.region or progress.whatsapp else await waha_state(view),
+        has_simulator=await has_simulator(request, view.tenant_id),
+        address=setup.address,
+    )
+
+
+@public.post(SETUP_PATH, dependencies=PUBLIC)
+async def create_shop(request: Request, form: Annotated[NewShopForm, Form()]) -> Response:
+    """Create the shop and its owner, and sign her in."""
+    if not may_sign_in(request):
+        raise TlsRequired
+    check_origin(request)
+    container = get_container(request)
+    with (
+        errors_by_field(),
+        errors_on("email", BadEmail),
+        errors_on("password", BadPassword),
+        errors_on("timezone", UnknownTimezone),
+    ):
+        shop = NewShop(**form.model_dump(exclude={"token"}))
+        tenant = await container.setup.opening.open(form.token, shop)
+    try:
+        signed_in = await container.login.sign_in(
+            form.email, form.password, tenant=tenant.slug, client=client_address_of(request)
+        )
+    except TooManyLogins:  # the shop exists, and the sign-in page says how long to wait
+        return done(go_to=f"{LOGIN}?shop={tenant.slug}")
+    response = done(go_to=SETUP_PATH)
+    seconds = (signed_in.session.ends_at - utc_now()).total_seconds()
+    set_session_cookie(request, response, signed_in.token, int(seconds))
+    return response
+
+
+@router.get("/address")
+async def check_address(view: CurrentView) -> Response:
+    """Check the public address and render the result."""
+    address = view.container.setup.address
+    return view.fragment("console/setup/address.html", address=address, state=await address.check())
+
+
+async def _link_page(request: Request, token: str) -> Response:
+    try:
+        await get_container(request).setup.opening.check(token)
+    except SetupLinkInvalid:
+        response = page(
+            "console/setup/link_invalid.html", signed_in=await console_session(request) is not None
+        )
+        response.status_code = 404
+        return response
+    return page(
+        "console/setup/new_shop.html",
+        token=token,
+        is_secure=may_sign_in(request),
+        zones=time_zones(),
+        languages=LANGUAGES,
+        currencies=[(code, code) for code in _CURRENCIES],
+    )

@@ -1,0 +1,216 @@
+"""``/console/settings/numbers``: adding WhatsApp numbers and linking their phones."""
+
+import asyncio
+from contextlib import suppress
+from dataclasses import dataclass
+from itertools import chain, count
+from typing import Annotated, Final
+from urllib.parse import urlsplit
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.domain.entities.channel import BadChannel, ChannelKind, ChannelNameTaken
+from commerce_agent.domain.value_objects.phone import BadPhone
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.setup.steps import errors_by_field, is_from_setup
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.translations import _
+from shared.kernel.errors import DomainError
+from shared.kernel.ids import ChannelId
+from shared.security.addresses import AddressRefused
+from shared.waha.client import SessionState
+from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
+
+_PATH: Final = "/console/settings/numbers"
+router = console_router(_PATH, Scope.CHANNELS_WRITE)
+
+_STATUS_TIMEOUT_SECONDS: Final = 4
+_DOCKER_RUN: Final = (
+    "docker run -d --name waha --restart unless-stopped --network host -v waha:/app/.sessions"
+    " -e WAHA_API_KEY={key} -e WHATSAPP_DEFAULT_ENGINE=GOWS devlikeapro/waha:gows-2026.10.1"
+)
+_INSTALL: Final = (
+    f"KEY=$(openssl rand -hex 24) && {_DOCKER_RUN.format(key='$KEY')} && printf"
+    " '\\nWAHA_SERVER_URL=http://localhost:3000\\nWAHA_API_KEY=%s\\n' $KEY >> .env"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class WahaState:
+    """The platform's WAHA server as one shop sees it."""
+
+    is_offered: bool
+    is_configured: bool
+    command: str | None
+    """The command that starts it; ``None`` if it is running."""
+
+    @property
+    def is_usable(self) -> bool:
+        return self.is_offered and self.command is None
+
+
+async def waha_state(view: View) -> WahaState:
+    numbers = view.container.setup.numbers
+    if numbers.server is None:
+        command = _INSTALL
+    elif await numbers.is_running():
+        command = None
+    elif urlsplit(numbers.server).hostname == "waha":
+        command = "docker compose up --detach waha"
+    else:
+        command = f"docker start waha || (. ./.env && {_DOCKER_RUN.format(key='$WAHA_API_KEY')})"
+    is_offered = await numbers.is_offered(view.tenant_id, view.shop.slug)
+    return WahaState(is_offered, numbers.server is not None, command)
+
+
+class NumberForm(FormModel):
+    name: str = Field(default="", max_length=100)
+
+
+class OwnServerForm(NumberForm):
+    base_url: str = Field(max_length=500)
+    api_key: str = Field(default="", max_length=500, repr=False)
+    session: str = Field(default="default", pattern=r"^[A-Za-z0-9_-]{1,54}$")
+
+
+class PhoneForm(FormModel):
+    phone: str = Field(max_length=40)
+
+
+@router.get("")
+async def numbers_page(view: CurrentView) -> Response:
+    numbers = await view.container.channel_queries.list(view.tenant_id, kind="waha", limit=200)
+    waha = None if view.region else await waha_state(view)
+    return await view.page("console/setup/numbers.html", numbers=numbers.data, waha=waha)
+
+
+@router.post("")
+async def add_number(view: CurrentView, form: Annotated[NumberForm, Form()]) -> Response:
+    """Add a number on the platform's WAHA server and open its page."""
+    with errors_by_field(), errors_on("name", ChannelNameTaken):
+        channel = await view.container.setup.numbers.add(
+            view.tenant_id, view.shop.slug, form.name or await _free_name(view)
+        )
+    return await _start_and_open(view, channel.id)
+
+
+@router.post("/own-server")
+async def add_own_number(view: CurrentView, form: Annotated[OwnServerForm, Form()]) -> Response:
+    with errors_by_field(), errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
+        channel, _secret = await view.container.channels.create(
+            view.tenant_id,
+            kind=ChannelKind.WAHA,
+            name=form.name or await _free_name(view),
+            session=form.session,
+            base_url=form.base_url,
+            api_key=form.api_key or None,
+        )
+    return await _start_and_open(view, channel.id)
+
+
+@router.get("/{channel_id}")
+async def number_page(view: CurrentView, channel_id: ChannelId) -> Response:
+    """Render a number's live state and the next step towards a linked phone."""
+    channel = await view.container.channels.get(view.tenant_id, channel_id)
+    session = await _session(view, channel_id) if channel.active else _state("off")
+    is_ours = channel.base_url == view.container.setup.numbers.server
+    return await view.page(
+        "console/setup/number.html",
+        channel=channel,
+        state=session,
+        waha=await waha_state(view) if is_ours and session.status == "unreachable" else None,
+    )
+
+
+@router.get("/{channel_id}/qr.png")
+async def qr_code(view: CurrentView, channel_id: ChannelId) -> Response:
+    image = await view.container.sessions.qr(view.tenant_id, channel_id)
+    return Response(image, media_type="image/png", headers={"cache-control": "no-store"})
+
+
+@router.post("/{channel_id}/pairing-code")
+async def pairing_code(
+    view: CurrentView, channel_id: ChannelId, form: Annotated[PhoneForm, Form()]
+) -> Response:
+    phone = (
+        f"0{form.phone}"
+        if form.phone.startswith("8") and view.shop.currency == "IDR"
+        else form.phone
+    )
+    try:
+        with errors_on("phone", BadPhone):
+            code = await view.container.sessions.pairing_code(view.tenant_id, channel_id, phone)
+    except (WahaRefused, WahaUnavailable) as error:
+        message = _("WhatsApp gave no code. Check the number and try again, or scan the QR code.")
+        raise FieldError("phone", message) from error
+    return view.fragment("console/setup/pairing_code.html", code=code)
+
+
+@router.post("/{channel_id}/reconnect")
+async def reconnect(view: CurrentView, channel_id: ChannelId) -> Response:
+    """Switch the number on and start its session, or restart it if it has failed."""
+    await view.container.channels.update(view.tenant_id, channel_id, active=True)
+    sessions = view.container.sessions
+    state = await sessions.start(view.tenant_id, channel_id)
+    if state.status not in ("working", "starting", "scan_qr_code"):
+        await sessions.restart(view.tenant_id, channel_id)
+    return done()
+
+
+@router.post("/{channel_id}/unlink")
+async def unlink(view: CurrentView, channel_id: ChannelId) -> Response:
+    await view.container.sessions.logout(view.tenant_id, channel_id)
+    await view.container.sessions.start(view.tenant_id, channel_id)
+    return done(_("Phone unlinked"))
+
+
+@router.post("/{channel_id}/switch-off")
+async def switch_off(view: CurrentView, channel_id: ChannelId) -> Response:
+    await view.container.channels.update(view.tenant_id, channel_id, active=False)
+    return done(_("Number switched off"))
+
+
+class ChangeForm(NumberForm):
+    base_url: str = Field(default="", max_length=500)
+    api_key: str = Field(default="", max_length=500, repr=False)
+
+
+@router.post("/{channel_id}")
+async def change_number(
+    view: CurrentView, channel_id: ChannelId, form: Annotated[ChangeForm, Form()]
+) -> Response:
+    changes = {name: value for name, value in form.model_dump().items() if value}
+    with errors_by_field(), errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
+        await view.container.channels.update(view.tenant_id, channel_id, **changes)
+    return done(_("Number saved"), reload=True)
+
+
+async def _free_name(view: View) -> str:
+    taken = {channel.name for channel in await view.container.channels.list(view.tenant_id)}
+    names = chain(["WhatsApp"], (f"WhatsApp {number}" for number in count(2)))
+    return next(name for name in names if name not in taken)
+
+
+async def _start_and_open(view: View, channel_id: ChannelId) -> Response:
+    with suppress(DomainError):  # the number's page says what is wrong
+        await view.container.sessions.start(view.tenant_id, channel_id)
+    return done(go_to=f"{_PATH}/{channel_id}" + ("?from=setup" if is_from_setup(view) else ""))
+
+
+async def _session(view: View, channel_id: ChannelId) -> SessionState:
+    try:
+        async with asyncio.timeout(_STATUS_TIMEOUT_SECONDS):
+            return await view.container.sessions.observe(view.tenant_id, channel_id)
+    except WahaUnauthorized:
+        return _state("wrong_key")
+    except AddressRefused:
+        return _state("address_refused")
+    except (WahaUnavailable, WahaRefused, TimeoutError):
+        return _state("unreachable")
+
+
+def _state(status: str) -> SessionState:
+    return SessionState(status, None, None)

@@ -1,0 +1,8 @@
+"""The routers of these pages."""
+
+from gateway.interface.console.setup import ai, checklist, hours, numbers, payment_accounts, shop
+
+SETUP_ROUTERS = (
+    checklist.public,
+    *(module.router for module in (checklist, shop, hours, payment_accounts, numbers, ai)),
+)

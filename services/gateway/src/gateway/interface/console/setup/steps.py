@@ -1,0 +1,77 @@
+"""What the pages of the checklist share."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from functools import cache
+from typing import Final
+from urllib.parse import parse_qs, urlsplit
+from zoneinfo import available_timezones
+
+from starlette.responses import Response
+
+from gateway.application.services.setup.link import SETUP_PATH
+from gateway.interface.console.forms import FieldError, done
+from gateway.interface.console.view import View
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import _
+from shared.kernel.errors import Invalid
+
+LANGUAGES: Final = (("id", "Bahasa Indonesia"), ("en", "English"))
+_INDONESIAN_ZONES: Final = {
+    "Asia/Jakarta": "WIB (Jakarta)",
+    "Asia/Makassar": "WITA (Makassar, Bali)",
+    "Asia/Jayapura": "WIT (Jayapura)",
+}
+_CONTINENTS: Final = (
+    "Africa/",
+    "America/",
+    "Asia/",
+    "Atlantic/",
+    "Australia/",
+    "Europe/",
+    "Indian/",
+    "Pacific/",
+)
+
+
+def is_from_setup(view: View) -> bool:
+    """Check whether the page that sent this request was opened from the checklist."""
+    query = urlsplit(view.request.headers.get("hx-current-url", "")).query
+    return parse_qs(query).get("from") == ["setup"]
+
+
+def step_done(view: View, message: str) -> Response:
+    """Confirm a saved form, and return to the checklist if the member came from there."""
+    return done(message, go_to=SETUP_PATH if is_from_setup(view) else None, reload=True)
+
+
+@contextmanager
+def errors_by_field() -> Iterator[None]:
+    """Show an error that names its field beside that field."""
+    try:
+        yield
+    except Invalid as error:
+        if "field" not in error.data:
+            raise
+        raise FieldError(str(error.data["field"]), error_message(error)) from error
+
+
+def read_lines(field: str, text: str, *, most: int, longest: int) -> tuple[str, ...]:
+    """Split a text area into its non-empty lines. Raises `FieldError`."""
+    lines = tuple(line.strip() for line in text.splitlines() if line.strip())
+    if len(lines) > most:
+        raise FieldError(field, _("Write at most %(count)s entries.", count=most))
+    if too_long := next((line for line in lines if len(line) > longest), None):
+        message = _(
+            "“%(start)s…” is longer than %(count)s characters.", start=too_long[:30], count=longest
+        )
+        raise FieldError(field, message)
+    return lines
+
+
+@cache
+def time_zones(current: str = "Asia/Jakarta") -> list[tuple[str, str]]:
+    """Return the options of a time zone field, Indonesia's first."""
+    names = {name for name in available_timezones() if name.startswith(_CONTINENTS)} | {current}
+    others = sorted(names - _INDONESIAN_ZONES.keys())
+    return [*_INDONESIAN_ZONES.items(), *((name, name.replace("_", " ")) for name in others)]

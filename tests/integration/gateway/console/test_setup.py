@@ -1,0 +1,314 @@
+"""The set-up link, and the pages of the checklist."""
+
+import asyncio
+import re
+from datetime import timedelta
+from functools import partial
+from types import SimpleNamespace
+
+import pytest
+import pytest_asyncio
+
+from gateway.application.services.setup.link import SetupLinks
+from gateway.application.services.setup.public_address import AddressState, PublicAddressCheck
+from gateway.infrastructure.persistence.setup import SqlSetup
+from shared.config.settings import PaymentSettings, WahaSettings
+from shared.kernel.clock import utc_now
+from shared.persistence.database import open_database
+from shared.security.crypto import read_secret_key
+from tests.integration.gateway.conftest import PEPPER, a_shop, running, settings_for
+from tests.integration.gateway.console.conftest import BROWSER, console_member, field_errors
+from tests.support.fake_midtrans import FakeMidtrans
+from tests.support.fake_waha import FakeWaha
+
+PUBLIC = "https://toko.example"
+FORM = {
+    "shop_name": "Kué Bu Rina",
+    "owner_name": "Rina",
+    "email": "rina@example.com",
+    "password": " rahasia sekali ",
+}
+module_fixture = partial(pytest_asyncio.fixture, scope="module", loop_scope="session")
+
+
+@module_fixture()
+async def servers():
+    async with FakeWaha() as waha, FakeMidtrans() as midtrans:
+        yield SimpleNamespace(waha=waha, midtrans=midtrans)
+
+
+@module_fixture()
+async def http(gateway_db, servers):
+    """A gateway as Compose runs it behind HTTPS, where the simulator is switched off."""
+    waha = WahaSettings(waha_server_url=servers.waha.url, waha_api_key=servers.waha.api_key)
+    payments = PaymentSettings(midtrans_server_url=servers.midtrans.url)
+    settings = settings_for(gateway_db, simulator_enabled=False, public_base_url=PUBLIC)
+    async with running(settings.model_copy(update={"waha": waha, "payments": payments})) as client:
+        yield client
+
+
+@module_fixture()
+async def links(gateway_db):
+    async with open_database(gateway_db.settings) as database:
+        yield SetupLinks(SqlSetup(database), PUBLIC)
+
+
+async def new_token(links):
+    return (await links.issue()).partition("token=")[2]
+
+
+@module_fixture()
+async def rina(http, links):
+    """An owner who came through a link: her requests to the console, and to the REST API."""
+    form = FORM | {"token": await new_token(links), "shop_name": "Toko Rina"}
+    cookie = (await http.post("/console/setup", data=form)).headers["set-cookie"].split(";")[0]
+    page = await http.get("/console/setup", headers={"cookie": cookie})
+    token = re.search(r'"x-form-token": "(\w+)"', page.text)[1]
+    headers = {"cookie": cookie, "x-form-token": token}
+    bearer = {"authorization": f"Bearer {cookie.partition('=')[2]}"}
+
+    async def rest(path="", method="GET", **options):
+        url = f"/v1/crm/tenants/toko-rina{path}" if not path.startswith("/v1") else path
+        return (await http.request(method, url, headers=bearer, **options)).json()
+
+    return SimpleNamespace(
+        get=partial(http.get, headers=headers),
+        post=partial(http.post, headers=headers),
+        rest=rest,
+        cookie=cookie,
+    )
+
+
+async def test_a_link_makes_one_shop_however_many_use_it_at_once(http, links, gateway_db):
+    old, token = await new_token(links), await new_token(links)
+    assert (await http.get(f"/console/setup?token={old}")).status_code == 404
+    assert (await http.get(f"/console/setup?token={token}")).status_code == 200
+    form = FORM | {"token": token}
+    for field, value in (
+        ("email", "rina"),
+        ("password", "short"),
+        ("shop_name", " "),
+        ("timezone", "Mars"),
+    ):
+        assert list(
+            field_errors(await http.post("/console/setup", data=form | {field: value}))
+        ) == [field]
+    foreign = await http.post(
+        "/console/setup", data=form, headers={"origin": "https://other.example"}
+    )
+    assert foreign.status_code == 403
+
+    answers = await asyncio.gather(*(http.post("/console/setup", data=form) for _ in range(3)))
+
+    assert sorted(answer.status_code for answer in answers) == [204, 404, 404]
+    rows = await gateway_db.fetch(
+        "SELECT t.slug, m.role, c.is_test FROM tenants t JOIN memberships m ON m.tenant_id = t.id"
+        " JOIN channels c ON c.tenant_id = t.id WHERE t.name = $1",
+        FORM["shop_name"],
+    )
+    assert [tuple(row) for row in rows] == [("kue-bu-rina", "owner", True)]
+    assert await links.issue_first() is None
+
+
+async def test_an_expired_link_is_refused(http, links, gateway_db):
+    token = await new_token(links)
+    await gateway_db.execute("UPDATE setup_links SET expires_at = now()")
+
+    assert (await http.post("/console/setup", data=FORM | {"token": token})).status_code == 404
+
+
+async def test_her_session_opens_her_own_simulator_only(http, rina, gateway_db):
+    other = await a_shop(gateway_db)
+    customers = "/simulator/api/tenants/toko-rina/customers"
+
+    made = await rina.post(customers, json={"phone": "0812 3456 7890"})
+
+    assert made.json()["phone"] == "+99981234567890"
+    assert [shop["slug"] for shop in (await rina.get("/simulator/api/info")).json()["tenants"]] == [
+        "toko-rina"
+    ]
+    assert (await rina.get(f"/simulator/api/tenants/{other.slug}/customers")).status_code == 404
+    assert (await http.post(customers, json={}, headers={"cookie": rina.cookie})).status_code == 403
+    assert (await http.get(customers)).status_code == 404
+    assert 'href="/console/setup"' in (await rina.get("/simulator/toko-rina")).text
+
+
+async def test_profile_and_persona_leave_each_other_alone(rina):
+    shop = {"name": "Toko Rina", "about": "Kue", "language": "id", "timezone": "Asia/Jakarta"}
+    ai = {
+        "persona": "Sari",
+        "tone": "casual",
+        "hand_over_words": "grosir, alergi",
+        "returns_after": "0",
+    }
+    await rina.post("/console/ai/behaviour", data=ai)
+    await rina.post("/console/settings/shop", data=shop | {"links": "instagram.com/rina"})
+
+    profile = (await rina.rest())["profile"]
+    assert (profile["about"], profile["links"]) == ("Kue", ["https://instagram.com/rina"])
+    assert await rina.rest("/ai/behaviour") == {
+        "persona": "Sari",
+        "tone": "casual",
+        "hand_over_rules": [],
+        "hand_over_words": ["grosir", "alergi"],
+        "ai_returns_after": None,
+    }
+    refused = await rina.post("/console/settings/shop", data=shop | {"policies": "x" * 501})
+    assert list(field_errors(refused)) == ["policies"]
+    assert (await rina.rest("/setup"))["profile"]
+
+
+async def test_the_hours_that_count_are_the_hours_that_are_told(rina):
+    await rina.rest(method="PATCH", json={"profile": {"hours": "24 jam"}})
+    url, holiday = "/console/settings/hours", utc_now().date() + timedelta(days=3)
+    week = {
+        "schedule": "by_day",
+        "open_6": "true",
+        "opens_6": ["18:00", ""],
+        "closes_6": ["02:00", ""],
+    }
+    overlap = {"open_0": "true", "opens_0": "01:00", "closes_0": "09:00"}
+    assert list(field_errors(await rina.post(url, data=week | overlap))) == ["opens_0"]
+
+    await rina.post(url, data=week)
+    await rina.post(f"{url}/holidays", data={"first": str(holiday), "last": ""})
+
+    assert (await rina.rest("/hours"))["text"].startswith(
+        "Senin–Sabtu tutup, Minggu 18.00–02.00. Libur "
+    )
+    rules = await rina.rest("/service")
+    assert rules["week"][0] == [{"opens": "00:00", "closes": "02:00"}]
+    assert rules["holidays"] == [str(holiday)]
+    await rina.post(f"{url}/holidays/remove?first={holiday}&last={holiday}")
+    assert (await rina.rest("/hours"))["holidays"] == []
+
+
+async def test_shipping_is_read_as_people_type_it(rina):
+    form = {
+        "by_distance": "true",
+        "origin": "-6.9175, 107.6091",
+        "kilometres": ["10", "", "2,5"],
+        "fee": ["15rb", "", "8.000"],
+        "free_from": "Rp200.000",
+    }
+    url = "/console/settings/shipping"
+    assert list(field_errors(await rina.post(url, data=form | {"origin": "Bandung"}))) == ["origin"]
+
+    await rina.post(url, data=form)
+
+    rule = (await rina.rest("/selling"))["shipping"]
+    assert rule["tiers"] == [{"kilometres": 2.5, "fee": 8000}, {"kilometres": 10, "fee": 15000}]
+    assert (rule["free_from"], rule["pick_up"]) == (200_000, False)
+
+
+async def test_only_keys_that_the_provider_accepts_are_kept(rina, servers):
+    url, form = (
+        "/console/settings/payment-accounts",
+        {"provider": "midtrans", "is_production": "false"},
+    )
+    wrong = {"secret_key": "SB-Mid-server-wrong"}
+    assert list(field_errors(await rina.post(url, data=form | wrong))) == ["secret_key"]
+    assert not (await rina.rest("/setup"))["payment"]
+
+    await rina.post(url, data=form | {"secret_key": servers.midtrans.key})
+
+    [account] = (await rina.rest("/v1/crm/payment-accounts"))["data"]
+    assert (await rina.rest("/setup"))["payment"]
+    page = (await rina.get(url)).text
+    assert account["webhook_url"] in page
+    assert servers.midtrans.key not in page
+    assert (await rina.post(f"{url}/{account['id']}/keys", data=wrong)).status_code == 422
+    assert (await rina.post(f"{url}/{account['id']}/test")).status_code == 204
+
+
+async def test_a_number_is_added_paired_and_switched_off(rina, servers):
+    url = (await rina.post("/console/settings/numbers")).headers["hx-redirect"]
+    channel = f"/channels/{url.rpartition('/')[2]}"
+    session = servers.waha.sessions[(await rina.rest(channel))["session"]]
+    assert session.config["webhooks"][0]["url"].startswith(PUBLIC)
+    session.status = "SCAN_QR_CODE"
+
+    assert f"{url}/qr.png" in (await rina.get(url)).text
+    assert (await rina.get(f"{url}/qr.png")).content.startswith(b"\x89PNG")
+    assert (
+        await rina.post(f"{url}/pairing-code", data={"phone": "0812 3456 7890"})
+    ).status_code == 200
+    assert list(field_errors(await rina.post(f"{url}/pairing-code", data={"phone": "abc"}))) == [
+        "phone"
+    ]
+    for change in ({"session": "default"}, {"base_url": "https://waha.example"}):
+        assert (await rina.rest(channel, "PATCH", json=change))["code"] == "bad_channel"
+
+    await rina.post(f"{url}/switch-off")
+    assert not (await rina.rest(channel))["active"]
+    session.status = "FAILED"
+    await rina.post(f"{url}/reconnect")
+    assert ((await rina.rest(channel))["active"], session.status) == (True, "WORKING")
+
+
+async def test_other_shops_do_not_get_the_operators_waha(http, gateway_db, shop):
+    _, headers = await console_member(gateway_db, shop)
+    headers["cookie"] = f"__Host-{headers['cookie']}"
+
+    answer = await http.post("/console/settings/numbers", headers=headers)
+
+    assert answer.json()["code"] == "no_waha_server"
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        "setup",
+        "ai",
+        *(
+            f"settings/{name}"
+            for name in ("shop", "hours", "shipping", "payment-accounts", "numbers")
+        ),
+    ],
+)
+async def test_the_pages_are_for_owners_and_not_for_agents(http, gateway_db, shop, rina, path):
+    _, agent = await console_member(gateway_db, shop, "agent")
+
+    assert (await rina.get(f"/console/{path}")).status_code == 200
+    refused = await http.get(
+        f"/console/{path}", headers=BROWSER | {"cookie": f"__Host-{agent['cookie']}"}
+    )
+    assert refused.status_code == 403
+
+
+async def test_any_shop_has_a_playground_and_missing_waha_shows_its_command(
+    gateway_db, shop, owner
+):
+    async with running(settings_for(gateway_db)) as http:
+        sent = await http.post(
+            "/console/ai/playground", data={"text": "<b>halo</b>"}, headers=owner
+        )
+        assert "&lt;b&gt;halo" in sent.text
+        info = (await http.get("/simulator/api/info")).json()
+        assert str(shop.channel_id) in [each["channel_id"] for each in info["tenants"]]
+        await gateway_db.execute(
+            "UPDATE channels SET is_test = true WHERE id = $1", shop.channel_id
+        )
+        assert "docker run" in (await http.get("/console/setup", headers=owner)).text
+    [channel] = await gateway_db.fetch(
+        "SELECT c.is_test, c.session FROM simulator_messages m"
+        " JOIN channels c ON c.id = m.channel_id WHERE m.tenant_id = $1",
+        shop.id,
+    )
+    assert tuple(channel) == (True, "playground")
+
+
+async def test_the_public_address_must_lead_to_this_installation(http):
+    async def here(url):
+        return (await http.get(url.removeprefix(PUBLIC))).text
+
+    async def nowhere(url):
+        return None
+
+    key = read_secret_key(PEPPER, "API_KEY_PEPPER")
+    assert await PublicAddressCheck(PUBLIC, here, key).check() is AddressState.WORKING
+    assert await PublicAddressCheck(PUBLIC, here, b"other").check() is AddressState.OTHER_SERVER
+    assert await PublicAddressCheck(PUBLIC, nowhere, key).check() is AddressState.UNREACHABLE
+    assert (
+        await PublicAddressCheck("http://gateway:8000", here, key).check() is AddressState.NOT_HTTPS
+    )
