@@ -210,6 +210,8 @@ domain_events = Table(
     timestamp_column("occurred_at", required=True),
     # under row-level security ``->>`` cannot use an index, because it is not leakproof
     Column("conversation_key", Text, Computed("body ->> 'conversation_id'", persisted=True)),
+    Column("order_key", Text, Computed("body ->> 'order_id'", persisted=True)),
+    Index("ix_domain_events_order", "order_key", postgresql_where=text("order_key is not null")),
     Index("ix_domain_events_stream", "tenant_id", "tx", "id"),
     Index("ix_domain_events_activity", "conversation_key", "id", postgresql_where=text(ACTIVITY)),
 )

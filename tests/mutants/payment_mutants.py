@@ -1,14 +1,12 @@
 """Faults of money and stock: what is believed, what is counted, what is given away."""
 
-from pathlib import Path
-
 from tests.mutants.mutant import DID_NOT_RAISE, Mutant
 
 AGENT = "services/commerce-agent/src/commerce_agent"
 SERVICES = f"{AGENT}/application/services"
 STOCK = f"{AGENT}/infrastructure/persistence/catalogue/stock.py"
 MIGRATION = "shared/persistence/migrations/versions/0009_payments.py"
-[RECORDED] = map(str, Path(MIGRATION).parent.glob("*_recorded_payments.py"))
+RECORDED = "shared/persistence/migrations/versions/0047_recorded_payments.py"
 OUTCOMES = "tests/integration/commerce_agent/payments/test_payment_outcomes.py"
 CANCELLATION = "tests/integration/commerce_agent/payments/test_cancellation.py"
 GRAPH = "tests/integration/commerce_agent/payments/test_payment_graph.py"

@@ -42,6 +42,11 @@ BODIES: dict[str, Any] = {
     "/confirm": {"recap": "0" * 64},
     "/record-payment": {"method": "cash", "amount": {"amount": 1, "currency": "IDR"}},
     "/reverse-payment": {"reason": "X"},
+    "/orders/place": {
+        "customer_id": str(new_id()),
+        "items": [{"product_id": str(new_id()), "variant_id": str(new_id())}],
+        "delivery": {"method": "pick_up"},
+    },
     "/merge": {"customer_id": str(new_id())},
     "/preview": {"text": "X"},
     "/orders": {"customer_id": str(new_id())},

@@ -16,6 +16,7 @@ from commerce_agent.application.queries.customer_timeline import CustomerTimelin
 from commerce_agent.application.queries.helpdesk_queries import HelpdeskQueries
 from commerce_agent.application.queries.inbox_queries import InboxQueries
 from commerce_agent.application.queries.knowledge_queries import KnowledgeQueries
+from commerce_agent.application.queries.order_overview import OrderOverviews
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
@@ -37,7 +38,9 @@ from commerce_agent.application.services.knowledge.knowledge_service import Know
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
+from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
 from commerce_agent.application.services.payments.account_connection import PaymentAccountConnection
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
@@ -204,6 +207,9 @@ class CommerceServices:
     customer_sheets: CustomerSheets
     orders: OrderService
     order_queries: OrderQueries
+    order_overviews: OrderOverviews = added_service()
+    order_export: OrderExport = added_service()
+    staff_orders: StaffOrderService = added_service()
     payments: PaymentService
     manual_payments: ManualPaymentService = added_service()
     payment_queries: PaymentQueries

@@ -9,7 +9,9 @@ from commerce_agent.application.services.imports.customer_service import Custome
 from commerce_agent.application.services.imports.options import ListKind
 from commerce_agent.application.services.imports.runner import SheetImport
 from commerce_agent.application.services.imports.wizard import ImportWizard
+from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.payment_service import PaymentService
@@ -23,6 +25,7 @@ from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalo
 from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
 from commerce_agent.infrastructure.persistence.customers.timeline import SqlCustomerTimeline
 from commerce_agent.infrastructure.persistence.imports.store import SqlImportStore
+from commerce_agent.infrastructure.persistence.orders.overviews import SqlOrderOverviews
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
@@ -54,6 +57,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
     )
     database.on_close(wizard.close)
     checks = PaymentStatusSync(uow, resources.gateways)
+    overviews = SqlOrderOverviews(database)
     return CommerceServices(
         tenants=TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now),
         tenant_queries=SqlTenantQueries(database),
@@ -71,6 +75,9 @@ def build_commerce(resources: Resources) -> CommerceServices:
         import_wizard=wizard,
         orders=OrderService(uow, checks),
         order_queries=SqlOrderQueries(database),
+        order_overviews=overviews,
+        order_export=OrderExport(files, overviews, SqlTenantQueries(database)),
+        staff_orders=StaffOrderService(uow),
         payments=PaymentService(uow, resources.gateways, checks, random.Random()),
         manual_payments=ManualPaymentService(uow, checks, random.Random()),
         payment_queries=SqlPaymentQueries(database),

@@ -2,6 +2,7 @@
 
 from typing import Protocol
 
+from commerce_agent.application.queries.order_overview import OrderFilter
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -25,6 +26,7 @@ class OrderQueries(Protocol):
         status: OrderStatus | None = None,
         customer_id: CustomerId | None = None,
         number: str | None = None,
+        matching: OrderFilter | None = None,
     ) -> Page[Order]:
         """List orders, newest first. Raises `BadCursor`, `BadLimit`."""
         ...

@@ -40,6 +40,7 @@ class TicketFilter:
     """Filters on tickets that still need work."""
     text: str | None = None
     """Matches the subject or the ticket number."""
+    opened_by: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -178,10 +178,11 @@ class Order(Aggregate):
         currency: str,
         at: datetime,
         is_test: bool = False,
+        order_id: OrderId | None = None,
     ) -> "Order":
         """Create an empty draft order."""
         order = cls(
-            id=OrderId(new_id()),
+            id=order_id or OrderId(new_id()),
             tenant_id=tenant_id,
             customer_id=customer_id,
             currency=currency,

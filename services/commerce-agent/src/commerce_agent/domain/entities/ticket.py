@@ -24,6 +24,7 @@ from commerce_agent.domain.value_objects.ids import (
     TicketId,
     UserId,
 )
+from commerce_agent.domain.value_objects.system_text import SystemText
 from commerce_agent.domain.value_objects.text import BadText, line, paragraph
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from shared.kernel.errors import Conflict, NotFound
@@ -87,11 +88,31 @@ class TicketDraft:
     checklist: tuple[ChecklistItem, ...] = ()
     source_key: str | None = None
     """Deduplication key for the cause, such as ``payment 0197… paid twice``: one ticket per key."""
+    system_text: SystemText | None = None
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "subject", line(self.subject, field="subject"))
         object.__setattr__(self, "description", paragraph(self.description, field="description"))
         _check_count(self.checklist, MAX_CHECKLIST_ITEMS, "checklist")
+
+    @classmethod
+    def of_system(
+        cls,
+        text: SystemText,
+        *,
+        priority: TicketPriority,
+        source_key: str,
+        links: TicketLinks | None = None,
+    ) -> "TicketDraft":
+        """Draft a ticket that the platform writes. Its subject and description are in English."""
+        return cls(
+            subject=text.subject(),
+            description=text.description(),
+            priority=priority,
+            links=links or TicketLinks(),
+            source_key=source_key,
+            system_text=text,
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -128,6 +149,8 @@ class Ticket(Aggregate):
     watchers: tuple[UserId, ...] = ()
     checklist: tuple[ChecklistItem, ...] = ()
     source_key: str | None = None
+    system_text: SystemText | None = None
+    """What the platform wrote, for translation; ``None`` once somebody has reworded it."""
     first_reply: SlaClock | None = None
     resolution: SlaClock | None = None
     replied_at: datetime | None = None
@@ -173,6 +196,7 @@ class Ticket(Aggregate):
             assignee=draft.assignee,
             checklist=draft.checklist,
             source_key=draft.source_key,
+            system_text=draft.system_text,
         )
         fields = ticket._event_fields(opened_by, at)
         ticket._record(TicketOpened(**fields, number=number, priority=ticket.priority))
@@ -227,8 +251,9 @@ class Ticket(Aggregate):
         }
         self._must_not_be_closed()
         for name, value in wanted.items():
-            if value is not None:
+            if value not in (None, getattr(self, name)):
                 self._set(name, value, actor=actor, at=at)
+                self.system_text = None
 
     def press(self, priority: TicketPriority, *, actor: str, sla: Sla, at: datetime) -> None:
         """Change the priority and, with it, the SLA targets. Raises `TicketClosed`."""

@@ -5,7 +5,13 @@ from typing import Protocol
 from commerce_agent.domain.entities.ticket import Comment, Ticket
 from commerce_agent.domain.entities.ticket_board import TicketBoard
 from commerce_agent.domain.entities.ticket_template import TicketTemplate
-from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, TicketId, TicketTemplateId
+from commerce_agent.domain.value_objects.ids import (
+    BoardId,
+    CustomerId,
+    OrderId,
+    TicketId,
+    TicketTemplateId,
+)
 from shared.kernel.ids import ConversationId
 
 
@@ -32,6 +38,10 @@ class TicketRepository(Protocol):
 
     async def unanswered_in(self, conversation_id: ConversationId) -> list[Ticket]:
         """Return the conversation's tickets that await a first staff reply."""
+        ...
+
+    async def unsolved_of_order(self, order_id: OrderId) -> list[Ticket]:
+        """Return the order's tickets that still need work."""
         ...
 
     async def resolved_in(self, conversation_id: ConversationId) -> list[Ticket]:

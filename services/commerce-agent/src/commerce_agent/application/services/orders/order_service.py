@@ -247,31 +247,17 @@ class OrderService:
             TooManyUnpaidOrders: the customer must first pay their other orders.
         """
         async with self.uow(tenant_id, effect) as uow:
-            tenant = await uow.tenants.get(tenant_id)
             order = await uow.orders.get(order_id)
             at = await uow.now()
             if order.is_open:  # a price change invalidates the recap
                 order.reprice(await _current_prices(uow, order), at=at)
             if order.is_open and order.is_test:  # they may have written to a real number since
                 order.is_test = await uow.conversations.is_test_customer(order.customer_id)
-            if await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
-                raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
-            sequence = await uow.orders.next_number(tenant.month(at))
-            number = tenant.order_number(sequence, at=at)
             if asked_in is not None:
                 order.record_recap_reply(asked_in, agreed)
-            order.confirm(
-                agreed, number=number, hold=tenant.selling.hold, at=at, in_chat=in_chat, note=note
-            )
-            await uow.stock.reserve(order)
-            await uow.tx.enqueue(expiry_task(order))
+            await confirm_order(uow, order, agreed, at=at, in_chat=in_chat, note=note)
             if effect is not None:
                 await uow.tx.enqueue(follow_up_task(effect.key.conversation_id))
-            remind_at = tenant.selling.reminder_at(at + tenant.selling.hold)
-            if remind_at is not None:
-                await uow.tx.enqueue(
-                    notification_task(NotificationKind.REMINDER, order.id, at=remind_at)
-                )
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -371,6 +357,33 @@ class OrderService:
             )
             uow.orders.add(order)
         return order
+
+
+async def confirm_order(
+    uow: UnitOfWork,
+    order: Order,
+    agreed: Recap,
+    *,
+    at: datetime,
+    in_chat: bool = False,
+    note: str = "",
+) -> None:
+    """Number the order, reserve its stock, and schedule its reminder and expiry.
+
+    Raises as `OrderService.confirm` does.
+    """
+    tenant = await uow.tenants.get(order.tenant_id)
+    if await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
+        raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
+    number = tenant.order_number(await uow.orders.next_number(tenant.month(at)), at=at)
+    order.confirm(
+        agreed, number=number, hold=tenant.selling.hold, at=at, in_chat=in_chat, note=note
+    )
+    await uow.stock.reserve(order)
+    await uow.tx.enqueue(expiry_task(order))
+    remind_at = tenant.selling.reminder_at(at + tenant.selling.hold)
+    if remind_at is not None:
+        await uow.tx.enqueue(notification_task(NotificationKind.REMINDER, order.id, at=remind_at))
 
 
 async def open_payment(uow: UnitOfWork, order: Order) -> Payment | None:

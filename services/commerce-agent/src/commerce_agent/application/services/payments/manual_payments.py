@@ -117,7 +117,9 @@ class ManualPaymentService:
             if amount != order.total:
                 surplus = Money(amount.amount - order.total.amount, order.currency)
                 await _receive(uow, payment, surplus, applied=False, at=at)
-                await escalate_to_staff(uow, order, payment, PaymentIssue.SURPLUS)
+                await escalate_to_staff(
+                    uow, order, payment, PaymentIssue.SURPLUS, received=amount, refund=surplus
+                )
             await resolve_missing_account(uow, order, at=at)
             await uow.commit()
         for link in (each for each in attempts if each.status.is_open):

@@ -10,6 +10,7 @@ from datetime import datetime
 from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
+    resolve_refunded,
     resolve_ticket,
 )
 from commerce_agent.application.tasks.payments import check_task
@@ -17,7 +18,6 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.payment_rules import PaymentIssue, find_payment_issue
-from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from shared.kernel.money import Money
@@ -103,9 +103,7 @@ class PaymentOutcome:
             if self.order.called_off is not None:
                 await self._escalate(PaymentIssue.PAID_THOUGH_CALLED_OFF)
         else:
-            asked = format_money(self.payment.amount, "en")
-            detail = f"Received {format_money(money, 'en')}, asked for {asked}."
-            await self._escalate(issue, detail)
+            await escalate_to_staff(self.uow, self.order, self.payment, issue, received=money)
 
     async def _record_refunds(self) -> None:
         """Record what the provider has refunded since the last check."""
@@ -223,6 +221,7 @@ async def refund(
     if applied and payment.balance.allocated == 0:
         await _restock(uow, order)
         order.refund(at=at)
+    await resolve_refunded(uow, payment, by_hand=by_hand, at=at)
 
 
 async def _restock(uow: UnitOfWork, order: Order) -> None:

@@ -26,6 +26,7 @@ from commerce_agent.domain.entities.channel import was_made_by_setup
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
 from commerce_agent.domain.entities.payment_account import PaymentAccount
+from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
@@ -137,6 +138,17 @@ class PaymentService:
             return stored
         return replace(await self._load_status(tenant_id, order_id), is_fresh=True)
 
+    async def check(self, tenant_id: TenantId, payment_id: PaymentId) -> Payment:
+        """Ask the provider about a payment now, instead of waiting for the poller.
+
+        Raises `PaymentNotFound`, `ProviderUnavailable`, `ProviderRefused`, `AccountRefused`.
+        """
+        async with self.uow(tenant_id) as uow:
+            payment = await uow.payments.get(payment_id)
+        if payment.is_recorded:
+            return payment
+        return (await self.checks.check(tenant_id, payment_id)).payment
+
     async def ask_staff_to_collect(
         self,
         tenant_id: TenantId,
@@ -168,14 +180,17 @@ class PaymentService:
         reason: str = "",
         actor: str,
         by_hand: bool = False,
+        expected_refunded: int | None = None,
     ) -> Payment:
         """Refund ``amount``, or the whole remaining balance.
 
         ``by_hand`` records a refund that staff made themselves, without calling the provider.
         A recorded payment has no provider, so its refunds are always by hand.
+        ``expected_refunded`` is the refunded total that the caller saw, to stop a repeat.
 
         Raises:
             PaymentNotFound, BadRefund, RefundInProgress, BadText: nothing is changed.
+            VersionConflict: another refund was booked since.
             ProviderRefused, AccountRefused: the provider rejected the refund; staff have a ticket.
             ProviderUnavailable: the outcome is unknown; the same refund is retried until it is
                 known.
@@ -184,6 +199,7 @@ class PaymentService:
             payment = await uow.payments.get(payment_id)
             order = await uow.orders.get(payment.order_id)
             at = await uow.now()
+            expect_version(payment.balance.refunded, expected_refunded)
             by_hand = by_hand or payment.is_recorded
             refund_amount = payment.balance.left if amount is None else amount
             refund_reason = optional_line(reason, field="reason", longest=200)

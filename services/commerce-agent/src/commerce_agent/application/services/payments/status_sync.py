@@ -318,9 +318,16 @@ async def _record_rejection(
     reason = _reason(refused)
     if payment.refund_due is not None:
         source = f"payment {payment.refund_key} {PaymentIssue.REFUND_REFUSED}"
+        due = payment.refund_due
         payment.drop_refund()
         await escalate_to_staff(
-            uow, order, payment, PaymentIssue.REFUND_REFUSED, detail=reason, source_key=source
+            uow,
+            order,
+            payment,
+            PaymentIssue.REFUND_REFUSED,
+            detail=reason,
+            source_key=source,
+            refund=due,
         )
     else:
         payment.end(PaymentStatus.FAILED, at=at)

@@ -6,12 +6,8 @@ from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
+from commerce_agent.domain.value_objects.system_text import SystemText
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-
-_NEXT_STEPS = (
-    "Until this is fixed, every conversation is handed over to staff. Afterwards, test the model"
-    ' (POST /v1/llm-configs/{name}/test) and choose "Return to AI" in those conversations.'
-)
 
 
 async def hand_over_for_model(
@@ -25,9 +21,10 @@ async def hand_over_for_model(
     conversation.delay(cause=error.cause, at=now)
     await hand_over_to_staff(uow, conversation, HandOver(reason=error.cause, summary=error.detail))
     name = (await uow.tenants.get(conversation.tenant_id)).llm_config_name
-    ticket = TicketDraft(
-        subject=f"The AI cannot answer: check the model {name}",
-        description=f"{error.detail}\n\n{_NEXT_STEPS.format(name=name)}\nCode: {error.cause}",
+    ticket = TicketDraft.of_system(
+        SystemText(
+            "model_failing", {"model": name, "detail": f"{error.detail}\nCode: {error.cause}"}
+        ),
         priority=TicketPriority.URGENT,
         source_key=f"model {name} {error.cause} {now.date()}",
     )

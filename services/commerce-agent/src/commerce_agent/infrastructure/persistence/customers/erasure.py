@@ -42,6 +42,7 @@ _CLEAR_WEBHOOK_BODIES: Final = """
 _CLEAR_FREE_TEXT: Final = """
     WITH theirs AS (
         UPDATE tickets SET subject = 'Forgotten', description = '', checklist = '[]',
+                           system_text = NULL,
                            customer_id = NULL, conversation_id = NULL, version = version + 1
         WHERE tenant_id = :tenant
           AND (customer_id = :customer OR conversation_id = ANY(:conversations))

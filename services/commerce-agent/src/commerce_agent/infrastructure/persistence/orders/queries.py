@@ -5,6 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, select
 
+from commerce_agent.application.queries.order_overview import OrderFilter
 from commerce_agent.application.queries.page import (
     Page,
     decode_cursor,
@@ -15,6 +16,7 @@ from commerce_agent.application.queries.page import (
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.infrastructure.persistence.orders.filters import order_conditions
 from commerce_agent.infrastructure.persistence.orders.repository import read_orders
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.ids import TenantId
@@ -43,6 +45,7 @@ class SqlOrderQueries:
         status: OrderStatus | None = None,
         customer_id: CustomerId | None = None,
         number: str | None = None,
+        matching: OrderFilter | None = None,
     ) -> Page[Order]:
         limit = validate_limit(limit)
         which: list[ColumnElement[bool]] = []
@@ -54,6 +57,9 @@ class SqlOrderQueries:
             which.append(orders.c.customer_id == customer_id)
         if number is not None:
             which.append(orders.c.number == number)
+        if matching is not None:
+            async with Transaction(self._database, tenant_id) as tx:
+                which += await order_conditions(tx.connection, tenant_id, matching)
         found = await self._select(tenant_id, *which, limit=limit + 1)
         return page_of(found, limit, lambda order: encode_cursor(id=order.id))
 

@@ -70,6 +70,21 @@ orders = Table(
     Index(
         "ix_orders_status_recent", "tenant_id", "status", text("created_at DESC"), text("id DESC")
     ),
+    Index(
+        "ix_orders_placed",
+        "tenant_id",
+        "confirmed_at",
+        "id",
+        postgresql_where=text("confirmed_at is not null"),
+    ),
+    Index(
+        "ix_orders_placed_by_status",
+        "tenant_id",
+        "status",
+        "confirmed_at",
+        "id",
+        postgresql_where=text("confirmed_at is not null"),
+    ),
     Index("ix_orders_holds", "expires_at", postgresql_where=text("status = 'confirmed'")),
 )
 """Orders. The trigger ``orders_follow_the_graph`` enforces the `OrderStatus` transitions, and

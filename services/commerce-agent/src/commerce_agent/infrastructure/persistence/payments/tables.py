@@ -50,6 +50,9 @@ payment_accounts = Table(
 )
 """A shop's accounts at payment providers. Secrets are encrypted per column and row."""
 
+UNSETTLED = "unapplied > 0 or refund_asked > refunded"
+"""Payments that hold money which the customer should get back."""
+
 payments = Table(
     "payments",
     metadata,
@@ -123,6 +126,7 @@ payments = Table(
     Index("ix_payments_account", "tenant_id", "account_id"),
     Index("ix_payments_provider_id", "tenant_id", "provider_id"),
     Index("ix_payments_checks", "check_at", postgresql_where=text("check_at is not null")),
+    Index("ix_payments_unsettled", "tenant_id", "id", postgresql_where=text(UNSETTLED)),
     Index("ix_payments_created", "created_at"),
 )
 """Payment attempts, one per hosted page, and payments that staff recorded, which have no account.

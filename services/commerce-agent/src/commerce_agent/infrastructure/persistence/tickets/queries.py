@@ -183,6 +183,7 @@ def _conditions(which: TicketFilter) -> list[ColumnElement[bool]]:
         "conversation_id": which.conversation_id,
         "customer_id": which.customer_id,
         "order_id": which.order_id,
+        "opened_by": which.opened_by,
     }
     wanted = [tickets.c[name] == value for name, value in same.items() if value is not None]
     if which.watcher is not None:

@@ -1,5 +1,6 @@
 """SQL storage for tickets."""
 
+from dataclasses import asdict
 from typing import Any
 
 from sqlalchemy import RowMapping, TextClause, bindparam, func, insert, select, text, update
@@ -16,7 +17,8 @@ from commerce_agent.domain.entities.ticket import (
 )
 from commerce_agent.domain.events.ticket_events import TicketEvent
 from commerce_agent.domain.services.sla import SlaClock
-from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, TicketId
+from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, OrderId, TicketId
+from commerce_agent.domain.value_objects.system_text import SystemText
 from commerce_agent.domain.value_objects.ticket_status import (
     UNSOLVED,
     TicketPriority,
@@ -106,6 +108,9 @@ class SqlTicketRepository:
             tickets.c.replied_at.is_(None),
             tickets.c.status.in_(UNSOLVED),
         )
+
+    async def unsolved_of_order(self, order_id: OrderId) -> list[Ticket]:
+        return await self._all(tickets.c.order_id == order_id, tickets.c.status.in_(UNSOLVED))
 
     async def resolved_in(self, conversation_id: ConversationId) -> list[Ticket]:
         return await self._all(
@@ -265,6 +270,7 @@ def _event_body(event: TicketEvent) -> dict[str, Any]:
 def _to_row(ticket: Ticket) -> Row:
     return {
         "subject": ticket.subject,
+        "system_text": ticket.system_text and asdict(ticket.system_text),
         "description": ticket.description,
         "status": ticket.status.value,
         "priority": ticket.priority.value,
@@ -311,6 +317,7 @@ def to_ticket(row: RowMapping) -> Ticket:
         watchers=tuple(row["watchers"]),
         checklist=tuple(ChecklistItem(item["text"], item["done"]) for item in row["checklist"]),
         source_key=row["source_key"],
+        system_text=row["system_text"] and SystemText(**row["system_text"]),
         first_reply=clocks["first_reply"],
         resolution=clocks["resolution"],
         replied_at=row["replied_at"],

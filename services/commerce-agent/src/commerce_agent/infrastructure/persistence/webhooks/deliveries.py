@@ -24,6 +24,7 @@ from commerce_agent.application.services.webhooks.payloads import callback_body,
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.events.webhook_events import WebhookEndpointStopped
 from commerce_agent.domain.services.callback_rules import DISABLE_AFTER, cooldown_after
+from commerce_agent.domain.value_objects.system_text import SystemText
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import endpoint_secrets
@@ -274,10 +275,8 @@ async def _alert(tx: Transaction, endpoint_id: UUID, url: str, reason: str) -> N
             tenant_id=tx.tenant_id, occurred_at=at, endpoint_id=endpoint_id, reason=reason
         )
     )
-    draft = TicketDraft(
-        subject=f"A webhook is switched off: {url}"[:200],
-        description=f"{reason}. Fix the receiver, switch the endpoint on again, and replay"
-        " what it has missed.",
+    draft = TicketDraft.of_system(
+        SystemText("webhook_stopped", {"url": url[:170], "detail": reason}),
         priority=TicketPriority.HIGH,
         source_key=f"webhook endpoint {endpoint_id} {at.isoformat()}",
     )

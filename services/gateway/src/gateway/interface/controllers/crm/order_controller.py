@@ -2,12 +2,20 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query, Response
+from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi.responses import StreamingResponse
 
+from commerce_agent.application.ports.sheets import SheetFormat
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
-from gateway.crm.dependencies import CurrentCaller, OrderList, Orders, PathTenant
+from commerce_agent.domain.value_objects.ids import OrderId, VariantId
+from commerce_agent.domain.value_objects.role import Right
+from gateway.crm.dependencies import (
+    CurrentCaller,
+    OrderList,
+    Orders,
+    PathTenant,
+    get_container,
+)
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -29,6 +37,11 @@ from gateway.interface.schemas.orders import (
     OrderRecapResponse,
     OrderResponse,
     Shipment,
+)
+from gateway.interface.schemas.staff_orders import (
+    OrderFilterQuery,
+    OrderPlacement,
+    TimelineEntryResponse,
 )
 from shared.kernel.ids import TenantId
 
@@ -59,17 +72,50 @@ async def create_order(
 async def list_orders(
     tenant: Reader,
     orders: OrderList,
+    which: OrderFilterQuery,
     limit: Limit = 50,
     cursor: Cursor = None,
-    status: OrderStatus | None = None,
-    customer_id: CustomerId | None = None,
     number: Annotated[str | None, Query(max_length=30)] = None,
 ) -> PageOf[OrderResponse]:
     """List orders, newest first."""
-    page = await orders.list(
-        tenant, limit=limit, cursor=cursor, status=status, customer_id=customer_id, number=number
-    )
+    page = await orders.list(tenant, limit=limit, cursor=cursor, number=number, matching=which)
     return page_of(page, OrderResponse.model_validate)
+
+
+@router.post("/place", status_code=201, response_model=OrderResponse, responses=errors(409))
+async def place_order(
+    body: OrderPlacement, tenant: Writer, caller: CurrentCaller, request: Request
+) -> Order:
+    """Create and confirm an order in one step. It replaces the customer's basket.
+
+    Returns the errors of adding an item, `show` and `confirm`, and then changes nothing.
+    """
+    return await get_container(request).staff_orders.place(
+        tenant, body.new_order(), actor=caller.name
+    )
+
+
+@router.get(
+    "/export",
+    response_class=StreamingResponse,
+    responses={
+        200: {"content": {form.media_type: {} for form in SheetFormat}, "description": "The file"}
+    },
+)
+async def export_orders(
+    tenant: Reader,
+    which: OrderFilterQuery,
+    caller: CurrentCaller,
+    request: Request,
+    format: SheetFormat = SheetFormat.CSV,
+) -> StreamingResponse:
+    """Export placed orders, one row each. Drafts and test orders are left out."""
+    caller.require_right(Right.EXPORT)
+    return StreamingResponse(
+        get_container(request).order_export.export_file(tenant, which, format),
+        media_type=format.media_type,
+        headers={"content-disposition": f'attachment; filename="orders.{format}"'},
+    )
 
 
 @router.get("/{order_id}", response_model=OrderResponse)
@@ -80,6 +126,16 @@ async def get_order(
     order = await orders.get(tenant, order_id)
     set_etag(response, order.version)
     return order
+
+
+@router.get("/{order_id}/timeline")
+async def get_order_timeline(
+    order_id: OrderId, tenant: Reader, orders: OrderList, request: Request
+) -> PageOf[TimelineEntryResponse]:
+    """List what happened to an order and its payments since it was placed, oldest first."""
+    await orders.get(tenant, order_id)
+    entries = await get_container(request).order_overviews.timeline(tenant, order_id)
+    return PageOf(data=[TimelineEntryResponse.model_validate(each) for each in entries])
 
 
 @router.post("/{order_id}/items", response_model=OrderResponse, responses=errors(409))

@@ -106,6 +106,14 @@ async def refund_payment(
     return PaymentResponse.of(refunded)
 
 
+@router.post("/payments/{payment_id}/check", responses=errors(409, 503))
+async def check_payment(
+    payment_id: PaymentId, tenant: Writer, payments: Payments
+) -> PaymentResponse:
+    """Fetch a payment's status from its provider now, and apply it."""
+    return PaymentResponse.of(await payments.check(tenant, payment_id))
+
+
 @router.get("/reconciliations")
 async def list_reconciliations(
     tenant: Reader, payments: PaymentList, limit: Limit = 50, cursor: Cursor = None

@@ -1,0 +1,111 @@
+"""Orders that staff make for a customer."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from commerce_agent.application.services.orders.order_service import confirm_order
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.value_objects.delivery import Delivery
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
+from shared.kernel.ids import TenantId
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OrderItem:
+    product_id: ProductId
+    variant_id: VariantId
+    quantity: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewOrder:
+    """What a customer wants, as staff entered it."""
+
+    customer_id: CustomerId
+    items: Sequence[OrderItem]
+    delivery: Delivery
+    note: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class StaffOrderService:
+    """Places an order in one step, under the same prices, fees and limits as in the chat."""
+
+    uow: UnitOfWorkFactory
+
+    async def quote(self, tenant_id: TenantId, new: NewOrder) -> Order:
+        """Return the order that `place` would make, with its fees. Nothing is stored.
+
+        Raises:
+            CustomerNotFound, ProductNotFound, VariantNotFound: it does not exist.
+            NotForSale, BadQuantity, BadOrder, BadText, OrderIncomplete: the order is not valid.
+            BadShippingRule, LocationNeeded, TooFar: it cannot be delivered there.
+        """
+        async with self.uow(tenant_id) as uow:
+            order = await _start(uow, new, order_id=None, at=await uow.now())
+            await _fill(uow, order, new)
+        return order
+
+    async def place(
+        self,
+        tenant_id: TenantId,
+        new: NewOrder,
+        *,
+        actor: str,
+        order_id: OrderId | None = None,
+        expected_total: int | None = None,
+    ) -> Order:
+        """Confirm a new order, which replaces the customer's basket.
+
+        With ``order_id``, a repeated call returns the order that the first one placed.
+
+        Raises:
+            RecapOutdated: the total is not ``expected_total``, because a price or fee changed.
+            OutOfStock, TooManyUnpaidOrders, and as `quote`: nothing is changed.
+        """
+        async with self.uow(tenant_id) as uow:
+            basket = await uow.orders.find_draft(new.customer_id)  # serializes repeated calls
+            if order_id is not None and (placed := await uow.orders.find(order_id)):
+                return placed
+            at = await uow.now()
+            if basket is not None:
+                basket.cancel(actor=actor, reason="Replaced by an order that staff made", at=at)
+                await uow.flush()
+            order = await _start(uow, new, order_id=order_id, at=at)
+            await _fill(uow, order, new)
+            if expected_total not in (None, order.total.amount):
+                raise RecapOutdated("A price or fee has changed. Check the new total.")
+            uow.orders.add(order)
+            await uow.flush()  # the database accepts a new order only as a draft
+            await confirm_order(uow, order, order.recap, at=at)
+            await uow.commit()
+        return order
+
+
+async def _start(
+    uow: UnitOfWork, new: NewOrder, *, order_id: OrderId | None, at: datetime
+) -> Order:
+    tenant = await uow.tenants.get(uow.tx.tenant_id)
+    customer = await uow.customers.get(new.customer_id)
+    return Order.start(
+        tenant_id=tenant.id,
+        customer_id=customer.id,
+        currency=tenant.currency,
+        at=at,
+        is_test=await uow.conversations.is_test_customer(customer.id),
+        order_id=order_id,
+    )
+
+
+async def _fill(uow: UnitOfWork, order: Order, new: NewOrder) -> None:
+    selling, at = (await uow.tenants.get(order.tenant_id)).selling, order.created_at
+    for item in sorted(new.items, key=lambda each: each.product_id):  # one lock order
+        await uow.products.get(item.product_id)
+    for item in new.items:
+        product = await uow.products.get(item.product_id)
+        order.add(product, item.variant_id, item.quantity, most=selling.most_per_line, at=at)
+    order.set_delivery(new.delivery)
+    order.set_note(new.note)
+    order.show(selling.shipping, at=at)

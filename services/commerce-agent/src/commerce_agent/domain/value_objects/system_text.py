@@ -1,0 +1,141 @@
+"""The texts of tickets that the platform writes, stored as a code so that they translate."""
+
+import re
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Final
+
+_NOT_PAID_REFUND: Final = (
+    "The order is still unpaid. Refund this payment, and ask the customer to pay the exact total."
+)
+
+TEXTS: Final[Mapping[str, tuple[str, str]]] = {
+    "underpaid": ("Order %(number)s: the customer paid too little", _NOT_PAID_REFUND),
+    "overpaid": ("Order %(number)s: the customer paid too much", _NOT_PAID_REFUND),
+    "wrong_currency": ("Order %(number)s: paid in another currency", _NOT_PAID_REFUND),
+    "surplus": (
+        "Order %(number)s: return the overpayment",
+        "The order is paid. Return the difference to the customer, then record the refund.",
+    ),
+    "paid_twice": (
+        "Order %(number)s: paid twice",
+        "The order was already paid. Refund the second payment.",
+    ),
+    "paid_after_cancellation": (
+        "Order %(number)s: paid after it was cancelled",
+        "The order is cancelled or refunded. Refund this payment.",
+    ),
+    "paid_though_called_off": (
+        "Order %(number)s: paid before it could be cancelled",
+        "The payment arrived first, so the order is paid. Ask the customer whether they still want"
+        " it, or refund it.",
+    ),
+    "paid_after_expiry": (
+        "Order %(number)s: paid too late, and now sold out",
+        "The order had expired and its items are gone. Refund this payment, or offer the customer"
+        " something else.",
+    ),
+    "wrong_environment": (
+        "Order %(number)s: test and real payments are mixed up",
+        "A test payment cannot pay a real order, nor the reverse, so nothing was booked. Check your"
+        " payment accounts.",
+    ),
+    "reversed": (
+        "Order %(number)s: the payment provider took the money back",
+        "The payment succeeded and was then reversed. Do not ship the order. If it has left, ask"
+        " the customer to pay again.",
+    ),
+    "refunded_elsewhere": (
+        "Order %(number)s: refunded in the payment provider's dashboard",
+        "The refund is booked. Check whether the order should still be shipped.",
+    ),
+    "refunded_twice": (
+        "Order %(number)s: refunded twice",
+        "Both you and the payment provider refunded the customer. Ask them to return the extra"
+        " refund.",
+    ),
+    "disputed": (
+        "Order %(number)s: the customer disputes the payment",
+        "Answer the dispute in the payment provider's dashboard before its deadline, with proof of"
+        " delivery.",
+    ),
+    "provider_silent": (
+        "Order %(number)s: the payment provider is not responding",
+        "It is not known whether the customer has paid. The items stay reserved for up to two"
+        " hours.",
+    ),
+    "provider_refuses": (
+        "Order %(number)s: no payment link could be made",
+        "The payment provider rejected the request. Check your payment accounts.",
+    ),
+    "refund_refused": (
+        "Order %(number)s: send the refund yourself",
+        "The payment provider cannot refund this payment. Send the money yourself, then record the"
+        " refund.",
+    ),
+    "refund_without_amount": (
+        "Order %(number)s: partly refunded, amount unknown",
+        "The payment provider reports a partial refund without its amount, so nothing was booked."
+        " Look it up in the provider's dashboard.",
+    ),
+    "unconfirmed": (
+        "Order %(number)s: a reported payment could not be confirmed",
+        "The payment provider reported a payment but has not confirmed it, so nothing was booked."
+        " Look it up in the provider's dashboard and tell the customer. This ticket resolves itself"
+        " if the payment is confirmed.",
+    ),
+    "unreadable": (
+        "Order %(number)s: the payment's status could not be read",
+        "Compare this payment with the payment provider's dashboard.",
+    ),
+    "no_payment_account": (
+        "Order %(number)s: tell the customer how to pay",
+        "The customer got no payment link, because the shop has no payment account. Tell them how"
+        " to pay and record the payment when it arrives, or connect Midtrans or Xendit.",
+    ),
+    "unknown_payment": (
+        "A payment of %(amount)s that belongs to no order",
+        "If nothing else of yours uses this payment account, find out whose money it is.",
+    ),
+    "unknown_report": (
+        "A reported payment that belongs to no order",
+        "If nothing else of yours uses this payment account, look it up in the payment provider's"
+        " dashboard.",
+    ),
+    "model_failing": (
+        "The AI cannot answer: check the model %(model)s",
+        "Until this is fixed, every chat is handed over to staff. Check the model and its key on"
+        " the AI assistant page, then return those chats to the AI.",
+    ),
+    "webhook_stopped": (
+        "A webhook is switched off: %(url)s",
+        "Fix the receiver, switch the webhook on again in Settings, and replay what it missed.",
+    ),
+}
+"""The subject and the advice, by code. Payment codes are the values of `PaymentIssue`."""
+
+DETAILS: Final = (
+    "Received %(received)s; the order's total is %(total)s.",
+    "Amount to refund: %(refund)s",
+    "Payment reference: %(reference)s",
+    "Provider's transaction: %(transaction)s",
+    "Technical details: %(detail)s",
+)
+"""Lines that follow the advice if their values are known."""
+
+_PLACEHOLDER: Final = re.compile(r"%\((\w+)\)s")
+
+
+@dataclass(frozen=True, slots=True)
+class SystemText:
+    """A code of `TEXTS` with the values of its placeholders."""
+
+    code: str
+    values: Mapping[str, str]
+
+    def subject(self, translate: Callable[[str], str] = str) -> str:
+        return translate(TEXTS[self.code][0]) % self.values
+
+    def description(self, translate: Callable[[str], str] = str) -> str:
+        known = (each for each in DETAILS if all(map(self.values.get, _PLACEHOLDER.findall(each))))
+        return "\n".join(translate(each) % self.values for each in (TEXTS[self.code][1], *known))
