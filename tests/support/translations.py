@@ -10,11 +10,14 @@ import re
 import sys
 from collections import defaultdict
 from html.parser import HTMLParser
+from itertools import chain
 from pathlib import Path
 
 from babel.messages.extract import DEFAULT_KEYWORDS, extract
 from babel.messages.pofile import read_po
 from jinja2 import Environment
+
+from commerce_agent.domain.value_objects import system_text
 
 ROOT = Path(__file__).parents[2]
 GATEWAY = ROOT / "services/gateway/src/gateway"
@@ -57,6 +60,8 @@ def source_texts():
         if "vendor" not in path.parts:
             texts = _extract("javascript", path, {"t": None}, {"parse_template_string": True})
             found |= {("script", text): path for _, text in texts}
+    ticket_texts = (*chain.from_iterable(system_text.TEXTS.values()), *system_text.DETAILS)
+    found |= {(None, text): Path(system_text.__file__) for text in ticket_texts}
     return found | _error_messages()
 
 

@@ -12,6 +12,7 @@ from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
 from gateway.interface.console.formatting import FILTERS
+from gateway.interface.console.ticket_texts import ticket_description, ticket_subject
 from gateway.interface.i18n import translations
 
 _HERE = Path(__file__).parent
@@ -46,6 +47,7 @@ def _capture_region(name: str, caller: Callable[[], Markup]) -> Markup:
 
 
 _templates.filters |= FILTERS
+_templates.filters |= {"ticket_subject": ticket_subject, "ticket_description": ticket_description}
 _templates.policies["ext.i18n.trimmed"] = True
 _templates.install_gettext_callables(  # type: ignore[attr-defined]
     translations.gettext, translations.ngettext, newstyle=True, pgettext=translations.pgettext

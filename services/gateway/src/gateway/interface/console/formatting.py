@@ -183,6 +183,10 @@ def money(amount: Money) -> str:
     return format_money(amount, current_language.get())
 
 
+def money_in(minor_units: int, currency: str) -> str:
+    return money(Money(minor_units, currency))
+
+
 def money_input(amount: Money | None) -> str:
     """Format an amount for an input field, without its currency."""
     if amount is None:
@@ -218,6 +222,7 @@ FILTERS: Final = {
     "short_date": short_date,
     "number": number,
     "money_input": money_input,
+    "money_in": money_in,
     "ago": ago,
     "waiting": waiting,
     "describe_activity": describe_activity,

@@ -13,6 +13,7 @@ from gateway.interface.console import (
 )
 from gateway.interface.console import participants as people
 from gateway.interface.console import stream as console_stream
+from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.settings import (
     alerts,
     api_keys,
@@ -83,6 +84,7 @@ def include_routes(app: FastAPI) -> None:
         inbox.router,
         people.router,
         tickets.router,
+        *order_routers,
         api.router,
         events.router,
         page.router,

@@ -10,7 +10,6 @@ from datetime import datetime
 from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
-    resolve_refunded,
     resolve_ticket,
 )
 from commerce_agent.application.tasks.payments import check_task
@@ -221,7 +220,6 @@ async def refund(
     if applied and payment.balance.allocated == 0:
         await _restock(uow, order)
         order.refund(at=at)
-    await resolve_refunded(uow, payment, by_hand=by_hand, at=at)
 
 
 async def _restock(uow: UnitOfWork, order: Order) -> None:

@@ -13,7 +13,10 @@ from commerce_agent.application.ports.payment_gateway import (
     ProviderUnavailable,
 )
 from commerce_agent.application.ports.shop_agent import EffectKey
-from commerce_agent.application.services.payments.escalations import escalate_missing_account
+from commerce_agent.application.services.payments.escalations import (
+    escalate_missing_account,
+    resolve_refunded,
+)
 from commerce_agent.application.services.payments.outcomes import refund
 from commerce_agent.application.services.payments.status_sync import (
     PaymentConflict,
@@ -206,6 +209,7 @@ class PaymentService:
             payment.ask_refund(refund_amount, actor=actor, reason=refund_reason, by_hand=by_hand)
             if by_hand:
                 await refund(uow, order, payment, refund_amount, by_hand=True, at=at)
+                await resolve_refunded(uow, payment, by_hand=True, at=at)
             if not payment.is_recorded:
                 payment.schedule_check(at)
                 await uow.tx.enqueue(check_task(payment.id, payment.check_at))

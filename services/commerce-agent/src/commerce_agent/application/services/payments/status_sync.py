@@ -26,7 +26,10 @@ from commerce_agent.application.ports.payment_record import ProviderOperation
 from commerce_agent.application.ports.shop_agent import EffectKey
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.services.payments.checkout_page import payment_page
-from commerce_agent.application.services.payments.escalations import escalate_to_staff
+from commerce_agent.application.services.payments.escalations import (
+    escalate_to_staff,
+    resolve_refunded,
+)
 from commerce_agent.application.services.payments.lookup import (
     end_payment,
     find_status,
@@ -244,7 +247,10 @@ class PaymentStatusSync:
                     sells_again=sells_again,
                     is_page_cancelled=result.is_page_cancelled,
                 )
+                refunded = payment.balance.refunded
                 await outcome.follow()
+                if payment.balance.refunded > refunded:
+                    await resolve_refunded(uow, payment, by_hand=False, at=at)
             elif result.refused is not None:
                 await _record_rejection(uow, order, payment, result.refused, at)
             payment.schedule_check(at)

@@ -5,8 +5,8 @@ Runs as the owner on PostgreSQL 15 to 18 with core features only.
 
 from alembic import op
 
-revision = "0051"
-down_revision = "0050"
+revision = "0053"
+down_revision = "0052"
 
 STATEMENTS = (
     """

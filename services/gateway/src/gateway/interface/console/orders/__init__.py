@@ -1,0 +1,5 @@
+"""The console's pages for orders and payments."""
+
+from gateway.interface.console.orders import actions, new_order, pages, payments
+
+routers = (pages.router, new_order.router, actions.router, payments.router)

@@ -1,0 +1,234 @@
+"""Making an order by hand. The form holds the whole order; nothing is stored until it is placed."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from typing import Annotated, Any, Final
+
+from fastapi import Form, Query
+from pydantic import Field
+from starlette.responses import Response
+
+from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
+from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
+from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order, RecapOutdated
+from commerce_agent.domain.services.pricing import LocationNeeded, TooFar
+from commerce_agent.domain.value_objects.delivery import (
+    PICK_UP,
+    BadLocation,
+    Delivery,
+    DeliveryMethod,
+    Location,
+)
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.phone import BadPhone
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.orders.actions import send_payment_link
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import _
+from shared.kernel.errors import DomainError
+from shared.kernel.ids import ConversationId, new_id
+
+router = console_router("/console/orders/new", Scope.ORDERS_WRITE)
+
+_MAX_RESULTS: Final = 8
+_COORDINATES: Final = re.compile(r"(-?\d{1,2}\.\d+)(?:,|%2C)[\s+]*(-?\d{1,3}\.\d+)")
+
+Search = Annotated[str, Query(max_length=100)]
+
+
+class CustomerForm(FormModel):
+    name: str = Field(max_length=200)
+    phone: str | None = Field(default=None, max_length=40)
+
+
+class OrderForm(FormModel):
+    order_id: OrderId
+    """Chosen when the form is drawn, so that sending it twice places one order."""
+    customer: CustomerId
+    conversation: ConversationId | None = None
+    product: list[ProductId] = Field(default=[], max_length=MAX_LINES)
+    variant: list[VariantId] = Field(default=[], max_length=MAX_LINES)
+    quantity: list[Annotated[int, Field(ge=0, le=MAX_QUANTITY)]] = []
+    method: DeliveryMethod
+    address: str = Field(default="", max_length=500)
+    location: str = Field(default="", max_length=2000)
+    note: str = Field(default="", max_length=500)
+    total: int | None = None
+    send_link: bool = False
+
+    def items(self) -> list[OrderItem]:
+        rows = zip(self.product, self.variant, self.quantity, strict=False)
+        return [OrderItem(product_id=p, variant_id=v, quantity=n) for p, v, n in rows if n]
+
+    def delivery(self) -> Delivery:
+        """Raises `FieldError`."""
+        if self.method is DeliveryMethod.PICK_UP:
+            return PICK_UP
+        if not self.address:
+            raise FieldError("address", _("Enter the delivery address."))
+        location = None
+        if self.location:
+            match = _COORDINATES.search(self.location)
+            if match is None:
+                raise FieldError("location", _("Enter coordinates, such as -6.9175, 107.6191."))
+            with errors_on("location", BadLocation):
+                location = Location(float(match[1]), float(match[2]))
+        return Delivery(method=self.method, address=self.address, location=location)
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    product: ProductRow
+    variant: VariantRow
+    quantity: int
+
+
+@router.get("")
+async def new_order_page(
+    view: CurrentView,
+    conversation: ConversationId | None = None,
+    customer: CustomerId | None = None,
+    search: Search = "",
+) -> Response:
+    """Show the order form, starting from the customer's basket, or first ask for the customer."""
+    container, tenant_id = view.container, view.tenant_id
+    chats = container.desk_for(view.caller.viewer).conversation_queries
+    if conversation is not None:
+        customer = (await chats.get(tenant_id, conversation)).customer_id
+    if customer is None:
+        found = await container.customer_queries.list(tenant_id, limit=_MAX_RESULTS, search=search)
+        return await view.page(
+            "console/orders/choose_customer.html", customers=found.data, search=search
+        )
+    buyer = await container.customer_queries.get(tenant_id, customer)
+    products = await container.catalogue_search.search(tenant_id, search, limit=_MAX_RESULTS)
+    baskets = await container.order_queries.list(
+        tenant_id, customer_id=customer, status=OrderStatus.DRAFT, limit=1
+    )
+    basket = next(iter(baskets.data), None)
+    shipping = (await container.tenants.selling(tenant_id)).shipping
+    form = _starting_form(customer, basket, address=buyer.address, may_pick_up=shipping.pick_up)
+    return await view.page(
+        "console/orders/new.html",
+        customer=buyer,
+        conversation_id=conversation
+        or await container.order_overviews.latest_chat(tenant_id, customer),
+        search=search,
+        products=products,
+        shipping=shipping,
+        form=form,
+        **await _summary(view, form, form.items()),
+    )
+
+
+@router.post("/customer")
+async def add_customer(view: CurrentView, form: Annotated[CustomerForm, Form()]) -> Response:
+    view.require(Scope.CUSTOMERS_WRITE)
+    customers = view.container.desk_for(view.caller.viewer).customers
+    with errors_on("phone", BadPhone):
+        customer = await customers.create(view.tenant_id, name=form.name, phone=form.phone)
+    return done(go_to=f"/console/orders/new?customer={customer.id}")
+
+
+@router.post("/preview")
+async def preview(
+    view: CurrentView,
+    form: Annotated[OrderForm, Form()],
+    add_product: ProductId | None = None,
+    add: VariantId | None = None,
+    remove: VariantId | None = None,
+) -> Response:
+    """Draw the lines and the total again, after a change to the form."""
+    items = {each.variant_id: each for each in form.items() if each.variant_id != remove}
+    if add_product and add:
+        quantity = items[add].quantity + 1 if add in items else 1
+        items[add] = OrderItem(product_id=add_product, variant_id=add, quantity=quantity)
+    summary = await _summary(view, form, list(items.values()))
+    return view.fragment("console/orders/preview.html", **summary)
+
+
+@router.post("")
+async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Response:
+    if not form.items():
+        raise FieldError("", _("Add at least one product."))
+    new = NewOrder(
+        customer_id=form.customer, items=form.items(), delivery=form.delivery(), note=form.note
+    )
+    try:
+        with errors_on("location", LocationNeeded, TooFar):
+            order = await view.container.staff_orders.place(
+                view.tenant_id,
+                new,
+                actor=view.caller.name,
+                order_id=form.order_id,
+                expected_total=form.total,
+            )
+    except OutOfStock as error:
+        message = _("Not enough stock of %(sku)s: %(available)s left.", **error.data)
+        raise FieldError("", message) from error
+    except RecapOutdated:
+        summary = await _summary(view, form, new.items)
+        problem = _("A price or fee has changed. Check the total, then place the order again.")
+        return view.fragment("console/orders/preview.html", **summary | {"problem": problem})
+    return done(await _ask_for_payment(view, form, order), go_to=f"/console/orders/{order.id}")
+
+
+async def _ask_for_payment(view: View, form: OrderForm, order: Order) -> str:
+    """Send the link if that was asked for, and say what happened. The order stands either way."""
+    if form.conversation is None or not form.send_link:
+        return _("The order is placed.")
+    overview = await view.container.order_overviews.get(view.tenant_id, order.id)
+    try:
+        if not overview.payments:  # a repeated request sends nothing
+            await send_payment_link(view, form.conversation, order.id)
+    except DomainError as error:
+        reason = error_message(error)
+        return _("The order is placed, but no link was sent. %(reason)s", reason=reason)
+    return _("The order is placed and the payment link is sent.")
+
+
+def _starting_form(
+    customer_id: CustomerId, basket: Order | None, *, address: str | None, may_pick_up: bool
+) -> OrderForm:
+    lines, delivery = (basket.lines, basket.delivery) if basket else ((), None)
+    default_method = DeliveryMethod.PICK_UP if may_pick_up else DeliveryMethod.SHIPPING
+    point = delivery.location if delivery else None
+    return OrderForm.model_construct(
+        order_id=OrderId(new_id()),
+        customer=customer_id,
+        product=[line.product_id for line in lines],
+        variant=[line.variant_id for line in lines],
+        quantity=[line.quantity for line in lines],
+        method=delivery.method if delivery and may_pick_up else default_method,
+        address=(delivery.address if delivery else "") or address or "",
+        location=f"{point.latitude:.6f}, {point.longitude:.6f}" if point else "",
+        note=basket.note if basket else "",
+    )
+
+
+async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> dict[str, Any]:
+    """Return the lines with their stock, and the priced order or why it cannot be priced."""
+    product_ids = list({each.product_id for each in items})
+    products = await view.container.product_queries.get_many(view.tenant_id, product_ids)
+    variants = {variant.id: (each, variant) for each in products for variant in each.variants}
+    items = [each for each in items if each.variant_id in variants]
+    quote, problem = None, ""
+    if items:
+        # The fee does not depend on the address, which may not be typed yet.
+        addressed = form.model_copy(update={"address": form.address or "-"})
+        new = NewOrder(customer_id=form.customer, items=items, delivery=PICK_UP)
+        try:
+            new = replace(new, delivery=addressed.delivery())
+            quote = await view.container.staff_orders.quote(view.tenant_id, new)
+        except FieldError as error:
+            problem = error.message
+        except DomainError as error:
+            problem = error_message(error)
+    lines = [Line(*variants[each.variant_id], each.quantity) for each in items]
+    return {"lines": lines, "quote": quote, "problem": problem}

@@ -1,0 +1,153 @@
+"""The payments page, refunds, and the actions that a money ticket offers."""
+
+from typing import Annotated, Any, Final, Literal
+
+from fastapi import Form
+from pydantic import Field
+from starlette.responses import HTMLResponse, Response
+
+from commerce_agent.application.ports.payment_gateway import AccountRefused, ProviderRefused
+from commerce_agent.application.queries.page import Page
+from commerce_agent.application.queries.ticket_queries import TicketFilter
+from commerce_agent.application.services.payments.escalations import OPENED_BY, issue_of
+from commerce_agent.domain.entities.payment import BadRefund, Payment
+from commerce_agent.domain.value_objects.ids import PaymentId, TicketId
+from commerce_agent.domain.value_objects.role import Right
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.formatting import money
+from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.translations import _
+from shared.kernel.money import Money
+
+router = console_router("/console/payments", Scope.ORDERS_READ)
+
+_PAGE_SIZE: Final = 25
+
+
+class RefundForm(FormModel):
+    amount: str = Field(max_length=30)
+    reason: str = Field(default="", max_length=200)
+    by_hand: bool = False
+    refunded: int | None = None
+    """The refunded total when the form was drawn, so that a double tap refunds once."""
+
+
+@router.get("")
+async def payments_page(
+    view: CurrentView,
+    tab: Literal["open", "received", "reconciliation"] = "open",
+    cursor: str | None = None,
+) -> Response:
+    container, tenant_id = view.container, view.tenant_id
+    values: dict[str, Any]
+    if tab == "reconciliation":
+        days = await container.payment_queries.reconciliations(
+            tenant_id, limit=_PAGE_SIZE, cursor=cursor
+        )
+        values = {"days": days}
+    elif tab == "received":
+        latest = container.order_overviews.latest_payments
+        values = await _with_orders(view, await latest(tenant_id, limit=_PAGE_SIZE, cursor=cursor))
+    else:
+        unsettled = container.order_overviews.unsettled_payments
+        page = await unsettled(tenant_id, limit=_PAGE_SIZE, cursor=cursor)
+        tickets = await container.desk_for(view.caller.viewer).ticket_queries.list(
+            tenant_id, TicketFilter(unsolved=True, opened_by=OPENED_BY), limit=_PAGE_SIZE
+        )
+        values = await _with_orders(view, page) | {"tickets": tickets}
+    may_refund = view.caller.has_right(Right.REFUND)
+    return await view.page(f"console/payments/{tab}.html", tab=tab, may_refund=may_refund, **values)
+
+
+@router.get("/tickets/{ticket_id:uuid}/actions")
+async def ticket_actions(view: CurrentView, ticket_id: TicketId) -> Response:
+    """Show a money ticket's order and what to do about it. Other tickets get an empty response."""
+    tickets = view.container.desk_for(view.caller.viewer).ticket_queries
+    ticket = await tickets.get(view.tenant_id, ticket_id)
+    if ticket.opened_by != OPENED_BY:
+        return HTMLResponse("")
+    overview = payment = None
+    if ticket.links.order_id is not None:
+        overview = await view.container.order_overviews.get(view.tenant_id, ticket.links.order_id)
+        payment = next((p for p in overview.payments if p.id == ticket.links.payment_id), None)
+    template = "console/payments/ticket_actions.html"
+    values = {
+        "ticket": ticket,
+        "issue": issue_of(ticket),
+        "overview": overview,
+        "payment": payment,
+        "may_refund": view.caller.has_right(Right.REFUND),
+    }
+    return await view.page(template, **values) if view.region else view.fragment(template, **values)
+
+
+@router.get("/{payment_id:uuid}")
+async def payment_page(view: CurrentView, payment_id: PaymentId) -> Response:
+    """Lead to the payment's order, whose page shows it."""
+    payment = await view.container.payment_queries.get(view.tenant_id, payment_id)
+    return Response(status_code=303, headers={"location": f"/console/orders/{payment.order_id}"})
+
+
+@router.get("/{payment_id:uuid}/refund")
+async def refund_dialog(
+    view: CurrentView, payment_id: PaymentId, by_hand: bool = False
+) -> Response:
+    _require_refund(view)
+    payment = await view.container.payment_queries.get(view.tenant_id, payment_id)
+    balance = payment.balance
+    return view.fragment(
+        "console/payments/refund.html",
+        payment=payment,
+        order=await view.container.order_queries.get(view.tenant_id, payment.order_id),
+        amount=payment.refund_due or Money(balance.unapplied or balance.left, balance.currency),
+        by_hand=by_hand,
+    )
+
+
+@router.post("/{payment_id:uuid}/refund")
+async def refund(
+    view: CurrentView, payment_id: PaymentId, form: Annotated[RefundForm, Form()]
+) -> Response:
+    _require_refund(view)
+    balance = (await view.container.payment_queries.get(view.tenant_id, payment_id)).balance
+    amount = parse_money("amount", form.amount, balance.currency)
+    try:
+        payment = await view.container.payments.refund(
+            view.tenant_id,
+            payment_id,
+            amount=amount.amount,
+            reason=form.reason,
+            actor=view.caller.name,
+            by_hand=form.by_hand,
+            expected_refunded=form.refunded,
+        )
+    except BadRefund as error:
+        left = money(Money(balance.left, balance.currency))
+        message = _("Enter more than zero and at most %(amount)s.", amount=left)
+        raise FieldError("amount", message) from error
+    except (ProviderRefused, AccountRefused) as error:
+        message = _("The payment provider cannot refund this. Send the money yourself instead.")
+        raise FieldError("by_hand", message) from error
+    if payment.refund_due is not None:
+        return done(_("The payment provider is processing the refund."))
+    return done(_("%(amount)s is refunded.", amount=money(amount)))
+
+
+@router.post("/{payment_id:uuid}/check")
+async def check(view: CurrentView, payment_id: PaymentId) -> Response:
+    view.require(Scope.ORDERS_WRITE)
+    await view.container.payments.check(view.tenant_id, payment_id)
+    return done(_("Checked with the payment provider."))
+
+
+def _require_refund(view: View) -> None:
+    view.require(Scope.ORDERS_WRITE)
+    view.caller.require_right(Right.REFUND)
+
+
+async def _with_orders(view: View, payments: Page[Payment]) -> dict[str, Any]:
+    order_ids = [each.order_id for each in payments.data]
+    orders = await view.container.order_overviews.get_many(view.tenant_id, order_ids)
+    return {"payments": payments, "orders": orders}

@@ -1,0 +1,21 @@
+"""Template filters that show a ticket in the reader's language, if the platform wrote it."""
+
+from commerce_agent.domain.entities.ticket import Ticket
+from commerce_agent.domain.value_objects.system_text import TEXTS, SystemText
+from gateway.interface.i18n.translations import gettext
+
+
+def ticket_subject(ticket: Ticket) -> str:
+    text = _system_text(ticket)
+    return text.subject(gettext) if text else ticket.subject
+
+
+def ticket_description(ticket: Ticket) -> str:
+    text = _system_text(ticket)
+    return text.description(gettext) if text else ticket.description
+
+
+def _system_text(ticket: Ticket) -> SystemText | None:
+    """A code from a newer release is unknown here, and its stored English text is shown."""
+    text = ticket.system_text
+    return text if text is not None and text.code in TEXTS else None

@@ -1,0 +1,36 @@
+"""Tickets that the platform writes show in the reader's language until somebody rewords them."""
+
+from datetime import UTC, datetime
+
+from commerce_agent.domain.entities.ticket import Ticket, TicketDraft
+from commerce_agent.domain.services.payment_rules import PaymentIssue
+from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.system_text import TEXTS, SystemText
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from gateway.interface.console.ticket_texts import ticket_description, ticket_subject
+from gateway.interface.i18n.translations import use_language
+from shared.kernel.ids import new_id
+from tests.unit.commerce_agent.domain.test_ticket import SLA
+
+AT = datetime(2026, 3, 1, tzinfo=UTC)
+
+
+def test_every_payment_issue_has_a_text():
+    assert set(PaymentIssue) - {PaymentIssue.UNKNOWN_REFERENCE} <= set(TEXTS)
+
+
+def test_a_system_ticket_is_translated_until_it_is_reworded():
+    values = {"number": "KB-1", "received": "Rp5", "total": "Rp9", "detail": ""}
+    draft = TicketDraft.of_system(
+        SystemText("underpaid", values), priority=TicketPriority.HIGH, source_key="k"
+    )
+    ticket = Ticket.open(
+        draft, tenant_id=new_id(), number=1, board_id=new_id(), opened_by="x", sla=SLA, at=AT
+    )
+    assert ticket.subject == "Order KB-1: the customer paid too little"
+
+    with use_language(Language("id")):
+        assert ticket_subject(ticket) == "Pesanan KB-1: pelanggan kurang bayar"
+        assert ticket_description(ticket).endswith("\nDiterima Rp5; total pesanan Rp9.")
+        ticket.edit(actor="Dewi", at=AT, subject="Telepon Sari")
+        assert ticket_subject(ticket) == "Telepon Sari"
