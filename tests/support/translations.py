@@ -32,11 +32,9 @@ ERROR_SOURCES = (
 _OWN_LANGUAGE = {"docs.html", "pay/page.html"}
 """The API reference is English; the payment page has its texts in the customer's language."""
 _NOT_YET = (
-    "landing.html",
     "simulator/",
     "console/base.html",
     "console/inbox.html",
-    "console/tickets.html",
     "console/parts/",
 )
 _PRODUCT_NAMES = re.compile(r"AI Platform|WhatsApp|WAHA|Midtrans|Xendit|QRIS|Excel|CSV|SKU|AI|API")
@@ -123,9 +121,17 @@ def wrong_placeholders():
         f"{name}: {translation!r} does not have the placeholders of {text!r}"
         for (context, text), by_file in translations().items()
         for name, translation in by_file.items()
-        if not (context or "").startswith("error ")
-        and set(_PLACEHOLDER.findall(text)) != set(_PLACEHOLDER.findall(translation))
+        if not _fits(context or "", text, translation)
     ]
+
+
+def _fits(context, text, translation):
+    if not context.startswith("error "):
+        return set(_PLACEHOLDER.findall(text)) == set(_PLACEHOLDER.findall(translation))
+    try:
+        return bool(translation.format(*range(text.count("{}"))))
+    except (IndexError, KeyError, ValueError):
+        return False
 
 
 def unmarked_texts():

@@ -87,7 +87,7 @@ async def test_pages_probes_and_webhooks_take_any_parameter(
     http: httpx2.AsyncClient, shop: Shop
 ) -> None:
     """Browsers, links in mails, load balancers and providers add their own."""
-    for path in ("/", "/health", "/ready", "/metrics", "/console/login", "/static/site.css"):
+    for path in ("/", "/health", "/ready", "/metrics", "/console/login", "/static/docs.css"):
         plain, more = await http.get(path), await http.get(f"{path}?utm_source=x&_=1")
         assert (more.status_code, more.is_success) == (plain.status_code, True), path
     event = b'{"event": "message"}'

@@ -33,6 +33,7 @@ PUBLIC_ROUTES = {
     "GET /health",
     "GET /health/proof",
     "GET /ready",
+    "GET /status",
     "GET /media/{path:path}",
     "GET /pay/{code}",
     "POST /pay/{code}",

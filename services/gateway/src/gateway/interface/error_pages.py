@@ -64,7 +64,9 @@ def _translated(problem: Problem, error: Exception, *, is_page: bool) -> Problem
     if isinstance(error, FieldError):
         return problem
     if isinstance(error, DomainError):
-        return replace(problem, detail=error_message(error))
+        detail, name = error_message(error), error.data.get("field")
+        named = [{"pointer": f"#/{name}", "detail": detail}] if name else []
+        return replace(problem, detail=detail, errors=named)
     if not isinstance(error, RequestValidationError):
         return replace(
             problem, detail=_(_BY_STATUS.get(problem.status, N_("The request is not valid.")))

@@ -14,6 +14,7 @@ from starlette.types import Scope
 from gateway.interface.console.formatting import FILTERS
 from gateway.interface.console.ticket_texts import ticket_description, ticket_subject
 from gateway.interface.i18n import translations
+from shared.kernel.ids import new_id
 
 _HERE = Path(__file__).parent
 
@@ -55,6 +56,7 @@ _templates.install_gettext_callables(  # type: ignore[attr-defined]
 _templates.globals |= {
     "language": translations.current_language.get,
     "script_messages": lambda: translations.messages_in(translations.SCRIPT_CONTEXT),
+    "new_id": new_id,
     "capture_region": _capture_region,
 }
 _templates.globals["ui"] = _templates.get_template("console/ui.html").module

@@ -1,5 +1,6 @@
 """Read models of customers for the console and the REST API."""
 
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
@@ -36,6 +37,12 @@ class CustomerQueries(Protocol):
 
     async def get(self, tenant_id: TenantId, customer_id: CustomerId) -> CustomerRow:
         """Raises `CustomerNotFound`."""
+        ...
+
+    async def names(
+        self, tenant_id: TenantId, customer_ids: Collection[CustomerId]
+    ) -> Mapping[CustomerId, str]:
+        """Return the name, or else the number, of each of these customers that has one."""
         ...
 
     async def list(

@@ -132,6 +132,10 @@ class JobService:
         await self._cache_client.publish(status)
         return status
 
+    async def get_prompt(self, job_id: JobId) -> str:
+        """Raises `JobNotFound`."""
+        return (await self._job_repository.get(job_id)).prompt.content
+
     async def list_attempts(
         self, job_id: JobId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[JobAttempt]:

@@ -21,6 +21,7 @@ from commerce_agent.application.queries.conversation_queries import (
 )
 from commerce_agent.domain.services.text.money_format import format_money, in_major_units
 from commerce_agent.domain.value_objects.conversation_state import Owner
+from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import _, current_language
 from shared.kernel.money import Money
 
@@ -130,7 +131,22 @@ def size(count: int) -> str:
 @pass_context
 def ago(context: Context, since: datetime) -> str:
     """Format the elapsed time in a single unit. The page's script keeps it up to date."""
-    minutes = int((context["now"] - since).total_seconds() // 60)
+    return _duration(context["now"] - since)
+
+
+@pass_context
+def time_left(context: Context, until: datetime) -> str:
+    """Format the remaining time in a single unit. The page's script keeps it up to date."""
+    return _duration(until - context["now"])
+
+
+def error_text(detail: str, code: str | None) -> str:
+    """Translate an error that was stored as its code and English text."""
+    return message_for_code(code or "", detail)
+
+
+def _duration(length: timedelta) -> str:
+    minutes = int(length.total_seconds() // 60)
     if minutes < 60:
         return _("%(count)s min", count=max(minutes, 0))
     if minutes < 60 * 24:
@@ -224,6 +240,8 @@ FILTERS: Final = {
     "money_input": money_input,
     "money_in": money_in,
     "ago": ago,
+    "time_left": time_left,
+    "error_text": error_text,
     "waiting": waiting,
     "describe_activity": describe_activity,
     "attachment_details": attachment_details,

@@ -2,9 +2,8 @@
 
 from typing import Annotated, Final
 from uuid import UUID
-from zoneinfo import ZoneInfo
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Depends, Query, Request, Response
 
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.domain.entities.ticket import (
@@ -17,19 +16,21 @@ from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 from gateway.crm.dependencies import ChannelList, Staff, TenantList, TicketList, Tickets
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.console import forms
 from gateway.interface.console.access import ConsoleSession, CurrentSession
 from gateway.interface.console.inbox import CurrentInboxView
 from gateway.interface.console.login import HOME, read_form
-from gateway.interface.pages import page
-from shared.kernel.clock import utc_now
+from gateway.interface.console.ticketing.context import ticket_context
+from gateway.interface.console.view import View, get_view
 from shared.kernel.ids import ConversationId
 
 router = APIRouter(include_in_schema=False)
 
 _MAX_SUBJECT_LENGTH: Final = 80
 """A ticket created from a message takes this many characters of it as its subject."""
-_PAGE_SIZE: Final = 100
+_PAGE_SIZE: Final = 50
 LIST: Final = "/console/tickets"
+_VIEW: Final = Depends(get_view)
 
 
 class TicketListView:
@@ -43,31 +44,27 @@ class TicketListView:
         tenants: TenantList,
         staff: Staff,
         done: bool = False,
+        view: View = _VIEW,
+        text: Annotated[str, Query(max_length=100)] = "",
+        mine: bool = False,
+        cursor: Annotated[str | None, Query(max_length=500)] = None,
     ) -> None:
         desk.require(Scope.TICKETS_READ)
-        self.desk, self._done = desk, done
-        self._tickets, self._channels = tickets, channels
-        self._tenants, self._staff = tenants, staff
+        self.desk, self._view, self._tickets, self._cursor = desk, view, tickets, cursor
+        assignee = desk.session.user_id if mine else None
+        self._filter = TicketFilter(unsolved=not done, text=text.strip(), assignee=assignee)
 
     async def page(self) -> Response:
         """Render the unsolved tickets, or with ``done`` the solved ones, newest first."""
-        tenant_id = self.desk.tenant_id
-        shop = await self._tenants.get(tenant_id)
-        filters = TicketFilter(unsolved=not self._done)
-        tickets = await self._tickets.list(tenant_id, filters, limit=_PAGE_SIZE)
-        return page(
-            "console/tickets.html",
-            zone=ZoneInfo(shop.timezone),
-            now=utc_now(),
-            session=self.desk.session,
-            form_token=self.desk.form_token,
-            shop=shop,
-            channels=(await self._channels.list(tenant_id)).data,
-            to_do=await self._tickets.to_do(tenant_id),
-            tickets=tickets.data,
-            names={member.id: member.name for member in await self._staff.list(tenant_id)},
-            done=self._done,
-            here=LIST + ("?done=true" if self._done else ""),
+        tickets = await self._tickets.list(
+            self.desk.tenant_id, self._filter, limit=_PAGE_SIZE, cursor=self._cursor
+        )
+        return await self._view.page(
+            "console/tickets/list.html",
+            tickets=tickets,
+            filters=self._filter,
+            done=not self._filter.unsolved,
+            **await ticket_context(self._view, tickets.data),
         )
 
 
@@ -84,9 +81,9 @@ async def ticket_list_page(read: CurrentTicketListView) -> Response:
 async def move_ticket_from_list(
     request: Request, ticket_id: TicketId, read: CurrentTicketListView, tickets: Tickets
 ) -> Response:
-    """Change a ticket's status and render the list."""
+    """Change a ticket's status."""
     await _move(request, ticket_id, read.desk, tickets)
-    return await read.page()
+    return forms.done()
 
 
 @router.post(HOME + "/{conversation_id}/messages/{message_id}/ticket")

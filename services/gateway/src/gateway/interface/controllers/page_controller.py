@@ -1,9 +1,9 @@
-"""Routes for the landing page, the API reference and the favicon."""
+"""Routes for the landing page, the status page, the API reference and the favicon."""
 
 from fastapi import APIRouter, Request
 from starlette.responses import FileResponse, HTMLResponse, Response
 
-from gateway.crm.dependencies import get_container
+from gateway.crm.dependencies import Readiness, get_container
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import STATIC, page
 
@@ -30,3 +30,9 @@ async def favicon() -> Response:
         media_type="image/svg+xml",
         headers={"cache-control": "max-age=86400"},
     )
+
+
+@router.get("/status", dependencies=PUBLIC)
+async def status_page(readiness: Readiness) -> HTMLResponse:
+    """Render what ``/ready`` reports, for people."""
+    return page("status.html", checks=await readiness.checks())

@@ -54,7 +54,7 @@ def message_for_code(code: str, detail: str, *, general: str = "") -> str:
         if match := re.fullmatch(pattern, detail[:1000], re.DOTALL):
             return translations[source].format(*match.groups())
     # the cause matters more than its language
-    summary = translations.get(general)
+    summary = translations.get(general) or next(iter(translations.values()), None)
     return f"{summary} ({detail})" if summary else _sentence(detail)
 
 

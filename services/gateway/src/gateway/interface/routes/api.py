@@ -11,6 +11,7 @@ from gateway.interface.console import (
     shell,
     tickets,
 )
+from gateway.interface.console import jobs as console_jobs
 from gateway.interface.console import participants as people
 from gateway.interface.console import stream as console_stream
 from gateway.interface.console.orders import routers as order_routers
@@ -24,6 +25,7 @@ from gateway.interface.console.settings import (
     webhooks,
 )
 from gateway.interface.console.setup.routers import SETUP_ROUTERS
+from gateway.interface.console.ticketing import boards, templates, ticket
 from gateway.interface.controllers import (
     agent_config_controller,
     health_controller,
@@ -85,6 +87,10 @@ def include_routes(app: FastAPI) -> None:
         people.router,
         tickets.router,
         *order_routers,
+        boards.router,
+        templates.router,
+        ticket.router,
+        console_jobs.router,
         api.router,
         events.router,
         page.router,

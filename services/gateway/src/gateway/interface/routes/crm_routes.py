@@ -3,6 +3,7 @@
 from gateway.interface.controllers.crm import (
     alert_controller,
     api_key_controller,
+    breaker_controller,
     channel_controller,
     conversation_controller,
     customer_controller,
@@ -57,6 +58,7 @@ CRM_ROUTERS = tuple(
         alert_controller,
         api_key_controller,
         dead_letter_controller,
+        breaker_controller,
         webhook_endpoint_controller,
     )
 )

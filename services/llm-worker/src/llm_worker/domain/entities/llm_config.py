@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from decimal import Decimal
 from fnmatch import fnmatchcase
+from hashlib import sha256
 from urllib.parse import urlsplit
 
 from llm_worker.domain.value_objects.api_key import ApiKey
@@ -119,6 +120,17 @@ class LLMConfig:
         if address is None:
             raise InvalidLLMConfig(f"{self.provider} needs a base_url")
         return address.rstrip("/")
+
+    @property
+    def account_prefix(self) -> str:
+        """A short hash of the address and the key's source, with which breaker names begin.
+
+        It needs no environment, so the gateway can tell which breakers belong to a model.
+        """
+        if not self.provider.is_remote:
+            return ""
+        key = self.api_key.get_secret_value() if self.api_key else f"${self.api_key_env}"
+        return sha256(f"{self.address}\n{key}".encode()).hexdigest()[:8]
 
     @property
     def needs_key(self) -> bool:

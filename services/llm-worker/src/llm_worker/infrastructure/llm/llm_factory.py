@@ -179,7 +179,7 @@ class LLMFactory:
         """
         if not config.provider.is_remote:
             return ""
-        return sha256(f"{config.address}\n{self._key(config)}".encode()).hexdigest()[:12]
+        return config.account_prefix + sha256(self._key(config).encode()).hexdigest()[:4]
 
     async def aclose(self) -> None:
         """Close the connections of the running event loop."""

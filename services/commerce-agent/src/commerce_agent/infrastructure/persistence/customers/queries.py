@@ -1,7 +1,7 @@
 """SQL read queries for customers."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
@@ -39,6 +39,14 @@ class SqlCustomerQueries:
         if not found:
             raise CustomerNotFound
         return found[0]
+
+    async def names(
+        self, tenant_id: TenantId, customer_ids: Collection[CustomerId]
+    ) -> Mapping[CustomerId, str]:
+        if not customer_ids:
+            return {}
+        rows = await self._select(tenant_id, customers.c.id.in_(customer_ids))
+        return {row.id: name for row in rows if (name := row.name or row.phone)}
 
     async def list(
         self,

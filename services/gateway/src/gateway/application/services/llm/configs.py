@@ -1,7 +1,7 @@
 """Management and testing of a tenant's LLM configurations."""
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
@@ -14,6 +14,7 @@ from gateway.application.ports.llm_work import (
     LLMSettingsUnitOfWorkFactory,
     LLMUnitOfWorkFactory,
 )
+from gateway.application.services.llm.breakers import ModelBreaker, breakers_of
 from gateway.application.services.llm.pagination import newest_first_key, paginate_by_key
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_config import LLMConfig
@@ -66,6 +67,12 @@ class LLMConfigs:
         async with self.open(tenant_id) as work:
             found = await work.models.list(inactive=inactive)
         return paginate_by_key(found, lambda config: config.name, limit=limit, cursor=cursor)
+
+    async def breakers(self, tenant_id: TenantId) -> Sequence[ModelBreaker]:
+        """Return the circuit breaker state of each active model."""
+        async with self.open(tenant_id) as work:
+            configs = await work.models.list(inactive=False)
+        return await breakers_of(self.cache, configs)
 
     async def get(self, tenant_id: TenantId | None, name: str) -> LLMConfig:
         """Return the active configuration of this name."""

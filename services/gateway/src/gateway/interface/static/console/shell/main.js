@@ -13,10 +13,12 @@ if (document.getElementById("status")) {
   startAttention();
 }
 
-// <time data-since datetime="…"> shows the time since then, as the filter `ago` does.
+// <time data-since datetime="…"> shows the time since then and data-until the time left, as the
+// filters `ago` and `time_left` do.
 setInterval(() => {
-  for (const time of document.querySelectorAll("[data-since]")) {
-    const minutes = Math.max(0, Math.floor((Date.now() - new Date(time.dateTime)) / MINUTE));
+  for (const time of document.querySelectorAll("[data-since], [data-until]")) {
+    const elapsed = Date.now() - new Date(time.dateTime);
+    const minutes = Math.max(0, Math.floor(("until" in time.dataset ? -elapsed : elapsed) / MINUTE));
     const hours = Math.floor(minutes / 60);
     if (minutes < 60) time.textContent = t("%(count)s min", { count: minutes });
     else if (hours < 24) time.textContent = t("%(count)s h", { count: hours });

@@ -1,0 +1,30 @@
+"""What every ticket page needs beside its tickets."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from commerce_agent.domain.entities.ticket import Ticket
+from gateway.interface.console.view import View
+from gateway.interface.i18n.translations import _, pgettext
+
+
+def board_label(name: str) -> str:
+    """Translate the name of a board or column, unless the shop has chosen it."""
+    return {
+        "Tickets": _("Tickets"),
+        "Open": pgettext("ticket", "Open"),
+        "In progress": pgettext("ticket", "In progress"),
+        "Waiting": pgettext("ticket", "Waiting"),
+        "Done": pgettext("ticket", "Done"),
+    }.get(name, name)
+
+
+async def ticket_context(view: View, tickets: Iterable[Ticket]) -> dict[str, Any]:
+    """Load the names of the members and of these tickets' customers."""
+    members = await view.container.staff.list(view.tenant_id)
+    customer_ids = {each.links.customer_id for each in tickets if each.links.customer_id}
+    return {
+        "members": {member.id: member for member in members},
+        "customer_names": await view.container.customer_queries.names(view.tenant_id, customer_ids),
+        "board_label": board_label,
+    }

@@ -1,0 +1,31 @@
+"""Route for the circuit breakers of a tenant's models."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends
+from pydantic import Field
+
+from gateway.crm.dependencies import Models, PathTenant
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import PageOf, ResponseBody
+from shared.kernel.ids import TenantId
+
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["models"], route_class=ApiRoute)
+
+
+class BreakerResponse(ResponseBody):
+    config_name: str
+    model: str
+    state: str = Field(description="`closed` (working), `open` (paused), `half_open` or `unused`.")
+    cause: str | None = Field(description="The code of the error that opened the breaker.")
+    retry_in_seconds: float | None
+
+
+@router.get("/breakers")
+async def list_breakers(
+    tenant: Annotated[TenantId, Depends(PathTenant(Scope.MODELS_READ))], models: Models
+) -> PageOf[BreakerResponse]:
+    """List the circuit breaker state of each model that the shop can use."""
+    data = [BreakerResponse.model_validate(each) for each in await models.breakers(tenant)]
+    return PageOf(data=data, next_cursor=None)
