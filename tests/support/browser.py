@@ -41,9 +41,9 @@ async def open_browser() -> AsyncIterator[Browser]:
 async def looking(
     browser: Browser, url: str, **context: Any
 ) -> AsyncIterator[tuple[Page, list[str]]]:
-    """A page and everything that went wrong on it. Staff read English, customers Indonesian."""
+    """A page and everything that went wrong on it. It is in English unless `locale` says otherwise."""
     troubles: list[str] = []
-    context.setdefault("locale", "en-GB" if "/console" in url else "id-ID")
+    context.setdefault("locale", "en-GB")
     surroundings = await browser.new_context(timezone_id="Asia/Jakarta", **context)
     page = await surroundings.new_page()
     page.on("console", lambda said: troubles.append(f"{said.type}: {said.text}"))

@@ -32,7 +32,6 @@ ERROR_SOURCES = (
 _OWN_LANGUAGE = {"docs.html", "pay/page.html"}
 """The API reference is English; the payment page has its texts in the customer's language."""
 _NOT_YET = (
-    "simulator/",
     "console/base.html",
     "console/inbox.html",
     "console/parts/",

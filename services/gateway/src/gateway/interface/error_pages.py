@@ -32,7 +32,7 @@ def install(app: FastAPI) -> None:
     async def handle(request: Request, error: Exception) -> Response:
         problem = _problem(request, error)
         is_page = _wants_page(request)
-        if not is_page and not request.url.path.startswith("/console/"):
+        if not is_page and not request.url.path.startswith(("/console/", "/simulator/")):
             return errors.response(problem, request.scope)
         # an unexpected error has already left the middleware that sets the language
         with use_language(request.scope["state"].get("language") or language_of(request)):

@@ -1,10 +1,12 @@
 // The simulator's JSON API. A key is needed only where the server says so; it lives in this tab.
 
+import { t } from "../console/shell/i18n.js";
+
 const KEY = "simulator-key";
 
 export class Refused extends Error {
   constructor(status, problem) {
-    super(problem.detail || problem.title || "The server refused.");
+    super(problem.detail || problem.title || t("The server refused."));
     this.status = status;
     this.code = problem.code;
   }
@@ -82,7 +84,7 @@ export class Api {
     try {
       answer = await fetch(path, options);
     } catch {
-      throw new Refused(0, { detail: "The server does not answer." });
+      throw new Refused(0, { detail: t("The server does not answer.") });
     }
     const read = await answer.json().catch(() => ({}));
     if (!answer.ok) throw new Refused(answer.status, read);

@@ -1,5 +1,6 @@
 // The open chat: bubbles, ticks, typing. It shows what the server says and keeps no truth itself.
 
+import { t } from "../console/shell/i18n.js";
 import { formatted, isOnlyEmoji } from "./format.js";
 import { icon, ticks } from "./icons.js";
 
@@ -66,7 +67,7 @@ export class ChatView {
     clearTimeout(this.typingEnds);
     const stay = this.isAtEnd();
     $("typing").hidden = !on;
-    $("presence").textContent = on ? "typing…" : "online";
+    $("presence").textContent = on ? t("typing…") : "online";
     $("presence").classList.toggle("busy", on);
     if (on) this.typingEnds = setTimeout(() => this.setTyping(false), TYPING_ENDS);
     if (on && stay) this.toEnd();
@@ -82,11 +83,11 @@ export class ChatView {
 
   #add(message) {
     const at = new Date(message.created_at);
-    const day = at.toLocaleDateString("en-GB", { day: "numeric", month: "long", year: "numeric" });
+    const day = at.toLocaleDateString(document.documentElement.lang === "id" ? "id" : "en-GB", { day: "numeric", month: "long", year: "numeric" });
     if (day !== this.lastDay) {
       this.lastDay = day;
-      const today = new Date().toLocaleDateString("en-GB", { day: "numeric", month: "long", year: "numeric" });
-      this.list.append(tag("li", "day", day === today ? "Today" : day));
+      const today = new Date().toLocaleDateString(document.documentElement.lang === "id" ? "id" : "en-GB", { day: "numeric", month: "long", year: "numeric" });
+      this.list.append(tag("li", "day", day === today ? t("Today") : day));
     }
     const row = this.#row(message, at);
     this.rows.set(message.native_id, row);
@@ -135,7 +136,7 @@ export class ChatView {
 
   #picture(message) {
     const image = tag("img", "picture");
-    image.alt = "Photo";
+    image.alt = t("Photo");
     const follow = this.isAtEnd();
     image.addEventListener("load", () => { if (follow) this.toEnd(); });
     this.api.picture(message.content.url).then((url) => { image.src = url; });
@@ -144,7 +145,7 @@ export class ChatView {
 
   #file({ content }) {
     const player = { voice: "audio", video: "video" }[content.type];
-    const shown = tag(player || "a", player ? "player" : "document", player ? "" : content.filename || "File");
+    const shown = tag(player || "a", player ? "player" : "document", player ? "" : content.filename || t("File"));
     if (player) shown.controls = true;
     else shown.download = content.filename || "";
     this.api.picture(content.url).then((url) => { shown[player ? "src" : "href"] = url; });
@@ -159,7 +160,7 @@ function place(content) {
   link.rel = "noopener noreferrer";
   const map = tag("span", "map");
   map.append(icon("pin"));
-  link.append(map, tag("strong", "", content.name || "Location"));
+  link.append(map, tag("strong", "", content.name || t("Location")));
   const where = content.address || `${Number(content.latitude).toFixed(5)}, ${Number(content.longitude).toFixed(5)}`;
   link.append(tag("small", "", where));
   return link;

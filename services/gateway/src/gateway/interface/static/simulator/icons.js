@@ -1,5 +1,7 @@
 // The few signs a phone needs, drawn here so that nothing is loaded.
 
+import { t } from "../console/shell/i18n.js";
+
 const NS = "http://www.w3.org/2000/svg";
 
 const STROKED = {
@@ -35,7 +37,7 @@ export function ticks(status) {
   svg.append(element("path", { d: twice ? "M1 6.5l3.3 3.3L11 2.8" : "M4 6.5l3.3 3.3L14 2.8" }));
   if (twice) svg.append(element("path", { d: "M7.6 9.2l.6.6L15.4 2.8" }));
   const said = element("title", {});
-  said.textContent = { sent: "Sent", stored: "Delivered", seen: "Read" }[status] || status;
+  said.textContent = { sent: t("Sent"), stored: t("Delivered"), seen: t("Read") }[status] || status;
   svg.append(said);
   return svg;
 }

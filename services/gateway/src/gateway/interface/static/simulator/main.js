@@ -1,5 +1,6 @@
 // The simulator: one phone, many customers, one shop.
 
+import { t } from "../console/shell/i18n.js";
 import { Api } from "./api.js";
 import { ChatView } from "./chat.js";
 import { askCustomer, askKey, askLocation } from "./dialogs.js";
@@ -17,9 +18,9 @@ const SUGGESTIONS_FOR_ANY_SHOP = {
   en: ["hi, what do you sell?", "when are you open?", "how much is delivery?", "I want to talk to a person"],
 };
 const OWNERS = {
-  ai: { text: "AI", icon: "spark", who: "The AI answers. A person can take over at any time." },
-  person: { text: "Staff", icon: "person", who: "A person has this conversation. The AI is silent until it is given back." },
-  paused: { text: "Paused", icon: "pause", who: "Somebody typed on the shop's phone. The AI waits." },
+  ai: { text: "AI", icon: "spark", who: t("The AI answers. A person can take over at any time.") },
+  person: { text: t("Staff"), icon: "person", who: t("A person has this conversation. The AI is silent until it is given back.") },
+  paused: { text: t("Paused"), icon: "pause", who: t("Somebody typed on the shop's phone. The AI waits.") },
 };
 const LOOK_AGAIN = [400, 1200];
 const PEOPLE_EVERY = 10000;
@@ -44,7 +45,7 @@ async function start() {
   const info = await withKey(() => api.info());
   const wanted = document.body.dataset.tenant;
   shop = info.tenants.find((each) => each.slug === wanted || each.tenant_id === wanted) || info.tenants[0];
-  if (!shop) throw new Error("No shop has a simulated number.");
+  if (!shop) throw new Error(t("No shop has a simulated number."));
   api.tenant = shop.slug;
   showShop(info.tenants);
   let customers = (await api.customers()).data;
@@ -167,13 +168,13 @@ function showShop(shops) {
   $("shop-name").textContent = shop.name;
   $("shop-avatar").textContent = initials(shop.name);
   $("shop-avatar").classList.add(tone(shop.name));
-  $("model").textContent = shop.label;
+  $("model").textContent = shop.offline ? t("offline demo model") : shop.label;
   $("model").classList.toggle("offline", shop.offline);
   $("notice").textContent = shop.offline
-    ? "🤖 Offline demo model. It knows the catalogue, and simple questions."
-    : `🤖 Answers are written by ${shop.model}.`;
+    ? `🤖 ${t("Offline demo model. It knows the catalogue, and simple questions.")}`
+    : "🤖 " + t("Answers are written by %(model)s.", { model: shop.model });
   $("notice").hidden = false;
-  document.title = `${shop.name} · WhatsApp simulator`;
+  document.title = `${shop.name} · ${t("WhatsApp simulator")}`;
   $("shop-pick").hidden = shops.length < 2;
   $("shop-select").replaceChildren(...shops.map((each) => new Option(each.name, each.slug, false, each === shop)));
   $("shop-select").addEventListener("change", (event) => {

@@ -1,12 +1,14 @@
 // A picked picture as base64 of at most two megabytes; a larger one is drawn smaller.
 
+import { t } from "../console/shell/i18n.js";
+
 const LARGEST = 2_000_000;
 const LONGEST_SIDE = 1600;
 const AS_IS = new Set(["image/jpeg", "image/png", "image/webp", "image/gif"]);
 
 export async function encoded(file) {
   const blob = file.size <= LARGEST && AS_IS.has(file.type) ? file : await smaller(file);
-  if (blob.size > LARGEST) throw new Error("This picture is larger than 2 MB.");
+  if (blob.size > LARGEST) throw new Error(t("This picture is larger than 2 MB."));
   return base64(blob);
 }
 
@@ -15,7 +17,7 @@ async function smaller(file) {
   try {
     picture = await createImageBitmap(file);
   } catch {
-    throw new Error("This is not a picture that can be sent.");
+    throw new Error(t("This is not a picture that can be sent."));
   }
   const scale = Math.min(1, LONGEST_SIDE / Math.max(picture.width, picture.height));
   const canvas = document.createElement("canvas");
@@ -29,7 +31,7 @@ export function base64(blob) {
   return new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.addEventListener("load", () => resolve(String(reader.result).split(",")[1]));
-    reader.addEventListener("error", () => reject(new Error("The file could not be read.")));
+    reader.addEventListener("error", () => reject(new Error(t("The file could not be read."))));
     reader.readAsDataURL(blob);
   });
 }
