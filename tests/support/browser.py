@@ -41,7 +41,7 @@ async def open_browser() -> AsyncIterator[Browser]:
 async def looking(
     browser: Browser, url: str, **context: Any
 ) -> AsyncIterator[tuple[Page, list[str]]]:
-    """A page and everything that went wrong on it. It is in English unless `locale` says otherwise."""
+    """A page and everything that went wrong on it. `locale` defaults to English."""
     troubles: list[str] = []
     context.setdefault("locale", "en-GB")
     surroundings = await browser.new_context(timezone_id="Asia/Jakarta", **context)
