@@ -106,7 +106,7 @@ async def _dispatch(tx: Transaction, down: set[UUID]) -> None:
     alerted: set[tuple[str, UUID, UUID]] = set()
     for event in events:
         kind = _KINDS.get(event.name)
-        subject = kind and _subject(kind, event, down)
+        subject = _subject(kind, event, down) if kind else None
         if kind is None or subject is None or not event.is_recent:
             continue
         for member in _audience(kind, event, members):

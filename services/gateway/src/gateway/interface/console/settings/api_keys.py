@@ -40,7 +40,8 @@ async def new_key_dialog(view: CurrentView) -> Response:
 
 @router.post("")
 async def create_key(view: CurrentView, form: Annotated[KeyForm, Form()]) -> Response:
-    scopes = {"read": _READ_SCOPES, "all": [Scope.ALL], "custom": form.scopes}[form.access]
+    presets: dict[str, list[str]] = {"read": list(_READ_SCOPES), "all": [Scope.ALL]}
+    scopes = presets.get(form.access, form.scopes)
     if not scopes:
         raise FieldError("scopes", _("Choose at least one."))
     expires_at = utc_now() + timedelta(days=form.days) if form.days else None
