@@ -79,8 +79,7 @@ async def test_a_wrong_password_is_told_and_signing_out_ends_the_session(
         await page.get_by_text("Wrong e-mail or password.").wait_for()
         assert await page.get_by_label("E-mail").input_value() == email
         await sign_in(page, email)
-        await page.get_by_text("No conversations here yet.").wait_for()
-        assert await page.locator(".badge").inner_text() == "offline demo model"
+        await page.get_by_text("No open chats").wait_for()
         (cookie,) = await page.context.cookies()
         assert (cookie["httpOnly"], cookie["sameSite"]) == (True, "Lax")
         await page.get_by_role("button", name="Sign out").click()
@@ -99,7 +98,7 @@ async def test_staff_read_why_the_ai_answered_then_answer_and_give_back(
     email = await stack.hire(shop.id, name="Sari")
     async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
         await sign_in(page, email)
-        await page.get_by_text("No conversations here yet.").wait_for()
+        await page.get_by_text("No open chats").wait_for()
         await shop.receives(shop.hooks.message("kopi susu berapa kak?"))
         await page.locator(".person", has_text="Budi").click(timeout=PATIENCE)
         thread = page.get_by_role("log", name="Messages")
@@ -110,18 +109,19 @@ async def test_staff_read_why_the_ai_answered_then_answer_and_give_back(
 
         await reply.get_by_role("button", name="Why this reply?").click()
         why = page.get_by_role("complementary", name="Why this reply?")
-        await why.get_by_text("search_products", exact=True).wait_for()
+        await why.get_by_text("Searched the catalogue").wait_for()
+        await why.get_by_text("Technical details").click()
         said = await why.inner_text()
         for part in ("fake-model", "search_products", '"query": "kopi susu"', "Rp18.000"):
             assert part in said
         assert HOSTILE.split(" ")[0] in said
         assert await why.locator("img, script").count() == 0
-        await why.get_by_role("button", name="Back to the customer").click()
+        await why.get_by_role("button", name="Close").click()
         await page.get_by_role("complementary", name="Customer").wait_for()
 
         owner = page.locator("#talk-head .owner")
         assert await owner.inner_text() == "AI"
-        field = page.get_by_label("Answer as staff")
+        field = page.get_by_label("Write a message")
         await field.fill("Halo kak,")
         await field.press("Shift+Enter")
         await field.press_sequentially("saya Sari.")
@@ -172,7 +172,7 @@ async def test_what_customers_write_runs_nothing_and_a_hand_over_says_why(
         assert box is not None
         assert box["y"] + box["height"] <= PHONE["height"]
         assert await person.is_hidden()
-        await page.get_by_label("Back to the conversations").click()
+        await page.get_by_label("Back to the chats").click()
         await person.wait_for()
         assert "hacked" not in await page.title()
         assert troubles == []
@@ -191,7 +191,7 @@ async def test_a_customer_and_two_of_staff_see_each_other_as_it_happens(
     ):
         for page, email in ((desk, sari), (beside, tono)):
             await sign_in(page, email)
-            await page.get_by_text("No conversations here yet.").wait_for()
+            await page.get_by_text("No open chats").wait_for()
         on_phone = phone.get_by_role("log", name="Messages")
         await _say(phone, "halo, ada kopi apa?")
         for page in (desk, beside):
@@ -199,8 +199,8 @@ async def test_a_customer_and_two_of_staff_see_each_other_as_it_happens(
             await page.locator(".row.by-ai", has_text="Kopi Susu").wait_for(timeout=PATIENCE)
         await on_phone.get_by_text("Kopi Susu").first.wait_for(timeout=PATIENCE)
         await desk.get_by_text("Tono is here").wait_for(timeout=PATIENCE)
-        await beside.get_by_label("Answer as staff").press_sequentially("Sebentar")
-        await desk.get_by_text("Tono is writing…").wait_for(timeout=PATIENCE)
+        await beside.get_by_label("Write a message").press_sequentially("Sebentar")
+        await desk.get_by_text("Tono is typing…").wait_for(timeout=PATIENCE)
 
         await desk.keyboard.press("t")
         await beside.locator("#talk-head .by-person").wait_for()
@@ -226,7 +226,7 @@ async def test_a_customer_and_two_of_staff_see_each_other_as_it_happens(
         await desk.keyboard.press("e")
         await beside.locator("#talk-head .is-resolved").wait_for()
         assert await on_phone.get_by_text("pelanggan lama").count() == 0
-        assert await desk.get_by_label("Answer as staff").input_value() == ""
+        assert await desk.get_by_label("Write a message").input_value() == ""
         assert [*phone_troubles, *troubles, *troubles_beside] == []
 
 
@@ -255,8 +255,8 @@ async def test_files_go_both_ways(stack: Stack, browser: Browser) -> None:
         await desk.locator("#picked").set_input_files(
             [a_file("menu.pdf", PDF), a_file("kopi.png", PICTURE)]
         )
-        await desk.get_by_label("Leave out menu.pdf").wait_for()
-        await desk.get_by_label("Answer as staff").fill("Ini menunya")
+        await desk.get_by_label("Remove menu.pdf").wait_for()
+        await desk.get_by_label("Write a message").fill("Ini menunya")
         await desk.keyboard.press("Enter")
         on_phone = phone.get_by_role("log", name="Messages")
         await on_phone.get_by_text("Ini menunya").wait_for(timeout=PATIENCE)
@@ -288,18 +288,18 @@ async def test_nothing_that_anybody_writes_is_ever_run(
         said = page.locator(".row.in .text")
         await said.nth(len(CORPUS) - 1).wait_for(timeout=PATIENCE)
         assert await said.first.inner_text() == HOSTILE
-        await page.get_by_label("Answer as staff").fill("/")
-        await page.locator("#quick button").first.wait_for()
-        for shown in (".row.note", ".event", ".label", ".order-line", "#quick li"):
+        await page.get_by_label("Write a message").fill("/")
+        await page.locator("#suggestions [role=option]").first.wait_for()
+        for shown in (".row.note", ".event", ".chip", ".ticket", "[role=option]"):
             assert await page.locator(shown).count() >= 1, shown
         await page.mouse.move(640, 400)
         assert await page.evaluate(ACTIVE) == []
         await page.keyboard.press("Escape")
-        await page.locator("#quick").wait_for(state="hidden")
+        await page.locator("#suggestions").wait_for(state="hidden")
         await page.get_by_role("button", name="Why this reply?").last.click(timeout=PATIENCE)
         await page.locator(".steps").wait_for()
         assert await page.evaluate(ACTIVE) == []
-        await page.get_by_label("Search").fill(HOSTILE[:60])
+        await page.get_by_role("searchbox").fill(HOSTILE[:60])
         await page.get_by_text("Nothing found").or_(page.locator(".person")).first.wait_for()
         assert await page.evaluate(ACTIVE) == []
         assert "hacked" not in await page.title()
@@ -313,7 +313,7 @@ async def test_staff_reach_no_other_shop(stack: Stack, browser: Browser) -> None
     email = await stack.hire(ours.id, name="Sari")
     async with looking(browser, f"{stack.base_url}/console") as (page, _):
         await sign_in(page, email)
-        await page.get_by_text("No conversations here yet.").wait_for()
+        await page.get_by_text("No open chats").wait_for()
         for end in ("", "/messages", "/about"):
             path = f"{stack.base_url}/console/inbox/{conversation['id']}{end}"
             answer = await page.goto(path)
@@ -350,9 +350,9 @@ async def test_more_conversations_are_shown_when_asked_for(stack: Stack, browser
         await sign_in(page, email)
         await page.locator(".person").nth(49).wait_for()
         assert await page.locator(".person").count() == 50
-        await page.get_by_role("link", name="Load more").click()
+        await page.get_by_role("button", name="Load more").click()
         await page.locator(".person").nth(50).wait_for()
-        assert await page.get_by_role("link", name="Load more").count() == 0
+        assert await page.get_by_role("button", name="Load more").count() == 0
         assert troubles == []
 
 

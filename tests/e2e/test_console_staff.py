@@ -32,7 +32,7 @@ async def test_an_agent_reads_a_conversation_once_it_is_theirs(
         looking(browser, console, viewport=DESK) as (owner, troubles),
     ):
         await sign_in(agent, sari)
-        await agent.get_by_text("No conversations here yet.").wait_for()
+        await agent.get_by_text("No open chats").wait_for()
         for path in (thread, f"{thread}/messages", f"{thread}/about"):
             answer = await agent.goto(path)
             assert answer is not None
@@ -42,7 +42,7 @@ async def test_an_agent_reads_a_conversation_once_it_is_theirs(
 
         await sign_in(owner, rani)
         await owner.locator(".person").click()
-        await owner.get_by_label("Belongs to").select_option("Sari")
+        await owner.get_by_label("Assigned to").select_option("Sari")
         await agent.locator(".person").click(timeout=PATIENCE)
         await agent.locator(".row.in", has_text="rahasia").wait_for()
         assert troubles == []
@@ -58,8 +58,8 @@ async def test_staff_read_what_came_and_why_whatsapp_refused_their_answer(
     async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
         await sign_in(page, email)
         await page.locator(".person", has_text="unreadable message").click()
-        await page.locator(".row.in", has_text="could not be decrypted").wait_for()
-        await page.get_by_label("Answer as staff").fill("Boleh kirim ulang, kak?")
+        await page.locator(".row.in", has_text="Open it on the shop's phone").wait_for()
+        await page.get_by_label("Write a message").fill("Boleh kirim ulang, kak?")
         await page.keyboard.press("Enter")
         await page.locator(".row.by-staff", has_text="(error 463)").wait_for()
         assert troubles == []
@@ -76,9 +76,9 @@ async def test_a_file_that_did_not_arrive_is_sent_again_by_one_click(
         await page.locator(".person").click(timeout=PATIENCE)
         waha.fault("/api/sendFile", Status(400))
         await page.locator("#picked").set_input_files(a_file("menu.pdf", PDF))
-        await page.get_by_label("Answer as staff").fill("Ini menunya")
+        await page.get_by_label("Write a message").fill("Ini menunya")
         await page.keyboard.press("Enter")
-        await page.get_by_text("failed").wait_for(timeout=PATIENCE)
+        await page.get_by_text("Not delivered").wait_for(timeout=PATIENCE)
         assert _files(waha) == []
 
         await page.get_by_role("button", name="Send again").click()
@@ -96,6 +96,7 @@ async def test_a_file_that_did_not_arrive_is_sent_again_by_one_click(
 async def test_what_a_customer_wrote_becomes_one_ticket(stack: Stack, browser: Browser) -> None:
     shop = await stack.a_shop("tiket")
     email = await stack.hire(shop.id, name="Sari")
+    await shop.call("POST", "/labels", {"name": "Rusak", "color": "#aa0000"})
     first = shop.hooks.message("pesanannya sudah sampai")
     await shop.receives(first)
     await shop.receives(
@@ -112,16 +113,17 @@ async def test_what_a_customer_wrote_becomes_one_ticket(stack: Stack, browser: B
 
         await broken.hover()
         for _ in range(2):
+            await broken.get_by_label("Open a ticket about this").click()
             async with page.expect_response("**/ticket"):
-                await broken.get_by_label("Open a ticket about this").click()
+                await page.get_by_role("button", name="Open ticket").click()
         tickets = (await stack.call("GET", "/v1/crm/tickets", key=shop.key))["data"]
         assert [(each["number"], each["subject"], each["description"]) for each in tickets] == [
             (1, "gelasnya pecah", "gelasnya pecah\ntolong diganti")
         ]
-        shown = page.locator("#panel .order", has_text="gelasnya pecah")
-        status = shown.get_by_label("Status of #1")
+        shown = page.locator("#panel .ticket", has_text="gelasnya pecah")
+        status = shown.get_by_label("Status of ticket 1")
         assert await status.input_value() == "open"
-        await page.locator("#panel summary", has_text="Add").first.click()
+        await page.locator("#panel summary", has_text="Add a label").click()
         path = f"/v1/crm/tickets/{tickets[0]['id']}/move"
         await stack.call("POST", path, {"status": "in_progress"}, key=shop.key)
         await until(lambda: _has(status, "in_progress"))
@@ -132,7 +134,7 @@ async def test_what_a_customer_wrote_becomes_one_ticket(stack: Stack, browser: B
         assert ticket["status"] == "pending"
 
         await page.get_by_role("button", name="Take over").click()
-        await page.get_by_text("It is Sari's now").wait_for(timeout=PATIENCE)
+        await page.get_by_text("Assigned to Sari").wait_for(timeout=PATIENCE)
         await page.get_by_role("link", name="Mine").click()
         await page.locator(".person").wait_for()
         assert troubles == []
@@ -158,10 +160,10 @@ async def test_a_ticket_of_no_conversation_is_seen_and_done(stack: Stack, browse
         await page.get_by_role("link", name="Tickets 1").click()
         await page.wait_for_url("**/console/tickets")  # and for its scripts, which hear a choice
         ticket = page.locator(".ticket")
-        assert await ticket.locator(".said").inner_text(timeout=PATIENCE) == advice
-        await ticket.get_by_label("Status of #1").select_option("resolved")
-        await page.get_by_text("Nothing is to be done.").wait_for(timeout=PATIENCE)
-        await page.get_by_role("link", name="Done").click()
+        assert await ticket.locator(".multiline").inner_text(timeout=PATIENCE) == advice
+        await ticket.get_by_label("Status of ticket 1").select_option("resolved")
+        await page.get_by_text("No tickets here").wait_for(timeout=PATIENCE)
+        await page.get_by_role("link", name="Resolved").click()
         await ticket.get_by_text(body["subject"]).wait_for()
         assert troubles == []
     [stored] = (await stack.call("GET", "/v1/crm/tickets?unsolved=false", key=shop.key))["data"]

@@ -31,11 +31,6 @@ ERROR_SOURCES = (
 )
 _OWN_LANGUAGE = {"docs.html", "pay/page.html"}
 """The API reference is English; the payment page has its texts in the customer's language."""
-_NOT_YET = (
-    "console/base.html",
-    "console/inbox.html",
-    "console/parts/",
-)
 _PRODUCT_NAMES = re.compile(r"AI Platform|WhatsApp|WAHA|Midtrans|Xendit|QRIS|Excel|CSV|SKU|AI|API")
 _PLACEHOLDER = re.compile(r"%\(\w+\)[sd]|%%|%")
 
@@ -138,7 +133,7 @@ def unmarked_texts():
     found = []
     for path in templates():
         name = path.relative_to(INTERFACE / "templates").as_posix()
-        if name not in _OWN_LANGUAGE and not name.startswith(_NOT_YET):
+        if name not in _OWN_LANGUAGE:
             parser = _VisibleText()
             parser.feed(_without_jinja(path.read_text()))
             found += [f"{name}: {text!r} is not marked with _()" for text in parser.texts]

@@ -11,6 +11,7 @@ from starlette.responses import HTMLResponse, Response
 from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
+from gateway.interface.console.chat_formatting import CHAT_FILTERS
 from gateway.interface.console.formatting import FILTERS
 from gateway.interface.console.ticket_texts import ticket_description, ticket_subject
 from gateway.interface.i18n import translations
@@ -47,7 +48,7 @@ def _capture_region(name: str, caller: Callable[[], Markup]) -> Markup:
     return html
 
 
-_templates.filters |= FILTERS
+_templates.filters |= FILTERS | CHAT_FILTERS
 _templates.filters |= {"ticket_subject": ticket_subject, "ticket_description": ticket_description}
 _templates.policies["ext.i18n.trimmed"] = True
 _templates.install_gettext_callables(  # type: ignore[attr-defined]

@@ -100,6 +100,8 @@ class ConversationRow:
     orders_to_fulfil: int = 0
     """The number of the customer's paid orders that have not left the shop yet."""
     customer_blocked: bool = False
+    last_attachment: str | None = None
+    """The latest message's content type, if ``last_text`` begins with a description of it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,5 +1,6 @@
 """Internal staff notes on a conversation."""
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
@@ -46,7 +47,7 @@ class Note(Aggregate):
         cleaned = paragraph(text, field="text")
         if not cleaned:
             raise BadText("text must not be empty", field="text")
-        mentions = tuple(each.id for each in members if f"@{each.name}".lower() in cleaned.lower())
+        mentions = _mentioned(cleaned, list(members))
         note = cls(
             id=NoteId(new_id()),
             tenant_id=tenant_id,
@@ -67,3 +68,17 @@ class Note(Aggregate):
             )
         )
         return note
+
+
+def _mentioned(text: str, members: list[Member]) -> tuple[UserId, ...]:
+    """Find members by their whole name, or by a first name that no colleague shares."""
+    first_names = [member.name.partition(" ")[0].lower() for member in members]
+    return tuple(
+        member.id
+        for member, first in zip(members, first_names, strict=True)
+        if re.search(
+            rf"@{re.escape(first if first_names.count(first) == 1 else member.name)}(?!\w)",
+            text,
+            re.IGNORECASE,
+        )
+    )

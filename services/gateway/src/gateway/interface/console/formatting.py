@@ -1,10 +1,10 @@
 """Jinja filters that format names, times, money and WhatsApp markup for the console."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from datetime import date, datetime, timedelta
 from decimal import Decimal
-from typing import Any, Final
+from typing import Final
 
 import orjson
 from babel.dates import format_date
@@ -13,14 +13,8 @@ from jinja2 import pass_context
 from jinja2.runtime import Context
 from markupsafe import Markup, escape
 
-from commerce_agent.application.queries.conversation_queries import (
-    ActivityRow,
-    ConversationRow,
-    MessageRow,
-    TurnRow,
-)
+from commerce_agent.application.queries.conversation_queries import ConversationRow
 from commerce_agent.domain.services.text.money_format import format_money, in_major_units
-from commerce_agent.domain.value_objects.conversation_state import Owner
 from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import _, current_language
 from shared.kernel.money import Money
@@ -34,17 +28,6 @@ _STYLES: Final = (
 _CODE: Final = re.compile(r"```(.+?)```", re.DOTALL)
 _MARKS: Final = re.compile(r"([*_~`])(\S.*?)\1")
 _TONES: Final = 8
-_AI_GRACE_PERIOD: Final = timedelta(minutes=1)
-_ACTIVITY_TEXTS: Final = {
-    "conversation.taken_over": "{actor} took over",
-    "conversation.paused": "Somebody typed on the shop's phone: the AI waits",
-    "conversation.returned": "{actor} returned it to the AI",
-    "conversation.handed_over": "Handed over to staff: {reason}",
-    "conversation.moved": "{actor} marked it {after}",
-    "conversation.assigned": "{actor} assigned it to {assignee}",
-    "conversation.labelled": "{actor} added the label {label_id}",
-    "conversation.unlabelled": "{actor} took off the label {label_id}",
-}
 
 
 def whatsapp(text: str) -> Markup:
@@ -111,18 +94,6 @@ def number(value: float | Decimal) -> str:
     return str(format_decimal(value, locale=current_language.get().value))
 
 
-def attachment_details(message: MessageRow) -> Mapping[str, Any] | None:
-    """Return a message's attachment details, or ``None`` if it has no attachment.
-
-    They hold ``type``, and ``path`` once the file is stored or ``problem`` if it cannot be.
-    """
-    if message.by in ("customer", "phone"):
-        if "media" not in message.content:
-            return None
-        return {"type": message.content_type, **message.content.get("file", {})}
-    return message.content if "path" in message.content else None
-
-
 def size(count: int) -> str:
     """Format a byte count as kB or MB."""
     return f"{count / 1e6:.1f} MB" if count >= 1e5 else f"{max(1, round(count / 1e3))} kB"
@@ -152,42 +123,6 @@ def _duration(length: timedelta) -> str:
     if minutes < 60 * 24:
         return _("%(count)s h", count=minutes // 60)
     return _("%(count)s d", count=minutes // (60 * 24))
-
-
-@pass_context
-def waiting(context: Context, row: ConversationRow) -> datetime | None:
-    """Return when the customer began waiting for a reply, allowing the AI a grace period."""
-    since = row.waiting_since
-    if since is None or (row.owner is Owner.AI and context["now"] - since < _AI_GRACE_PERIOD):
-        return None
-    return since
-
-
-@pass_context
-def describe_activity(context: Context, event: ActivityRow) -> str:
-    """Describe an activity event in a sentence, using the page's member and label ``names``."""
-    names = context["names"]
-    parts = {
-        name: names.get(str(value), words(str(value or "nobody")))
-        for name, value in event.body.items()
-    }
-    if event.name == "conversation.assigned" and parts["actor"] == parts["assignee"]:
-        return f"It is {parts['actor']}'s now"
-    return _ACTIVITY_TEXTS.get(event.name, event.name).format_map(parts)
-
-
-def attempts(turn: TurnRow) -> int:
-    """Count a turn's model calls, including failed ones."""
-    return sum(1 + len(call.get("failures", ())) for call in _calls(turn))
-
-
-def cost(turn: TurnRow) -> int:
-    """Sum the cost of a turn's successful model calls, in billionths of a dollar."""
-    return sum(call["cost_nanos"] for call in _calls(turn))
-
-
-def _calls(turn: TurnRow) -> list[Mapping[str, Any]]:
-    return [step.body for step in turn.steps if step.kind == "model" and step.body["model"]]
 
 
 def dollars(nanos: int) -> str:
@@ -242,12 +177,7 @@ FILTERS: Final = {
     "ago": ago,
     "time_left": time_left,
     "error_text": error_text,
-    "waiting": waiting,
-    "describe_activity": describe_activity,
-    "attachment_details": attachment_details,
     "size": size,
-    "attempts": attempts,
-    "cost": cost,
     "dollars": dollars,
     "money": money,
     "name": name,

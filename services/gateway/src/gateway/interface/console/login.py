@@ -30,6 +30,11 @@ router = APIRouter(include_in_schema=False)
 HOME = "/console/inbox"
 
 
+@router.get("/console", dependencies=PUBLIC)
+async def console_home() -> Response:
+    return RedirectResponse(HOME, status_code=303)
+
+
 @router.get(LOGIN, dependencies=PUBLIC)
 async def login_page(request: Request, shop: str = "", password_changed: bool = False) -> Response:
     """Render the login page. Signing in from another machine requires TLS."""

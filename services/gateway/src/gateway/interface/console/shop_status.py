@@ -5,14 +5,11 @@ from dataclasses import dataclass
 from typing import Final
 
 from commerce_agent.application.queries.channel_queries import ChannelRow
-from commerce_agent.application.queries.conversation_queries import ConversationFilter
 from commerce_agent.domain.entities.channel import ChannelState
-from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from gateway.container import Container
 from gateway.domain.entities.api_key import Caller
 from shared.kernel.ids import TenantId
 
-_MAX_COUNT: Final = 100
 _NOT_DOWN: Final = (ChannelState.WORKING, ChannelState.STARTING, ChannelState.UNKNOWN)
 
 
@@ -26,9 +23,7 @@ class ShopStatus:
 async def load_status(container: Container, caller: Caller, tenant_id: TenantId) -> ShopStatus:
     """Load the status with the member's visibility."""
     helpdesk = container.desk_for(caller.viewer)
-    waiting = ConversationFilter(owner=Owner.PERSON, status=ConversationStatus.OPEN, unread=True)
-    chats = await helpdesk.conversation_queries.list(tenant_id, waiting, limit=_MAX_COUNT)
-    needs_person = len(chats.data)
+    needs_person = await helpdesk.inbox_queries.needs_person(tenant_id)
     channels = await container.channel_queries.list(tenant_id)
     return ShopStatus(
         counts={"inbox": needs_person, "tickets": await helpdesk.ticket_queries.to_do(tenant_id)},

@@ -12,7 +12,6 @@ from gateway.interface.console import (
     tickets,
 )
 from gateway.interface.console import jobs as console_jobs
-from gateway.interface.console import participants as people
 from gateway.interface.console import stream as console_stream
 from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.settings import (
@@ -84,7 +83,6 @@ def include_routes(app: FastAPI) -> None:
         *SETUP_ROUTERS,
         console_stream.router,
         inbox.router,
-        people.router,
         tickets.router,
         *order_routers,
         boards.router,

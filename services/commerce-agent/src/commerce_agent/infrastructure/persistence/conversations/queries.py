@@ -367,7 +367,13 @@ def _conversation(row: Mapping[Any, Any]) -> ConversationRow:
         needs_person=row["needs_person"],
         orders_to_fulfil=row["orders_to_fulfil"],
         customer_blocked=row["customer_blocked"],
+        last_attachment=row["last_type"] if _is_attachment(row) else None,
     )
+
+
+def _is_attachment(row: Mapping[Any, Any]) -> bool:
+    is_plain = row["last_type"] == "unknown" and row["last_body"]
+    return not is_plain and row["last_type"] not in ("text", "list_reply")
 
 
 def _message(row: Mapping[Any, Any]) -> MessageRow:

@@ -1,0 +1,166 @@
+"""Jinja filters for chats: their events, hand-overs, attachments and reply traces."""
+
+import hashlib
+import re
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from typing import Any, Final
+from urllib.parse import urlencode
+
+from jinja2 import pass_context
+from jinja2.runtime import Context
+
+from commerce_agent.application.queries.conversation_queries import (
+    ActivityRow,
+    ConversationRow,
+    MessageRow,
+    TurnRow,
+)
+from commerce_agent.domain.entities.conversation import CUSTOMER
+from commerce_agent.domain.entities.ticket import PLATFORM
+from commerce_agent.domain.value_objects.conversation_state import Owner
+from commerce_agent.domain.value_objects.delivery import Location
+from gateway.interface.console.formatting import date_and_time, words
+from gateway.interface.i18n.translations import N_, _
+
+_AI_GRACE_PERIOD: Final = timedelta(minutes=1)
+_ELAPSED_TIME: Final = re.compile(r"data-since>[^<]*")
+_HAND_OVER_REASONS: Final = {
+    "customer_asked": N_("the customer asked for a person"),
+    "complaint": N_("the customer has a complaint"),
+}
+_PLATFORM_REASONS: Final = {
+    "failed_turns": N_("the AI found no good answer"),
+    "too_old": N_("the customer has waited more than two hours"),
+    "too_many_replies": N_("very many messages in a few minutes, perhaps from a bot"),
+    "too_many_turns": N_("this customer has used up their AI answers for the hour"),
+    "llm_budget_spent": N_("the AI's budget for today is spent"),
+}
+"""These say all that the platform's own, English summary would."""
+_STATUS_CHANGES: Final = {
+    "open": N_("%(actor)s reopened the chat"),
+    "pending": N_("%(actor)s put the chat on hold"),
+    "snoozed": N_("%(actor)s snoozed the chat until the customer writes"),
+    "resolved": N_("%(actor)s resolved the chat"),
+}
+
+
+@pass_context
+def describe_activity(context: Context, event: ActivityRow) -> str:
+    """Describe an event in a sentence, using the page's member and label ``names``."""
+    body, names = event.body, context["names"]
+    actor = body.get("actor", PLATFORM)
+    who = {PLATFORM: _("The system"), "ai": "AI"}.get(actor, actor)
+    label = names.get(body.get("label_id"), _("(deleted)"))
+    match event.name.removeprefix("conversation."):
+        case "taken_over":
+            return _("%(actor)s took over", actor=who)
+        case "paused" if body.get("whole_shop"):
+            return _("The AI is paused for the whole shop, so it did not answer")
+        case "paused":
+            return _("Somebody answered on the shop's phone, so the AI waits")
+        case "returned" if actor == PLATFORM:
+            return _("The AI took the chat back")
+        case "returned":
+            return _("%(actor)s returned the chat to the AI", actor=who)
+        case "handed_over":
+            return _("The AI handed the chat over to staff")
+        case "moved":
+            return _describe_status_change(context, body, who)
+        case "assigned":
+            return _describe_assignment(body, who, names)
+        case "labelled":
+            return _("%(actor)s added the label %(label)s", actor=who, label=label)
+        case "unlabelled":
+            return _("%(actor)s removed the label %(label)s", actor=who, label=label)
+    return words(event.name)
+
+
+def _describe_status_change(context: Context, body: Mapping[str, Any], who: str) -> str:
+    if body["actor"] == CUSTOMER:
+        return _("Reopened by the customer's message")
+    if body["actor"] == PLATFORM and body["before"] == "snoozed":
+        return _("The snooze ended")
+    if until := body.get("until"):
+        time = date_and_time(context, datetime.fromisoformat(until))
+        return _("%(actor)s snoozed the chat until %(time)s", actor=who, time=time)
+    text = _STATUS_CHANGES[body["after"]]
+    return _(text, actor=who)
+
+
+def _describe_assignment(body: Mapping[str, Any], who: str, names: Mapping[str, str]) -> str:
+    assignee = names.get(body["assignee"]) or body["team"]
+    if not assignee:
+        return _("%(actor)s removed the assignee", actor=who)
+    if body["actor"] in (PLATFORM, assignee):
+        return _("Assigned to %(name)s", name=assignee)
+    return _("%(actor)s assigned the chat to %(name)s", actor=who, name=assignee)
+
+
+def hand_over_lines(handover: Mapping[str, Any]) -> tuple[str, str]:
+    """Return a hand-over's reason in words, and what its summary adds to that."""
+    reason, summary = handover["reason"], handover["summary"]
+    if reason in _PLATFORM_REASONS:
+        return _(_PLATFORM_REASONS[reason]), ""
+    text = _(_HAND_OVER_REASONS[reason]) if reason in _HAND_OVER_REASONS else words(reason)
+    return text, "" if summary == reason else summary.removeprefix(f"{reason}:").strip()
+
+
+def map_url(place: Location | Mapping[str, Any]) -> str:
+    """Return a link that opens a location, or a location message's content, on a map."""
+    if isinstance(place, Location):
+        place = {"latitude": place.latitude, "longitude": place.longitude}
+    query = urlencode({"api": 1, "query": f"{place['latitude']},{place['longitude']}"})
+    return f"https://www.google.com/maps/search/?{query}"
+
+
+def revision(html: str) -> str:
+    """Return a short digest of a list item, without the elapsed times that scripts keep current."""
+    return hashlib.blake2b(_ELAPSED_TIME.sub("", html).encode(), digest_size=5).hexdigest()
+
+
+def attachment_details(message: MessageRow) -> Mapping[str, Any] | None:
+    """Return a message's attachment details, or ``None`` if it has no attachment.
+
+    They hold ``type``, and ``path`` once the file is stored or ``problem`` if it cannot be.
+    """
+    if message.by in ("customer", "phone"):
+        if "media" not in message.content:
+            return None
+        return {"type": message.content_type, **message.content.get("file", {})}
+    return message.content if "path" in message.content else None
+
+
+@pass_context
+def waiting(context: Context, row: ConversationRow) -> datetime | None:
+    """Return when the customer began waiting for a reply, allowing the AI a grace period."""
+    since = row.waiting_since
+    if since is None or (row.owner is Owner.AI and context["now"] - since < _AI_GRACE_PERIOD):
+        return None
+    return since
+
+
+def attempts(turn: TurnRow) -> int:
+    """Count a turn's model calls, including failed ones."""
+    return sum(1 + len(call.get("failures", ())) for call in _calls(turn))
+
+
+def cost(turn: TurnRow) -> int:
+    """Sum the cost of a turn's successful model calls, in billionths of a dollar."""
+    return sum(call["cost_nanos"] for call in _calls(turn))
+
+
+def _calls(turn: TurnRow) -> list[Mapping[str, Any]]:
+    return [step.body for step in turn.steps if step.kind == "model" and step.body["model"]]
+
+
+CHAT_FILTERS: Final = {
+    "describe_activity": describe_activity,
+    "hand_over_lines": hand_over_lines,
+    "map_url": map_url,
+    "revision": revision,
+    "attachment_details": attachment_details,
+    "waiting": waiting,
+    "attempts": attempts,
+    "cost": cost,
+}

@@ -1,0 +1,17 @@
+"""The console's inbox: the list of chats, the open chat and its side panel."""
+
+from fastapi import APIRouter
+
+from gateway.interface.console.inbox import (
+    actions,
+    composer,
+    outreach,
+    panel,
+    participants,
+    reading,
+)
+
+router = APIRouter()
+# `outreach` first: its fixed paths would otherwise be read as conversation ids.
+for _module in (outreach, reading, actions, composer, panel, participants):
+    router.include_router(_module.router)

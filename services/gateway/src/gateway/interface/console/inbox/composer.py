@@ -1,0 +1,113 @@
+"""Routes of the composer: replies, notes, files and the draft."""
+
+from typing import Annotated, Final
+from urllib.parse import unquote
+from uuid import UUID
+
+from fastapi import Header, Request, Response
+
+from commerce_agent.application.services.quick_reply_service import ReplyIncomplete
+from gateway.crm.dependencies import ChatFilesDep, Conversations, Inbox, PresenceDep
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.access import CurrentSession
+from gateway.interface.console.forms import FieldError, done
+from gateway.interface.console.inbox.page import CurrentInboxPage
+from gateway.interface.console.login import read_form
+from gateway.interface.console.routing import console_router
+from gateway.interface.i18n.translations import N_, _
+from shared.kernel.ids import ConversationId
+
+router = console_router("/console/inbox", Scope.CONVERSATIONS_WRITE)
+
+_VARIABLES: Final = {
+    "customer.name": N_("the customer's name"),
+    "customer.phone": N_("the customer's phone number"),
+    "customer.address": N_("the customer's address"),
+    "shop.address": N_("the shop's address"),
+    "shop.hours": N_("the shop's opening hours"),
+}
+
+
+@router.post("/{conversation_id}/messages")
+async def send_message_or_note(
+    request: Request,
+    conversation_id: ConversationId,
+    read: CurrentInboxPage,
+    conversations: Conversations,
+    inbox: Inbox,
+) -> Response:
+    """Send a staff reply, which takes over from the AI, or with ``as=note`` an internal note."""
+    form = await read_form(request)
+    tenant_id, text, actor = read.tenant_id, form.get("text", ""), read.view.caller.name
+    if form.get("as") == "note":
+        await inbox.write_note(tenant_id, conversation_id, text, actor=actor)
+        # The note may have begun as a reply, whose draft would come back as one.
+        await inbox.keep_draft(tenant_id, conversation_id, read.member_id, "")
+        return done()
+    try:
+        await conversations.send_as_staff(
+            tenant_id, conversation_id, text, actor=actor, member_id=read.member_id
+        )
+    except ReplyIncomplete as error:
+        raise FieldError("text", _missing_values(error)) from error
+    return done()
+
+
+@router.post("/{conversation_id}/messages/{message_id}/again")
+async def resend_message(
+    request: Request,
+    conversation_id: ConversationId,
+    message_id: UUID,
+    read: CurrentInboxPage,
+    files: ChatFilesDep,
+) -> Response:
+    """Resend a message that was not delivered."""
+    text, actor = (await read_form(request)).get("text", ""), read.view.caller.name
+    await files.send_again(read.tenant_id, conversation_id, message_id, text, actor=actor)
+    return done()
+
+
+@router.post("/{conversation_id}/files")
+async def send_file(
+    request: Request,
+    conversation_id: ConversationId,
+    read: CurrentInboxPage,
+    files: ChatFilesDep,
+    x_file_name: Annotated[str, Header(max_length=2000)] = "",
+    x_caption: Annotated[str, Header(max_length=10_000)] = "",
+) -> Response:
+    """Send the request body as a file.
+
+    The name and caption come URL-encoded in headers, because headers are not logged.
+    """
+    await files.send(
+        read.tenant_id,
+        conversation_id,
+        await request.body(),
+        name=unquote(x_file_name),
+        text=unquote(x_caption),
+        actor=read.view.caller.name,
+        member_id=read.member_id,
+    )
+    return done()
+
+
+@router.put("/{conversation_id}/draft")
+async def save_draft(
+    request: Request,
+    conversation_id: ConversationId,
+    desk: CurrentSession,
+    inbox: Inbox,
+    presence: PresenceDep,
+) -> Response:
+    """Save the member's reply draft."""
+    text, me = (await read_form(request)).get("text", ""), desk.session.user_id
+    await inbox.keep_draft(desk.tenant_id, conversation_id, me, text)
+    await presence.notify_draft_saved(desk.tenant_id, conversation_id, me)
+    return Response(status_code=204)
+
+
+def _missing_values(error: ReplyIncomplete) -> str:
+    variables = str(error.data["missing"]).split(", ")
+    missing = ", ".join(_(_VARIABLES[name]) if name in _VARIABLES else name for name in variables)
+    return _("Not sent: this quick reply needs %(missing)s. Fill that in first.", missing=missing)

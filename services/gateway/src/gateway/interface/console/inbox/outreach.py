@@ -1,0 +1,104 @@
+"""Routes with which staff start a chat, or send a product or a payment link in one."""
+
+from typing import Annotated, Final
+
+from fastapi import Form, Query, Response
+from pydantic import Field
+
+from commerce_agent.application.services.notifications.send import NothingToSend
+from commerce_agent.domain.entities.customer import RecipientOptedOut
+from commerce_agent.domain.value_objects.ids import OrderId, ProductId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.phone import BadPhone
+from gateway.application.services.conversations.outreach import ChatOfColleague
+from gateway.crm.dependencies import ChannelList, ConversationList, OrderList, Search
+from gateway.crm.inbox_dependencies import OutreachDep
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import _
+from shared.kernel.ids import ChannelId, ConversationId
+
+router = console_router("/console/inbox", Scope.CONVERSATIONS_WRITE)
+
+_MAX_CHOICES: Final = 12
+
+
+class NewChatForm(FormModel):
+    phone: str = Field(max_length=40)
+    name: str | None = Field(default=None, max_length=100)
+    text: str = Field(max_length=4096)
+    channel_id: ChannelId | None = None
+
+
+@router.get("/new")
+async def new_chat_dialog(view: CurrentView, channels: ChannelList) -> Response:
+    page = await channels.list(view.tenant_id)
+    usable = [(each.id, each.name) for each in page.data if each.active and not each.is_test]
+    return view.fragment("console/inbox/_new_chat.html", channels=usable)
+
+
+@router.post("/new")
+async def start_chat(
+    view: CurrentView, outreach: OutreachDep, form: Annotated[NewChatForm, Form()]
+) -> Response:
+    with (
+        errors_on("phone", BadPhone, RecipientOptedOut, ChatOfColleague),
+        errors_on("text", NothingToSend),
+    ):
+        conversation_id, _sent = await outreach.start_chat(
+            view.tenant_id,
+            phone=form.phone,
+            text=form.text,
+            name=form.name,
+            channel_id=form.channel_id,
+            sender=view.caller,
+        )
+    return done(go_to=f"/console/inbox/{conversation_id}")
+
+
+@router.get("/{conversation_id}/product")
+async def product_dialog(
+    conversation_id: ConversationId,
+    view: CurrentView,
+    catalogue: Search,
+    search: Annotated[str, Query(max_length=100)] = "",
+) -> Response:
+    found = await catalogue.search(view.tenant_id, search, limit=_MAX_CHOICES)
+    return view.fragment("console/inbox/_send_product.html", found=found, search=search)
+
+
+@router.post("/{conversation_id}/product")
+async def send_product(
+    conversation_id: ConversationId,
+    view: CurrentView,
+    outreach: OutreachDep,
+    product_id: Annotated[ProductId, Form()],
+) -> Response:
+    await outreach.send_product(view.tenant_id, conversation_id, product_id, sender=view.caller)
+    return done()
+
+
+@router.get("/{conversation_id}/payment-link")
+async def payment_link_dialog(
+    conversation_id: ConversationId, view: CurrentView, chats: ConversationList, orders: OrderList
+) -> Response:
+    chat = await chats.get(view.tenant_id, conversation_id)
+    unpaid = await orders.list(
+        view.tenant_id, customer_id=chat.customer_id, status=OrderStatus.CONFIRMED
+    )
+    return view.fragment(
+        "console/inbox/_send_payment_link.html", conversation=chat, orders=unpaid.data
+    )
+
+
+@router.post("/{conversation_id}/payment-link")
+async def send_payment_link(
+    conversation_id: ConversationId,
+    view: CurrentView,
+    outreach: OutreachDep,
+    order_id: Annotated[OrderId, Form()],
+) -> Response:
+    await outreach.send_payment_link(view.tenant_id, conversation_id, order_id, sender=view.caller)
+    return done(_("Payment link sent."))

@@ -1,0 +1,195 @@
+"""Load and render the inbox and its parts, with the signed-in member's visibility."""
+
+from collections.abc import Set
+from datetime import datetime
+from typing import Annotated, Any, Final, TypeAlias
+
+from fastapi import Depends
+from starlette.responses import Response
+
+from commerce_agent.application.queries.conversation_queries import ConversationRow
+from commerce_agent.application.queries.ticket_queries import TicketFilter
+from gateway.crm.dependencies import (
+    ChannelList,
+    ConversationList,
+    CustomerList,
+    HelpdeskReader,
+    OrderList,
+    Staff,
+    TenantList,
+    TicketList,
+)
+from gateway.interface.console.access import CurrentSession
+from gateway.interface.console.inbox.filters import PAGE_SIZE, CurrentFilter
+from gateway.interface.console.inbox.timeline import load_timeline
+from gateway.interface.console.view import View, get_view
+from shared.kernel.ids import ConversationId
+
+TemplateContext: TypeAlias = dict[str, Any]
+
+_PANEL_ITEMS: Final = 5
+"""The number of the customer's latest orders and tickets in the side panel."""
+_VIEW: Final = Depends(get_view)
+
+
+class InboxPage:
+    """Queries run one after another, so that one page never holds several connections."""
+
+    def __init__(
+        self,
+        desk: CurrentSession,
+        wanted: CurrentFilter,
+        conversations: ConversationList,
+        customers: CustomerList,
+        orders: OrderList,
+        tickets: TicketList,
+        desks: HelpdeskReader,
+        channels: ChannelList,
+        tenants: TenantList,
+        staff: Staff,
+        view: View = _VIEW,
+    ) -> None:
+        self.view, self.tenant_id, self.member_id = view, desk.tenant_id, desk.session.user_id
+        self._filter, self._conversations, self._customers = wanted, conversations, customers
+        self._orders, self._tickets, self._helpdesk = orders, tickets, desks
+        self._channels, self._staff = channels, staff
+        self._inbox = view.container.desk_for(view.caller.viewer).inbox_queries
+
+    async def page(self, conversation_id: ConversationId | None = None) -> Response:
+        """Render the whole inbox, optionally with one chat open, or only the list's tabs."""
+        if self.view.region:
+            return self._fragment("_tabs", await self._tabs())
+        chat = await self._chat(conversation_id) if conversation_id else {"conversation": None}
+        values = await self._tabs() | await self._rows() | chat
+        labels = [label for label, _ in await self._helpdesk.labels(self.tenant_id)]
+        return await self.view.page("console/inbox/page.html", filter_labels=labels, **values)
+
+    async def rows(self, cursor: str | None) -> Response:
+        """Render one page of the list."""
+        return self._fragment("_rows", await self._rows(cursor))
+
+    async def chat(self, conversation_id: ConversationId) -> Response:
+        """Render the open chat with its side panel."""
+        return self._fragment("_chat", await self._chat(conversation_id))
+
+    async def header(self, conversation_id: ConversationId) -> Response:
+        """Render the chat's title, state and actions."""
+        return self._fragment("_header", await self._header(conversation_id))
+
+    async def thread(
+        self,
+        conversation_id: ConversationId,
+        *,
+        count: int = PAGE_SIZE,
+        cursor: str | None = None,
+        before: datetime | None = None,
+    ) -> Response:
+        """Render the latest messages, or with ``cursor`` and ``before`` earlier ones."""
+        values = await self._thread(conversation_id, count, cursor, before)
+        return self._fragment("_thread", values)
+
+    async def about(self, conversation_id: ConversationId) -> Response:
+        """Render the side panel, or the one section of it that is asked for."""
+        conversation = await self.conversation(conversation_id)
+        values = {"conversation": conversation} | await self._panel(conversation)
+        return self._fragment("_panel", values | {"only": self.view.region})
+
+    async def conversation(self, conversation_id: ConversationId) -> ConversationRow:
+        """Raises `ConversationNotFound`, also for one that the member may not see."""
+        return await self._conversations.get(self.tenant_id, conversation_id)
+
+    def _fragment(self, name: str, values: TemplateContext) -> Response:
+        return self.view.fragment(f"console/inbox/{name}.html", **values)
+
+    def _known(self) -> Set[str]:
+        """The revisions of the list items that the browser has already."""
+        return set(self.view.request.headers.get("x-known", "").split())
+
+    async def _tabs(self) -> TemplateContext:
+        which = self._filter.for_all_tabs()
+        return {
+            "filter": self._filter,
+            "counts": await self._inbox.counts(self.tenant_id, which, self.member_id),
+            "mentions": await self._inbox.unread_mentions(self.tenant_id, self.member_id),
+        }
+
+    async def _rows(self, cursor: str | None = None) -> TemplateContext:
+        which = self._filter.tab.narrow(self._filter.for_all_tabs(), self.member_id)
+        rows = await self._conversations.list(
+            self.tenant_id, which, limit=self._filter.count, cursor=cursor
+        )
+        channels = () if rows.data else (await self._channels.list(self.tenant_id)).data
+        return {
+            "filter": self._filter,
+            "rows": rows,
+            "known": self._known(),
+            "mentions": await self._inbox.unread_mentions(self.tenant_id, self.member_id),
+            "channels": [channel for channel in channels if channel.active],
+            "has_simulator": self.view.container.settings.http.simulator_enabled,
+        }
+
+    async def _header(self, conversation_id: ConversationId) -> TemplateContext:
+        return {
+            "conversation": await self.conversation(conversation_id),
+            "mentions": await self._inbox.unread_mentions(self.tenant_id, self.member_id),
+        }
+
+    async def _chat(self, conversation_id: ConversationId) -> TemplateContext:
+        values = await self._header(conversation_id)
+        quick_replies = await self._helpdesk.quick_replies(self.tenant_id, limit=200)
+        draft = await self._conversations.draft(self.tenant_id, conversation_id, self.member_id)
+        return {
+            **values,
+            **await self._thread(conversation_id, PAGE_SIZE),
+            **await self._panel(values["conversation"]),
+            "only": None,
+            "draft": draft.text if draft else "",
+            "quick_replies": [reply for reply in quick_replies.data if reply.active],
+        }
+
+    async def _thread(
+        self,
+        conversation_id: ConversationId,
+        count: int,
+        cursor: str | None = None,
+        before: datetime | None = None,
+    ) -> TemplateContext:
+        thread = await load_timeline(
+            self._conversations, self.tenant_id, conversation_id, count, cursor, before
+        )
+        names: dict[str, str] = {}
+        if any(entry.event for entry in thread.data):
+            labels = await self._helpdesk.labels(self.tenant_id)
+            names |= {str(label.id): label.name for label, _ in labels}
+            names |= {str(each.id): each.name for each in await self._staff.list(self.tenant_id)}
+        return {
+            "chat_url": f"/console/inbox/{conversation_id}",
+            "thread": thread,
+            "names": names,
+            "known": self._known(),
+        }
+
+    async def _panel(self, conversation: ConversationRow) -> TemplateContext:
+        tenant_id, customer_id = self.tenant_id, conversation.customer_id
+        only, values = self.view.region, dict[str, Any]()
+        if only in (None, "panel-customer"):
+            values["customer"] = await self._customers.get(tenant_id, customer_id)
+        if only in (None, "panel-team"):
+            values["members"] = [each for each in await self._staff.list(tenant_id) if each.active]
+            values["participants"] = await self._conversations.participants(
+                tenant_id, conversation.id
+            )
+        if only in (None, "panel-labels"):
+            values["labels"] = await self._helpdesk.labels_on(tenant_id, conversation.id)
+            values["shop_labels"] = [label for label, _ in await self._helpdesk.labels(tenant_id)]
+        if only in (None, "panel-orders"):
+            values["orders"] = await self._orders.list(
+                tenant_id, customer_id=customer_id, limit=_PANEL_ITEMS
+            )
+        if only in (None, "panel-tickets"):
+            theirs = TicketFilter(customer_id=customer_id)
+            values["tickets"] = await self._tickets.list(tenant_id, theirs, limit=_PANEL_ITEMS)
+        return values
+
+
+CurrentInboxPage = Annotated[InboxPage, Depends()]

@@ -1,0 +1,140 @@
+"""Routes of a chat's side panel: the customer, labels and tickets."""
+
+from typing import Annotated, Final
+from uuid import UUID
+
+from fastapi import Form, Request, Response
+from pydantic import Field
+
+from commerce_agent.domain.entities.ticket import IllegalTicketTransition, TicketDraft, TicketLinks
+from commerce_agent.domain.value_objects.ids import LabelId, TicketId
+from commerce_agent.domain.value_objects.phone import BadPhone
+from commerce_agent.domain.value_objects.text import tidy_line
+from commerce_agent.domain.value_objects.ticket_status import TicketStatus
+from gateway.crm.dependencies import CustomerList, Customers, Labels, Tickets
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.inbox.page import CurrentInboxPage
+from gateway.interface.console.login import read_form
+from gateway.interface.console.routing import console_router
+from gateway.interface.i18n.translations import _
+from shared.kernel.ids import ConversationId
+
+router = console_router("/console/inbox", Scope.CONVERSATIONS_READ)
+
+_MAX_SUBJECT_LENGTH: Final = 80
+"""A ticket created from a message takes this many characters of it as its subject."""
+
+
+class CustomerForm(FormModel):
+    name: str = Field(default="", max_length=200)
+    phone: str | None = Field(default=None, max_length=40)
+    address: str = Field(default="", max_length=500)
+    language: str = ""
+    note: str = Field(default="", max_length=2000)
+    version: int | None = None
+
+
+@router.get("/{conversation_id}/about")
+async def details_fragment(conversation_id: ConversationId, read: CurrentInboxPage) -> Response:
+    return await read.about(conversation_id)
+
+
+@router.get("/{conversation_id}/customer")
+async def customer_dialog(
+    conversation_id: ConversationId, read: CurrentInboxPage, customers: CustomerList
+) -> Response:
+    conversation = await read.conversation(conversation_id)
+    customer = await customers.get(read.tenant_id, conversation.customer_id)
+    return read.view.fragment("console/inbox/_edit_customer.html", customer=customer)
+
+
+@router.post("/{conversation_id}/customer")
+async def edit_customer(
+    conversation_id: ConversationId,
+    read: CurrentInboxPage,
+    customers: Customers,
+    form: Annotated[CustomerForm, Form()],
+) -> Response:
+    read.view.require(Scope.CUSTOMERS_WRITE)
+    conversation = await read.conversation(conversation_id)
+    with errors_on("phone", BadPhone):
+        await customers.update(
+            read.tenant_id,
+            conversation.customer_id,
+            name=form.name,
+            phone=form.phone,
+            address=form.address,
+            language=form.language,
+            note=form.note,
+            expected_version=form.version,
+        )
+    return done(_("Customer saved."))
+
+
+@router.post("/{conversation_id}/block")
+async def set_blocked(
+    conversation_id: ConversationId,
+    read: CurrentInboxPage,
+    customers: Customers,
+    blocked: Annotated[bool, Form()] = True,
+) -> Response:
+    read.view.require(Scope.CUSTOMERS_WRITE)
+    conversation = await read.conversation(conversation_id)
+    await customers.update(read.tenant_id, conversation.customer_id, blocked=blocked)
+    return done(_("Customer blocked.") if blocked else _("Customer unblocked."))
+
+
+@router.post("/{conversation_id}/labels/{label_id}")
+async def add_label(
+    conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxPage, labels: Labels
+) -> Response:
+    read.view.require(Scope.CONVERSATIONS_WRITE)
+    await labels.apply(read.tenant_id, [conversation_id], [label_id], actor=read.view.caller.name)
+    return done()
+
+
+@router.delete("/{conversation_id}/labels/{label_id}")
+async def remove_label(
+    conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxPage, labels: Labels
+) -> Response:
+    read.view.require(Scope.CONVERSATIONS_WRITE)
+    await labels.remove(read.tenant_id, conversation_id, label_id, actor=read.view.caller.name)
+    return done()
+
+
+@router.post("/{conversation_id}/messages/{message_id}/ticket")
+async def open_ticket(
+    request: Request,
+    conversation_id: ConversationId,
+    message_id: UUID,
+    read: CurrentInboxPage,
+    tickets: Tickets,
+) -> Response:
+    """Create a ticket from a message. Idempotent: a message gets at most one ticket."""
+    read.view.require(Scope.TICKETS_WRITE)
+    text = (await read_form(request)).get("text", "")
+    draft = TicketDraft(
+        subject=tidy_line(text.strip().partition("\n")[0], longest=_MAX_SUBJECT_LENGTH),
+        description="\n".join(tidy_line(line, longest=len(text)) for line in text.splitlines()),
+        links=TicketLinks(conversation_id=conversation_id),
+        source_key=f"message {message_id}",
+    )
+    await tickets.open(read.tenant_id, draft, actor=read.view.caller.name)
+    return done(_("This message now has a ticket."))
+
+
+@router.post("/{conversation_id}/tickets/{ticket_id}/status")
+async def move_ticket(
+    request: Request,
+    conversation_id: ConversationId,
+    ticket_id: TicketId,
+    read: CurrentInboxPage,
+    tickets: Tickets,
+) -> Response:
+    read.view.require(Scope.TICKETS_WRITE)
+    status = (await read_form(request)).get("status", "")
+    if status not in tuple(TicketStatus):
+        raise IllegalTicketTransition
+    await tickets.move(read.tenant_id, ticket_id, TicketStatus(status), actor=read.view.caller.name)
+    return done()

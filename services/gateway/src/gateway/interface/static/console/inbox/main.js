@@ -1,0 +1,84 @@
+// The inbox: opening a chat without leaving the list, and marking it as read.
+
+import { refresh } from "../shell/regions.js";
+import { toast } from "../shell/toast.js";
+import "./composer.js";
+import "./keys.js";
+import { markOpenRow } from "./list.js";
+import { $, chatUrl, request } from "./page.js";
+import "./presence.js";
+import "./thread.js";
+
+const INBOX = "/console/inbox";
+let latest;
+
+// Parts of the page learn of a change of chat from chat:closing and chat:opened.
+async function show(path) {
+  const mine = latest = Symbol();
+  $("talk").setAttribute("aria-busy", "true");
+  try {
+    const html = path === INBOX ? "" : await request(`${path}/chat`);
+    if (mine !== latest) return false;
+    if (chatUrl()) document.dispatchEvent(new Event("chat:closing"));
+    $("talk").classList.remove("shows-panel");
+    $("talk").innerHTML = html;
+    htmx.process($("talk"));
+    opened();
+    return true;
+  } catch (error) {
+    toast(error.message, { error: true });
+    return false;
+  } finally {
+    $("talk").removeAttribute("aria-busy");
+  }
+}
+
+function opened() {
+  markOpenRow();
+  if (!chatUrl()) return;
+  document.dispatchEvent(new Event("chat:opened"));
+  // The list is hidden on a phone, and the focus with it.
+  if (!$("conversations").checkVisibility({ visibilityProperty: true })) $("thread").focus();
+  markRead();
+}
+
+async function markRead() {
+  const header = document.querySelector("#talk-head [data-unread]");
+  if (!header || document.hidden) return;
+  header.removeAttribute("data-unread");
+  await request(`${chatUrl()}/seen`, { method: "POST" }).catch(() => {});
+  refresh($("inbox-tabs"));
+}
+
+function openTicketDialog(button) {
+  const form = $("new-ticket").querySelector("form");
+  form.setAttribute("hx-post", button.dataset.ticket);
+  form.elements.text.value = button.parentElement.querySelector(".text, .kind, .file")?.textContent.trim().slice(0, 2000) ?? "";
+  $("new-ticket").showModal();
+}
+
+document.addEventListener("click", async (event) => {
+  const { target } = event;
+  if (target.closest("[data-toggles-panel]")) $("talk").classList.toggle("shows-panel");
+  if (target.closest("#close-why")) $("why").replaceChildren();
+  if (target.closest("[data-ticket]")) openTicketDialog(target.closest("[data-ticket]"));
+  const link = target.closest(".person, #back");
+  if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  if (link.pathname !== chatUrl() && await show(link.pathname)) history.pushState(null, "", link.pathname + location.search);
+});
+
+let search = location.search;
+document.addEventListener("region:refreshed", ({ target }) => {
+  search = location.search;
+  if (target.id === "talk-head") markRead();
+});
+addEventListener("popstate", () => {
+  if (location.search !== search) location.reload();
+  else if (location.pathname !== (chatUrl() ?? INBOX)) show(location.pathname);
+});
+document.addEventListener("visibilitychange", markRead);
+document.addEventListener("htmx:after:swap", ({ detail }) => {
+  if (detail.ctx?.target === $("why")) $("close-why")?.focus();
+});
+opened();
