@@ -97,6 +97,16 @@ async def test_an_expired_order_is_paid_only_while_its_stock_lasts(till):
     assert await till.money() == {"captured": TOTAL, "allocated": -TOTAL}
 
 
+async def test_reconciliation_skips_a_recorded_payment(till):
+    await record(till, await till.confirmed())
+    day = await till.db.fetchval(
+        "SELECT (p.created_at AT TIME ZONE t.timezone)::date FROM payments p, tenants t"
+    )
+
+    async with till.orders.uow(till.tenant_id) as uow:
+        assert await uow.reconciliations.next(day) is None
+
+
 async def test_a_reversed_order_waits_again_unless_it_has_left(till):
     order = await till.confirmed()
     await record(till, order)

@@ -135,3 +135,14 @@ async def test_unapplied_money_outlasts_its_ticket_until_it_is_refunded(
     assert (
         await text_of(http, f"/console/payments/tickets/{other.json()['id']}/actions", owner) == ""
     )
+
+
+async def test_a_known_phone_number_does_not_make_a_second_customer(http, owner):
+    def add(phone):
+        data = {"name": "Budi", "phone": phone}
+        return http.post("/console/orders/new/customer", data=data, headers=owner)
+
+    first, again = await add("0857 1111 2222"), await add("+6285711112222")
+
+    assert first.headers["hx-redirect"] == again.headers["hx-redirect"]
+    assert "phone" in field_errors(await add("12"))

@@ -15,6 +15,8 @@ from shared.kernel.ids import TenantId
 from shared.persistence.tables import tenants
 
 _ORDER_NUMBER = re.compile(r"[A-Z0-9]*[A-Z][A-Z0-9]*-\d{4}-\d{4,}")
+_NUMBER_PART = re.compile(r"(?!.*\d{7})[A-Z0-9-]*[\d-][A-Z0-9-]*")
+"""Looking for a part reads all of the shop's orders, so names and phone numbers skip it."""
 _MAX_LISTED_CUSTOMERS = 200
 _FIRST_DAY, _LAST_DAY = date(2000, 1, 1), date(9000, 1, 1)
 """Days are clamped to these, because the extremes overflow in a time zone conversion."""
@@ -53,7 +55,7 @@ async def _matches(
     if _ORDER_NUMBER.fullmatch(number):
         return orders.c.number == number
     by_customer = await _of_customers(connection, tenant_id, search)
-    if re.fullmatch(r"[A-Z0-9-]*[\d-][A-Z0-9-]*", number):
+    if _NUMBER_PART.fullmatch(number):
         return by_customer | orders.c.number.contains(number)
     return by_customer
 

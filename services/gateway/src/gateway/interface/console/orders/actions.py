@@ -11,6 +11,7 @@ from commerce_agent.application.services.payments.manual_payments import (
     AmountTooHigh,
     AmountTooLow,
 )
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_method import ManualMethod
@@ -60,8 +61,10 @@ async def ship_dialog(view: CurrentView, order_id: OrderId) -> Response:
 @router.post("/ship")
 async def ship(view: CurrentView, order_id: OrderId, form: Annotated[ShipForm, Form()]) -> Response:
     with errors_on("tracking", BadText):
-        await view.container.orders.ship(view.tenant_id, order_id, tracking=form.tracking)
-    return done(_("The order is updated."))
+        order = await view.container.orders.ship(view.tenant_id, order_id, tracking=form.tracking)
+    if order.delivery is not None and order.delivery.method is DeliveryMethod.PICK_UP:
+        return done(_("The order is ready for pick-up."))
+    return done(_("The order is shipped."))
 
 
 @router.post("/deliver")

@@ -23,7 +23,7 @@ from commerce_agent.domain.value_objects.delivery import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.phone import BadPhone
+from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.orders.actions import send_payment_link
@@ -129,10 +129,17 @@ async def new_order_page(
 
 @router.post("/customer")
 async def add_customer(view: CurrentView, form: Annotated[CustomerForm, Form()]) -> Response:
+    """Continue with the customer who has this phone number, or with a new one."""
     view.require(Scope.CUSTOMERS_WRITE)
-    customers = view.container.desk_for(view.caller.viewer).customers
     with errors_on("phone", BadPhone):
-        customer = await customers.create(view.tenant_id, name=form.name, phone=form.phone)
+        phone = parse_phone(form.phone) if form.phone else None
+    if phone is not None:
+        similar = await view.container.customer_queries.list(view.tenant_id, search=phone)
+        if known := next((each for each in similar.data if each.phone == phone), None):
+            message = _("This number belongs to a customer that you already have.")
+            return done(message, go_to=f"/console/orders/new?customer={known.id}")
+    customers = view.container.desk_for(view.caller.viewer).customers
+    customer = await customers.create(view.tenant_id, name=form.name, phone=phone)
     return done(go_to=f"/console/orders/new?customer={customer.id}")
 
 

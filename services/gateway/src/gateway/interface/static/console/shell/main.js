@@ -25,3 +25,9 @@ setInterval(() => {
     else time.textContent = t("%(count)s d", { count: Math.floor(hours / 24) });
   }
 }, MINUTE / 3);
+
+// On a phone the current tab may be beyond the edge of its row.
+for (const tab of document.querySelectorAll(".tabs [aria-current]")) {
+  const row = tab.closest(".tabs");
+  row.scrollLeft = tab.offsetLeft - row.offsetLeft - (row.clientWidth - tab.offsetWidth) / 2;
+}
