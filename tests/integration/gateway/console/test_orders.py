@@ -111,7 +111,9 @@ async def test_unapplied_money_outlasts_its_ticket_until_it_is_refunded(
         ticket = await gateway_db.fetchval(
             "SELECT id FROM tickets WHERE order_id = $1", order["id"]
         )
-        actions = await text_of(http, f"/console/payments/tickets/{ticket}/actions", owner)
+        url = f"/console/payments/tickets/{ticket}/actions"
+        assert url in await text_of(http, f"/console/tickets/{ticket}", owner)
+        actions = await text_of(http, url, owner | {"x-region": "money"})
         assert f"/console/orders/{order['id']}" in actions
         tickets.append(ticket)
         refunds += re.findall(r"/console/payments/[\w-]+/refund", actions)

@@ -72,15 +72,14 @@ async def ticket_actions(view: CurrentView, ticket_id: TicketId) -> Response:
     if ticket.links.order_id is not None:
         overview = await view.container.order_overviews.get(view.tenant_id, ticket.links.order_id)
         payment = next((p for p in overview.payments if p.id == ticket.links.payment_id), None)
-    template = "console/payments/ticket_actions.html"
-    values = {
-        "ticket": ticket,
-        "issue": issue_of(ticket),
-        "overview": overview,
-        "payment": payment,
-        "may_refund": view.caller.has_right(Right.REFUND),
-    }
-    return await view.page(template, **values) if view.region else view.fragment(template, **values)
+    return view.fragment(
+        "console/payments/ticket_actions.html",
+        ticket=ticket,
+        issue=issue_of(ticket),
+        overview=overview,
+        payment=payment,
+        may_refund=view.caller.has_right(Right.REFUND),
+    )
 
 
 @router.get("/{payment_id:uuid}")
