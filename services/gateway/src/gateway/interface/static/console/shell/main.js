@@ -5,12 +5,18 @@ import "./dialogs.js";
 import "./forms.js";
 import { t } from "./i18n.js";
 import { startLive } from "./live.js";
+import { refresh } from "./regions.js";
 
 const MINUTE = 60000;
 
 if (document.getElementById("status")) {
   startLive();
   startAttention();
+}
+
+// A region that is drawn empty loads its source now, without waiting for the live connection.
+for (const region of document.querySelectorAll("main [data-region][data-source]")) {
+  if (!region.firstElementChild) refresh(region);
 }
 
 // <time data-since datetime="…"> shows the time since then and data-until the time left, as the
