@@ -8,6 +8,7 @@ import pytest_asyncio
 
 from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import a_key, a_member, a_shop, is_problem
+from tests.integration.gateway.test_orders_rest import desk as desk
 from tests.support import rows
 
 MARCH = {"from": "2026-03-01", "to": "2026-03-31"}
@@ -143,6 +144,18 @@ async def test_revenue_falls_on_the_shops_day_and_a_refund_on_its_own(books):
 
     await books.db.execute("UPDATE tenants SET timezone = 'UTC' WHERE id = $1", books.shop.id)
     assert revenue_by_day(await books.report("sales"))["2026-03-01"] == 30_000
+
+
+async def test_cash_counts_until_it_is_reversed(desk):
+    order = await desk.confirmed()
+    cash = {"method": "cash", "amount": order["total"]}
+    await desk.must("POST", f"/orders/{order['id']}/record-payment", cash)
+    assert (await desk.must("GET", "/reports/sales"))["total"]["revenue"] == order["total"]
+
+    await desk.must("POST", f"/orders/{order['id']}/reverse-payment", {"reason": "Salah pesanan"})
+
+    total = (await desk.must("GET", "/reports/sales"))["total"]
+    assert (total["revenue"]["amount"], total["orders_paid"]) == (0, 0)
 
 
 async def test_top_products_add_whole_months_to_single_days(books):

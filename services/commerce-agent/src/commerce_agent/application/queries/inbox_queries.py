@@ -39,6 +39,10 @@ class InboxQueries(Protocol):
         """Count the conversations that wait for staff."""
         ...
 
+    async def model_failures(self, tenant_id: TenantId) -> int:
+        """Count those of them that wait because no model answered."""
+        ...
+
     async def counts(
         self, tenant_id: TenantId, which: ConversationFilter, member_id: UserId | None
     ) -> Mapping[InboxView, int]:

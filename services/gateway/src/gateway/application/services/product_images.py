@@ -52,6 +52,12 @@ class ProductImageService:
             Unavailable: the image could not be stored.
         """
         await self.products.get(tenant_id, product_id)  # check access before the image
+        return await self.products.add_image(
+            tenant_id, product_id, await self.save(tenant_id, data)
+        )
+
+    async def save(self, tenant_id: TenantId, data: bytes) -> str:
+        """Store an image and return its path. Raises `InvalidProductImage`, `Unavailable`."""
         mimetype = image_type(data)
         if mimetype not in IMAGE_TYPES or len(data) > MAX_IMAGE_BYTES:
             raise InvalidProductImage
@@ -59,7 +65,7 @@ class ProductImageService:
             raise InvalidProductImage(reason)
         path = f"{tenant_id}/{hashlib.sha256(data).hexdigest()[:40]}.{extension_of(mimetype)}"
         await self.store.put(path, data)
-        return await self.products.add_image(tenant_id, product_id, path)
+        return path
 
     async def get(self, path: str) -> ProductImage:
         """Load an image. Raises `ImageNotFound`, also for private files and other file types."""

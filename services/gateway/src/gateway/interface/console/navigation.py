@@ -29,7 +29,7 @@ SECTIONS: Final = (
     Link("payments", N_("Payments"), Scope.ORDERS_READ),
     Link("customers", N_("Customers"), Scope.CUSTOMERS_READ),
     Link("tickets", N_("Tickets"), Scope.TICKETS_READ),
-    Link("reports", N_("Reports"), Scope.TENANT_WRITE),
+    Link("reports", N_("Reports"), Scope.REPORTS_READ),
     Link("ai", N_("AI assistant"), Scope.TENANT_WRITE),
     Link("knowledge", N_("Knowledge"), Scope.TENANT_WRITE),
     Link("jobs", N_("Jobs"), Scope.JOBS_READ),

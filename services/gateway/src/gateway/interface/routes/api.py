@@ -3,11 +3,16 @@
 from fastapi import FastAPI
 
 from gateway.interface.console import (
+    customers,
+    home,
+    imports,
     inbox,
     installable,
     login,
     password,
     password_links,
+    products,
+    reports,
     shell,
     tickets,
 )
@@ -81,6 +86,12 @@ def include_routes(app: FastAPI) -> None:
         webhooks.router,
         shell.router,
         *SETUP_ROUTERS,
+        home.router,
+        reports.router,
+        imports.products_router,  # before the routes that would match "import" as an id
+        imports.customers_router,
+        products.router,
+        customers.router,
         console_stream.router,
         inbox.router,
         tickets.router,

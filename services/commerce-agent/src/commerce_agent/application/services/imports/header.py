@@ -90,6 +90,7 @@ def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[s
         f"them as in 'HEADER={field}'.",
         column=field,
         found=found[:_MAX_NAMES_SHOWN],
+        recognised={c.title: c.field for c in header.columns[:_MAX_NAMES_SHOWN] if c.field},
     )
 
 

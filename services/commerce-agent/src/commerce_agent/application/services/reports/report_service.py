@@ -62,6 +62,9 @@ class Reports:
         """The reports of the period before, for comparison."""
         return replace(self, period=self.period.previous, interval=Interval.MONTH)
 
+    def by(self, interval: Interval) -> "Reports":
+        return replace(self, interval=interval)
+
     async def sales(self) -> Series[SalesRow]:
         metrics = (Metric.SALES, Metric.REFUNDS, Metric.ORDERS_PLACED, Metric.ORDERS_PAID)
         return await self._series(partial(SalesRow.of, currency=self.shop.currency), *metrics)

@@ -34,6 +34,13 @@ class SqlInboxQueries:
         [count] = await self._count(tenant_id, [ConversationFilter(needs_person=True)])
         return count
 
+    async def model_failures(self, tenant_id: TenantId) -> int:
+        waiting, values = filter_sql(ConversationFilter(needs_person=True), self._visibility)
+        count = _COUNT.format(which=f"{waiting} AND trouble IS NOT NULL", most=MAX_COUNT)
+        statement = self._visibility.text(f"SELECT {count}")
+        async with Transaction(self._database, tenant_id) as tx:
+            return int(await tx.connection.scalar(statement, {"tenant": tenant_id, **values}))
+
     async def counts(
         self, tenant_id: TenantId, which: ConversationFilter, member_id: UserId | None
     ) -> Mapping[InboxView, int]:

@@ -15,6 +15,7 @@ from commerce_agent.domain.value_objects.period import Interval
 from gateway.crm.dependencies import PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.downloads import sheet_download
 from gateway.interface.schemas.reports import RankingResponse, SeriesResponse
 from shared.kernel.ids import TenantId
 
@@ -73,12 +74,8 @@ async def download(
 ) -> StreamingResponse:
     """Return a report as a file."""
     kind, period = REPORTS[name], reports.period
-    file_name = f"{name}-{period.first}-{period.last}.{form}"
-    return StreamingResponse(
-        service.export((await kind.read(reports)).rows, kind.row, form),
-        media_type=form.media_type,
-        headers={"content-disposition": f'attachment; filename="{file_name}"'},
-    )
+    content = service.export((await kind.read(reports)).rows, kind.row, form)
+    return sheet_download(content, f"{name}-{period.first}-{period.last}", form)
 
 
 def _add_route(name: str, kind: ReportKind) -> None:

@@ -21,6 +21,7 @@ from gateway.crm.dependencies import (
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.downloads import sheet_download
 from gateway.interface.http.uploads import file_body, spooled_body
 from gateway.interface.schemas.sheets import ImportResponse
 from shared.kernel.ids import TenantId
@@ -119,11 +120,7 @@ def _add_routes(
         format: SheetFormat = SheetFormat.CSV,
     ) -> StreamingResponse:
         caller.require_right(Right.EXPORT)
-        return StreamingResponse(
-            files.export_file(tenant, format),
-            media_type=format.media_type,
-            headers={"content-disposition": f'attachment; filename="{name}.{format}"'},
-        )
+        return sheet_download(files.export_file(tenant, format), name, format)
 
 
 _add_routes(

@@ -1,0 +1,144 @@
+"""The customer list, and each customer's profile with their timeline."""
+
+from typing import Annotated, Final
+
+from fastapi import Form, Query, Response
+
+from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.controllers.crm.customer_controller import timeline_kinds
+from gateway.interface.http.downloads import sheet_download
+from gateway.interface.i18n.translations import _
+
+router = console_router("/console/customers", Scope.CUSTOMERS_READ)
+
+_PAGE_SIZE: Final = 30
+
+
+class CustomerForm(FormModel):
+    name: str = ""
+    phone: str = ""
+    address: str = ""
+    language: str = ""
+    note: str = ""
+    version: int | None = None
+
+
+@router.get("")
+async def customers_page(
+    view: CurrentView, q: Annotated[str, Query(max_length=100)] = "", cursor: str | None = None
+) -> Response:
+    return await view.page(
+        "console/customers/list.html",
+        customers=await view.container.customer_queries.list(
+            view.tenant_id, limit=_PAGE_SIZE, cursor=cursor, search=q
+        ),
+        q=q,
+        may_export=view.caller.has_right(Right.EXPORT),
+    )
+
+
+@router.get("/export")
+async def export_customers(view: CurrentView, format: SheetFormat = SheetFormat.XLSX) -> Response:
+    view.caller.require_right(Right.EXPORT)
+    content = view.container.customer_sheets.export_file(view.tenant_id, format)
+    return sheet_download(content, "customers", format)
+
+
+@router.get("/new")
+async def new_customer_dialog(view: CurrentView) -> Response:
+    return view.fragment("console/customers/form.html", customer=None)
+
+
+@router.post("/new")
+async def create_customer(view: CurrentView, form: Annotated[CustomerForm, Form()]) -> Response:
+    service = _writer(view)
+    if not form.name and not form.phone:
+        raise FieldError("name", _("Enter a name or a phone number."))
+    with errors_on("phone", BadPhone):
+        await _refuse_known_number(view, form.phone)
+        customer = await service.create(
+            view.tenant_id, **form.model_dump(exclude_defaults=True, exclude={"version"})
+        )
+    return done(_("Customer added"), go_to=f"/console/customers/{customer.id}")
+
+
+@router.get("/{customer_id}")
+async def customer_page(
+    view: CurrentView, customer_id: CustomerId, cursor: str | None = None
+) -> Response:
+    container, caller = view.container, view.caller
+    customer = await container.customer_queries.get(view.tenant_id, customer_id)
+    timeline = await container.customer_timeline.list(
+        view.tenant_id,
+        customer_id,
+        kinds=timeline_kinds(caller),
+        viewer=caller.viewer,
+        limit=_PAGE_SIZE,
+        cursor=cursor,
+    )
+    return await view.page("console/customers/profile.html", customer=customer, timeline=timeline)
+
+
+@router.get("/{customer_id}/edit")
+async def edit_customer_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
+    customer = await view.container.customer_queries.get(view.tenant_id, customer_id)
+    return view.fragment("console/customers/form.html", customer=customer)
+
+
+@router.post("/{customer_id}/edit")
+async def save_customer(
+    view: CurrentView, customer_id: CustomerId, form: Annotated[CustomerForm, Form()]
+) -> Response:
+    with errors_on("phone", BadPhone):
+        await _writer(view).update(
+            view.tenant_id,
+            customer_id,
+            **form.model_dump(exclude={"version"}),
+            expected_version=form.version,
+        )
+    return done(_("Customer saved"), reload=True)
+
+
+@router.post("/{customer_id}/block")
+async def block_customer(view: CurrentView, customer_id: CustomerId) -> Response:
+    await _writer(view).update(view.tenant_id, customer_id, blocked=True)
+    return done(_("Customer blocked"))
+
+
+@router.post("/{customer_id}/unblock")
+async def unblock_customer(view: CurrentView, customer_id: CustomerId) -> Response:
+    await _writer(view).update(view.tenant_id, customer_id, blocked=False)
+    return done(_("Customer unblocked"))
+
+
+@router.post("/{customer_id}/erase")
+async def erase_customer(
+    view: CurrentView, customer_id: CustomerId, confirmed: Annotated[bool, Form()] = False
+) -> Response:
+    view.require(Scope.TENANT_WRITE)
+    if not confirmed:
+        raise FieldError("confirmed", _("Tick the box to confirm."))
+    await _writer(view).forget(view.tenant_id, customer_id)
+    return done(_("The customer's data was erased"), go_to="/console/customers")
+
+
+def _writer(view: View) -> CustomerService:
+    view.require(Scope.CUSTOMERS_WRITE)
+    return view.container.desk_for(view.caller.viewer).customers
+
+
+async def _refuse_known_number(view: View, text: str) -> None:
+    """Keep a second tap, or a forgotten customer, from becoming a duplicate."""
+    if not text:
+        return
+    phone = parse_phone(text)
+    found = await view.container.customer_queries.list(view.tenant_id, search=phone)
+    if any(customer.phone == phone for customer in found.data):
+        raise FieldError("phone", _("A customer with this number exists already."))

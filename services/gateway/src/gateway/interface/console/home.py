@@ -1,0 +1,80 @@
+"""The home page: what needs a person now, and today's figures."""
+
+from dataclasses import dataclass
+from typing import Any, Final
+
+from fastapi import Response
+
+from commerce_agent.application.queries.inbox_queries import MAX_COUNT
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.shop_status import is_disconnected
+from gateway.interface.console.view import CurrentView, View
+from shared.kernel.clock import utc_now
+
+router = console_router("/console/home", Scope.TENANT_READ)
+
+_REFRESH_SECONDS: Final = 0.2
+"""The page does not wait for a backlog of report totals."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Attention:
+    """Counts of what waits for the member. Each stops at `MAX_COUNT`."""
+
+    numbers_down: int
+    model_failures: int
+    chats: int
+    to_prepare: int
+    to_ship: int
+    payments: int
+    tickets: int
+
+
+@router.get("")
+async def home_page(view: CurrentView) -> Response:
+    def shows(region: str, scope: Scope) -> bool:
+        return view.region in (None, region) and view.caller.may(scope)
+
+    values: dict[str, Any] = dict.fromkeys(("attention", "today", "setup"))
+    if shows("attention", Scope.CONVERSATIONS_READ):
+        values["attention"] = await _attention(view)
+    if shows("today", Scope.REPORTS_READ):
+        values["today"] = await _today(view)
+    if shows("setup", Scope.TENANT_WRITE):
+        values["setup"] = await view.container.setup.queries.progress(view.tenant_id)
+    return await view.page("console/home.html", max_count=MAX_COUNT, **values)
+
+
+async def _attention(view: View) -> Attention:
+    container, tenant = view.container, view.tenant_id
+    helpdesk = container.desk_for(view.caller.viewer)
+    channels = await container.channel_queries.list(tenant)
+    orders = await container.order_overviews.count(
+        tenant, (OrderStatus.PAID, OrderStatus.PROCESSING)
+    )
+    payments = await container.order_overviews.unsettled_payments(tenant, limit=MAX_COUNT)
+    return Attention(
+        numbers_down=sum(map(is_disconnected, channels.data)),
+        model_failures=await helpdesk.inbox_queries.model_failures(tenant),
+        chats=await helpdesk.inbox_queries.needs_person(tenant),
+        to_prepare=orders[OrderStatus.PAID],
+        to_ship=orders[OrderStatus.PROCESSING],
+        payments=len(payments.data),
+        tickets=await helpdesk.ticket_queries.to_do(tenant),
+    )
+
+
+async def _today(view: View) -> dict[str, Any]:
+    today = utc_now().astimezone(view.zone).date()
+    reports = await view.container.reports.open(
+        view.tenant_id, today, today, limit=5, refresh_seconds=_REFRESH_SECONDS
+    )
+    return {
+        "is_complete": reports.is_complete,
+        "sales": (await reports.sales()).total,
+        "yesterday": (await reports.previous.sales()).total,
+        "chats": (await reports.ai_share()).total,
+        "products": (await reports.top_products()).rows,
+    }

@@ -1,0 +1,132 @@
+"""An import's columns, errors and warnings in a shop owner's words."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Final
+
+from commerce_agent.application.ports.import_store import ImportFailure, ImportRun
+from commerce_agent.application.services.imports.layouts import GENERIC
+from commerce_agent.application.services.imports.options import IGNORE, ListKind
+from commerce_agent.application.services.imports.report import FileWarning, RowError
+from commerce_agent.domain.value_objects.currency import minor_digits
+from gateway.interface.console.formatting import money
+from gateway.interface.i18n.errors import message_for_code
+from gateway.interface.i18n.translations import N_, _
+from shared.kernel.money import Money
+
+_FIELDS: Final = {
+    "sku": N_("Code (SKU)"),
+    "name": N_("Name"),
+    "variant": N_("Variant name"),
+    "category": N_("Category"),
+    "description": N_("Description"),
+    "price": N_("Price"),
+    "on_hand": N_("Stock"),
+    "on_sale": N_("On sale"),
+    "images": N_("Photos"),
+    "attributes": N_("Attributes"),
+    "phone": N_("Phone number"),
+    "first_name": N_("First name"),
+    "middle_name": N_("Middle name"),
+    "last_name": N_("Last name"),
+    "address": N_("Address"),
+    "language": N_("Language"),
+    "note": N_("Note"),
+    "opted_out": N_("Opted out"),
+    IGNORE: N_("Do not import"),
+}
+_WARNINGS: Final = {
+    "rows_skipped": N_("Headings, notes and totals were skipped."),
+    "sku_generated": N_("Products without a code get one made from their name."),
+    "name_changed": N_("An existing product gets another name."),
+    "description_shortened": N_("Descriptions that were too long were shortened."),
+    "pictures_not_imported": N_("Photos are not imported. Add them on each product's page."),
+    "no_stock": N_("New products without a stock figure start as sold out."),
+    "short_row": N_("Some rows have fewer cells than there are columns."),
+    "duplicate_column": N_("Two columns hold the same thing. Check that the right one is used."),
+    "price_read_as_thousands": N_("Prices such as 18.000 were read as eighteen thousand."),
+    "low_price": N_("Some prices are unusually low. Check them."),
+    "negative_stock": N_("Negative stock was read as 0."),
+    "phones_not_imported": N_("Only one phone number of each contact is imported."),
+    "not_a_mobile_number": N_("Some numbers are not mobile numbers and may not have WhatsApp."),
+    "phone_rounded": N_("The spreadsheet may have rounded some phone numbers. Check them."),
+    "no_rows": N_("The file has no rows below its column names."),
+    "encoding_guessed": N_("Check that letters with accents were read correctly."),
+}
+_NEEDED_COLUMNS: Final = {
+    ListKind.PRODUCTS: N_("Choose the columns that hold the name and the price."),
+    ListKind.CUSTOMERS: N_("Choose the column that holds the phone number."),
+}
+_FLAGS: Final = ("on_sale", "opted_out")
+_POSITION: Final = re.compile(r" \((#\d+)\)$")
+"""Ends the name of a column whose header the file has twice."""
+
+
+@dataclass(frozen=True, slots=True)
+class FileColumn:
+    """A column of the file, and the field that it is read as."""
+
+    name: str
+    field: str
+
+    @property
+    def key(self) -> str:
+        """Its key in a column mapping."""
+        position = _POSITION.search(self.name)
+        return position[1] if position else self.name
+
+
+def columns_of(run: ImportRun) -> list[FileColumn]:
+    """List the columns that the last pass found, even if it could not use them."""
+    if run.failure is not None:
+        recognised = run.failure.data.get("recognised", {})
+        names = run.failure.data.get("found", ())
+        return [FileColumn(name, recognised.get(name, IGNORE)) for name in names]
+    if run.report is None:
+        return []
+    return [
+        *(FileColumn(each.column, each.field) for each in run.report.columns_read),
+        *(FileColumn(each.name, IGNORE) for each in run.report.columns_not_read),
+    ]
+
+
+def choices_for(kind: ListKind, column: FileColumn) -> list[tuple[str, str]]:
+    """List the fields that a column can be read as. Another program's export may have its own."""
+    fields = dict.fromkeys((IGNORE, *GENERIC[kind].aliases, column.field))
+    return [(field, _(_FIELDS.get(field, N_("Automatic")))) for field in fields]
+
+
+def sample_fields(run: ImportRun) -> list[str]:
+    """List the fields that the preview's first rows have values for."""
+    rows = run.report.sample if run.report else ()
+    return [field for field in _FIELDS if any(row.get(field) for row in rows)]
+
+
+def sample_text(row: Mapping[str, str], field: str, currency: str) -> str:
+    """Format a value of the preview's first rows."""
+    text = row.get(field, "")
+    if field == "price" and text:
+        return money(Money(int(Decimal(text).scaleb(minor_digits(currency))), currency))
+    return {"True": _("Yes"), "False": _("No")}.get(text, text) if field in _FLAGS else text
+
+
+def field_name(field: str) -> str:
+    return _(_FIELDS[field]) if field in _FIELDS else field
+
+
+def error_text(error: RowError | ImportFailure) -> str:
+    return message_for_code(error.code, error.detail)
+
+
+def failure_text(kind: ListKind, failure: ImportFailure) -> str:
+    if failure.code == "missing_column":
+        return _(_NEEDED_COLUMNS[kind])
+    if failure.code == "import_interrupted":
+        return _("The import was interrupted. Try again: no row will be added twice.")
+    return error_text(failure)
+
+
+def warning_text(warning: FileWarning) -> str:
+    return _(_WARNINGS[warning.code]) if warning.code in _WARNINGS else warning.detail

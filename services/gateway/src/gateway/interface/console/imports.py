@@ -1,0 +1,129 @@
+"""The import wizard of products and of customers."""
+
+from collections.abc import AsyncIterator, Sequence
+from dataclasses import replace
+from typing import Annotated, Final
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Form, Response, UploadFile
+
+from commerce_agent.application.ports.import_store import ImportNotFound, ImportRun
+from commerce_agent.application.ports.sheets import SheetFormat, Value
+from commerce_agent.application.services.imports.options import IGNORE, ImportOptions, ListKind
+from commerce_agent.domain.services.imports.number_format import NumberFormat
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console import import_texts
+from gateway.interface.console.forms import FieldError, FormModel, done
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.http.downloads import sheet_download
+from gateway.interface.i18n.translations import _
+
+_EXAMPLES: Final[dict[ListKind, Sequence[Sequence[Value]]]] = {
+    ListKind.PRODUCTS: (
+        ("Nama", "Varian", "Kategori", "Harga", "Stok", "Deskripsi"),
+        ("Es Teh", "Biasa", "Minuman", 5000, 100, "Teh melati dengan gula asli"),
+        ("Es Teh", "Jumbo", "Minuman", 8000, 50, "Teh melati dengan gula asli"),
+        ("Pisang Goreng", "", "Camilan", 12000, 20, "Isi 4 potong"),
+    ),
+    ListKind.CUSTOMERS: (
+        ("Nama", "No HP", "Alamat", "Catatan"),
+        ("Nama Pelanggan", "0812-0000-0000", "Jl. Contoh No. 1, Bandung", ""),
+    ),
+}
+
+
+class ReadingForm(FormModel):
+    """How to read the file. The columns' fields are numbered: ``column-0``."""
+
+    sheet: str | None = None
+    number_format: NumberFormat | None = None
+
+
+def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
+    base = f"/console/{kind}/import"
+    router = console_router(base, scope)
+
+    async def get_run(view: CurrentView, run_id: UUID) -> ImportRun:
+        run = await view.container.import_wizard.get(view.tenant_id, run_id)
+        if run.kind is not kind:
+            raise ImportNotFound
+        return run
+
+    @router.get("")
+    async def upload_page(view: CurrentView) -> Response:
+        return await view.page("console/imports/upload.html", kind=kind)
+
+    @router.get("/example")
+    async def example_file(view: CurrentView) -> Response:
+        header, *rows = _EXAMPLES[kind]
+        return _csv(view, f"{kind}-example", [str(name) for name in header], rows)
+
+    @router.post("/upload")
+    async def upload(view: CurrentView, file: UploadFile) -> Response:
+        content = await file.read()
+        if not content:
+            raise FieldError("file", _("This file is empty."))
+        wizard = view.container.import_wizard
+        run = await wizard.upload(view.tenant_id, kind, file.filename or "", content)
+        return done(go_to=f"{base}/{run.id}")
+
+    @router.get("/{run_id}")
+    async def run_page(view: CurrentView, run: Annotated[ImportRun, Depends(get_run)]) -> Response:
+        return await view.page("console/imports/run.html", kind=kind, run=run, texts=import_texts)
+
+    @router.get("/{run_id}/progress")
+    async def progress(view: CurrentView, run: Annotated[ImportRun, Depends(get_run)]) -> Response:
+        if not run.state.is_running:
+            return done(reload=True)
+        return view.fragment("console/imports/progress.html", run=run)
+
+    @router.post("/{run_id}/preview")
+    async def preview(
+        view: CurrentView,
+        run: Annotated[ImportRun, Depends(get_run)],
+        form: Annotated[ReadingForm, Form()],
+    ) -> Response:
+        fields = await view.request.form()
+        options = ImportOptions(sheet=form.sheet, number_format=form.number_format)
+        if run.report is None or form.sheet in (None, run.report.sheet):
+            columns: dict[str, str] = {}
+            for number, column in enumerate(import_texts.columns_of(run)):
+                chosen = str(fields.get(f"column-{number}", column.field))
+                if chosen != column.field or column.key in run.options.columns:
+                    if chosen != IGNORE and chosen in columns.values():
+                        message = _("Another column is already used for this.")
+                        raise FieldError(f"column-{number}", message)
+                    columns[column.key] = chosen
+            options = replace(options, columns=columns)
+        await view.container.import_wizard.preview(run, options)
+        return done(reload=True)
+
+    @router.post("/{run_id}/apply")
+    async def apply(view: CurrentView, run: Annotated[ImportRun, Depends(get_run)]) -> Response:
+        await view.container.import_wizard.apply(run)
+        return done(reload=True)
+
+    @router.get("/{run_id}/errors")
+    async def error_file(
+        view: CurrentView, run: Annotated[ImportRun, Depends(get_run)]
+    ) -> Response:
+        rows = [
+            (error.row, import_texts.field_name(error.column), import_texts.error_text(error))
+            for error in (run.report.faults if run.report else ())
+        ]
+        return _csv(view, f"{kind}-errors", (_("Row"), _("Column"), _("Problem")), rows)
+
+    return router
+
+
+def _csv(view: View, name: str, header: Sequence[str], rows: Sequence[Sequence[Value]]) -> Response:
+    async def batches() -> AsyncIterator[Sequence[Sequence[Value]]]:
+        yield rows
+
+    content = view.container.catalogue_sheets.files.write(SheetFormat.CSV, header, batches())
+    return sheet_download(content, name, SheetFormat.CSV)
+
+
+products_router = _wizard(ListKind.PRODUCTS, Scope.PRODUCTS_WRITE)
+customers_router = _wizard(ListKind.CUSTOMERS, Scope.CUSTOMERS_WRITE)

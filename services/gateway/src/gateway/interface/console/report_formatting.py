@@ -1,0 +1,89 @@
+"""Jinja filters for report figures."""
+
+from datetime import date
+from decimal import Decimal
+from typing import Final
+
+from babel.dates import format_date, format_timedelta
+from babel.numbers import format_decimal, format_percent
+
+from commerce_agent.application.services.reports.figures import Amount, Dollars
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.currency import minor_digits
+from commerce_agent.domain.value_objects.period import Interval
+from gateway.interface.console.chat_formatting import hand_over_lines
+from gateway.interface.i18n.translations import _, current_language
+from shared.kernel.money import Money
+
+NO_VALUE: Final = "\N{EN DASH}"
+
+
+def figure(value: Amount | Dollars | int | None) -> str:
+    """Format a count or an amount. Costs show fractions of a cent."""
+    language = current_language.get()
+    if value is None:
+        return NO_VALUE
+    if isinstance(value, Amount):
+        sign = "\N{MINUS SIGN}" if value.amount < 0 else ""
+        return sign + format_money(Money(abs(value.amount), value.currency), language)
+    if isinstance(value, Dollars):
+        pattern = "#,##0.00" if value.amount >= 1 else "0.00##"
+        return f"US${format_decimal(value.amount, pattern, locale=language.value)}"
+    return str(format_decimal(value, locale=language.value))
+
+
+def plotted(value: Amount | Dollars | float | None) -> float | None:
+    """Return a figure as the number that a chart draws."""
+    if isinstance(value, Amount):
+        return float(Decimal(value.amount).scaleb(-minor_digits(value.currency)))
+    return float(value.amount) if isinstance(value, Dollars) else value
+
+
+def percent(share: float | None) -> str:
+    if share is None:
+        return NO_VALUE
+    return str(format_percent(share, locale=current_language.get().value))
+
+
+def time_taken(seconds: float | None) -> str:
+    """Format a duration in its most natural unit."""
+    if seconds is None:
+        return NO_VALUE
+    locale = current_language.get().value
+    return str(format_timedelta(max(round(seconds), 1), threshold=2, locale=locale))
+
+
+def interval_name(start: date, interval: Interval) -> str:
+    """Name the day, week or month that starts on a date."""
+    pattern = "MMM y" if interval is Interval.MONTH else "d MMM"
+    return str(format_date(start, pattern, locale=current_language.get().value))
+
+
+def change_since(now: float, before: float) -> str:
+    """Compare a figure with the period before; empty if there is nothing to compare with."""
+    if before <= 0:
+        return ""
+    change = format_percent(now / before - 1, "+#,##0%;-#,##0%", current_language.get().value)
+    return _("%(change)s on the period before", change=change)
+
+
+def hand_over_reason(reason: str) -> str:
+    """Put a reason into words. It is a code of the platform, or the model's own text."""
+    if reason.startswith(("llm_", "model_")) and reason != "llm_budget_spent":
+        return _("The AI could not answer")
+    text = hand_over_lines({"reason": reason, "summary": ""})[0]
+    return text[:1].upper() + text[1:]
+
+
+FILTERS: Final = {
+    each.__name__: each
+    for each in (
+        figure,
+        plotted,
+        percent,
+        time_taken,
+        interval_name,
+        change_since,
+        hand_over_reason,
+    )
+}
