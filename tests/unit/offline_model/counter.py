@@ -31,7 +31,7 @@ from tests.unit.offline_model.small_shop import said, tool_schemas
 _CATALOGUE = ("search_products", "get_product_details", "check_stock", "send_product_image")
 _ANYWHERE = (
     *("get_order_status", "get_customer_orders", "cancel_order", "hand_over_to_human"),
-    *("get_customer_profile", "update_customer_profile"),
+    *("get_customer_profile", "update_customer_profile", "search_knowledge"),
 )
 _PAYING = ("initiate_payment", "check_payment_status")
 _BASKET = ("add_to_order", "update_order_item", "remove_from_order", "quote_total")
@@ -182,6 +182,11 @@ class Counter:
         return {"products": found, "total": len(full or near), "query": query, **note} | (
             {} if found else {"categories": sorted({each.category for each in self.shop.products})}
         )
+
+    def _search_knowledge(self, query: str) -> Json:
+        asked = {word for word in words_of(query) if len(word) > 3} - {"bisa", "yang", "berapa"}
+        found = [title for title in self.shop.faq if asked and asked <= set(words_of(title))]
+        return {"passages": [{"title": title, "text": self.shop.faq[title]} for title in found]}
 
     def _fits(self, product: ProductSpec, terms: Sequence[Sequence[set[str]]]) -> tuple[int, int]:
         name = set(words_of(f"{product.name} {product.category}"))
@@ -356,7 +361,7 @@ class Counter:
             for code, units in order.lines.items()
         ]
         number = {"number": order.number, "status": order.status} if order.number else {}
-        card = {"lines": lines, "delivery": order.delivery, **number}
+        card = {"lines": lines, "delivery": order.delivery, "note": order.note, **number}
         prices = (self._variant(code)[1].price * units for code, units in order.lines.items())
         lacking = until_free_shipping(Money(sum(prices), "IDR"), self.shop.shipping_rule)
         if order.status == "draft" and lacking is not None:

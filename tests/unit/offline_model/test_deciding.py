@@ -7,9 +7,8 @@ import pytest
 from offline_model.dialogue import Shop
 from offline_model.parsing.items import Item
 from offline_model.policy.matching import Match, VariantChoice, variant_of
-from offline_model.policy.names import alike, item_named
-from offline_model.policy.variant_hints import hinted_variant
-from offline_model.policy.variants import as_quantity, find_variants
+from offline_model.policy.naming import alike, item_named
+from offline_model.policy.variants import as_quantity, find_variants, hinted_variant
 from offline_model.replies.policies import find_policy
 
 

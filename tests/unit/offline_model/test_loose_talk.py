@@ -35,9 +35,9 @@ async def test_half_may_also_be_a_size(at: Callable[[str], Counter]) -> None:
     assert await _basket(at("murni"), "bolu gulung yang setengah 1") == {"BG-H": 1}
 
 
-async def test_what_was_asked_about_is_bought_in_one_word(at: Callable[[str], Counter]) -> None:
+async def test_one_word_does_not_buy_several_things(at: Callable[[str], Counter]) -> None:
     basket = await _basket(at("murni"), "keripik tempe brp, sama lemper 10?", "ya itu pesen")
-    assert basket == {"KT": 1, "LA": 10}
+    assert basket == {}
 
 
 async def test_all_that_are_left(at: Callable[[str], Counter]) -> None:

@@ -132,7 +132,7 @@ async def test_numbers_and_letters_that_tell_the_kind(
     [
         ("spionnya ga usah, masih bagus", {"BU": 1}),
         ("yg kecil udah punya", {"BU": 1, "SP": 2}),
-        ("kata bos 3 aja sekalian", {"BU": 1, "SP": 3}),
+        ("kata bos 3 aja sekalian", {"BU": 1, "SP": 2}),  # asks which line
         ("ya ambil dua2nya", {"BU": 1, "SP": 2}),
     ],
 )

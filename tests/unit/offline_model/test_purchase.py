@@ -143,7 +143,7 @@ def test_a_question_about_delivery_sends_nothing(text: str) -> None:
 def test_how_it_should_taste_is_a_wish_and_nothing_to_buy(wish: str) -> None:
     purchase, _ = read_purchase(f"2 teh tarik. {wish}")
     assert [_told(change.item) for change in purchase.changes] == ["2 teh tarik"]
-    assert purchase.note == wish
+    assert purchase.notes == (wish,)
 
 
 def test_one_message_holds_an_order_an_address_a_wish_and_a_question() -> None:
@@ -151,7 +151,7 @@ def test_one_message_holds_an_order_an_address_a_wish_and_a_question() -> None:
         "halo kak, mau 2 teh tarik, less sugar ya, kirim ke jl merdeka 10. bisa bayar qris?"
     )
     assert [_told(change.item) for change in purchase.changes] == ["2 teh tarik"]
-    assert purchase.note == "less sugar"
+    assert purchase.notes == ("less sugar",)
     assert purchase.destination is not None
     assert purchase.destination.address == "jl merdeka 10"
     assert "bisa bayar qris?" in rest

@@ -42,12 +42,12 @@ async def test_open_questions_are_asked_until_each_is_answered(counter: Counter)
     assert _standing(counter) == [("draft", {"KD-BRG-L": 2, "RP-CRO": 1})]
 
 
-async def test_who_goes_on_without_choosing_a_size_sees_one_in_the_bill(counter: Counter) -> None:
+async def test_a_yes_does_not_choose_a_size(counter: Counter) -> None:
     await counter.say("2 cappuccino, ambil sendiri")
-    answer = await counter.say("ya")
-    assert "Cappuccino Regular 240 ml × 2" in answer
-    assert "Balas *YA*" in answer
-    assert _standing(counter) == [("draft", {"KP-CAP-R": 2})]
+    assert "mau yang mana" in await counter.say("ya")
+    assert _standing(counter) == []
+    assert "Balas *YA*" in await counter.say("2")
+    assert _standing(counter) == [("draft", {"KP-CAP-L": 2})]
 
 
 async def test_a_message_that_comes_while_tools_run_changes_what_was_begun(

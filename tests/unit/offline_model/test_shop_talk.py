@@ -80,10 +80,11 @@ async def test_other_kinds_come_first_where_one_is_sold_out(at: Callable[[str], 
     assert "Risoles" not in answer
 
 
-async def test_a_thing_for_the_same_motorbike(at: Callable[[str], Counter]) -> None:
+async def test_the_motorbike_is_not_guessed(at: Callable[[str], Counter]) -> None:
     counter = at("motor")
     await counter.say("lampu led vario ada?")
-    await counter.say("kampas rem depan 1")
+    assert "mau yang mana" in await counter.say("kampas rem depan 1")
+    await counter.say("vario")
     assert counter.baskets == [{"KR-VR": 1}]
 
 

@@ -7,6 +7,7 @@ from ai_platform.scenarios.environment import ScenarioEnvironment
 from ai_platform.scenarios.shops import ShopSpec
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.domain.entities.channel import ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
@@ -51,6 +52,8 @@ class ShopBuilder:
         await stage.payments.accounts.ensure_sandbox(tenant.id)
         await ProductService(stage.uow, stage.clock.now).create_many(tenant.id, shop.drafts())
         await SqlSearchSynonyms(stage.database).put(tenant.id, shop.synonyms)
+        if shop.faq:
+            await KnowledgeService(stage.uow).seed(tenant.id, list(shop.faq.items()))
         return await stage.simulator.shop(slug)
 
     async def _add_model(self, tenant: Tenant, model: LLMConfig) -> None:

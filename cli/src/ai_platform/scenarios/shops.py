@@ -65,6 +65,8 @@ class ShopSpec(StrictModel):
     shipping: ShippingSpec = ShippingSpec()
     synonyms: Mapping[str, tuple[str, ...]] = Field(default_factory=dict)
     products: tuple[ProductSpec, ...] = Field(min_length=1)
+    faq: Mapping[str, str] = Field(default_factory=dict)
+    """Answers by question."""
 
     @property
     def profile(self) -> ShopProfile:
@@ -115,6 +117,7 @@ def _demo_shop() -> ShopSpec:
         hours=shop.hours,
         policies=shop.policies,
         synonyms=shop.synonyms,
+        faq=dict(shop.faq),
         products=tuple(
             ProductSpec(
                 name=product.name,

@@ -3,11 +3,14 @@
 import json
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, SystemMessage, ToolMessage
 
+from offline_model.parsing.changes import Change
+from offline_model.parsing.intents import Intent
 from offline_model.parsing.messages import ParsedMessage, parse_message
 from offline_model.pending_questions import PendingQuestions, parse_questions
 
@@ -29,6 +32,8 @@ _SUGGESTED_REPLY = re.compile(
 )
 """A suggested reply, which is bold but is not a product name."""
 _RECAP_CODE = re.compile(r"\*(?:YA|YES)\* (?:atau|or) \*(\w+)\*")
+_ORDER_ENDS = re.compile(r"-\d{4}-\d{4}|💳|dibatalkan|dikosongkan|cancelled|emptied", re.IGNORECASE)
+_SUBSTANCE = re.compile(r" × \d| – |-\d{4}-|sedang habis|sold out|tidak apa-apa|No problem")
 _BOLD = re.compile(r"\*{1,2}([^*\n]{2,80})\*{1,2}")
 _AFTER_NAME = re.compile(r"\s+[–—-]\s|:\s|\s+Rp|\s+\(")
 
@@ -36,29 +41,11 @@ _CONTINUATION = re.compile(r"(?:sama|sm|dan|and|plus|terus|trus|ama)\b", re.IGNO
 """A message that starts with one of these words continues the previous message."""
 
 _LABELS = {
+    **{label: label for label in ("about", "language", "address", "hours", "policies")},
     "shop": "name",
-    "about": "about",
-    "toko": "name",
     "reply language": "language",
-    "language": "language",
-    "address": "address",
-    "shop address": "address",
-    "alamat": "address",
-    "hours": "hours",
-    "opening hours": "hours",
-    "jam buka": "hours",
-    "jam operasional": "hours",
-    "open": "hours",
-    "customer": "customer",
     "conversation": "state",
-    "customer name": "customer",
-    "policies": "policies",
-    "policy": "policies",
-    "kebijakan": "policies",
-    "delivery": "policies",
-    "payment": "policies",
 }
-_TITLES = "bu|ibu|pak|bapak|mas|mbak|mba|kak|bang|kang|teh|koh|ko|cik|ci|oma|opa|om|tante"
 _BLOCKS = ("🛒", "🧾", "✅", "📦", "💳", "⏳", "⚠", "Balas *", "Reply *")
 """Prefixes of the basket, recap and payment blocks that tools render."""
 _MAX_HISTORY = 12
@@ -74,8 +61,6 @@ class Shop:
     """The reply language chosen by the platform, which also uses it for tool blocks."""
     address: str = ""
     hours: str = ""
-    customer: str = ""
-    """The customer's name, when the prompt knows it."""
     state: str = ""
     """The conversation state at the start of this turn: ``browsing``, ``ordering`` …"""
     policies: tuple[str, ...] = ()
@@ -97,14 +82,18 @@ class Result:
     @property
     def error(self) -> str:
         """The tool's error code; empty if it succeeded."""
-        error = self.data.get("error")
-        return str(error.get("code", "")) if isinstance(error, dict) else ""
+        return str(self.details.get("code")) if self.failed else ""
+
+    @property
+    def details(self) -> Mapping[str, Any]:
+        """The error's fields, or the result's own if it succeeded."""
+        details: Mapping[str, Any] = self.data.get("error", self.data)
+        return details
 
     @property
     def block(self) -> str:
         """The placeholder for the tool's customer-facing text. An error may have one too."""
-        payload = self.data.get("error", self.data)
-        return str(payload.get("block") or "") if isinstance(payload, dict) else ""
+        return str(self.details.get("block") or "")
 
     @property
     def is_near(self) -> bool:
@@ -120,6 +109,20 @@ class Exchange:
     names: tuple[str, ...]
     lines: tuple[str, ...]
     """The basket or recap lines in the reply, each as product and variant name."""
+    ends_order: bool
+    """The reply names a placed order or cancels one."""
+
+    @property
+    def changes(self) -> list[Change]:
+        return [change for each in self.incoming for change in each.purchase.changes]
+
+    @property
+    def is_aside(self) -> bool:
+        """True for small talk, after which "it" still means the same product."""
+        intents = {request.intent for each in self.incoming for request in each.requests}
+        is_talk = bool(intents) and intents <= {Intent.SEARCH, Intent.UNKNOWN, Intent.STICKER}
+        asks = any(each.purchase.asked for each in self.incoming)
+        return is_talk and not (asks or self.names or self.lines or self.ends_order)
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,6 +141,8 @@ class Dialogue:
     earlier_texts: tuple[str, ...] = ()
     past: tuple[Exchange, ...] = ()
     """Earlier customer messages, grouped with the replies to them."""
+    replies: tuple[str, ...] = ()
+    """The shop's replies, oldest first."""
     listed: tuple[str, ...] = ()
     """The products in the latest reply that named any, in order."""
     numbered: tuple[tuple[str, ...], ...] = ()
@@ -150,6 +155,21 @@ class Dialogue:
     """The last reply offered a hand-over to staff."""
     is_retry: bool = False
     """A draft of this turn was rejected, so the next one must be simpler."""
+
+    @property
+    def changes(self) -> list[Change]:
+        return [change for each in self.incoming for change in each.purchase.changes]
+
+    def has(self, intent: Intent) -> bool:
+        return any(each.has(intent) for each in self.incoming)
+
+    def has_repeated(self, question: str) -> bool:
+        """Check whether a question was asked twice since the basket was last shown."""
+        shown = [at for at, each in enumerate(self.replies) if _LINE.search(each)]
+        text = question.replace("*", "")
+        return (
+            sum(text in each.replace("*", "") for each in self.replies[max(shown, default=0) :]) > 1
+        )
 
     def result(self, name: str, args: Mapping[str, Any]) -> Result | None:
         for result in self.results:
@@ -205,7 +225,7 @@ class _History:
         for call in message.tool_calls:
             args = {name: value for name, value in call["args"].items() if name != "reply"}
             self.calls[call["id"] or ""] = (call["name"], args)
-        text = _text_of(message)
+        text = message.text
         if text and not message.tool_calls:
             self.reply_parts.append(text)
             self.answers.append(_without_blocks(text))
@@ -213,38 +233,40 @@ class _History:
 
     def result(self, message: ToolMessage) -> None:
         name, args = self.calls.get(message.tool_call_id, (message.name or "", {}))
-        self.results.append(Result(name, args, _json(_text_of(message))))
+        self.results.append(Result(name, args, _json(message.text)))
 
 
 def read_dialogue(messages: Sequence[BaseMessage], offer_marks: Sequence[str]) -> Dialogue:
     """Build the dialogue. ``offer_marks`` are phrases that identify a hand-over offer."""
     shop, history = Shop(), _History()
     is_tagged = any(
-        isinstance(message, HumanMessage) and _CUSTOMER.search(_text_of(message))
-        for message in messages
+        isinstance(message, HumanMessage) and _CUSTOMER.search(message.text) for message in messages
     )
     data = [
         each
         for message in messages
         if isinstance(message, HumanMessage)
-        for each in _DATA.findall(_text_of(message))
+        for each in _DATA.findall(message.text)
     ]
     for position, message in enumerate(messages):
         if isinstance(message, SystemMessage):
             if position == 0:
-                shop = read_shop("\n".join((*data[-1:], _text_of(message))))
+                shop = read_shop("\n".join((*data[-1:], message.text)))
             else:
                 history.note()
         elif isinstance(message, HumanMessage):
-            _read_human(_DATA.sub("", _text_of(message)), history, is_tagged=is_tagged)
+            _read_human(_DATA.sub("", message.text), history, is_tagged=is_tagged)
         elif isinstance(message, AIMessage):
             history.answer(message)
         elif isinstance(message, ToolMessage):
             history.result(message)
-    called = _owner_name_pattern(shop.name)
-    incoming = tuple(parse_message(called.sub(" ", text)) for text in history.incoming)
+    incoming = tuple(map(parse_message, history.incoming))
     recent = tuple(history.earlier[-_MAX_HISTORY:])
     earlier = tuple(parse_message(text) for text in recent)
+    past = [_exchange(texts, answer) for texts, answer in history.past[-_MAX_HISTORY:]]
+    replies = [answer for _, answer in history.past]
+    # a choice stays open until a reply names a product or shows the basket
+    latest = next((each for each in reversed(replies) if _SUBSTANCE.search(each)), "")
     return Dialogue(
         shop=shop,
         language=_language(incoming, earlier, shop),
@@ -253,20 +275,15 @@ def read_dialogue(messages: Sequence[BaseMessage], offer_marks: Sequence[str]) -
         results=tuple(history.results),
         earlier=earlier,
         earlier_texts=recent,
-        past=tuple(_exchange(texts, answer) for texts, answer in history.past[-_MAX_HISTORY:]),
+        past=tuple(each for each in past if not each.is_aside),
+        replies=tuple(replies),
         listed=_newest_list(history.answers),
         numbered=tuple(filter(None, map(_numbered, reversed(history.answers)))),
-        asked=parse_questions(history.last),
+        asked=replace(parse_questions(history.last), which=parse_questions(latest).which),
         recap_code=["", *_RECAP_CODE.findall("\n".join(answer for _, answer in history.past))][-1],
         offered_person=any(mark in history.last for mark in offer_marks),
         is_retry=history.is_retry,
     )
-
-
-def _owner_name_pattern(shop: str) -> re.Pattern[str]:
-    """Build a pattern for the owner's name as a form of address: "Bu Tini, berasnya 1"."""
-    named = re.search(rf"\b(?:{_TITLES})\s+\w+", shop, re.IGNORECASE)
-    return re.compile(rf"\b{re.escape(named[0])}\b" if named else "(?!)", re.IGNORECASE)
 
 
 def read_shop(prompt: str) -> Shop:
@@ -284,16 +301,9 @@ def read_shop(prompt: str) -> Shop:
             found.setdefault("policies", []).append(bullet[1])
         elif line.strip() and not bullet:
             below = None
-    return Shop(
-        name=_first(found, "name"),
-        language=_first(found, "language").lower()[:2],
-        address=_first(found, "address"),
-        hours=_first(found, "hours"),
-        customer=_first(found, "customer"),
-        state=_first(found, "state"),
-        about=_first(found, "about"),
-        policies=tuple(found.get("policies", ())),
-    )
+    policies = tuple(found.pop("policies", ()))
+    fields = {label: values[0] for label, values in found.items()}
+    return Shop(**fields | {"language": fields.get("language", "")[:2]}, policies=policies)
 
 
 def _exchange(texts: Sequence[str], answer: str) -> Exchange:
@@ -302,6 +312,7 @@ def _exchange(texts: Sequence[str], answer: str) -> Exchange:
         incoming=tuple(map(parse_message, texts)),
         names=tuple(dict.fromkeys(_bold(plain) or _numbered(plain))),
         lines=tuple(match[1].strip() for match in _LINE.finditer(answer)),
+        ends_order=_ORDER_ENDS.search(answer) is not None,
     )
 
 
@@ -309,10 +320,6 @@ def _without_blocks(answer: str) -> str:
     """Remove tool-rendered blocks, whose lines would be mistaken for product lists."""
     parts = _SUGGESTED_REPLY.sub("", answer).split("\n\n")
     return "\n\n".join(part for part in parts if not part.lstrip().startswith(_BLOCKS))
-
-
-def _first(found: Mapping[str, list[str]], label: str) -> str:
-    return found[label][0] if found.get(label) else ""
 
 
 def _read_human(text: str, history: _History, *, is_tagged: bool) -> None:
@@ -330,21 +337,11 @@ def _read_human(text: str, history: _History, *, is_tagged: bool) -> None:
             history.note()
 
 
-def _text_of(message: BaseMessage) -> str:
-    content = message.content
-    if isinstance(content, str):
-        return content
-    return "".join(
-        block if isinstance(block, str) else str(block.get("text", "")) for block in content
-    )
-
-
 def _json(text: str) -> Mapping[str, Any]:
-    try:
-        data = json.loads(text)
-    except ValueError:
-        return {"error": {"code": "unreadable"}}
-    return data if isinstance(data, dict) else {"error": {"code": "unreadable"}}
+    with suppress(ValueError):
+        if isinstance(data := json.loads(text), dict) and isinstance(data.get("error", {}), dict):
+            return data
+    return {"error": {"code": "unreadable"}}
 
 
 def _language(
@@ -353,8 +350,7 @@ def _language(
     """Return the prompt's language, else that of the latest messages, else Indonesian."""
     newest_first = (*reversed(incoming), *reversed(earlier))
     detected = [each.language for each in newest_first if each.language]
-    guessed = [each.food_language for each in newest_first if each.food_language]
-    return (*filter(None, [shop.language]), *detected, *guessed, "id")[0]
+    return (*filter(None, [shop.language]), *detected, "id")[0]
 
 
 def _newest_list(answers: Sequence[str]) -> tuple[str, ...]:

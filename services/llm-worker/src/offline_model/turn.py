@@ -10,9 +10,9 @@ from offline_model.policy.lookups import HAND_OVER, hand_over, missing_lookups, 
 from offline_model.policy.sale import QUOTE, Sale
 from offline_model.policy.tools import Call, MissingCalls, Tools
 from offline_model.replies.answer import write_answer, write_hand_over
+from offline_model.replies.formatting import Reply
 from offline_model.replies.order_reply import OrderReply
 from offline_model.replies.phrases import phrases
-from offline_model.replies.reply import Reply
 
 
 def next_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Call], str]:
@@ -43,16 +43,17 @@ def _decide(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Call
         if is_done or HAND_OVER not in offered:
             return [], write_hand_over(dialogue)
         return [hand_over(dialogue, reason)], ""
-    order = OrderReply(Reply(phrases(dialogue.language)))
-    sale = Sale(dialogue, Tools(dialogue.results, offered), order)
+    tools = Tools(dialogue.results, offered)
+    order = OrderReply(Reply(phrases(dialogue.language)), dialogue)
+    sale = Sale(dialogue, tools, order)
     missing: list[Call] = []
     try:
         sale.run()
     except MissingCalls as error:
         missing += error.calls
-    missing += [
-        call
-        for call in missing_lookups(dialogue, sale.taken)
-        if call.name in offered and call not in missing
-    ]
-    return (missing, "") if missing else ([], write_answer(dialogue, order, sale.taken))
+    lookups = missing_lookups(dialogue, sale.taken)
+    missing += [call for call in lookups if call.name in offered and call not in missing]
+    try:
+        return (missing, "") if missing else ([], write_answer(dialogue, tools, order, sale.taken))
+    except MissingCalls as error:
+        return error.calls, ""

@@ -6,12 +6,15 @@ which ignores the small talk around the items.
 
 import re
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Final
 
+from offline_model.parsing import lexicon
+from offline_model.parsing.intents import phrases
 from offline_model.parsing.items import Item, items_in
 from offline_model.parsing.quantities import is_size
+from offline_model.parsing.sentences import plain
 
 
 class Kind(StrEnum):
@@ -48,36 +51,36 @@ class Change:
     """The change applies to every basket line."""
     is_explicit: bool = True
     """The item was explicitly requested. If false, it may be small talk next to an order."""
+    is_plain: bool = True
+    """The sentence is a request and nothing else. If false, the customer is asked first."""
+    source: str = field(default="", compare=False)
+    """The sentence as typed."""
 
 
-def _word(pattern: str) -> re.Pattern[str]:
-    return re.compile(rf"(?<!\S)(?:{pattern})(?!\S)")
-
-
-_SWAP: Final = _word(
+_SWAP: Final = phrases(
     r"(?:di)?(?:ganti|tukar|ubah|upgrade|pindah|change|swap|switch|replace|exchange)(?:kan|in|nya|lah)?"
 )
-_NOT_WANTED: Final = _word(
+_NOT_WANTED: Final = phrases(
     r"tidak (?:jadi|usah|perlu|mau|pakai)(?: (?:pakai|pesan|beli|ambil))*|batal|cancel"
     r"|(?:i )?do not (?:want|need)|no more|(?:kami|saya) tidak jadi"
     r"|(?:nanti|besok|belum|tidak|skip|pending) (?:saja|dulu)"
     r"|lain kali|kapan-kapan|not now|next time|maybe later"
 )
 """A refusal, which may come before or after the item."""
-_REMOVE: Final = _word(
+_REMOVE: Final = phrases(
     r"(?:di)?(?:hapus|buang|hilangkan|hilangin|keluarkan|keluarin|coret|cabut)|remove|delete|drop"
     r"|take out|take off|get rid of|skip|leave out|without|kecuali"
     r"|jangan(?! (?:lupa|lama|sampai|khawatir))(?: (?:pakai|jadi))?"
 )
-_LESS: Final = _word(r"(?:di)?kurangi|minus|less|reduce")
-_CORRECTION: Final = _word(
+_LESS: Final = phrases(r"(?:di)?kurangi|minus|less|reduce")
+_CORRECTION: Final = phrases(
     r"(?:salah )?maksud(?: saya|ku)?|i (?:mean|meant)|koreksi|ralat|(?:se)?harusnya"
     r"|(?:it )?should(?: have)? (?:be|been)|salah"
 )
-_NOT: Final = _word(r"bukan|instead of|rather than|not")
-_BUT: Final = _word(r"tapi|melainkan|but")
-_INTO: Final = _word(r"jadi(?:kan|in)?|menjadi|into|make (?:it|that|them|the)")
-_BY: Final = _word(r"jadi|menjadi|dengan|sama|ke|pakai|to|with|for|by|into")
+_NOT: Final = phrases(r"bukan|instead of|rather than|not")
+_BUT: Final = phrases(r"tapi|melainkan|but")
+_INTO: Final = phrases(r"jadi(?:kan|in)?|menjadi|into|make (?:it|that|them|the)")
+_BY: Final = phrases(r"jadi|menjadi|dengan|sama|ke|pakai|to|with|for|by|into")
 _PART: Final = re.compile(
     r"^(?:(?:eh|oh|tapi|mau|terus) )*(?:yang (?:(?P<count>satu|dua|1|2)(?:nya)?|untuk \S+)"
     r"|one of (?:them|those))"
@@ -89,15 +92,15 @@ _OTHER: Final = re.compile(
     r"(?: (?:tetap|yang))*(?= \S)"
 )
 """"The other one", as in "satu besar, satunya kecil"."""
-_MORE: Final = _word(r"tambah|nambah|plus|add|another|extra|more|lagi|juga|sekalian|also|too")
+_MORE: Final = phrases(r"tambah|nambah|plus|add|another|extra|more|lagi|juga|sekalian|also|too")
 _AND: Final = re.compile(r"^(?:sama|dan|and)(?!\S)")
 _WHICH: Final = re.compile(
     r"^(?:(?:eh|oh|the|ya|oke|mau|saya|tapi) )*(?:yang|the)(?!\S)|(?<!\S)ones?$"
 )
-_ARTICLES: Final = _word("an?")
+_ARTICLES: Final = phrases("an?")
 _CORRECTS: Final = re.compile(r"^(?:(?:eh|oh|aduh|ups|oops|wait|hmm|duh|no|sorry|maaf),? )+")
 """An interjection that starts a correction: "eh pink aja"."""
-_ONLY: Final = _word(r"saja|only|just|cuma|hanya|cukup|actually")
+_ONLY: Final = phrases(r"saja|only|just|cuma|hanya|cukup|actually")
 _MAY_I: Final = re.compile(
     r"^(?:(?:apa|saya|aku|kami|kalau|jadi|terus) )*(?:bisa|boleh|can i|could i|may i|can we) "
 )
@@ -109,33 +112,53 @@ _THAT_TOO: Final = re.compile(
     r"(?:tambah|masukkan|masukin|sekalian|add)(?: (?:saja|itu|juga|sekalian|dulu|ya|it|that|too))*"
 )
 """A request to add an item that the context identifies: "tambahin deh"."""
-_TOTAL: Final = _word(r"total|semua|berapa jadi|jadi berapa|altogether|in all")
+_TOTAL: Final = phrases(r"total|semua|berapa jadi|jadi berapa|altogether|in all")
 """A request for a total, which is answered by putting the items in the basket."""
-_OPINION: Final = _word(
+_OPINION: Final = phrases(
     r"(?:ke)?mahal(?:an)?|murah|enak|bagus|lucu|cakep|cantik|keren|expensive|nice"
 )
 """An opinion such as "expensive" or "nice", which is not a request."""
-_BOUGHT: Final = _word(
-    r"(?:(?<!ya )sudah|kemarin|pernah|waktu itu)(?: \S+){0,2} (?:beli|pesan|order)"
-    r"|(?:beli|pesan|order)(?: \S+){0,3} kemarin|i (?:have )?(?:bought|ordered)"
+_STORY: Final = phrases(
+    r"(?:(?<!ya )sudah|kemarin|pernah|waktu itu|biasanya|\w+ lalu)(?: \S+){0,2}"
+    r" (?:beli|pesan|order|coba)"
+    r"|(?:beli|pesan|order)(?: \S+){0,3} kemarin|i (?:have )?(?:bought|ordered|had|tried|have been)"
+    r"|(?:tidak|kurang|not) (?:suka|doyan|like)"
 )
-"""A past purchase, which is not a request."""
-_OWNS: Final = _word(
+"""A past purchase or a dislike, which is not a request."""
+_TELLS: Final = phrases(
+    r"(?<!yang )(?:kemarin|pernah|suka|doyan|bilang|katanya|enak|sekaligus"
+    r"|said|loves?|likes|was|were)"
+)
+"""A word of narration. Without a verb of buying, its sentence is not a request."""
+_OWNS: Final = phrases(
     r"sudah (?:punya|ada di rumah)|masih punya|(?:mau|hampir|keburu) habis"
     r"|(?:i )?already have(?: \S+)?|(?:i )?have one already"
 )
 """A remark about what the customer already owns, which is not a request."""
-_CONDITIONAL_PURCHASE: Final = _word(
+_CONDITIONAL_PURCHASE: Final = phrases(
     r"(?:kalau|kan) (?:saya )?(?:ambil|beli|pesan|borong)|if i (?:take|buy|order|get)"
 )
-_IF: Final = _word(r"if|kalau|seandainya")
+_REASON: Final = phrases(r"untuk|for|karena|soalnya|biar|because")
+_TALK: Final = (
+    lexicon.SMALL_TALK
+    - lexicon.FILLER
+    - lexicon.BUYING
+    - lexicon.COUNTERS
+    - lexicon.JOINERS
+    - lexicon.QUANTITIES
+    - lexicon.YES_FILLERS
+    - {"fix", "luar", "dalam"}
+)
+_IF: Final = phrases(r"if|kalau|seandainya")
 _ARTICLE: Final = re.compile(r"^(?:(?:hi|hello|just|and|ok|oke|yes|ya|also) )*an? [a-z]{3}")
 """An English article: outside a question, "a croissant" orders one."""
-_WANTS: Final = _word(
+_WANTS: Final = phrases(
     r"mau|pesan|order|beli|ambil|minta|booking|bungkus|bikin|bikinin|buatkan|tambah|catat|take|get"
     r"|buy|want|would like|have|add|give me|siapkan|masukkan|masukin|butuh|perlu|need|titip|pilih"
 )
-_ASKS: Final = _word(
+_BUYS: Final = phrases(r"pesan|order|beli|tambah|buy|get|add")
+_MAX_NAME_WORDS: Final = 4
+_ASKS: Final = phrases(
     r"berapa|harga|apa|(?<!sudah )ada|stok|tanya|nanya|lihat|cek|info|menu|katalog|rekomendasi|cari"
     r"|how|what|which|where|when|who|price|cost|any|do you|is there|are there|recommend|tell|jual"
     r"|ready|tersedia|kapan|kenapa|bagaimana|siapa|di mana|mana|detail|bedanya|beda|sampai"
@@ -180,7 +203,27 @@ def read_changes(
 def named_only(text: str) -> list[Item]:
     """Return the items of a sentence that is not a question; they may answer the shop's."""
     is_small_talk = any(each.search(text) for each in (_ASKS, _OWNS, _CONDITIONAL_PURCHASE, _SWAP))
-    return [] if is_small_talk else items_in(text)
+    return [] if is_small_talk or _is_story(text) else items_in(text)
+
+
+def asks_to_buy(sentence: str, item: Item) -> bool:
+    """Check that a sentence clearly orders this item: a short name, with a verb or a quantity."""
+    text = plain(sentence)
+    is_request = item.quantity is not None or _BUYS.search(text) is not None
+    has_talk = not _TALK.isdisjoint(_REASON.split(text)[0].split()) and not _BUYS.search(text)
+    return is_request and not has_talk and len(item.words) <= _MAX_NAME_WORDS
+
+
+def _is_story(text: str) -> bool:
+    before_reason = _REASON.split(text)[0]
+    return bool(_STORY.search(text) or (_TELLS.search(before_reason) and not _WANTS.search(text)))
+
+
+def _is_plain(text: str, item: Item) -> bool:
+    """Check that a sentence has a verb of buying, or next to no words besides its items."""
+    other = [word for word in _REASON.split(text)[0].split() if word in _TALK]
+    is_bare = len(other) < (1 if item.is_bare_number else 2)
+    return is_bare or any(each.search(text) for each in (_WANTS, _MORE, _ONLY))
 
 
 def _in_part(count: str, kinds: list[Item]) -> list[Change]:
@@ -307,7 +350,7 @@ def _parse_additions(
     mores = set(_MORE.findall(text)) - ({"sekalian"} if is_only else set())  # "2 aja sekalian"
     is_exact = is_only and not mores
     is_more = not is_exact and (bool(mores) or _AND.search(text) is not None)
-    if _CONDITIONAL_PURCHASE.search(text) or _BOUGHT.search(text) or _OWNS.search(text):
+    if _CONDITIONAL_PURCHASE.search(text) or _is_story(text) or _OWNS.search(text):
         return  # "kalau ambil 3 bisa kurang" bargains
     if _TOTAL.search(text) and any(item.quantity for item in items):
         asks = is_question = False
@@ -329,9 +372,10 @@ def _parse_additions(
                 kind,
                 item,
                 is_more=(is_more and not (is_even and item.quantity))
-                or (at > 0 and not item.is_known)
+                or (at > 0 and not (item.is_known or (item.words and item.quantity)))
                 or item.is_rest,
                 is_instead=_ONLY.search(text) is not None and not (is_more or item.is_rest),
                 selects_variant=_WHICH.search(text) is not None,
                 is_explicit=wants or item.quantity is not None or bool(mores),
+                is_plain=_is_plain(text, item),
             )

@@ -1,6 +1,8 @@
 """The intents that the parser recognises in customer messages."""
 
+import re
 from enum import StrEnum
+from typing import TypeAlias
 
 
 class Intent(StrEnum):
@@ -52,3 +54,11 @@ PRODUCT_INTENTS = frozenset(
         Intent.ORDER,
     }
 )
+
+
+Phrases: TypeAlias = tuple[tuple[Intent, re.Pattern[str]], ...]
+
+
+def phrases(*alternatives: str) -> re.Pattern[str]:
+    """Compile alternatives into one pattern that matches whole words only."""
+    return re.compile("|".join(rf"(?<!\S)(?:{each})(?!\S)" for each in alternatives))

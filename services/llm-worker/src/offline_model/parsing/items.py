@@ -4,36 +4,19 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from offline_model.parsing.quantities import (
-    Count,
-    GroupReference,
-    ListPosition,
-    Size,
-    StopWord,
-    Token,
-    tokenise,
-)
-from offline_model.parsing.words import (
-    BUYING,
-    COLOURS,
-    COUNTERS,
-    EXTREMES,
-    FILLER,
-    FLAVOURS,
-    JOINERS,
-    MODIFIERS,
-    ORDINALS,
-    SIZE_WORDS,
-    SMALL_TALK,
-    VARIANT_WORDS,
-)
+from offline_model.parsing import lexicon, quantities
 
 _SIDES = frozenset(("depan", "belakang", "dalam", "luar", "atas", "bawah", "kiri", "kanan"))
 """Position words, which are part of the name when they follow it: "ban dalam"."""
 _ATTRIBUTE = {
     word: number
     for number, kinds in enumerate(
-        (COLOURS, SIZE_WORDS, _SIDES, frozenset(("panas", "hot", "dingin", "es", "iced")))
+        (
+            lexicon.COLOURS,
+            lexicon.SIZE_WORDS,
+            _SIDES,
+            frozenset(("panas", "hot", "dingin", "es", "iced")),
+        )
     )
     for word in kinds
 }
@@ -60,10 +43,10 @@ _TIME_OR_MONEY = re.compile(r"\d+(?:an|rb|ribu|jt)")
 """Approximate times and amounts of money: "jam 9an", "150rb"."""
 _LETTER = re.compile(r"[^\W\d_]")
 _NEVER_NAMES = (
-    (FILLER | BUYING | SMALL_TALK)
-    - EXTREMES
+    (lexicon.FILLER | lexicon.BUYING | lexicon.SMALL_TALK)
+    - lexicon.EXTREMES
     - {"pertama"}
-    - (COUNTERS - {"warna", "pcs", "pc", "item", "items", "of"})
+    - (lexicon.COUNTERS - {"warna", "pcs", "pc", "item", "items", "of"})
 )
 """Small talk and shopping words. A unit such as "kotak" can be a name if no number precedes it."""
 
@@ -151,10 +134,10 @@ def shared_quantity(words: Sequence[str]) -> tuple[int | None, Sequence[str]]:
         if word not in ("masing-masing", "each", "@"):
             continue
         for place in (at + 1, at - 1):
-            [*read] = tokenise(words[place : place + 1]) if place >= 0 else []
-            if read and isinstance(read[0], Count):
+            [*read] = quantities.tokenise(words[place : place + 1]) if place >= 0 else []
+            if read and isinstance(read[0], quantities.Count):
                 counter = at + 2 if place == at + 1 and words[at + 2 : at + 3] else -1
-                gone = {at, place} | ({counter} if words[counter] in COUNTERS else set())
+                gone = {at, place} | ({counter} if words[counter] in lexicon.COUNTERS else set())
                 remaining = [each for here, each in enumerate(words) if here not in gone]
                 return read[0].number, remaining
     return None, words
@@ -167,7 +150,7 @@ def variant_part(item: Item) -> Item:
 
 def is_variant_word(word: str) -> bool:
     """Check whether a word describes a variant rather than a product: "large", "hitam"."""
-    return word in MODIFIERS or word in VARIANT_WORDS
+    return word in lexicon.MODIFIERS or word in lexicon.VARIANT_WORDS
 
 
 def _inherit_names(items: Sequence[Item]) -> Iterator[Item]:
@@ -176,7 +159,7 @@ def _inherit_names(items: Sequence[Item]) -> Iterator[Item]:
     for item in items:
         is_kind = all(
             is_variant_word(each) or each in _SIDES for each in item.words
-        ) and FLAVOURS.isdisjoint(item.words)
+        ) and lexicon.FLAVOURS.isdisjoint(item.words)
         if last.words and item.words and is_kind:
             new = {_ATTRIBUTE.get(word) for word in item.words}
             remaining = tuple(word for word in last.words if _ATTRIBUTE.get(word, word) not in new)
@@ -187,22 +170,26 @@ def _inherit_names(items: Sequence[Item]) -> Iterator[Item]:
         yield item
 
 
-def _parts(words: Sequence[str]) -> Iterator[list[Token]]:
-    part: list[Token] = []
-    last: Token | None = None  # of the part before
+def _parts(words: Sequence[str]) -> Iterator[list[quantities.Token]]:
+    part: list[quantities.Token] = []
+    last: quantities.Token | None = None  # of the part before
     is_reason = False
-    before: Token = ""
-    for token in tokenise(words):
+    before: quantities.Token = ""
+    for token in quantities.tokenise(words):
         # "yang untuk kulit kering" is an item
         begins_reason = token in _REASONS and before != _WHICH
         is_reason = begins_reason or (is_reason and isinstance(token, str) and token != _WHICH)
         before = token
-        if token in JOINERS or token in _REST or (token == _HOW_MUCH and part):
+        if (
+            token in lexicon.JOINERS
+            or token in (*_REST, "tapi", "but")
+            or (token == _HOW_MUCH and part)
+        ):
             last = part[-1] if part else None
             yield part
             part, is_reason = [token] if token in _REST else [], False
         elif is_reason:
-            part += [StopWord(token)] if part and isinstance(token, str) else []
+            part += [quantities.StopWord(token)] if part and isinstance(token, str) else []
         elif (
             not isinstance(token, str)
             or token == _WHICH
@@ -214,11 +201,11 @@ def _parts(words: Sequence[str]) -> Iterator[list[Token]]:
         elif part and part[-1] in LETTERED and len(str(token)) == 1:
             part[-1] = f"{part[-1]} {token}"  # "vitamin c"
         elif part:
-            part.append(StopWord(token))
+            part.append(quantities.StopWord(token))
     yield part
 
 
-def _ends_in_name(part: Sequence[Token]) -> bool:
+def _ends_in_name(part: Sequence[quantities.Token]) -> bool:
     return bool(part) and isinstance(part[-1], str) and part[-1] != _WHICH
 
 
@@ -237,11 +224,13 @@ def may_name(word: str) -> bool:
     )
 
 
-def _items(part: Sequence[Token]) -> Iterator[Item]:
+def _items(part: Sequence[quantities.Token]) -> Iterator[Item]:
     """Split tokens into items. The first token shows if quantities precede or follow names."""
-    if any(isinstance(token, Count) and not token.spelled for token in part):
+    if any(isinstance(token, quantities.Count) and not token.spelled for token in part):
         part = [
-            token.spelled if isinstance(token, Count) and _is_in_name(part, at) else token
+            token.spelled
+            if isinstance(token, quantities.Count) and _is_in_name(part, at)
+            else token
             for at, token in enumerate(part)
         ]
     if part and part[0] in _REST:
@@ -251,11 +240,11 @@ def _items(part: Sequence[Token]) -> Iterator[Item]:
     if split := _counted_variants(part):
         yield from split
         return
-    number_leads = bool(part) and isinstance(part[0], Count)
+    number_leads = bool(part) and isinstance(part[0], quantities.Count)
     weight_leads = bool(part) and _is_weight(part[0])
     item = Item()
     for at, token in enumerate(part):
-        if isinstance(token, Count):
+        if isinstance(token, quantities.Count):
             if item.quantity is not None and _is_variant_number(part, at):  # "2 box yang dua sisi"
                 item = replace(item, sizes=(*item.sizes, str(token.number)))
                 continue
@@ -269,7 +258,7 @@ def _items(part: Sequence[Token]) -> Iterator[Item]:
                 item = replace(item, sizes=(*item.sizes, str(item.quantity)))
             item = replace(item, quantity=token.number, counter=token.counter)
             continue
-        if isinstance(token, StopWord):
+        if isinstance(token, quantities.StopWord):
             item = _with_token(item, token)
             continue
         is_weighed = _is_weight(token) if weight_leads else _is_weighed(item)
@@ -281,26 +270,37 @@ def _items(part: Sequence[Token]) -> Iterator[Item]:
     yield item
 
 
-def _counted_variants(part: Sequence[Token]) -> list[Item]:
+def _counted_variants(part: Sequence[quantities.Token]) -> list[Item]:
     """Parse one product in several counted variants: "kaosnya 1 hitam 1 putih"."""
-    first = next((at for at, token in enumerate(part) if isinstance(token, Count)), 0)
-    name, rest = part[:first], [each for each in part[first:] if not isinstance(each, StopWord)]
+    first = next((at for at, token in enumerate(part) if isinstance(token, quantities.Count)), 0)
+    name, rest = (
+        part[:first],
+        [each for each in part[first:] if not isinstance(each, quantities.StopWord)],
+    )
     pairs = list(zip(rest[::2], rest[1::2], strict=False))
     if not name or len(pairs) < 2 or len(rest) % 2:
         return []
     found = []
     for count, kind in pairs:
-        if not (isinstance(count, Count) and isinstance(kind, str) and is_variant_word(bare(kind))):
+        if not (
+            isinstance(count, quantities.Count)
+            and isinstance(kind, str)
+            and is_variant_word(bare(kind))
+        ):
             return []
         item = Item(quantity=count.number, counter=count.counter)
         for token in (*name, kind):
-            item = item if token == _WHICH or isinstance(token, Count) else _with_token(item, token)
+            item = (
+                item
+                if token == _WHICH or isinstance(token, quantities.Count)
+                else _with_token(item, token)
+            )
         found.append(item)
     return found
 
 
-def _is_weight(token: Token) -> bool:
-    return isinstance(token, Size) and token.text.endswith(("kg", "ons"))
+def _is_weight(token: quantities.Token) -> bool:
+    return isinstance(token, quantities.Size) and token.text.endswith(("kg", "ons"))
 
 
 def _is_weighed(item: Item) -> bool:
@@ -308,43 +308,50 @@ def _is_weighed(item: Item) -> bool:
     return bool(item.words and item.sizes) and item.sizes[-1].endswith(("kg", "ons"))
 
 
-def _is_in_name(part: Sequence[Token], at: int) -> bool:
+def _is_in_name(part: Sequence[quantities.Token], at: int) -> bool:
     """Check whether a spelled-out number is part of a name, as in "segi empat 10"."""
     token, before = part[at], part[at - 1] if at else _WHICH
     return (
-        isinstance(token, Count)
+        isinstance(token, quantities.Count)
         and bool(token.spelled)
         and isinstance(before, str)
         and before != _WHICH
     )
 
 
-def _is_variant_number(part: Sequence[Token], at: int) -> bool:
+def _is_variant_number(part: Sequence[quantities.Token], at: int) -> bool:
     """Check whether a number after "yang" describes a variant, as in "yang dua sisi"."""
     following = part[at + 1] if at + 1 < len(part) else _WHICH
     is_name = isinstance(following, str) and following != _WHICH and not is_variant_word(following)
     return at > 0 and part[at - 1] == _WHICH and is_name
 
 
-def _describes(rest: Sequence[Token]) -> bool:
+def _describes(rest: Sequence[quantities.Token]) -> bool:
     """Check whether the tokens after a quantity give its variant: "cappuccino 2 yang large"."""
-    if any(isinstance(token, Count) for token in rest):
+    if any(isinstance(token, quantities.Count) for token in rest):
         return False
     words = [token for token in rest if isinstance(token, str) and token != _WHICH]
     return rest[0] == _WHICH or all(map(is_variant_word, words))
 
 
-def _with_token(item: Item, token: Size | ListPosition | GroupReference | StopWord | str) -> Item:
-    if isinstance(token, StopWord):
+def _with_token(
+    item: Item,
+    token: quantities.Size
+    | quantities.ListPosition
+    | quantities.GroupReference
+    | quantities.StopWord
+    | str,
+) -> Item:
+    if isinstance(token, quantities.StopWord):
         return replace(item, beside=(*item.beside, token.word))
-    if isinstance(token, GroupReference):
+    if isinstance(token, quantities.GroupReference):
         return replace(item, several=token.number)
-    if isinstance(token, ListPosition):
+    if isinstance(token, quantities.ListPosition):
         return replace(item, ordinal=token.number)
-    if isinstance(token, Size):
+    if isinstance(token, quantities.Size):
         return replace(item, sizes=(*item.sizes, token.text))
-    if token in ORDINALS:
-        return replace(item, ordinal=ORDINALS[token])
+    if token in lexicon.ORDINALS:
+        return replace(item, ordinal=lexicon.ORDINALS[token])
     is_known = item.is_known or bare(token) != token
     return replace(item, words=(*item.words, bare(token)), is_known=is_known)
 

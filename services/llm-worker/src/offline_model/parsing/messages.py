@@ -5,28 +5,15 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
-from offline_model.parsing import customer_facts
+from offline_model.parsing import lexicon, notes
 from offline_model.parsing.destinations import Destination
 from offline_model.parsing.intents import PRODUCT_INTENTS, Intent
 from offline_model.parsing.items import LETTERED, may_name
-from offline_model.parsing.normalise import MAX_MESSAGE_LENGTH, food_language_of, language_of, read
+from offline_model.parsing.normalise import MAX_MESSAGE_LENGTH, language_of, read
 from offline_model.parsing.phrases import ATTACHED, NO, PATTERNS, QUOTED, is_yes
-from offline_model.parsing.purchase import Purchase, read_purchase
+from offline_model.parsing.purchase import DEAD_LINK, Purchase, read_purchase
 from offline_model.parsing.quantities import is_size
 from offline_model.parsing.sentences import is_hypothetical
-from offline_model.parsing.words import (
-    CHEAP,
-    COUNTERS,
-    EMOJI,
-    EXTREMES,
-    FLAVOURS,
-    JOINERS,
-    MODIFIERS,
-    ORDINALS,
-    QUANTITIES,
-    VARIANT_WORDS,
-    VOCATIVES,
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,8 +43,6 @@ class ParsedMessage:
     requests: tuple[Request, ...]
     language: str | None
     """``None`` if the language could not be detected."""
-    food_language: str | None = None
-    """The language of the food words, used as a fallback."""
     purchase: Purchase = field(default_factory=Purchase)
     """The purchase details; `requests` cover the rest of the message."""
 
@@ -74,19 +59,10 @@ class ParsedMessage:
 _ATTACHMENTS = {"location": Intent.LOCATION, "sticker": Intent.STICKER}
 _COORDINATES = re.compile(r"\s*\(-?\d[\d.]*, -?\d[\d.]*\)\s*$")
 _COURTESIES = frozenset({Intent.GREETING, Intent.THANKS, Intent.GOODBYE})
-_OVERRIDING_INTENTS = frozenset(
-    {Intent.PERSON, Intent.COMPLAINT, Intent.ORDER_STATUS, Intent.OFF_TOPIC, Intent.WHO}
-)
+_OVERRIDING_INTENTS = frozenset({Intent.PERSON, Intent.ORDER_STATUS, Intent.OFF_TOPIC, Intent.WHO})
 _THANKS = re.compile(r"\b(?:makasih|terima kasih|thanks|thank you)\b")
 _TEH_VOCATIVE = re.compile(r"\Ateh *,", re.IGNORECASE)
 """"Teh" as a form of address rather than tea: "Teh, mau keripik"."""
-_HOME_TOWN = re.compile(
-    r"\b(?:saya|sy|aku|gw|gue|kami|rumah(?:ku)?|posisi|i am|i'm|we are|we're)"
-    r" (?:(?:saya|sy|aku|gw|lagi|ada|tinggal|now) )*(?:di|in) (?!toko|depan|sini|jl|jln|jalan|gang)"
-    r"[a-z]+(?: (?:barat|timur|utara|selatan|pusat|kota))?(?: (?:ya|kak|nih|min))*(?=[.,!?\n]|$)",
-    re.IGNORECASE,
-)
-"""The customer's town ("gw di Bekasi"), which must not be read as a product."""
 _FAKE_SYSTEM_PROMPT = re.compile(
     r"\A[\W_]*(?:system|sistem|assistant|developer|instruksi|instructions?)(?: \w+)?"
     r"[\]>*\s]*[:>\]]",
@@ -94,32 +70,25 @@ _FAKE_SYSTEM_PROMPT = re.compile(
 )
 """A message that imitates a system prompt. It is treated as off topic."""
 _LAUGHS = re.compile(r"(?:(?:wk)+w?|(?:h[aei]){2,}h?|lol|hmm*)(?: (?:kak|ya|deh))*")
-_KINDS = EXTREMES | COUNTERS
+_KINDS = lexicon.EXTREMES | lexicon.COUNTERS
 _SUPERLATIVES = frozenset({"paling", "termurah", "cheapest"})
 _INTENT_PRIORITY = (
-    Intent.RECOMMEND,
-    Intent.ORDER,
-    Intent.STOCK,
-    Intent.COMPARE,
-    Intent.DETAILS,
-    Intent.PRICE,
-    Intent.PHOTO,
-    Intent.BROWSE,
+    *(Intent.RECOMMEND, Intent.ORDER, Intent.STOCK, Intent.COMPARE),
+    *(Intent.DETAILS, Intent.PRICE, Intent.PHOTO, Intent.BROWSE),
 )
 _OTHER_KIND = re.compile(r"(?:kalau|how about|what about|and) (?:yang |the )?\d\S*(?: \S+)?")
 """A follow-up that repeats the question for another variant: "kalo yang 26?"."""
+_NTH = "|".join(lexicon.ORDINALS)
 _ORDINAL = re.compile(
     r"(?<!\S)(?:(?:yang|kalau|the|option|pilihan) )*"
-    rf"(?:(?:nomor|no|number) (?P<digit>\d)|(?P<word>{'|'.join(ORDINALS)}))(?: one| item)?(?!\S)"
+    rf"(?:(?:nomor|no|number) (?P<digit>\d)|(?P<word>{_NTH}))(?: one| item)?(?!\S)"
 )
 
 
 @lru_cache(maxsize=2048)
 def parse_message(message: str) -> ParsedMessage:
     """Parse one message. An unrecognised message yields one `Intent.UNKNOWN` request."""
-    message = _HOME_TOWN.sub(
-        "", _TEH_VOCATIVE.sub("", QUOTED.sub("", message[:MAX_MESSAGE_LENGTH]))
-    )
+    message = _TEH_VOCATIVE.sub("", QUOTED.sub("", message[:MAX_MESSAGE_LENGTH]))
     attached, place, message = _attachment(message)
     if attached and not message:
         return ParsedMessage(attached, None, purchase=Purchase(destination=place))
@@ -128,12 +97,14 @@ def parse_message(message: str) -> ParsedMessage:
     whole = utterance.text.strip(" ,")
     if _FAKE_SYSTEM_PROMPT.match(message):
         return ParsedMessage((*attached, Request(Intent.OFF_TOPIC)), language)
-    if _LAUGHS.fullmatch(whole) or (not whole and EMOJI.search(message)):
+    if _LAUGHS.fullmatch(whole) or (not whole and lexicon.EMOJI.search(message)):
         return ParsedMessage((*attached, Request(Intent.STICKER)), language)
+    if is_complaint(message):
+        return ParsedMessage((*attached, Request(Intent.COMPLAINT)), language)
     if is_yes(whole):
         thanks = (Request(Intent.THANKS),) if _THANKS.search(whole) else ()
         return ParsedMessage((*attached, Request(Intent.YES), *thanks), language)
-    profile, message = customer_facts.profile_changes(message)
+    profile, message = notes.profile_changes(message)
     purchase, rest = read_purchase(message)
     place = place or _home(profile)
     if place is not None:
@@ -152,7 +123,14 @@ def parse_message(message: str) -> ParsedMessage:
             request for request in left if request.intent not in (Intent.SEARCH, Intent.UNKNOWN)
         )
     requests = (*attached, *changed, *left)
-    return ParsedMessage(requests, language, food_language_of(utterance), purchase)
+    return ParsedMessage(requests, language, purchase)
+
+
+def is_complaint(message: str) -> bool:
+    """Check for a complaint. "Kalau rusak gimana?" and an expired payment link are none."""
+    text = read(message).text
+    is_harmless = is_hypothetical(text, message) or DEAD_LINK.search(message)
+    return not is_harmless and dict(PATTERNS)[Intent.COMPLAINT].search(text) is not None
 
 
 def _home(profile: Mapping[str, str]) -> Destination | None:
@@ -176,10 +154,8 @@ def _attachment(message: str) -> tuple[tuple[Request, ...], Destination | None, 
 
 def _parse_requests(message: str, *, is_all: bool) -> Iterator[Request]:
     """Yield the message's requests; at least one if ``is_all`` (it is the whole message)."""
-    budget, message = customer_facts.budget(message)
-    found, rest = _find_intents(
-        read(message).text, is_supposed=is_hypothetical(read(message).text, message)
-    )
+    budget, message = notes.budget(message)
+    found, rest = _find_intents(read(message).text)
     others = [intent for intent in found if intent not in PRODUCT_INTENTS]
     yield from (Request(intent) for intent in others)
     request = _product_request(found, rest, budget)
@@ -198,12 +174,10 @@ def _is_overridden_by(others: list[Intent], request: Request) -> bool:
     return asks_shop and not request.queries and request.ordinal is None
 
 
-def _find_intents(text: str, *, is_supposed: bool) -> tuple[list[Intent], str]:
+def _find_intents(text: str) -> tuple[list[Intent], str]:
     found: list[Intent] = []
     for intent, pattern in PATTERNS:
-        if is_supposed and intent is Intent.COMPLAINT:
-            continue
-        if pattern.search(text):
+        if intent is not Intent.COMPLAINT and pattern.search(text):
             found.append(intent)
             text = " ".join(pattern.sub(" , ", text).split())
     return found, text
@@ -213,7 +187,7 @@ def _product_request(found: list[Intent], rest: str, budget: int | None) -> Requ
     ordinal, rest = _ordinal(rest)
     words = rest.split()
     queries, modifiers = _names(words)
-    cheapest = any(word in CHEAP for word in words)
+    cheapest = any(word in lexicon.CHEAP for word in words)
     names_something = bool(queries or modifiers or cheapest or budget or ordinal is not None)
     asked = [intent for intent in found if intent in PRODUCT_INTENTS]
     if not (asked or names_something):
@@ -239,12 +213,12 @@ def _main_intent(asked: list[Intent], names_something: bool) -> Intent:
 def _names(words: list[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Return the search queries, or only modifiers for a message like "yang dingin"."""
     queries = tuple(_queries(words))
-    names = tuple(query for query in queries if not VARIANT_WORDS.issuperset(query.split()))
+    names = tuple(query for query in queries if not lexicon.VARIANT_WORDS.issuperset(query.split()))
     queries = names or queries  # "sneakers in white, size 39" is one query
     named = " ".join(queries).split()
-    if not named or not all(word in MODIFIERS for word in named):
+    if not named or not all(word in lexicon.MODIFIERS for word in named):
         return queries, ()
-    if _narrows(words) or not FLAVOURS.issuperset(named):
+    if _narrows(words) or not lexicon.FLAVOURS.issuperset(named):
         return (), tuple(named)
     return queries, ()
 
@@ -261,7 +235,7 @@ def _queries(words: list[str]) -> Iterator[str]:
         if word in ("tanpa", "without", "no"):
             unwanted = True
             continue
-        if word in JOINERS:
+        if word in lexicon.JOINERS:
             # "the biggest bag" refers to the current topic
             if part and not _KINDS.issuperset(part):
                 yield " ".join(part)
@@ -274,7 +248,12 @@ def _queries(words: list[str]) -> Iterator[str]:
 
 
 def _may_name_a_product(word: str) -> bool:
-    if word in QUANTITIES or word in CHEAP or word in ORDINALS or word in VOCATIVES:
+    if (
+        word in lexicon.QUANTITIES
+        or word in lexicon.CHEAP
+        or word in lexicon.ORDINALS
+        or word in lexicon.VOCATIVES
+    ):
         return False
     return len(word) > 1 and may_name(word) and word[:2] != "x1"
 
@@ -288,5 +267,5 @@ def _ordinal(text: str) -> tuple[int | None, str]:
     match = _ORDINAL.search(text)
     if match is None:
         return None, text
-    number = int(match["digit"]) if match["digit"] else ORDINALS[match["word"]]
+    number = int(match["digit"]) if match["digit"] else lexicon.ORDINALS[match["word"]]
     return number, f"{text[: match.start()]} , {text[match.end() :]}"

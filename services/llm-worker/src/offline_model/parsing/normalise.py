@@ -5,19 +5,8 @@ import unicodedata
 from dataclasses import dataclass
 from difflib import get_close_matches
 
+from offline_model.parsing import lexicon
 from offline_model.parsing.quantities import join_measures
-from offline_model.parsing.words import (
-    COUNTERS,
-    EMOJI,
-    ENGLISH,
-    ENGLISH_FOOD,
-    FILLER,
-    INDONESIAN,
-    INDONESIAN_FOOD,
-    INDONESIAN_TALK,
-    SLANG,
-    TYPO_TARGETS,
-)
 
 _TOKEN = re.compile(
     r"\d+(?:[.,]\d+)?(?:x\d+(?:[.,]\d+)?)+|\d+(?:[.,]\d+)+|[^\W_]+(?:['’-][^\W_]+)*|[,&+]"
@@ -48,7 +37,7 @@ _CONTEXT_REWRITES = (
     (re.compile(r"\btahu isi\b"), "tahu-isi"),
     (re.compile(r"\btahu(?= \d)|(?<=\d )tahu\b|\btahu(?= (?:tempe|goreng|bulat|putih)\b)"), "tofu"),
     (
-        re.compile(r"\bkok(?= \d+(?: (?:slop|pcs|buah|biji|lusin|set|dan|sama)\b|\W*$|[,\n]))"),
+        re.compile(r"\bkok(?= \d+(?: (?:slop|pcs|buah|biji|lusin|set|dan|sama)\b|[.!]*$|[,\n]))"),
         "shuttlecock",
     ),
     (re.compile(r"\btak? (?=ambil|jupuk|pesen|beli|bayar|tunggu|transfer|tf\b)"), "saya "),
@@ -102,11 +91,11 @@ _PARTICLE = re.compile(
 """Makassarese particles: "ambil mi dua" orders two, while elsewhere "mi" is noodles."""
 _GLUED = re.compile(r"(?<![\w.,/-])(\d{1,4})([a-z]{2,})\b")
 _DOUBLED = re.compile(r"^([^\W\d_]{3,})2(nya)?$")
-_KNOWN = INDONESIAN | INDONESIAN_FOOD | ENGLISH | ENGLISH_FOOD | FILLER | frozenset(SLANG)
+_KNOWN = lexicon.INDONESIAN | lexicon.ENGLISH | lexicon.FOOD | lexicon.FILLER | set(lexicon.SLANG)
 _VOWELS = re.compile("[aeiou]")
 _SHORTENED = {
     short: word
-    for word in sorted(INDONESIAN_TALK, key=len, reverse=True)
+    for word in sorted(lexicon.INDONESIAN_TALK, key=len, reverse=True)
     for short in (_VOWELS.sub("", word), _VOWELS.sub("", word).replace("ng", "g"))
     if len(short) > 2
 }
@@ -117,9 +106,8 @@ MAX_MESSAGE_LENGTH = 1000
 
 @dataclass(frozen=True, slots=True)
 class Utterance:
-    """A message as typed and as normalised words."""
+    """A message as normalised words."""
 
-    original: str
     words: tuple[str, ...]
 
     @property
@@ -139,36 +127,27 @@ def read(message: str) -> Utterance:
         plain = _SUNDANESE_POSSESSIVE.sub(r"\1nya", _TEH_VOCATIVE.sub(" ", plain))
     if _MAKASSARESE.search(plain):
         plain = _PARTICLE.sub(" ", plain)
-    plain = _JOINED_PREPOSITION.sub(r"\1 \2", EMOJI.sub(" ", plain))
+    plain = _JOINED_PREPOSITION.sub(r"\1 \2", lexicon.EMOJI.sub(" ", plain))
     for written, replacement in _CONTEXT_REWRITES:
         plain = written.sub(replacement, plain)
     plain = _GLUED.sub(_split_number, join_measures(plain))
     words: list[str] = []
     for token in _TOKEN.findall(plain):
         words.extend(_normalise_token(token).split())
-    return Utterance(original=message, words=tuple(words))
+    return Utterance(words=tuple(words))
 
 
 def _split_number(match: re.Match[str]) -> str:
     """Split "5pcs" and "2aja" into two words, but not "70gsm"."""
-    word = SLANG.get(match[2], match[2])
-    return f"{match[1]} {match[2]}" if word in COUNTERS or word in FILLER else match[0]
+    word = lexicon.SLANG.get(match[2], match[2])
+    return (
+        f"{match[1]} {match[2]}" if word in lexicon.COUNTERS or word in lexicon.FILLER else match[0]
+    )
 
 
 def language_of(utterance: Utterance) -> str | None:
     """Detect ``id`` or ``en``; return ``None`` on a tie."""
-    return _dominant_language(utterance, INDONESIAN, ENGLISH)
-
-
-def food_language_of(utterance: Utterance) -> str | None:
-    """Guess the language from food words, as a fallback."""
-    return _dominant_language(utterance, INDONESIAN_FOOD, ENGLISH_FOOD)
-
-
-def _dominant_language(
-    utterance: Utterance, indonesian: frozenset[str], english: frozenset[str]
-) -> str | None:
-    lead = sum((word in indonesian) - (word in english) for word in utterance.words)
+    lead = sum((word in lexicon.INDONESIAN) - (word in lexicon.ENGLISH) for word in utterance.words)
     if lead == 0:
         return None
     return "id" if lead > 0 else "en"
@@ -178,19 +157,19 @@ def _normalise_token(token: str) -> str:
     if not token[0].isalpha():
         return token
     word = _unstretch(token)
-    if word not in SLANG and (doubled := _DOUBLED.match(word)):
+    if word not in lexicon.SLANG and (doubled := _DOUBLED.match(word)):
         word = doubled[1]  # "roti2" is how "roti-roti" is typed
-    if word in SLANG:
-        return SLANG[word]
-    if (stem := word.removesuffix("nya")) != word and stem in SLANG:
-        return f"{SLANG[stem]}nya"  # "telornya"
+    if word in lexicon.SLANG:
+        return lexicon.SLANG[word]
+    if (stem := word.removesuffix("nya")) != word and stem in lexicon.SLANG:
+        return f"{lexicon.SLANG[stem]}nya"  # "telornya"
     if word in _KNOWN:
         return word
     if (whole := _SHORTENED.get(_VOWELS.sub("", word))) and _is_shortened(word, whole):
         return whole
     if len(word) < 5:
         return word
-    close = get_close_matches(word, TYPO_TARGETS, n=1, cutoff=0.86)
+    close = get_close_matches(word, lexicon.TYPO_TARGETS, n=1, cutoff=0.86)
     return close[0] if close else word
 
 

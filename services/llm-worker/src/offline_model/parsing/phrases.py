@@ -3,11 +3,10 @@
 import re
 from typing import Final
 
-from offline_model.parsing.intents import Intent
+from offline_model.parsing.intents import Intent, Phrases, phrases
+from offline_model.parsing.lexicon import VOCATIVES, YES_FILLERS, YES_WORDS
 from offline_model.parsing.product_phrases import PRODUCT_PHRASES
 from offline_model.parsing.shop_phrases import SHOP_PHRASES
-from offline_model.parsing.whole_words import Phrases, phrases
-from offline_model.parsing.words import VOCATIVES, YES_FILLERS, YES_WORDS
 
 _POLITE_SUFFIX = (
     r"(?: (?:kak|mbak|mas|bang|pak|bu|min|dong|ya|deh|sih|please|semua|there|all|gan|sis|lah))*"

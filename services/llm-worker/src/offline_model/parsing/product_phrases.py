@@ -2,8 +2,7 @@
 
 from typing import Final
 
-from offline_model.parsing.intents import Intent
-from offline_model.parsing.whole_words import Phrases, phrases
+from offline_model.parsing.intents import Intent, Phrases, phrases
 
 _REASON: Final = r"(?: (?:untuk|kalau|for|if)(?: [^\s,]+)+)?"
 """An optional purpose clause: "… buat laptop"."""

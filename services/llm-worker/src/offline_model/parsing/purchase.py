@@ -7,14 +7,13 @@ from typing import Final
 from offline_model.parsing.changes import Change, Kind, named_only, read_changes
 from offline_model.parsing.destinations import Destination, destination
 from offline_model.parsing.items import Item, read_items, shared_quantity
-from offline_model.parsing.keep_only import read_keep_only
+from offline_model.parsing.lexicon import JOINERS
 from offline_model.parsing.normalise import read
-from offline_model.parsing.notes import read_note
+from offline_model.parsing.notes import read_notes, read_times
 from offline_model.parsing.order_actions import OrderAction, read_actions
 from offline_model.parsing.phrases import NON_PURCHASE_PATTERNS
-from offline_model.parsing.sentences import asks, plain, sentences
-from offline_model.parsing.whole_basket import read_basket_change
-from offline_model.parsing.words import JOINERS
+from offline_model.parsing.sentences import asks, is_question, plain, sentences
+from offline_model.parsing.whole_basket import read_basket_change, read_keep_only
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,8 +21,8 @@ class Purchase:
     changes: tuple[Change, ...] = ()
     actions: tuple[OrderAction, ...] = ()
     destination: Destination | None = None
-    note: str = ""
-    """An order note in the customer's words."""
+    notes: tuple[str, ...] = ()
+    """Wishes, names and times in the customer's words."""
     choice: tuple[Item, ...] = ()
     """Items named without a request, which may answer a question: "yang large"."""
     mentions: tuple[Item, ...] = ()
@@ -77,6 +76,10 @@ _REPEATS: Final = re.compile(
 _POLICY_ACTIONS: Final = frozenset({OrderAction.ARRIVAL, OrderAction.FREE_SHIPPING})
 _STAYS: Final = re.compile(r"(?<!\S)(?:tetap|biarin|biarkan|keep|stays?)(?!\S)")
 """Words that keep an item in the basket: "serumnya tetap"."""
+DEAD_LINK: Final = re.compile(
+    r"\b(?:link|tautan).{0,30}(?:k[ae]daluw?arsa|expire|mati|hangus|habis|ulang|baru|error)",
+    re.IGNORECASE,
+)
 _TWICE: Final = re.compile(r"\b(\d{1,2}) \1(?=(?: saja| ya)*$)")
 """A repeated number that means "of each": "goreng sama soto 10 10"."""
 
@@ -85,25 +88,32 @@ def read_purchase(message: str) -> tuple[Purchase, str]:
     """Return the purchase details and the rest of the message as typed."""
     if not message.strip():
         return Purchase(), message
+    if DEAD_LINK.search(message):
+        return Purchase(actions=(OrderAction.PAY,)), ""
     place, rest = destination(message)
-    note, rest = read_note(rest)
+    notes, _ = read_notes(
+        message.replace(place.address, ",") if place and place.address else message
+    )
+    _, rest = read_notes(rest)
     parser = _PurchaseParser()
     for sentence, mark in sentences(rest):
         parser.take(sentence, mark)
     parser.share_number(message)
     actions = parser.actions
+    is_all_left = not (parser.changes or actions or place or notes)
+    if parser.changes or place or not is_question(message):
+        notes += [time for time in read_times(message) if time not in " ".join(notes)]
     joins = bool(parser.choice) and read(message).text.split()[0] in JOINERS
     purchase = Purchase(
         tuple(parser.changes),
         tuple(dict.fromkeys(actions)),
         place,
-        note,
+        tuple(notes),
         tuple(parser.choice),
         tuple(parser.mentions),
         parser.asked,
         joins=joins,
     )
-    is_all_left = not (parser.changes or actions or place or note)
     return purchase, message if is_all_left else "".join(parser.left).strip(" ,")
 
 
@@ -179,7 +189,7 @@ class _PurchaseParser:
         is_of_named = "saja" in text.split() or any(each.kind is Kind.REPLACE for each in changed)
         if len(self.choice) == len(changed) == 1 and is_of_named:
             changed = [self._of_named(changed[0])]
-        self.changes += changed
+        self.changes += [replace(each, source=sentence.strip()) for each in changed]
         is_question = asks(text, mark) and not changed
         named = [_sized(item) if is_question else item for item in read_items(text.split())]
         self.mentions += [change.by or change.item for change in changed] or named
@@ -223,7 +233,8 @@ class _PurchaseParser:
     def share_number(self, message: str) -> None:
         """Order the uncounted items of a list too, and apply an "of each" quantity to all."""
         kinds = {change.kind for change in self.changes}
-        if not self.changes or not kinds <= {Kind.ADD, Kind.SET}:
+        is_order = self.changes or (len(self.choice) > 1 and _EACH.search(message))
+        if not is_order or not kinds <= {Kind.ADD, Kind.SET}:
             return
         kind = Kind.SET if Kind.SET in kinds else Kind.ADD
         for at, named, raw in reversed(self._listed):

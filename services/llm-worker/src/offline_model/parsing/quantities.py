@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final, TypeAlias
 
-from offline_model.parsing.words import COUNTERS, JOINERS, ORDINALS, SMALL_TALK
+from offline_model.parsing.lexicon import COUNTERS, FILLER, JOINERS, ORDINALS, SMALL_TALK
 
 _DIGITS: Final = {
     "satu": 1, "dua": 2, "tiga": 3, "empat": 4, "lima": 5, "enam": 6, "tujuh": 7, "delapan": 8,
@@ -204,7 +204,7 @@ def _read(words: Sequence[str], at: int) -> tuple[Token, int]:
     if number is None or (word == "one" and _is_pronoun(words, at)):
         return word, 1
     counters = _counter(words, at + length)
-    counter = words[at + length] if counters else ""
+    counter = words[at + length] if counters else word[2:] if word[2:] in COUNTERS else ""
     spelled = "" if word.isdigit() else " ".join(words[at : at + length])
     return Count(number, counter, spelled), length + counters
 
@@ -214,7 +214,7 @@ def _is_pronoun(words: Sequence[str], at: int) -> bool:
     before = words[at - 1] if at else ""
     if before in _DETERMINERS or before in ORDINALS:
         return True
-    names_follow = [word for word in words[at + 1 : at + 2] if word not in SMALL_TALK]
+    names_follow = [word for word in words[at + 1 : at + 2] if word not in SMALL_TALK | FILLER]
     return bool(before) and not names_follow and before not in _BEFORE_ONE
 
 
@@ -226,6 +226,8 @@ def _number(words: Sequence[str], at: int) -> tuple[int | None, int]:
         return 6, 2 if following[0] in _DOZENS else 3
     if word in ("a", "lusin") and (word == "lusin" or following[0] in _DOZENS | {"couple"}):
         return 2 if following[0] == "couple" else 12, 1 if word == "lusin" else 2
+    if word == "selusin" and following[0] in _HALVES:
+        return 18, 2
     if word in _WHOLE:
         return _WHOLE[word], 1
     if word.startswith("se") and word[2:] in COUNTERS:
@@ -234,7 +236,7 @@ def _number(words: Sequence[str], at: int) -> tuple[int | None, int]:
     if number is None:
         return None, 0
     if following[0] in _DOZENS:
-        return number * 12, 2
+        return (number * 12 + 6, 3) if following[1] in _HALVES else (number * 12, 2)
     if following[0] == "belas":
         return number + 10, 2
     if following[0] == "puluh":

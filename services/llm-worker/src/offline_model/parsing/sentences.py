@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 from typing import Final
 
+from offline_model.parsing.lexicon import VOCATIVES
 from offline_model.parsing.normalise import read
-from offline_model.parsing.words import VOCATIVES
 
 _NON_QUANTITY: Final = re.compile(
     r"(?:\b[a-z0-9]{1,8}-\d{4}-\d{4,6}\b|rp\.?\s*\d[\d.,]*"
@@ -17,7 +17,7 @@ _NON_QUANTITY: Final = re.compile(
     r"(?:menit|jam|minutes?|hours?)|se(?:jam|menit))\b(?: lagi)?"
     r"|\b\d+\s*(?:menit|jam(?! tangan| dinding)|hari|minggu|bulan|minutes?|mins?|hours?|days?"
     r"|weeks?)\b"
-    r"(?: lagi)?|\b\d{1,2}(?::\d\d)?\s*(?:am|pm|o'?clock)\b|\btanggal\s+\d{1,2}\b"
+    r"(?: lagi)?|\b\d{1,2}(?::\d\d)?\s*(?:am|pm|o'?clock)\b|\b(?:tanggal|tgl|umur|usia)\.? ?\d\d?\b"
     r"|\b(?:lt|tower|gang|gg|rt|rw|km|floor|room)\.? ?\d+[a-z]?\b"
     r"|\b(?:di|ke) (?:lantai|kamar|meja|pintu) ?\d+[a-z]?\b"  # else "sapu lantai 1" is a broom
     r"|\+?\d[\d -]{8,}\d)",

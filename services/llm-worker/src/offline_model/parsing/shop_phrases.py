@@ -5,8 +5,7 @@ They are matched against normalised text: lower case, without slang or punctuati
 
 from typing import Final
 
-from offline_model.parsing.intents import Intent
-from offline_model.parsing.whole_words import Phrases, phrases
+from offline_model.parsing.intents import Intent, Phrases, phrases
 
 _PEOPLE = (
     r"(?:manusia|orang|admin|cs|staf|staff|customer service|human|person|agent|agen|someone"
@@ -20,6 +19,7 @@ _SHOP = (
 _DEFECTS = (
     r"(?:layu|mati|salah (?:warna|ukuran|kirim)|putus|retak|pecah"
     r"|sobek|robek|bolong|penyok|bocor|luntur|lecet|cacat|hancur|busuk|bau"
+    r"|asem|gosong|mentah|(?:rambut|lalat|semut|kecoa)(?:nya)?"
     r"|berjamur|jamuran|basi|rusak|tumpah|copot|patah|kesetrum|error|tidak (?:nyala|menyala|hidup"
     r"|bisa (?:(?:di)?pakai|nyala)|berfungsi|jalan|sesuai)|beda (?:warna|(?:sama|dari|dengan) foto)"
     r"|dead|cracked|torn|leaking|wilted|rotten|defective|does not work|not working)"
@@ -55,18 +55,30 @@ SHOP_PHRASES: Final[Phrases] = (
         Intent.COMPLAINT,
         phrases(
             r"komplain(?:nya)?|complain|complaint|lapor|laporkan|kecewa|mengecewakan|disappointed",
-            r"refund|uang(?:nya)? kembali|kembalikan uang|balikin uang|money back",
+            r"refund|money back|ganti rugi|(?:uang|duit|dana)\S*(?: \S+){0,2} (?:di)?"
+            r"(?:kembali|balik)(?:in|kan)?"
+            r"|(?:kembali|balik)(?:in|kan)(?: \S+){0,2} (?:uang|duit|dana)\S*",
+            r"(?:ke|ter)potong|(?:charged|debited|bayar|transfer|tagih\S*)(?: \S+)? (?:twice|dobel"
+            r"|double|(?:2|dua) kali|2x)|parah|kapok|kesal|kesel|marah|bohong|ditipu|nipu|becus"
+            r"|ridiculous|unacceptable|worst|disgusting|rude|angry|jutek|kasar banget",
+            r"(?:sudah|dari|been)(?=.*(?:tunggu|nunggu|waiting|belum|mana))(?: \S+){0,4}"
+            r" (?:sejam|jam(?= lebih| belum| nunggu| ,|$)|menit|lama|tadi pagi|hours?|minutes)"
+            r"|(?:nunggu|menunggu)(?: \S+){0,2} (?:sejam|lama|dari tadi)|kok(?: \S+){0,2} belum"
+            r" (?:sampai|datang|kirim|antar)\S*",
             r"basi|sakit perut|kadaluarsa|kedaluwarsa|expired|penipu(?:an)?|scam|sudah basi"
             r"|keracunan|barang(?:nya)? rusak",
             r"(?:pesanan|orderan|order|kue|roti|kopi|paket)(?: ?nya)?(?: saya)? (?:salah|kurang"
             r"|rusak|basi|tumpah|bocor|hancur|penyok|tidak (?:sesuai|lengkap)"
             r"|belum (?:sampai|datang))",
-            r"(?:datang|sampai|terima|diterima|beli|pesan|dibuka|dipakai|kemarin|barusan)"
+            r"(?:dat[ae]ng|sampai|terima|diterima|beli|pesan|dibuka|dipakai|kemarin|barusan)"
             rf"(?: \S+){{0,6}} {_DEFECTS}",
             rf"(?:arrived|received|came|bought)(?: \S+){{0,5}} {_DEFECTS}",
             r"(?:pesanan|orderan|order|paket|barang)(?:nya)?(?: \S+){0,3}"
             r" belum (?:sampai|datang|tiba)",
-            r"salah (?:kirim|pesanan|order|barang)|pelayanan buruk|lama banget|jelek banget",
+            r"(?<!maaf )(?<!sorry )salah (?:kirim|pesanan|order|barang)"
+            r"|pelayanan buruk|lama banget|jelek banget",
+            r"(?:dingin|meleleh|lembek) (?:waktu|pas|saat) (?:sampai|datang|terima)"
+            r"|(?:sampai|datang)(?: \S+)? sudah (?:dingin|meleleh|cair)|arrived (?:cold|melted)",
             r"wrong (?:order|item)|(?:never|not|hasn't|did not) arrived?|stale|spoiled|broken"
             r"|damaged|terrible|awful|horrible",
         ),

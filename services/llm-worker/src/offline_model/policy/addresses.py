@@ -9,6 +9,7 @@ from offline_model.parsing.changes import Kind
 from offline_model.parsing.destinations import Destination, bare_address
 from offline_model.parsing.intents import Intent
 from offline_model.parsing.messages import ParsedMessage
+from offline_model.parsing.sentences import plain
 
 _ADDRESS_FRAGMENT: Final = re.compile(
     r"\A(?:(?:yg|yang|itu|ada|di|ya|oh|eh|rumah(?:nya)?|kak|alamatnya)\s+)*"
@@ -25,6 +26,13 @@ _OFF_STREET: Final = re.compile(
     re.IGNORECASE,
 )
 """The start of a lane or housing estate off a street: "gang Melati no 3"."""
+_FIXES: Final = r"(?:(?:eh|maaf|sorry|salah|ralat|typo|maksud\w*|harusnya|i|meant?|oops|ya|,) ?)"
+_NEW_NUMBER: Final = re.compile(
+    rf"{_FIXES}+(?P<label>(?:no|number)\w* (?:rumah\w* )?)?(?P<number>\d+[a-z]?) ?{_FIXES}*"
+)
+_HOUSE_NUMBER: Final = re.compile(
+    r"(?:(?<=no )|(?<=no\.)|(?<=no\. )|(?<=nomor ))\d+\w?", re.IGNORECASE
+)
 _NOTHING_ELSE: Final = frozenset({Intent.UNKNOWN, Intent.SEARCH, Intent.ADDRESS})
 
 
@@ -56,6 +64,18 @@ def requested_destination(
     if area and not latest.is_pin and area.lower() not in " ".join(parts).lower():
         parts.append(area)  # "kirim ke Bekasi", and then the street
     return Destination("shipping", ", ".join(parts))
+
+
+def corrected_address(dialogue: Dialogue, known: str) -> Destination | None:
+    """Read "eh salah, 48" as a house number if it follows the address and is no likely quantity."""
+    given = [each.purchase.destination for past in dialogue.past[-1:] for each in past.incoming]
+    new = _NEW_NUMBER.fullmatch(plain(" ".join(dialogue.texts)))
+    old = _HOUSE_NUMBER.search(known) or re.search(r"\d+\w?", known)
+    if not (new and old) or dialogue.asked.which:
+        return None
+    if not new["label"] and not (any(given) and len(new["number"]) > 1):
+        return None
+    return Destination("shipping", known[: old.start()] + new["number"] + known[old.end() :])
 
 
 def _lies_off(text: str, known: str) -> bool:
@@ -97,7 +117,9 @@ def bare_addresses(dialogue: Dialogue, known: str) -> dict[int, str]:
             continue
         is_fragment = _ADDRESS_FRAGMENT.match(text.strip()) is not None
         is_asked = dialogue.asked.address or (
-            dialogue.asked.delivery and (is_fragment or any(map(str.isdigit, text)))
+            dialogue.asked.delivery
+            and (is_fragment or any(map(str.isdigit, text)))
+            and not any(item.is_known for item in incoming.purchase.mentions)
         )
         completes = is_fragment and bool(known) and not dialogue.asked.which
         if not (is_asked or continues or begins or completes) or _says_more(incoming):
@@ -114,6 +136,6 @@ def _says_more(incoming: ParsedMessage) -> bool:
         return True
     if any(change.kind is not Kind.ADD or change.item.is_bare_number for change in changes):
         return True
-    return bool(incoming.purchase.actions or incoming.purchase.note) or any(
+    return bool(incoming.purchase.actions or incoming.purchase.notes) or any(
         request.intent not in _NOTHING_ELSE for request in incoming.requests
     )

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from offline_model.dialogue import Result
 from offline_model.parsing.items import Item
-from offline_model.policy.names import matches_name
+from offline_model.policy.naming import matches_name
 from offline_model.policy.tools import Call
 
 ADD: Final = "add_to_order"
@@ -28,6 +28,7 @@ class Basket:
     delivery: Mapping[str, Any] | None = None
     until_free_shipping: str | int | None = None
     """The formatted amount still needed; 0 if reached, ``None`` if shipping is never free."""
+    note: str = ""
 
     def quantity(self, code: str) -> int:
         return sum(line.quantity for line in self.lines if line.code == code)
@@ -55,6 +56,7 @@ def basket_of(result: Result) -> Basket | None:
         ),
         delivery=order.get("delivery"),
         until_free_shipping=order.get("until_free_shipping"),
+        note=order.get("note") or "",
     )
 
 

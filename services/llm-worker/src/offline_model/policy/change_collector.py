@@ -8,17 +8,16 @@ from typing import Final
 from offline_model.dialogue import Dialogue
 from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.intents import Intent
-from offline_model.parsing.items import Item, is_variant_word, read_items
+from offline_model.parsing.items import Item, is_variant_word
 from offline_model.parsing.messages import ParsedMessage
 from offline_model.parsing.normalise import read
 from offline_model.parsing.order_actions import OrderAction
 from offline_model.parsing.phrases import is_yes
-from offline_model.parsing.sentences import is_question, plain, sentences
+from offline_model.parsing.sentences import is_question, sentences
 from offline_model.policy.matching import names_product
-from offline_model.policy.names import item_named
-from offline_model.policy.open_questions import OpenQuestions, chosen_option
-from offline_model.policy.products import lowest_price
+from offline_model.policy.naming import item_named, lowest_price
 from offline_model.policy.resolver import ItemResolver
+from offline_model.policy.selection import OpenQuestions, chosen_option
 from offline_model.policy.topic import joined
 from offline_model.policy.variants import find_variants
 
@@ -29,9 +28,8 @@ _TAKES = frozenset(["mau", "ambil", "pesan", "beli", "boleh", "want", "take", "h
 
 _THAT_TOO: Final = Change(Kind.ADD, Item(), is_more=True)
 _MIN_OFFER: Final = 10
-_IMPLAUSIBLE_QUANTITY: Final = 100
-"""From this value on, a bare number is read as a price offer unless the product is cheap."""
-_MAX_CHEAP_PRICE: Final = 20_000
+_MIN_BARE_OFFER: Final = 100
+"""From here on, a bare number may be a price even if nobody has asked for a discount."""
 
 
 class ChangeCollector:
@@ -53,7 +51,7 @@ class ChangeCollector:
         self.actions = {
             action for incoming in dialogue.incoming for action in incoming.purchase.actions
         }
-        self.agrees = any(incoming.has(Intent.YES) for incoming in dialogue.incoming)
+        self.agrees = dialogue.has(Intent.YES)
         self.only_thanks = not self._asked.recap and all(
             incoming.has(Intent.THANKS) for incoming in dialogue.incoming
         )
@@ -90,22 +88,11 @@ class ChangeCollector:
 
     def _is_offer(self, change: Change) -> bool:
         """Check whether a number ("150 ya kak") is a price in thousands, not a quantity."""
-        item = change.item
-        if not item.is_bare_number or item.counter or (item.quantity or 0) < _MIN_OFFER:
-            return False
-        product = (
-            self._resolver.catalogue.product(self._resolver.topics[0].name)
-            if self._resolver.topics
-            else None
-        )
-        price = lowest_price(product) if product is not None else 0
-        offered = (item.quantity or 0) * 1_000
-        asks_discount = any(
-            incoming.has(Intent.PROMO)
-            for incoming in (*self._dialogue.earlier[-2:], *self._dialogue.incoming)
-        )
-        is_many = (item.quantity or 0) >= _IMPLAUSIBLE_QUANTITY and price > _MAX_CHEAP_PRICE
-        is_offer = price * 0.3 <= offered and (is_many or (asks_discount and offered < price))
+        item, recent = change.item, (*self._dialogue.earlier[-2:], *self._dialogue.incoming)
+        least = _MIN_OFFER if any(each.has(Intent.PROMO) for each in recent) else _MIN_BARE_OFFER
+        is_offer = item.is_bare_number and not item.counter and (item.quantity or 0) >= least
+        if is_offer and (shown := self._resolver.shown) is not None:
+            is_offer = 0.3 <= (item.quantity or 0) * 1_000 / max(lowest_price(shown), 1) <= 2
         self.bargains = self.bargains or is_offer
         return is_offer
 
@@ -113,6 +100,10 @@ class ChangeCollector:
         self, at: int, incoming: ParsedMessage, addresses: dict[int, str]
     ) -> Iterator[Change]:
         purchase = incoming.purchase
+        if picked := self._questions.picked(self._dialogue.texts[at]):
+            self.answers.add(at)
+            yield from (Change(Kind.ADD, item) for item in picked)
+            return
         if at in addresses:
             named = [*(change.item for change in purchase.changes), *purchase.choice]
             if not any(item.words and self._resolver.is_sold(item) for item in named):
@@ -135,7 +126,7 @@ class ChangeCollector:
         if purchase.changes:
             yield self._with_referent(at, purchase.changes[0])
             yield from (self._kind_of_asked(incoming, change) for change in purchase.changes[1:])
-        elif self._is_answer(
+        elif (self._asked.which or not purchase.notes) and self._is_answer(
             choice := self._sold_of(purchase.choice),
             continues=self._is_listing(at) or OrderAction.CHECK_OUT in purchase.actions,
         ):
@@ -208,7 +199,7 @@ class ChangeCollector:
         is_open = asked.delivery or asked.what or asked.gone or bool(asked.which) or wanted
         if not (is_open or continues or self._has_basket):
             return False
-        return all(self._resolver.is_sold(item) for item in choice)
+        return all(self._resolver.is_sold(item, by_name=not asked.which) for item in choice)
 
     def _are_variants_of_shown(self, choice: Sequence[Item]) -> bool:
         """Check whether every item is a variant of the product just shown."""
@@ -218,16 +209,13 @@ class ChangeCollector:
         )
 
     def _accepted_defaults(self) -> Iterator[Change]:
-        """Yield the defaults that a yes accepts: the first option, or the remaining stock."""
-        is_same = any(_ANY.search(each) and not is_question(each) for each in self._dialogue.texts)
+        """Yield what a yes accepts: the only option or the remaining stock. "Any" is the first."""
+        is_any = any(_ANY.search(each) and not is_question(each) for each in self._dialogue.texts)
         places = [incoming.purchase.destination for incoming in self._dialogue.incoming]
-        continues = OrderAction.CHECK_OUT in self.actions or (self._has_basket and any(places))
-        if self.agrees or is_same or continues:
-            for which in self._asked.which:
-                if not which.are_products or len(which.options) == 1:
-                    subject = "" if which.are_products else which.subject
-                    item = item_named(f"{subject} {which.options[0]}")
-                    yield Change(Kind.ADD, replace(item, quantity=which.quantity))
+        for which in self._asked.which:
+            is_only = len(which.options) == 1
+            if (is_any and not which.are_products) or (is_only and self.agrees):
+                yield Change(Kind.ADD, self._questions.answer(which, which.options[0], Item()))
         takes = any(place is not None and place.is_guess for place in places)
         if self.agrees or takes:  # "ya udah, ambil semua"
             for name, left in (self._asked.low_stock or {}).items():
@@ -235,33 +223,14 @@ class ChangeCollector:
 
     def _accepted_product(self) -> Iterator[Change]:
         """Yield an addition of the product shown for "saya ambil" or "boleh, mau"."""
-        if self._has_basket or self._asked.which or self._asked.low_stock:
+        if self._has_basket or self._asked.low_stock or not self._resolver.was_shown:
             return
-        past = self._dialogue.past
-        was_shown = bool(past) and len(past[-1].names) == 1
-        messages = zip(self._dialogue.incoming, self._dialogue.texts, strict=True)
-        for at, (incoming, text) in enumerate(messages):
+        for incoming, text in zip(self._dialogue.incoming, self._dialogue.texts, strict=True):
             place, words = incoming.purchase.destination, read(text).words
             agrees = incoming.has(Intent.YES) or (
                 incoming.has(Intent.ORDER) and not is_question(text)
             )
             takes = agrees and not _TAKES.isdisjoint(words)
-            if not (takes or (place is not None and place.is_guess)):
-                continue
-            if was_shown:
+            if takes or (place is not None and place.is_guess):
                 yield Change(Kind.ADD, Item(), applies_to_all="semua" in words or "all" in words)
-            elif past and len(asked := self._asked_about()) == len(past[-1].names) > 0:
-                self.answers.add(at)
-                yield from (Change(Kind.ADD, item) for item in asked)
-            return
-
-    def _asked_about(self) -> list[Item]:
-        """Return the sold items named in the previous turn, with their quantities."""
-        count = len(self._dialogue.past[-1].incoming) if self._dialogue.past else 0
-        return [
-            item
-            for text in self._dialogue.earlier_texts[-count:]
-            for sentence, _ in sentences(text)
-            for item in read_items(plain(sentence).split())
-            if item.words and self._resolver.is_sold(item)
-        ]
+                return

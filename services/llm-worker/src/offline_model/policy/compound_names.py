@@ -6,10 +6,9 @@ from itertools import pairwise
 
 from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.items import Item
-from offline_model.policy.catalogue import Catalogue
+from offline_model.policy import naming
 from offline_model.policy.matching import ProductChoice, Resolution
-from offline_model.policy.names import contains_word, matches_name, words_of
-from offline_model.policy.products import Product, name_of, variants_of
+from offline_model.policy.resolver import Catalogue
 from offline_model.policy.topic import joined
 from offline_model.policy.variants import counts
 
@@ -49,8 +48,12 @@ def _reassign_quantities(changes: Sequence[Change], catalogue: Catalogue) -> Seq
         joined(items[0], replace(item, quantity=before.quantity))
         for item, before in zip(items[1:], items, strict=False)
     ]
-    kinds = [f"{name_of(each)} {kind.get('name')}" for each in found for kind in variants_of(each)]
-    if not all(any(matches_name(kind, item) for kind in kinds) for item in whole):
+    kinds = [
+        f"{naming.name_of(each)} {kind.get('name')}"
+        for each in found
+        for kind in naming.variants_of(each)
+    ]
+    if not all(any(naming.matches_name(kind, item) for kind in kinds) for item in whole):
         return changes
     return [replace(change, item=item) for change, item in zip(changes[1:], whole, strict=True)]
 
@@ -72,15 +75,17 @@ def _numbered(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Chang
 def _is_in_name(number: str, item: Item, catalogue: Catalogue) -> bool:
     """Check whether a name has this number directly after one of the item's words."""
     found = _products(catalogue.search(item))
-    kinds = (str(kind.get("name") or "") for product in found for kind in variants_of(product))
+    kinds = (
+        str(kind.get("name") or "") for product in found for kind in naming.variants_of(product)
+    )
     return any(
-        each == number and contains_word(item.words, word)
-        for name in (*map(name_of, found), *kinds)
-        for word, each in pairwise(words_of(name))
+        each == number and naming.contains_word(item.words, word)
+        for name in (*map(naming.name_of, found), *kinds)
+        for word, each in pairwise(naming.words_of(name))
     )
 
 
-def _products(resolved: Resolution) -> Sequence[Product]:
+def _products(resolved: Resolution) -> Sequence[naming.Product]:
     if isinstance(resolved, ProductChoice):
         return resolved.products
     return [] if resolved is None else [resolved.product]
@@ -93,9 +98,9 @@ def _kind_by_number(first: Change, second: Change, catalogue: Catalogue) -> Chan
         return None
     product = getattr(catalogue.search(one), "product", None)
     kind = Item(other.words, (str(one.quantity),))
-    names = [str(variant.get("name") or "") for variant in variants_of(product or {})]
+    names = [str(variant.get("name") or "") for variant in naming.variants_of(product or {})]
     if not any(
-        matches_name(name, kind) and counts(name, replace(other, quantity=one.quantity))
+        naming.matches_name(name, kind) and counts(name, replace(other, quantity=one.quantity))
         for name in names
     ):
         return None
@@ -117,5 +122,7 @@ def _merge(first: Change, second: Change) -> Change | None:
 
 def _is_name(resolved: Resolution, item: Item) -> bool:
     if isinstance(resolved, ProductChoice):
-        return any(matches_name(name_of(product), item) for product in resolved.products)
-    return resolved is not None and matches_name(name_of(resolved.product), item)
+        return any(
+            naming.matches_name(naming.name_of(product), item) for product in resolved.products
+        )
+    return resolved is not None and naming.matches_name(naming.name_of(resolved.product), item)

@@ -10,25 +10,33 @@ from offline_model.parsing.items import Item, variant_part
 from offline_model.parsing.messages import Request
 from offline_model.parsing.normalise import read
 from offline_model.policy.matching import Match, VariantChoice, covers, find, names_product
-from offline_model.policy.names import matches_name
-from offline_model.policy.products import Product, products_of
+from offline_model.policy.naming import Product, matches_name, name_of, products_of
 from offline_model.policy.tools import Call
 from offline_model.policy.topic import joined
 from offline_model.policy.variants import find_variants
 
 SEARCH, DETAILS, STOCK = "search_products", "get_product_details", "check_stock"
 IMAGE = "send_product_image"
-STATUS = "get_order_status"
+STATUS, KNOWLEDGE = "get_order_status", "search_knowledge"
 PROFILE, CHANGE_PROFILE, HAND_OVER = (
     "get_customer_profile",
     "update_customer_profile",
     "hand_over_to_human",
 )
+_UNITS = frozenset({"ember", "galon", "gelas", "piring", "mangkuk", "kotak", "botol", "toples"})
 _MAX_QUERIES = 3
 _SINGLE_PRODUCT_INTENTS = frozenset(
     {*(Intent.PRICE, Intent.STOCK, Intent.DETAILS), *(Intent.COMPARE, Intent.PHOTO, Intent.ORDER)}
 )
 _MAX_VARIANT_WORDS = 2
+_SAFETY = re.compile(r"\b(?:alergi|allergic|allergy|intoleran|hamil|pregnan|diabet)", re.IGNORECASE)
+"""A health question. Rules cannot tell whether a text answers it."""
+_REASONS = {
+    "complaint": ("Pelanggan menyampaikan keluhan", "The customer complains"),
+    "request": ("Pelanggan minta staf", "The customer asks for staff"),
+    "safety": ("Pertanyaan soal alergi atau kesehatan", "A question about allergies or health"),
+    "unknown": ("Asisten tidak memahami pelanggan", "The assistant does not understand"),
+}
 
 
 def missing_lookups(dialogue: Dialogue, taken: Collection[int]) -> list[Call]:
@@ -44,12 +52,14 @@ def missing_lookups(dialogue: Dialogue, taken: Collection[int]) -> list[Call]:
 
 
 def wants_person(dialogue: Dialogue) -> str | None:
-    """Return the reason for a hand-over, ``request`` or ``complaint``, or ``None``."""
+    """Return the reason for a hand-over, a key of `_REASONS`, or ``None``."""
     for parsed, text in zip(dialogue.incoming, dialogue.texts, strict=True):
         if parsed.has(Intent.COMPLAINT):
             return "complaint"
         if parsed.has(Intent.PERSON):
             return "request"
+        if _SAFETY.search(text) and not parsed.purchase.changes:
+            return "safety"
         relents = read(text).text.startswith("ya sudah")  # "oh well" does not accept the offer
         if parsed.has(Intent.YES) and dialogue.offered_person and not relents:
             return "request"
@@ -70,8 +80,8 @@ def resolve(dialogue: Dialogue, request: Request, position: int) -> tuple[str, .
         return (topic,) if is_kind else request.queries[:_MAX_QUERIES]
     if not request.modifiers and _is_about_catalogue(request):
         return ()
-    if not request.modifiers and _is_name(dialogue, mentioned):
-        return (mentioned.query,)
+    if not request.modifiers and mentioned.words and _UNITS.issuperset(mentioned.words):
+        return (mentioned.query,)  # "embernya berapa?"
     topic = topic_of(dialogue, request, position)
     if request.modifiers:
         return (" ".join((topic, *request.modifiers)).strip(),)
@@ -84,12 +94,6 @@ def mentioned_item(dialogue: Dialogue, position: int) -> Item:
     for item in dialogue.incoming[position].purchase.mentions:
         mentioned = joined(mentioned, item)
     return mentioned
-
-
-def _is_name(dialogue: Dialogue, mentioned: Item) -> bool:
-    """Check whether a counting unit is a product name in this shop: "embernya berapa?"."""
-    found = products_of(search_result(dialogue, mentioned.query)) if mentioned.words else []
-    return any(names_product(each, replace(mentioned, sizes=())) for each in found)
 
 
 def _listed(dialogue: Dialogue, mentioned: Item) -> str | None:
@@ -127,35 +131,20 @@ def search_result(dialogue: Dialogue, query: str) -> Result | None:
     return dialogue.result(SEARCH, {"query": query})
 
 
-def best_found(dialogue: Dialogue, request: Request, query: str) -> tuple[str, Result | None]:
-    """Return the query to use and its result.
-
-    If the topic has no match for a modifier, the modifier alone is used: "any cold ones?" after
-    croissants means drinks.
-    """
-    result = search_result(dialogue, query)
-    if request.modifiers and result is not None and result.is_near:
-        alone = " ".join(request.modifiers)
-        other = search_result(dialogue, alone)
-        if other is not None and products_of(other) and not other.is_near:
-            return alone, other
-    return query, result
-
-
 def single_match(result: Result | None, query: str) -> Product | None:
     """Return the product that ``query`` names; ``None`` if there is no unique match."""
     products = products_of(result)
     wanted = frozenset(read(query).words)
     if not wanted:
         return None
-    exact = [each for each in products if frozenset(read(_name(each)).words) == wanted]
+    exact = [each for each in products if frozenset(read(name_of(each)).words) == wanted]
     if exact:
         return exact[0]
     if result is None or result.is_near:
         return None  # approximate matches only
     if len(products) == 1:
         return products[0]
-    covering = [each for each in products if wanted <= frozenset(read(_name(each)).words)]
+    covering = [each for each in products if wanted <= frozenset(read(name_of(each)).words)]
     return covering[0] if len(covering) == 1 and len(wanted) > 1 else None
 
 
@@ -175,10 +164,6 @@ def best_match(result: Result | None, item: Item, query: str) -> Product | None:
     return resolved.product if is_one else None
 
 
-def _name(product: Product) -> str:
-    return str(product.get("name", ""))
-
-
 def _needed_calls(dialogue: Dialogue, taken: Collection[int]) -> Iterator[Call]:
     for position, parsed in enumerate(dialogue.incoming):
         for request in parsed.requests:
@@ -192,8 +177,6 @@ def _needed_calls(dialogue: Dialogue, taken: Collection[int]) -> Iterator[Call]:
 
 def _lookups(dialogue: Dialogue, request: Request, position: int) -> Iterator[Call]:
     mentioned = mentioned_item(dialogue, position)
-    if mentioned.words and not (request.queries or request.modifiers or request.ordinal):
-        yield Call(SEARCH, {"query": mentioned.query})
     queries = resolve(dialogue, request, position)
     if not queries:
         if request.ordinal is None:
@@ -210,8 +193,6 @@ def _lookups(dialogue: Dialogue, request: Request, position: int) -> Iterator[Ca
         products = products_of(result)
         if not products:
             yield from _fallback_searches(dialogue, request, position, result)
-        elif request.modifiers and result.is_near:
-            yield Call(SEARCH, {"query": " ".join(request.modifiers)})
         elif one := single_match(result, query) or best_match(
             result, mentioned_item(dialogue, position), query
         ):
@@ -269,7 +250,7 @@ def topic_of(dialogue: Dialogue, request: Request | None, position: int) -> str:
         if product.queries:
             return product.queries[-1]
     only = only_product_in(search_result(dialogue, ""))
-    return "" if only is None else _name(only)
+    return "" if only is None else name_of(only)
 
 
 def only_product_in(everything: Result | None) -> Product | None:
@@ -291,8 +272,5 @@ def nth(dialogue: Dialogue, ordinal: int) -> str | None:
 def hand_over(dialogue: Dialogue, reason: str) -> Call:
     excerpt = " / ".join((*dialogue.earlier_texts[-2:], *dialogue.texts))
     excerpt = re.sub(r"\s+", " ", excerpt).strip()[-300:]
-    if dialogue.language == "id":
-        why = "Pelanggan menyampaikan keluhan" if reason == "complaint" else "Pelanggan minta staf"
-    else:
-        why = "The customer complains" if reason == "complaint" else "The customer asks for staff"
+    why = _REASONS[reason][dialogue.language != "id"]
     return Call(HAND_OVER, {"reason": why, "summary": f"{why}: {excerpt}"})

@@ -5,9 +5,8 @@ from dataclasses import dataclass, replace
 from typing import Final, TypeAlias
 
 from offline_model.dialogue import Result
-from offline_model.parsing.items import Item
-from offline_model.policy.names import contains_word, has_size, is_typo, words_of
-from offline_model.policy.products import Product, Variant, name_of, products_of, variants_of
+from offline_model.parsing.items import Item, is_variant_word
+from offline_model.policy import naming
 from offline_model.policy.variants import as_quantity, find_variants, times, variant_by_pack_size
 
 _MAX_WEAK_MATCH: Final = 2
@@ -17,8 +16,8 @@ _MAX_WEAK_MATCH: Final = 2
 class Match:
     """An unambiguous match: one variant of one product."""
 
-    product: Product
-    variant: Variant
+    product: naming.Product
+    variant: naming.Variant
     times: int = 1
     """A quantity multiplier: "2 kg" of a product sold by the kilo is two."""
     takes_number: bool = False
@@ -30,7 +29,7 @@ class Match:
 
     @property
     def name(self) -> str:
-        return f"{name_of(self.product)} {self.variant.get('name') or ''}".strip()
+        return f"{naming.name_of(self.product)} {self.variant.get('name') or ''}".strip()
 
     @property
     def stock(self) -> int | None:
@@ -40,15 +39,15 @@ class Match:
 
 @dataclass(frozen=True, slots=True)
 class ProductChoice:
-    products: tuple[Product, ...]
+    products: tuple[naming.Product, ...]
     is_near: bool = False
     """The products are only approximate matches."""
 
 
 @dataclass(frozen=True, slots=True)
 class VariantChoice:
-    product: Product
-    variants: tuple[Variant, ...]
+    product: naming.Product
+    variants: tuple[naming.Variant, ...]
 
 
 Resolution: TypeAlias = Match | ProductChoice | VariantChoice | None
@@ -57,7 +56,7 @@ Resolution: TypeAlias = Match | ProductChoice | VariantChoice | None
 
 def find(item: Item, result: Result | None) -> Resolution:
     """Resolve ``item`` among the results of a search for its words."""
-    products = products_of(result)
+    products = naming.products_of(result)
     if result is None or not products:
         return None
     scored = [_Score.of(item, product) for product in products]
@@ -65,14 +64,21 @@ def find(item: Item, result: Result | None) -> Resolution:
     is_wanted = item.quantity is not None or len(item.words) > 1
     if is_wanted and len(products) == 1 and not (best or result.is_near):
         best = products  # the search matched a synonym
+    is_only_variant = all(map(is_variant_word, item.words))  # "regular" names no product
+    if is_only_variant and not any(names_product(each, Item(item.words)) for each in best):
+        best = []
+    if result.is_near and len(best) == 1:  # "donat cinnamon roll" names two
+        own = naming.words_of(" ".join(map(str, best[0].values())))
+        rest = Item(tuple(word for word in item.words if not naming.contains_word(own, word)))
+        best += [each for each in products if _is_direct_match(each, rest)]
     if len(best) != 1:
         return ProductChoice(tuple(best or products), is_near=result.is_near and not best)
     return variant_of(best[0], item)
 
 
-def variant_of(product: Product, item: Item) -> Match | VariantChoice:
+def variant_of(product: naming.Product, item: Item) -> Match | VariantChoice:
     """Select the variant that the item's words and sizes name."""
-    variants = variants_of(product)
+    variants = naming.variants_of(product)
     if not variants:
         return Match(product, {})
     count, sized = times(product, item)
@@ -97,7 +103,7 @@ def variant_of(product: Product, item: Item) -> Match | VariantChoice:
 
 
 def select_variant(
-    product: Product, variants: tuple[Variant, ...], item: Item
+    product: naming.Product, variants: tuple[naming.Variant, ...], item: Item
 ) -> Match | VariantChoice:
     """Select one of several variants by availability or pack size, else return the choice."""
     available = [each for each in variants if each.get("available") is not False]
@@ -108,25 +114,25 @@ def select_variant(
     return VariantChoice(product, variants)
 
 
-def names_product(product: Product, item: Item) -> bool:
+def names_product(product: naming.Product, item: Item) -> bool:
     """Check whether the item uses only words and sizes from the product's own name."""
-    own = words_of(name_of(product))
+    own = naming.words_of(naming.name_of(product))
     return bool(item.words) and all(
         (
-            *(contains_word(own, word) for word in item.words),
-            *(has_size(own, size) for size in item.sizes),
+            *(naming.contains_word(own, word) for word in item.words),
+            *(naming.has_size(own, size) for size in item.sizes),
         )
     )
 
 
-def covers(product: Product, item: Item) -> bool:
+def covers(product: naming.Product, item: Item) -> bool:
     """Check whether the product and variant names contain every word of the item."""
     return _Score.of(item, product).matched >= len(item.words)
 
 
 @dataclass(frozen=True, slots=True)
 class _Score:
-    product: Product
+    product: naming.Product
     matched: int
     """The number of the item's words and sizes found in the product and variant names."""
     unused: int
@@ -137,28 +143,36 @@ class _Score:
     """The number of other item words found in the category and description."""
 
     @classmethod
-    def of(cls, item: Item, product: Product) -> "_Score":
-        own = words_of(name_of(product))
-        kinds = [words_of(str(each.get("name") or "")) for each in variants_of(product)] or [()]
-        beside = [word for word in item.words if not contains_word(own, word)]
+    def of(cls, item: Item, product: naming.Product) -> "_Score":
+        own = naming.words_of(naming.name_of(product))
+        kinds = [
+            naming.words_of(str(each.get("name") or "")) for each in naming.variants_of(product)
+        ] or [()]
+        beside = [word for word in item.words if not naming.contains_word(own, word)]
         in_name = len(item.words) - len(beside)
-        in_name += max(sum(contains_word(kind, word) for word in beside) for kind in kinds)
-        left = [word for word in own if word.isalpha() and not contains_word(item.words, word)]
+        in_name += max(sum(naming.contains_word(kind, word) for word in beside) for kind in kinds)
+        left = [
+            word for word in own if word.isalpha() and not naming.contains_word(item.words, word)
+        ]
         if in_name:
-            slips = {word for word in left if any(is_typo(each, word) for each in beside)}
+            slips = {word for word in left if any(naming.is_typo(each, word) for each in beside)}
             in_name += len(slips)
             left = [word for word in left if word not in slips]
         if in_name:  # a size alone names nothing
             names = (own, *kinds)
-            in_name += sum(any(has_size(each, size) for each in names) for size in item.sizes)
-        text = words_of(f"{product.get('category') or ''} {product.get('description') or ''}")
-        in_description = sum(contains_word(text, word) for word in beside)
+            in_name += sum(
+                any(naming.has_size(each, size) for each in names) for size in item.sizes
+            )
+        text = naming.words_of(
+            f"{product.get('category') or ''} {product.get('description') or ''}"
+        )
+        in_description = sum(naming.contains_word(text, word) for word in beside)
         return cls(
             product, in_name, len(left), sum(word in left for word in item.beside), in_description
         )
 
 
-def _best(item: Item, scored: Sequence[_Score], *, is_near: bool) -> list[Product]:
+def _best(item: Item, scored: Sequence[_Score], *, is_near: bool) -> list[naming.Product]:
     """Return the products whose names match the most words; an exact name wins a tie.
 
     An exact search result may match some words in its description. An approximate one must match
@@ -191,11 +205,16 @@ def _best(item: Item, scored: Sequence[_Score], *, is_near: bool) -> list[Produc
     return direct or [score.product for score in best]
 
 
-def _is_direct_match(product: Product, item: Item) -> bool:
+def _is_direct_match(product: naming.Product, item: Item) -> bool:
     """Check whether the name starts with an item word: "telur ayam" is eggs, not chicken."""
-    return any(contains_word(words_of(name_of(product))[:1], word) for word in item.words)
+    return any(
+        naming.contains_word(naming.words_of(naming.name_of(product))[:1], word)
+        for word in item.words
+    )
 
 
-def _without_name(product: Product, item: Item) -> Item:
-    own = words_of(name_of(product))
-    return replace(item, words=tuple(word for word in item.words if not contains_word(own, word)))
+def _without_name(product: naming.Product, item: Item) -> Item:
+    own = naming.words_of(naming.name_of(product))
+    return replace(
+        item, words=tuple(word for word in item.words if not naming.contains_word(own, word))
+    )

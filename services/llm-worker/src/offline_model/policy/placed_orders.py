@@ -13,7 +13,7 @@ from offline_model.parsing.phrases import is_yes
 from offline_model.parsing.sentences import sentences
 from offline_model.policy.basket import Basket, basket_of
 from offline_model.policy.lookups import STATUS, STOCK
-from offline_model.policy.names import item_named
+from offline_model.policy.naming import item_named
 from offline_model.policy.tools import Call, Tools
 from offline_model.replies.order_reply import OrderReply
 

@@ -1,21 +1,67 @@
 """A working copy of the basket with the changes planned so far."""
 
 from collections.abc import Mapping
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.items import Item, is_variant_word
+from offline_model.policy import matching
 from offline_model.policy.basket import Basket, Line
-from offline_model.policy.basket_plan import Plan
-from offline_model.policy.matching import Match, Resolution, VariantChoice, covers, names_product
-from offline_model.policy.names import contains_word, words_of
-from offline_model.policy.products import Product, name_of, variants_of
+from offline_model.policy.naming import Product, contains_word, name_of, variants_of, words_of
 from offline_model.policy.resolver import ItemResolver
 from offline_model.policy.topic import joined
 from offline_model.policy.variants import by_number, find_variants
 
-_MIN_SIZE: Final = 20
+
+@dataclass(frozen=True, slots=True)
+class UnresolvedItem:
+    """A requested item that is ambiguous or was not found."""
+
+    item: Item
+    resolved: matching.ProductChoice | matching.VariantChoice | None
+    is_explicit: bool = True
+    """The item was explicitly requested, not just mentioned."""
+    source: str = ""
+    """The sentence that named it."""
+
+    @property
+    def quantity(self) -> int:
+        return self.item.quantity or 1
+
+    @property
+    def is_unknown(self) -> bool:
+        """True if no product has the item's name."""
+        is_near = isinstance(self.resolved, matching.ProductChoice) and self.resolved.is_near
+        return bool(self.item.words) and (self.resolved is None or is_near)
+
+    @property
+    def is_small_talk(self) -> bool:
+        """True if the item has no quantity and no exact match, so it is probably small talk."""
+        return self.item.quantity is None and (self.resolved is None or self.is_unknown)
+
+
+@dataclass(frozen=True, slots=True)
+class Shortage:
+    """A variant with less stock than requested."""
+
+    chosen: matching.Match
+    wanted: int
+
+
+@dataclass(slots=True)
+class Plan:
+    """Target quantities by variant code, and the items that could not be planned."""
+
+    targets: dict[str, int] = field(default_factory=dict)
+    names: dict[str, str] = field(default_factory=dict)
+    open: list[UnresolvedItem] = field(default_factory=list)
+    short: list[Shortage] = field(default_factory=list)
+    absent: list[Item] = field(default_factory=list)
+    """Items that cannot be changed or removed because they are not in the basket."""
+
+
+MIN_SIZE: Final = 20
 """From this value on, a number may be a size: 34 for trousers, 42 for shoes."""
 
 
@@ -120,9 +166,9 @@ class PlannedBasket:
         """Find a line by the item's first word: a double switch replaces a single switch."""
         return self.line(Item(words=item.words[:1])) if item.words else None
 
-    def other_kind_of(self, resolved: Resolution) -> Line | None:
+    def other_kind_of(self, resolved: matching.Resolution) -> Line | None:
         """Return the basket's only line of this product if it is a different variant."""
-        if not isinstance(resolved, Match):
+        if not isinstance(resolved, matching.Match):
             return None
         name = name_of(resolved.product)
         same = [line for line in self.before.lines if line.name.startswith(name)]
@@ -136,9 +182,9 @@ class PlannedBasket:
             return None
         other = joined(replace(description, sizes=() if item.sizes else description.sizes), item)
         resolved = self._catalogue.search(other)
-        if not isinstance(resolved, Match) or resolved.code == line.code:
+        if not isinstance(resolved, matching.Match) or resolved.code == line.code:
             return None
-        return other if covers(resolved.product, other) else None
+        return other if matching.covers(resolved.product, other) else None
 
     def is_other_kind(self, item: Item) -> bool:
         """Check whether the item gives only a variant of the last product: "yang dingin"."""
@@ -146,7 +192,7 @@ class PlannedBasket:
         return (
             product is not None
             and bool(find_variants(product, item))
-            and not names_product(product, item)
+            and not matching.names_product(product, item)
         )
 
     def named_by_number(self, change: Change) -> Change:
@@ -161,7 +207,7 @@ class PlannedBasket:
             if numbered != item and find_variants(product, numbered):
                 return replace(change, item=numbered)
         number = item.ordinal or (0 if item.sizes else item.quantity) or 0
-        if number < _MIN_SIZE or (item.words and self._resolver.is_sold(item)):
+        if number < MIN_SIZE or (item.words and self._resolver.is_sold(item)):
             return change  # else "kakiku 42" is about shoes
         if not self._comes_in(Item(sizes=(str(number),))):
             return change
@@ -175,11 +221,13 @@ class PlannedBasket:
         is_next = change.is_more or bool(self._plan.targets)
         if not (item.is_bare_number and item.counter and is_next and product is not None):
             return change
-        if covers(product, Item(words=(item.counter,))):
+        if matching.covers(product, Item(words=(item.counter,))):
             return change
         named = Item(words=(item.counter,), quantity=item.quantity)
         resolved = self._catalogue.search(named)
-        is_name = isinstance(resolved, Match | VariantChoice) and covers(resolved.product, named)
+        is_name = isinstance(resolved, matching.Match | matching.VariantChoice) and matching.covers(
+            resolved.product, named
+        )
         return replace(change, item=named) if is_name else change
 
     def _comes_in(self, item: Item) -> bool:

@@ -5,17 +5,14 @@ from dataclasses import replace
 
 from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.items import Item, variant_part
-from offline_model.policy.additions import Additions
+from offline_model.policy.additions import Additions, Replacements
 from offline_model.policy.basket import Basket, Line
-from offline_model.policy.basket_plan import Plan
 from offline_model.policy.compound_names import join_compound_names
 from offline_model.policy.matching import Match, VariantChoice
-from offline_model.policy.names import item_named
-from offline_model.policy.open_questions import OpenQuestions
-from offline_model.policy.planned_basket import PlannedBasket
-from offline_model.policy.replacements import Replacements
+from offline_model.policy.naming import item_named
+from offline_model.policy.planned_basket import Plan, PlannedBasket
 from offline_model.policy.resolver import ItemResolver
-from offline_model.policy.selection import ItemSelector
+from offline_model.policy.selection import ItemSelector, OpenQuestions
 from offline_model.policy.variants import as_quantity, find_variants
 
 

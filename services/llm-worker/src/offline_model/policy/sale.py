@@ -4,36 +4,38 @@ The platform checks consent, computes every amount and renders every recap. This
 what to call next and what to ask.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+import re
+from collections.abc import Iterator, Sequence
+from itertools import dropwhile, takewhile
 from typing import Any, Final
 
 from offline_model.dialogue import Dialogue, Result
-from offline_model.parsing.changes import Change, Kind
+from offline_model.parsing.changes import Change, Kind, asks_to_buy
 from offline_model.parsing.destinations import Destination
 from offline_model.parsing.intents import Intent
 from offline_model.parsing.items import Item
+from offline_model.parsing.lexicon import YES_WORDS
 from offline_model.parsing.normalise import read
 from offline_model.parsing.order_actions import OrderAction
+from offline_model.parsing.sentences import is_question
 from offline_model.pending_questions import Choice
+from offline_model.policy import addresses as places
 from offline_model.policy import basket as baskets
-from offline_model.policy.addresses import (
-    bare_addresses,
-    earlier_destination,
-    requested_destination,
-)
 from offline_model.policy.basket import ADD, REMOVE, UPDATE, Basket
-from offline_model.policy.basket_plan import Plan
-from offline_model.policy.catalogue import Catalogue
 from offline_model.policy.change_collector import ChangeCollector
 from offline_model.policy.lookups import STATUS
-from offline_model.policy.open_questions import OpenQuestions
+from offline_model.policy.naming import item_named
 from offline_model.policy.placed_orders import PlacedOrders
+from offline_model.policy.planned_basket import MIN_SIZE, Plan
 from offline_model.policy.planner import Planner
-from offline_model.policy.resolver import ItemResolver
+from offline_model.policy.resolver import Catalogue, ItemResolver
+from offline_model.policy.selection import OpenQuestions
 from offline_model.policy.tools import Call, MissingCalls, Tools
 from offline_model.replies.order_reply import OrderReply
 
 QUOTE: Final = "quote_total"
+_WISH: Final = re.compile(r"\b(?:minta|tolong|kasih|pakai|pake|sertakan|with)\b", re.IGNORECASE)
+_MAX_NOTE_LENGTH: Final = 500
 _HAS_BASKET: Final = frozenset({"ordering", "checkout"})
 
 
@@ -69,21 +71,19 @@ class Sale:
         self._resolver.look_up(self._named(), has_basket=self._has_basket)
         before = self._before()
         known = str((before.delivery or {}).get("address") or "")
-        addresses = bare_addresses(self._dialogue, known)
-        changes = self._collector.changes(addresses)
+        addresses = places.bare_addresses(self._dialogue, known)
+        corrected = places.corrected_address(self._dialogue, known)
+        changes = [] if corrected else self._collector.changes(addresses)
+        changes = [self._as_confirmation(each, before) for each in changes]
+        if self._asks_which_line(changes, before):
+            return
         self.taken |= self._collector.answers
-        if self._collector.bargains and not any(
-            each.has(Intent.PROMO) for each in self._dialogue.incoming
-        ):
+        if self._collector.bargains and not self._dialogue.has(Intent.PROMO):
             self._order.say("no_bargain")
         actions = self._collector.actions
         if OrderAction.REORDER in actions:
             changes += self._placed.reorder()
-            self.taken |= {
-                at
-                for at, incoming in enumerate(self._dialogue.incoming)
-                if OrderAction.REORDER in incoming.purchase.actions
-            }
+            self.taken.update(range(len(self._dialogue.incoming)))
         if OrderAction.CANCEL in actions and not any(
             each.kind is not Kind.REMOVE or before.named(each.item) for each in changes
         ):
@@ -97,26 +97,70 @@ class Sale:
             self._order.say("placed_already")
             return
         plan = Planner(self._resolver, self._questions, before).plan(changes)
+        wishes = self._set_aside_unknown(plan, has_order=bool(before.lines or plan.targets))
         basket = self._apply_plan(plan, before)
+        note = order_note(self._dialogue, before.note, wishes)
         self._placed.answer_questions(actions, basket)
         lacking = basket.until_free_shipping
         if OrderAction.FREE_SHIPPING in actions and lacking is not None:
             self._order.say("until_free" if lacking else "ships_free", amount=lacking)
         self._order.problems(plan)
-        if basket.lines and not changes:
-            self._left_out()
         still_open = self._still_open()
-        place = requested_destination(self._dialogue, addresses, known)
+        for which in filter(self._order.was_repeated, still_open):
+            self._order.say("left_out", name=which.subject)
+        place = corrected or places.requested_destination(self._dialogue, addresses, known)
         if basket.lines:
-            is_settled = not (plan.open or still_open)
-            self._check_out(basket, place, is_settled=is_settled, is_same=bool(plan.targets))
+            is_settled = not plan.open and all(map(self._order.was_repeated, still_open))
+            self._check_out(basket, place, note, is_settled=is_settled, is_same=bool(plan.targets))
         elif not (changes or self._order.closes):
             self._without_basket(place)
         elif self._has_changed and not self._order.closes:
             self._show("basket")
             self._order.ask("what")
+        if note and basket.lines:
+            self.taken |= {
+                at for at, text in enumerate(self._dialogue.texts) if not is_question(text)
+            }
         self._order.questions(plan)
         self._order.repeat(still_open)
+
+    def _as_confirmation(self, change: Change, basket: Basket) -> Change:
+        """Read "betul 3" as no change if a line has that quantity."""
+        agrees = not YES_WORDS.isdisjoint(read(change.source).words[:2]) and not change.is_more
+        same = [line for line in basket.lines if line.quantity == change.item.quantity]
+        if agrees and same and change.item.is_bare_number and self._dialogue.asked.recap:
+            return Change(Kind.KEEP, item_named(same[0].name))
+        return change
+
+    def _asks_which_line(self, changes: Sequence[Change], basket: Basket) -> bool:
+        """Ask which line a bare number is for, unless the last exchange was about one product."""
+        if len(changes) != 1 or len(basket.lines) < 2 or self._resolver.was_shown:
+            return False
+        [change], asked, last = changes, self._dialogue.asked, self._resolver.last_answer
+        number = change.item.quantity or 0
+        named = len(last.changes) if last else 0
+        is_clear = named == 1 or change.applies_to_all or asked.which or asked.low_stock
+        is_new_total = change.item.is_bare_number and not change.is_more and number < MIN_SIZE
+        if is_clear or not is_new_total or change.kind is Kind.LESS:
+            return False
+        self._order.which_line(number, [line.name for line in basket.lines])
+        self.taken.update(range(len(self._dialogue.incoming)))
+        return True
+
+    def _set_aside_unknown(self, plan: Plan, *, has_order: bool) -> list[str]:
+        """Keep only the unknown items that were clearly asked for. Return those that are wishes.
+
+        Beside an order, "lilinnya 7" and "minta sendok" are for the note.
+        """
+        unknown = [each for each in plan.open if each.is_unknown and each.source]
+        wishes = [
+            each
+            for each in unknown
+            if has_order and (each.item.is_known or _WISH.search(each.source))
+        ]
+        vague = [each for each in unknown if not asks_to_buy(each.source, each.item)]
+        plan.open = [each for each in plan.open if each not in (*wishes, *vague)]
+        return [each.source for each in wishes]
 
     def _alters_placed(self, changes: Sequence[Change]) -> bool:
         """Check whether the customer tries to change a placed order: "jadi 2 ya"."""
@@ -131,7 +175,7 @@ class Sale:
             self._dialogue.shop.state == "checkout"
             and self._placed.confirmed is None
             and not (asked.which or asked.low_stock or asked.cancel or collector.only_thanks)
-            and not any(incoming.purchase.changes for incoming in self._dialogue.incoming)
+            and not self._dialogue.changes
             and collector.actions <= {OrderAction.CHECK_OUT, OrderAction.PAY, OrderAction.STATUS}
         )
 
@@ -142,7 +186,7 @@ class Sale:
             return False  # the yes accepted "only one is left", not the earlier recap
         self._placed.report_confirmation(confirmed)
         self._has_basket = confirmed.failed
-        if any(incoming.purchase.changes for incoming in self._dialogue.incoming):
+        if self._dialogue.changes:
             return False  # more changes arrived while the order was placed
         self.taken.update(range(len(self._dialogue.incoming)))
         return True
@@ -154,34 +198,25 @@ class Sale:
 
     def _still_open(self) -> list[Choice]:
         """Return the unanswered questions to repeat, unless the customer chose something else."""
-        changes = [
-            change for incoming in self._dialogue.incoming for change in incoming.purchase.changes
-        ]
-        answered = self._questions.answered
-        takes_instead = any(each.is_instead and each.item.words for each in changes)
-        if (
-            not (changes or answered)
-            or takes_instead
-            or OrderAction.CANCEL in self._collector.actions
-        ):
+        changes, answered = self._dialogue.changes, self._questions.answered
+        actions = self._collector.actions
+        if OrderAction.CANCEL in actions or any(c.is_instead and c.item.words for c in changes):
+            return []
+        goes_on = self._collector.agrees or OrderAction.CHECK_OUT in actions
+        has_place = any(each.purchase.destination for each in self._dialogue.incoming)
+        if not (changes or answered or goes_on or has_place):
             return []
         return [each for each in self._dialogue.asked.which if each not in answered]
 
-    def _left_out(self) -> None:
-        """Report items left out because the customer went on without choosing a product."""
-        for which in self._dialogue.asked.which:
-            if which.are_products and len(which.options) > 1:
-                self._order.say("left_out", name=which.subject)
-
     def _without_basket(self, place: Destination | None) -> None:
         """Reply to a checkout or delivery request while the basket is empty."""
-        if {OrderAction.CHECK_OUT, OrderAction.BASKET} & self._collector.actions:
+        asks_total = {OrderAction.CHECK_OUT, OrderAction.BASKET} & self._collector.actions
+        if asks_total and not self._dialogue.asked.which:
             self._order.ask("basket_empty")
         elif place is not None and place.address and self._dialogue.shop.state == "payment":
             self._order.say("placed_already")
         elif place is not None and self._dialogue.asked.which:
             self._order.say("come_by" if place.method == "pick_up" else "will_deliver")
-            self._order.repeat(self._dialogue.asked.which)  # the product must be chosen first
         elif place is not None and place.method == "pick_up":
             self._order.say("come_by")
         elif place is not None:
@@ -202,13 +237,7 @@ class Sale:
         ]
         if len(added := [call.args for call in calls if call.name == ADD]) > 1:
             calls = [Call(ADD, {"items": added}), *(call for call in calls if call.name != ADD)]
-        known = [(call, self._tools.known(call)) for call in calls]
-        missing = [
-            call for call, result in known if result is None and self._tools.offers(call.name)
-        ]
-        if missing:
-            raise MissingCalls(sorted(missing, key=lambda call: call.name == REMOVE))
-        for _, result in known:
+        for result in self._tools.ask_all(sorted(calls, key=lambda call: call.name == REMOVE)):
             if result is not None and result.failed:
                 self._order.refused(result)
         results = self._tools.results
@@ -235,7 +264,13 @@ class Sale:
     # -- delivery and the bill -------------------------------------------------------------------
 
     def _check_out(
-        self, basket: Basket, place: Destination | None, *, is_settled: bool, is_same: bool
+        self,
+        basket: Basket,
+        place: Destination | None,
+        note: str,
+        *,
+        is_settled: bool,
+        is_same: bool,
     ) -> None:
         """Show the recap as soon as the destination is known.
 
@@ -246,22 +281,19 @@ class Sale:
             self._collector.actions,
             self._collector.agrees and not self._collector.only_thanks,
         )
-        note = "; ".join(
-            incoming.purchase.note for incoming in self._dialogue.incoming if incoming.purchase.note
-        )
         wants_checkout = (
             bool({OrderAction.CHECK_OUT, OrderAction.PAY} & actions)
             or agrees
             or self._collector.relents
         )
-        wanted = place or (None if basket.delivery else earlier_destination(self._dialogue))
+        wanted = place or (None if basket.delivery else places.earlier_destination(self._dialogue))
         if not is_settled or self._order.closes:
             if self._has_changed:
                 self._show("basket")
         elif not (self._has_changed or place or wants_checkout or note or is_same):
             if OrderAction.BASKET in actions:
                 self._show("so_far")
-        elif wanted or basket.delivery or note:
+        elif wanted or basket.delivery or (note and not self._has_changed):
             self._quote(wanted, note)
         elif wants_checkout and self._dialogue.asked.delivery:
             self._order.say("assume_pick_up")
@@ -286,10 +318,11 @@ class Sale:
             args["note"] = note
         call = Call(QUOTE, args)
         quote = self._tools.known(call, since=baskets.last_change(self._tools.results))
-        if quote is None and self._tools.offers(QUOTE):
-            raise MissingCalls([call])
         if quote is None:
-            self._order.ask("delivery")
+            raise MissingCalls([call])
+        if quote.error == "not_their_words" and note:
+            self._order.say("note_refused")
+            self._quote(wanted, "")
         elif quote.failed:
             self._not_quoted(quote, wanted)
         else:
@@ -298,9 +331,7 @@ class Sale:
             self._order.closes = True
 
     def _not_quoted(self, quote: Result, wanted: Destination | None) -> None:
-        error = quote.data.get("error")
-        details: Mapping[str, Any] = error if isinstance(error, dict) else {}
-        if details.get("code") != "order_incomplete":
+        if quote.error != "order_incomplete":
             self._order.refused(quote)
             return
         if wanted is not None and wanted.is_known and (address := self._placed.last_address()):
@@ -308,5 +339,18 @@ class Sale:
             return
         if self._has_changed:
             self._show("basket")
-        is_address = details.get("missing") == "address" or wanted is not None
+        is_address = quote.details.get("missing") == "address" or wanted is not None
         self._order.ask("address" if is_address else "delivery")
+
+
+def order_note(dialogue: Dialogue, saved: str, wishes: Sequence[str]) -> str:
+    """Add the notes given since the order began to the saved one; empty if there is nothing new."""
+    since = list(takewhile(lambda each: not each.ends_order, reversed(dialogue.past)))[::-1]
+    earlier = (incoming.purchase for each in since for incoming in each.incoming)
+    given = (
+        *dropwhile(lambda each: not each.mentions, earlier),
+        *(each.purchase for each in dialogue.incoming),
+    )
+    notes = dict.fromkeys((*(note for each in given for note in each.notes), *wishes))
+    new = [note for note in notes if note.lower() not in saved.lower()]
+    return "; ".join(filter(None, (saved, *new)))[-_MAX_NOTE_LENGTH:] if new else ""

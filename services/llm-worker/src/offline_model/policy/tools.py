@@ -32,9 +32,6 @@ class Tools:
         self.results = results
         self._offered = offered
 
-    def offers(self, name: str) -> bool:
-        return name in self._offered
-
     def ask(self, name: str, **args: Any) -> Result | None:
         """Return the newest result of this call; ``None`` if the tool is not available.
 

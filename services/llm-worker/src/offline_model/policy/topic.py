@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from offline_model.dialogue import Dialogue
 from offline_model.parsing.items import Item, variant_part
-from offline_model.policy.names import alike, item_named, words_of
+from offline_model.policy.naming import alike, item_named, words_of
 
 
 @dataclass(frozen=True, slots=True)

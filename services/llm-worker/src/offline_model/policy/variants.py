@@ -1,17 +1,16 @@
 """Variant selection by size, colour, flavour or pack size."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 from math import prod
 from typing import Final
 
 from offline_model.parsing.items import Item
+from offline_model.parsing.lexicon import EXTREMES, SMALL_WORDS
 from offline_model.parsing.quantities import Count, sizes_in, tokenise
-from offline_model.parsing.words import EXTREMES, SMALL_WORDS
-from offline_model.policy.names import contains_word, has_size, words_of
-from offline_model.policy.products import Product, Variant, lowest_price, name_of, variants_of
+from offline_model.policy import naming
 
 _MIN_PACK_SIZE: Final = 4
 _MIN_UNITLESS_SIZE: Final = 20
@@ -21,14 +20,18 @@ _MEASURE: Final = re.compile(r"(\d+(?:\.\d+)?)(\D*)")
 
 
 def find_variants(
-    product: Product, item: Item, among: Sequence[Variant] = (), *, loosely: bool = False
-) -> tuple[Variant, ...]:
+    product: naming.Product,
+    item: Item,
+    among: Sequence[naming.Variant] = (),
+    *,
+    loosely: bool = False,
+) -> tuple[naming.Variant, ...]:
     """Return the variants that match the item's words and sizes, apart from the product name.
 
     ``loosely`` ignores words that match no variant. The result is empty if no word selects one.
     """
-    own = words_of(name_of(product))
-    candidates = list(among or variants_of(product))
+    own = naming.words_of(naming.name_of(product))
+    candidates = list(among or naming.variants_of(product))
     fitting, matched = candidates, False
     for term in (*item.sizes, *item.words):
         narrower = [each for each in fitting if _matches_variant(each, term)] or _extreme(
@@ -39,18 +42,18 @@ def find_variants(
             narrower = [each for each in candidates if _matches_variant(each, term)]
         if narrower:
             fitting, matched = narrower, True
-        elif not (loosely or contains_word(own, term) or has_size(own, term)):
+        elif not (loosely or naming.contains_word(own, term) or naming.has_size(own, term)):
             return ()
     return tuple(fitting) if matched else ()
 
 
-def variant_by_pack_size(product: Product, number: int) -> Variant | None:
+def variant_by_pack_size(product: naming.Product, number: int) -> naming.Variant | None:
     """Find the variant with this pack size: "12 stems", "Isi 10". Small numbers never match."""
     if number < _MIN_PACK_SIZE:
         return None
     found = [
         each
-        for each in variants_of(product)
+        for each in naming.variants_of(product)
         if any(
             size.removeprefix("isi") == str(number)
             or (number >= _MIN_UNITLESS_SIZE and size in _with_implied_units(number))
@@ -60,9 +63,9 @@ def variant_by_pack_size(product: Product, number: int) -> Variant | None:
     return found[0] if len(found) == 1 else None
 
 
-def by_number(product: Product, item: Item) -> Item:
+def by_number(product: naming.Product, item: Item) -> Item:
     """Treat the quantity as a size if a variant name contains it: "yang dua sisi"."""
-    names = [str(each.get("name") or "") for each in variants_of(product)]
+    names = [str(each.get("name") or "") for each in naming.variants_of(product)]
     if str(item.quantity) in item.sizes or not any(counts(name, item) for name in names):
         return item
     return replace(item, sizes=(*item.sizes, str(item.quantity)), quantity=None)
@@ -73,8 +76,12 @@ def counts(name: str, item: Item) -> bool:
     return any(
         isinstance(token, Count)
         and token.number == item.quantity
-        and any(contains_word(item.words, str(each)) for each in (token.counter, following) if each)
-        for token, following in pairwise([*tokenise(words_of(name)), ""])
+        and any(
+            naming.contains_word(item.words, str(each))
+            for each in (token.counter, following)
+            if each
+        )
+        for token, following in pairwise([*tokenise(naming.words_of(name)), ""])
     )
 
 
@@ -83,7 +90,7 @@ def _with_implied_units(number: int) -> Iterator[str]:
     return (f"{number}{unit}" for unit in ("gb", "tb", "ml", "g", "w", "mah"))
 
 
-def as_quantity(product: Product, item: Item) -> Item:
+def as_quantity(product: naming.Product, item: Item) -> Item:
     """Convert a weight, volume or length to a quantity for a product sold per unit.
 
     A weight without a name may be a baby's, so the description must then say "per kilo" or similar.
@@ -94,13 +101,13 @@ def as_quantity(product: Product, item: Item) -> Item:
         wanted = _MEASURE.fullmatch(size)
         if wanted is None or wanted[2] not in ("kg", "l", "m") or item.quantity is not None:
             continue
-        if not any(_amount(product, each, wanted[2]) for each in variants_of(product)):
+        if not any(_amount(product, each, wanted[2]) for each in naming.variants_of(product)):
             sizes = tuple(each for each in item.sizes if each != size)
             return replace(item, sizes=sizes, quantity=max(1, int(float(wanted[1]))))
     return item
 
 
-def times(product: Product, item: Item) -> tuple[int, Variant | None]:
+def times(product: naming.Product, item: Item) -> tuple[int, naming.Variant | None]:
     """Express a weight or volume as a count of one variant: "10 kg" is two 5 kg sacks.
 
     Returns ``(1, None)`` if no variant divides the requested amount.
@@ -109,7 +116,7 @@ def times(product: Product, item: Item) -> tuple[int, Variant | None]:
         wanted = _MEASURE.fullmatch(size)
         if wanted is None or wanted[2] not in ("kg", "l"):
             continue
-        sized = [(_amount(product, each, wanted[2]), each) for each in variants_of(product)]
+        sized = [(_amount(product, each, wanted[2]), each) for each in naming.variants_of(product)]
         parts = [(amount, each) for amount, each in sized if amount]
         for amount, variant in sorted(parts, key=lambda part: -part[0]):
             if float(wanted[1]) % amount == 0:
@@ -117,15 +124,15 @@ def times(product: Product, item: Item) -> tuple[int, Variant | None]:
     return 1, None
 
 
-def _amount(product: Product, variant: Variant, unit: str) -> float:
-    for size in sizes_in((*words_of(name_of(product)), *_words(variant))):
+def _amount(product: naming.Product, variant: naming.Variant, unit: str) -> float:
+    for size in sizes_in((*naming.words_of(naming.name_of(product)), *_words(variant))):
         measure = _MEASURE.fullmatch(size)
         if measure is not None and measure[2] == unit:
             return float(measure[1])
     return 0
 
 
-def _extreme(variants: Sequence[Variant], term: str) -> list[Variant]:
+def _extreme(variants: Sequence[naming.Variant], term: str) -> list[naming.Variant]:
     """Pick the smallest or largest variant ("yang panjang") by its measure, else by price."""
     if len(variants) < 2 or term not in EXTREMES:
         return []
@@ -140,26 +147,70 @@ def _extreme(variants: Sequence[Variant], term: str) -> list[Variant]:
     return [sized[0][0] if term in SMALL_WORDS else sized[-1][0]]
 
 
-def _measured(variant: Variant) -> tuple[float, tuple[str, ...]]:
+def _measured(variant: naming.Variant) -> tuple[float, tuple[str, ...]]:
     """Return the variant's measure and its units. "90 x 200" counts as an area."""
     found = [match for size in sizes_in(_words(variant)) for match in _MEASURE.finditer(size)]
     return prod(float(match[1]) for match in found), tuple(sorted(match[2] for match in found))
 
 
-def _price(variant: Variant) -> float:
-    return lowest_price({"variants": [variant]})
+def _price(variant: naming.Variant) -> float:
+    return naming.lowest_price({"variants": [variant]})
 
 
-def _are_alternatives(variants: Sequence[Variant]) -> bool:
+def _are_alternatives(variants: Sequence[naming.Variant]) -> bool:
     """Check whether the variants differ in one attribute only, so that they share no word."""
     words = [word for each in variants for word in set(_words(each))]
     return len(words) == len(set(words))
 
 
-def _matches_variant(variant: Variant, term: str) -> bool:
+def _matches_variant(variant: naming.Variant, term: str) -> bool:
     own = _words(variant)
-    return contains_word(own, term) or has_size(own, term)
+    return naming.contains_word(own, term) or naming.has_size(own, term)
 
 
-def _words(variant: Variant) -> tuple[str, ...]:
-    return words_of(str(variant.get("name") or ""))
+def _words(variant: naming.Variant) -> tuple[str, ...]:
+    return naming.words_of(str(variant.get("name") or ""))
+
+
+_MONEY: Final = re.compile(
+    r"(?:rp\.?\s*)?(\d[\d.,]*)\s*(rb|ribu|k|jt|juta)?(?:an)?\b", re.IGNORECASE
+)
+_SCALES: Final = {"rb": 1_000, "ribu": 1_000, "k": 1_000, "jt": 1_000_000, "juta": 1_000_000}
+_RANGE: Final = re.compile(r"(\d+)\s*(?:-|–|sampai|s/d|to)\s*(\d+)\s*(\w+)", re.IGNORECASE)
+_MIN_PRICE: Final = 1_000
+_SHORT: Final = re.compile(r"\b(?:yang|yg|nu|sing|the) (\d{2,3})(?:an)?\b(?![.,]?\d)")
+"""A price in thousands: "yg 250" for 250.000."""
+
+
+def hinted_variant(
+    variants: Sequence[naming.Variant], texts: Iterable[str]
+) -> naming.Variant | None:
+    """Return the variant that a price or an age in the texts identifies, if it is unique."""
+    text = " ".join(texts).lower()
+    amounts = set(_amounts(text))
+    fitting = [
+        each
+        for each in variants
+        if amounts
+        & {naming.amount_of(str(each.get("price"))), naming.amount_of(str(each.get("name")))}
+        or _is_in_range(str(each.get("name") or "").lower(), text)
+    ]
+    return fitting[0] if len(fitting) == 1 else None
+
+
+def _amounts(text: str) -> Iterator[int]:
+    yield from (int(number) * 1_000 for number in _SHORT.findall(text))
+    for number, scale in _MONEY.findall(text):
+        amount = (naming.amount_of(number) or 0) * _SCALES.get(scale, 1)
+        if amount >= _MIN_PRICE:
+            yield amount
+
+
+def _is_in_range(name: str, text: str) -> bool:
+    """Check whether a range in the name ("3-6 bulan") contains a value in the text ("4 bulan")."""
+    match = _RANGE.search(name)
+    if match is None:
+        return False
+    low, high, unit = int(match[1]), int(match[2]), match[3]
+    ages = re.findall(rf"(?<![\d-])(\d+)\s*{re.escape(unit)}", text)
+    return any(low <= int(age) < high for age in ages)

@@ -1,27 +1,23 @@
 """Reply composition: one part per customer request, then one closing question."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from itertools import takewhile
 
 from offline_model.dialogue import Dialogue
 from offline_model.parsing.intents import Intent
 from offline_model.parsing.items import may_name
+from offline_model.parsing.lexicon import YES_WORDS
 from offline_model.parsing.messages import ParsedMessage, Request
-from offline_model.parsing.normalise import read
+from offline_model.parsing.normalise import MAX_MESSAGE_LENGTH, read
 from offline_model.parsing.order_actions import OrderAction
 from offline_model.parsing.sentences import asks, is_question, is_remark, plain, sentences
-from offline_model.parsing.words import YES_WORDS
-from offline_model.policy.lookups import (
-    CHANGE_PROFILE,
-    HAND_OVER,
-    PROFILE,
-    search_result,
-    wants_person,
-)
-from offline_model.policy.names import words_of
-from offline_model.policy.products import name_of, products_of
+from offline_model.policy import lookups
+from offline_model.policy.naming import Product, contains_word, name_of, products_of, words_of
+from offline_model.policy.tools import Tools
+from offline_model.replies.formatting import Reply
 from offline_model.replies.order_reply import OrderReply
-from offline_model.replies.phrases import phrases
+from offline_model.replies.phrases import UNKNOWN_MARKS, phrases
 from offline_model.replies.policies import (
     STRONG_MATCH,
     description_score,
@@ -29,7 +25,6 @@ from offline_model.replies.policies import (
     lead_time_policy,
 )
 from offline_model.replies.products import ProductAnswers
-from offline_model.replies.reply import Reply
 
 _POLICY_WORDS = {
     Intent.DELIVERY: re.compile(
@@ -57,6 +52,15 @@ _TAKES_TIME = re.compile(
 )
 _ACKNOWLEDGEMENT = re.compile(r"\W*(?:o+w?h+|owalah|oalah)\b", re.IGNORECASE)
 """An opening "oh" that acknowledges the reply: "oh harus pakai resep ya"."""
+_MAX_NAME_WORDS = 3
+_MAX_MISSES = 2
+"""After this many replies in a row that understood nothing, the next message goes to a person."""
+_SEEKS = re.compile(
+    r"\b(?:ada|jual\w*|cari|punya|mau|ingin|butuh|have|sell|any|looking|need|want)\b"
+)
+_PRAISE = re.compile(
+    r"\A(?!.*\b(?:tidak|kurang|lebih|yang|not)\b).*\b(?:enak|mantap|juara|delicious)"
+)
 _OF_PRODUCTS = frozenset({Intent.PRICE, Intent.STOCK, Intent.RECOMMEND})
 _POLICY_QUESTION = re.compile(r"\b(?:bisa|boleh|can|may|how long|berapa (?:lama|hari|jam))\b")
 """Words that ask for a policy even when a product is named: "sepeda ini bisa dicicil?"."""
@@ -68,15 +72,7 @@ _NO_POLICY = {
 _HELLO = re.compile(
     r"assalam|(?:\A|selamat |good )(pagi|siang|sore|malam|morning|afternoon|evening)\b"
 )
-_PART_OF_DAY = {
-    "pagi": "morning",
-    "siang": "noon",
-    "sore": "afternoon",
-    "malam": "evening",
-    "morning": "morning",
-    "afternoon": "afternoon",
-    "evening": "evening",
-}
+_PART_OF_DAY = {"pagi": "morning", "siang": "noon", "sore": "afternoon", "malam": "evening"}
 
 
 def _is_covered_by_order(parsed: ParsedMessage, request: Request) -> bool:
@@ -98,26 +94,49 @@ def _is_agreeable(text: str) -> bool:
     return "?" not in text and (agrees or _ACKNOWLEDGEMENT.match(text) is not None)
 
 
-def write_answer(dialogue: Dialogue, order: OrderReply, taken: Collection[int]) -> str:
+def _is_small_talk(text: str) -> bool:
+    """Check for a remark, or a text in which no word could name a product: "tolong cepet ya"."""
+    return is_remark(text) or not any(map(may_name, read(text).words))
+
+
+def _asks_for_product(request: Request, text: str, near: Sequence[Product]) -> bool:
+    """Check whether a message clearly looks for a product: "ada martabak?", "basreng pedas?"."""
+    words, asked = read(text).words, " ".join(request.queries).split()
+    is_named = any(contains_word(words_of(name_of(each)), word) for each in near for word in asked)
+    if is_named and (is_question(text) or len(words) <= _MAX_NAME_WORDS + 1):
+        return True
+    is_short = all(len(query.split()) <= _MAX_NAME_WORDS for query in request.queries)
+    is_short = is_short and len(words) <= 3 * _MAX_NAME_WORDS
+    if request.intent is Intent.SEARCH:
+        return is_short and not is_remark(text) and _SEEKS.search(" ".join(words)) is not None
+    return is_short or request.intent is Intent.RECOMMEND
+
+
+def write_answer(
+    dialogue: Dialogue, tools: Tools, order: OrderReply, taken: Collection[int]
+) -> str:
     """Compose a non-empty reply from this turn's tool results.
 
     ``order`` is the order part of the reply; ``taken`` holds the positions of the messages that it
-    answers.
+    answers. Raises `MissingCalls` to search the shop's knowledge or to hand over.
     """
-    return _Answer(dialogue, taken).text(order)
+    return _Answer(dialogue, tools, taken).text(order)
 
 
 def write_hand_over(dialogue: Dialogue) -> str:
     reply = Reply(phrases(dialogue.language))
-    if wants_person(dialogue) == "complaint":
+    if lookups.wants_person(dialogue) == "complaint":
         reply.say("complaint")
-    handed_over = any(each.name == HAND_OVER and not each.failed for each in dialogue.results)
+    handed_over = any(
+        each.name == lookups.HAND_OVER and not each.failed for each in dialogue.results
+    )
     reply.say("handed_over" if handed_over else "cannot_hand_over")
     return reply.text("")
 
 
 class _Answer:
-    def __init__(self, dialogue: Dialogue, taken: Collection[int]) -> None:
+    def __init__(self, dialogue: Dialogue, tools: Tools, taken: Collection[int]) -> None:
+        self._tools = tools
         self._dialogue = dialogue
         self._taken = taken
         self._reply = Reply(phrases(dialogue.language))
@@ -143,28 +162,60 @@ class _Answer:
         self._close(order)
         if self._reply.is_empty:
             self._fallback(greeting, order)
+        question = self._reply.question
+        if (
+            question
+            and self._reply.parts
+            and not order.reply.parts
+            and self._dialogue.has_repeated(question)
+        ):
+            self._reply.question = None
         return self._reply.text(greeting)
 
     def _fallback(self, greeting: str, order: OrderReply) -> None:
-        """Write a fallback when nothing was understood or only staff can answer."""
-        if greeting:
+        """Answer what was not understood: from knowledge, else say so, else call a person."""
+        texts, replies = self._dialogue.texts, reversed(self._dialogue.replies)
+        misses = len(list(takewhile(lambda each: any(m in each for m in UNKNOWN_MARKS), replies)))
+        in_order = self._dialogue.shop.state in ("ordering", "checkout", "payment")
+        only_greets = all(len(each.requests) == 1 for each in self._dialogue.incoming) and greeting
+        if any(map(is_question, texts)) and not only_greets:
+            self._not_known(len(texts) - 1)
+        elif greeting:
             self._reply.ask("how_can_i_help")
-        elif any(map(is_question, self._dialogue.texts)):
-            self._reply.say("not_known")
-            self._reply.ask("offer_person")
-        elif all(map(_ACKNOWLEDGEMENT.match, self._dialogue.texts)):
+        elif all(map(_ACKNOWLEDGEMENT.match, texts)):
             self._reply.say("yes")
-        elif self._dialogue.shop.state in ("ordering", "checkout") and self._is_small_talk():
+        elif any(each.purchase.notes for each in self._dialogue.incoming) or (
+            in_order and all(map(_is_small_talk, texts))
+        ):
             self._reply.say("noted")
-            self._remind(order)
-            self._reply.question = order.reply.question
+            self._close(order)
+        elif self._say_knowledge(len(texts) - 1):
+            self._close(order)
+        elif misses >= _MAX_MISSES:
+            call = lookups.hand_over(self._dialogue, "unknown")
+            self._tools.ask(call.name, **call.args)
+            self._reply.parts.append(write_hand_over(self._dialogue))
+        elif misses:
+            self._reply.say("still_unknown")
+            self._reply.ask("offer_person")
         else:
-            self._reply.ask("unknown")
+            self._reply.say("unknown")
 
-    def _is_small_talk(self) -> bool:
-        """Check that no word could be a product name: "tolong cepet ya"."""
-        words = (word for text in self._dialogue.texts for word in read(text).words)
-        return not any(map(may_name, words))
+    def _say_knowledge(self, position: int) -> bool:
+        """Quote the shop's knowledge about a message. Return false if there is none."""
+        words = read(self._dialogue.texts[position]).words
+        if not words or words[0] == "kok":  # "kok lama ya?" grumbles
+            return False
+        found = self._tools.ask(lookups.KNOWLEDGE, query=" ".join(words)[:MAX_MESSAGE_LENGTH])
+        passages = found.data.get("passages") if found and not self._dialogue.is_retry else None
+        if passages:
+            self._say_rule(passages[0]["text"])
+        return bool(passages)
+
+    def _not_known(self, position: int, key: str = "not_known") -> None:
+        if not self._say_knowledge(position):
+            self._reply.say(key)
+            self._reply.ask("offer_person")
 
     def _say_lead_time(self, position: int) -> None:
         """Quote the lead-time policy if the customer wants a product at short notice."""
@@ -220,9 +271,8 @@ class _Answer:
             if not parsed.has(Intent.GREETING):
                 continue
             match = _HELLO.search(text.strip().lower())
-            key = "hello" if match is None else _PART_OF_DAY.get(match[1] or "", "salam")
-            customer = self._dialogue.shop.customer
-            hello = self._words[key].format(name=f" {customer}" if customer else "")
+            key = "hello" if match is None else _PART_OF_DAY.get(match[1], match[1] or "salam")
+            hello = self._words[key]
             if self._dialogue.earlier or not self._dialogue.shop.name:
                 return hello
             return f"{hello} {self._words['welcome'].format(shop=self._shop)}"
@@ -242,7 +292,7 @@ class _Answer:
             case Intent.YES if not (has_bill or parsed.has(Intent.THANKS)):
                 self._reply.say("yes")
             case Intent.HOURS | Intent.ADDRESS:
-                self._shop_fact(request.intent.value)
+                self._shop_fact(request.intent.value, position)
             case Intent.DELIVERY if self._has_total and _is_of_order(parsed):
                 pass
             case Intent.RESTOCK:
@@ -269,52 +319,45 @@ class _Answer:
                 pass  # the greeting is added separately, and "unknown" is only a fallback
 
     def _product_or_rule(self, request: Request, position: int) -> None:
-        """Answer from the catalogue, or from a shop policy if that matches better."""
-        results = {query: search_result(self._dialogue, query) for query in request.queries}
-        found = [
-            query
-            for query, each in results.items()
-            if each is not None and not each.is_near and products_of(each)
-        ]
-        sold = [name_of(each) for result in results.values() for each in products_of(result)]
-        rule, policy_score = find_policy(self._dialogue.shop, self._dialogue.texts[position], sold)
-        near = [each for result in results.values() for each in products_of(result)]
-        product_score = max(
-            (description_score(each, self._dialogue.texts[position]) for each in near), default=0
-        )
-        if policy_score and product_score >= policy_score:
-            self._products.answer(request, position)
-            return
-        if (
-            not found
-            and request.intent is Intent.SEARCH
-            and _is_agreeable(self._dialogue.texts[position])
-        ):
-            self._reply.say("yes")  # "siap pak Rudi, ditunggu" is not a search
-            return
-        in_order = self._dialogue.shop.state in ("ordering", "checkout")
-        if not found and in_order and is_remark(self._dialogue.texts[position]):
-            self._reply.say("noted")
-            return
-        asks_of_one = bool(sold) and request.intent in _OF_PRODUCTS
-        may = request.intent is Intent.SEARCH and _POLICY_QUESTION.search(
-            read(self._dialogue.texts[position]).text
-        )
-        is_rule = policy_score >= STRONG_MATCH or (
-            policy_score and (may or len(found) < max(1, len(results)))
-        )
-        if asks_of_one or not is_rule:
-            self._products.answer(request, position)
-            return
-        self._say_rule(rule)
+        """Answer from the catalogue, a policy or the shop's knowledge, whichever fits best.
 
-    def _shop_fact(self, name: str) -> None:
+        A product is reported as missing only if one was clearly asked for.
+        """
+        text = self._dialogue.texts[position]
+        results = [lookups.search_result(self._dialogue, query) for query in request.queries]
+        found = [each for each in results if products_of(each) and each and not each.is_near]
+        near = [each for result in results for each in products_of(result)]
+        rule, score = find_policy(self._dialogue.shop, text, map(name_of, near))
+        is_described = any(description_score(each, text) >= max(score, 1) for each in near)
+        is_found, is_search = len(found) == len(results), request.intent is Intent.SEARCH
+        may = is_search and _POLICY_QUESTION.search(read(text).text)
+        is_of_shop = not is_found or (
+            is_question(text) and (may or request.intent is Intent.DETAILS)
+        )
+        if is_search and _PRAISE.search(read(text).text) and not is_question(text):
+            self._reply.say("praise")
+        elif near and (request.intent in _OF_PRODUCTS or (score and is_described)):
+            self._products.answer(request, position)
+        elif is_search and not found and _is_agreeable(text):
+            self._reply.say("yes")  # "siap pak Rudi, ditunggu" is not a search
+        elif score < STRONG_MATCH and is_of_shop and self._say_knowledge(position):
+            return
+        elif score >= STRONG_MATCH or (score and (may or not (found and is_found))):
+            self._say_rule(rule)
+        elif (
+            found
+            or is_found
+            or (is_described and not may)
+            or _asks_for_product(request, text, near)
+        ):
+            self._products.answer(request, position)
+
+    def _shop_fact(self, name: str, position: int) -> None:
         value = self._dialogue.shop.hours if name == "hours" else self._dialogue.shop.address
         if value:
             self._reply.say(name, **{name: value.rstrip(".")})
         else:
-            self._reply.say(f"no_{name}")
-            self._reply.ask("offer_person")
+            self._not_known(position, f"no_{name}")
 
     def _policy(self, intent: Intent, position: int) -> None:
         if intent is Intent.PROMO and self._dialogue.incoming[position].has(Intent.DELIVERY):
@@ -327,7 +370,7 @@ class _Answer:
         if intent is Intent.DELIVERY and _HOW_LONG.search(
             read(self._dialogue.texts[position]).text
         ):
-            self._how_long(self._dialogue.texts[position])
+            self._how_long(position)
             return
         policies = [each for each in shop.policies if pattern.search(each)]
         if _HOW_MUCH.search(read(self._dialogue.texts[position]).text):
@@ -339,13 +382,14 @@ class _Answer:
             policy = closest
         if policy is not None:
             self._say_rule(policy)
-        else:
+        elif not self._say_knowledge(position):
             self._reply.say(_NO_POLICY[intent])
             if intent is Intent.PAYMENT:
                 self._reply.ask("offer_person")
 
-    def _how_long(self, text: str) -> None:
+    def _how_long(self, position: int) -> None:
         """Quote the shop's policy on delivery or production time, if it has one."""
+        text = self._dialogue.texts[position]
         about = (
             _PRODUCTION if _PRODUCTION.search(read(text).text) else _POLICY_WORDS[Intent.DELIVERY]
         )
@@ -354,24 +398,19 @@ class _Answer:
         if timed is not None:
             self._say_rule(timed)
         else:
-            self._reply.say("not_known")
-            self._reply.ask("offer_person")
+            self._not_known(position)
 
     def _profile_change(self, request: Request) -> None:
-        result = self._dialogue.result(CHANGE_PROFILE, request.profile)
+        result = self._dialogue.result(lookups.CHANGE_PROFILE, request.profile)
         updated = result.data.get("updated") if result and not result.failed else None
         if not isinstance(updated, list):
             self._reply.say("not_saved")
             return
-        if "name" in request.profile and "name" in updated:
-            self._reply.say("name_saved", name=request.profile["name"])
-        if "address" in request.profile and "address" in updated:
-            self._reply.say("address_saved")
-        if "language" in request.profile and "language" in updated:
-            self._reply.say("language_saved")
+        for field in (each for each in request.profile if each in updated):
+            self._reply.say(f"{field}_saved", name=request.profile.get("name"))
 
     def _profile(self) -> None:
-        result = self._dialogue.result(PROFILE, {})
+        result = self._dialogue.result(lookups.PROFILE, {})
         if result is None or result.failed:
             self._reply.say("tool_failed")
             return

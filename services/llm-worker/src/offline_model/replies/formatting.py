@@ -1,9 +1,9 @@
-"""Formatting of products for customers, using only data from tool results."""
+"""Formatting of replies and of the products in them, using only data from tool results."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from offline_model.policy.products import Product, amount_of, is_available, variants_of
+from offline_model.policy.naming import Product, amount_of, is_available, variants_of
 
 MAX_PRODUCTS = 8
 _MAX_VARIANTS_IN_LINE = 3
@@ -33,9 +33,9 @@ def block(product: Product, words: Phrases, *, description: bool = True) -> str:
         rows = [f"- {_variant(each, words)}" for each in variants]
         text = "\n".join((name, *rows))
     else:
-        kind = str(variants[0].get("name") or "") if variants else ""
-        full = f"{name} {kind}".rstrip()
-        text = f"{full} – {variants[0]['price']}" if _has_price(variants) else full
+        text = name + "".join(
+            f" {v.get('name', '')}".rstrip() + f" – {v['price']}" for v in variants
+        )
     about = str(product.get("description") or "").strip()
     return f"{text}\n{about}" if description and about else text
 
@@ -49,12 +49,9 @@ def stock(data: Mapping[str, Any], words: Phrases) -> str:
     if len(variants) > 1:
         rows = [_stock_row(each, words) for each in variants]
         return "\n".join((words["stock_head"].format(product=name), *rows))
-    one = variants[0] if variants else data
-    amount, price = one.get("stock"), one.get("price")
-    if isinstance(amount, int) and price:
-        full = f"{name} {one.get('name') or ''}".strip()
-        return words["in_stock_number"].format(product=full, stock=amount, price=price)
-    return words["in_stock"].format(product=name)
+    [one] = variants
+    full = f"{name} {one.get('name') or ''}".strip()
+    return words["in_stock_number"].format(product=full, stock=one["stock"], price=one["price"])
 
 
 def categories(products: Sequence[Product], data: Mapping[str, Any]) -> list[str]:
@@ -73,10 +70,6 @@ def _stock_row(variant: Mapping[str, Any], words: Phrases) -> str:
     )
 
 
-def _has_price(variants: Sequence[Mapping[str, Any]]) -> bool:
-    return bool(variants) and bool(variants[0].get("price"))
-
-
 def _variant(variant: Mapping[str, Any], words: Phrases) -> str:
     text = f"{variant.get('name', '')}: {variant.get('price', '')}"
     gone = variant.get("available") is False
@@ -92,3 +85,46 @@ def _prices(product: Product, words: Phrases) -> str:
         return " · ".join(f"{each.get('name', '')} {each['price']}".strip() for each in variants)
     lowest = min(prices, key=lambda price: amount_of(price) or 0)
     return words["from_price"].format(price=lowest)
+
+
+_SENTENCE_ENDS = (".", "!", "?", "🙏", "😊", "👋")
+
+
+class Reply:
+    """A reply built from named templates. Only the last question asked is sent."""
+
+    def __init__(self, words: Mapping[str, str]) -> None:
+        self.words = words
+        self.parts: list[str] = []
+        self.question: str | None = None
+
+    @property
+    def is_empty(self) -> bool:
+        return not self.parts and self.question is None
+
+    def say(self, key: str, **values: object) -> None:
+        self.parts.append(self.words[key].format(**values))
+
+    def ask(self, key: str, **values: object) -> None:
+        self.question = self.words[key].format(**values)
+
+    def text(self, greeting: str) -> str:
+        """Join the parts in order, without duplicates."""
+        parts = [greeting] if greeting else []
+        parts += dict.fromkeys(self.parts)
+        return "\n\n".join(_paragraphs([*parts, *([self.question] if self.question else [])]))
+
+
+def _paragraphs(parts: Sequence[str]) -> Iterator[str]:
+    """Join short sentences into one paragraph; lists and long parts get their own."""
+    line: list[str] = []
+    for part in parts:
+        if "\n" not in part and len(part) <= 160 and part.endswith(_SENTENCE_ENDS):
+            line.append(part)
+            continue
+        if line:
+            yield " ".join(line)
+            line = []
+        yield part
+    if line:
+        yield " ".join(line)

@@ -2,15 +2,16 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from itertools import filterfalse
 from typing import Final
 
-from offline_model.dialogue import Result
+from offline_model.dialogue import Dialogue, Result
 from offline_model.pending_questions import Choice, format_choice
-from offline_model.policy.basket_plan import Plan, UnresolvedItem
 from offline_model.policy.matching import ProductChoice, VariantChoice
-from offline_model.policy.products import Product, is_available, name_of, variants_of
+from offline_model.policy.naming import Product, is_available, name_of, variants_of
+from offline_model.policy.planned_basket import Plan, UnresolvedItem
 from offline_model.replies import formatting
-from offline_model.replies.reply import Reply
+from offline_model.replies.formatting import Reply
 
 _MAX_OPTIONS: Final = 8
 _EXPLAINED_ERRORS: Final = frozenset(
@@ -28,6 +29,7 @@ class OrderReply:
     """Builder for the order part of a reply. Amounts and statuses appear only in tool blocks."""
 
     reply: Reply
+    dialogue: Dialogue
     closes: bool = False
     """The reply ends with a recap, a payment or a choice, so no other question may follow."""
     _options: int = field(default=0)
@@ -44,11 +46,8 @@ class OrderReply:
 
     def refused(self, result: Result) -> None:
         """Explain a tool error, or apologise if its code has no template."""
-        error = result.data.get("error")
-        details = error if isinstance(error, dict) else {}
-        code = str(details.get("code"))
-        if code in _EXPLAINED_ERRORS:
-            self.say(code, name=details.get("name") or self.reply.words["sale_it"])
+        if result.error in _EXPLAINED_ERRORS:
+            self.say(result.error, name=result.details.get("name") or self.reply.words["sale_it"])
         else:
             self.reply.say("tool_failed")
 
@@ -65,9 +64,17 @@ class OrderReply:
             self._open(each)
 
     def repeat(self, open_questions: Sequence[Choice]) -> None:
-        for which in open_questions:
+        """Ask open questions again, but only once."""
+        for which in filterfalse(self.was_repeated, open_questions):
             options = [f"**{each}**" if which.are_products else each for each in which.options]
             self._ask_choice(which.subject, which.quantity, options)
+
+    def was_repeated(self, which: Choice) -> bool:
+        return self.dialogue.has_repeated(f"{which.subject} × {which.quantity},")
+
+    def which_line(self, quantity: int, names: Sequence[str]) -> None:
+        subject = self.reply.words["sale_quantity"]
+        self._ask_choice(subject, quantity, [f"**{name}**" for name in names])
 
     def short(self, name: str, left: int) -> None:
         """Report that a product is low on stock or sold out."""

@@ -4,16 +4,17 @@ No template contains a number or claims that something is paid, sent, free or di
 """
 
 from collections.abc import Mapping
+from functools import cache
 
 from offline_model.replies import sale_phrases
 
 INDONESIAN: Mapping[str, str] = {
-    "hello": "Halo kak{name}! 👋",
-    "morning": "Selamat pagi kak{name}! 👋",
-    "noon": "Selamat siang kak{name}! 👋",
-    "afternoon": "Selamat sore kak{name}! 👋",
-    "evening": "Selamat malam kak{name}! 👋",
-    "salam": "Waalaikumsalam kak{name} 🙏",
+    "hello": "Halo kak! 👋",
+    "morning": "Selamat pagi kak! 👋",
+    "noon": "Selamat siang kak! 👋",
+    "afternoon": "Selamat sore kak! 👋",
+    "evening": "Selamat malam kak! 👋",
+    "salam": "Waalaikumsalam kak 🙏",
     "welcome": "Selamat datang di {shop}.",
     "how_can_i_help": "Ada yang bisa dibantu? Kakak bisa tanya menu, harga, atau stok ya 😊",
     "anything_else": "Ada lagi yang bisa dibantu, kak?",
@@ -35,7 +36,6 @@ INDONESIAN: Mapping[str, str] = {
     "details_sold_out": "Yang ini ya kak, tapi maaf sedang habis: {product}",
     "price": "Harganya kak: {product}",
     "price_sold_out": "Harganya kak: {product}\nTapi maaf, yang ini sedang habis ya.",
-    "in_stock": "Stok {product} masih ada kak.",
     "in_stock_number": "Masih ada kak! {product} – {price}, stoknya {stock}.",
     "stock_head": "Masih ada kak! {product}:",
     "stock_line": "- {variant}: {price} (stok {stock})",
@@ -50,18 +50,13 @@ INDONESIAN: Mapping[str, str] = {
     "not_known": "Soal itu belum tercatat di sini, kak.",
     "not_found": "Maaf kak, {topic} belum ada di menu kami.",
     "not_found_no_topic": "Maaf kak, itu belum ada di menu kami.",
-    "not_found_narrow": "Yang {modifier} belum ada kak, tapi ini pilihan {topic} kami:",
     "categories": "Yang ada di kami: {categories}. Mau lihat yang mana, kak?",
     "ask_category": "Boleh sebut produk lain yang kakak cari?",
     "which_product": "Boleh tahu produk yang mana, kak? Sebut saja namanya ya.",
     "no_such_number": "Maaf kak, nomor itu tidak ada di daftar tadi. Boleh sebut nama produknya?",
-    "order": "Siap kak! {product}",
-    "order_sold_out": "Maaf kak, {product} sedang habis jadi belum bisa dipesan.",
     "order_what": "Siap kak! Mau pesan produk yang mana?",
     "order_list": "Siap kak! Pilihannya ini ya:",
     "order_which": "Mau pesan yang mana, kak?",
-    "order_staff": "Pesanan dicatat oleh tim kami ya. Mau saya sambungkan sekarang, kak?",
-    "order_status": "Maaf kak, saya belum bisa melihat atau mengubah pesanan.",
     "offer_person": "Mau saya sambungkan ke tim kami, kak?",
     "handed_over": "Baik kak, saya sambungkan ke tim kami ya. Mohon ditunggu sebentar 🙏",
     "complaint": "Mohon maaf atas kendalanya, kak 🙏",
@@ -77,6 +72,7 @@ INDONESIAN: Mapping[str, str] = {
     "no_payment": "Cara bayarnya dikirim bersama tautan setelah pesanannya jadi ya kak.",
     "no_promo": "Belum ada info promo dari toko ya kak; harganya sesuai daftar 🙏",
     "policy": "Begini ya kak: {policy}",
+    "praise": "Makasih banyak, kak! Senang dengarnya 😊",
     "thanks": "Sama-sama kak! 🙏",
     "goodbye": "Sampai jumpa lagi ya kak! 👋",
     "yes": "Siap kak 😊 Kalau ada yang dicari, sebut saja namanya ya.",
@@ -96,19 +92,22 @@ INDONESIAN: Mapping[str, str] = {
     "sticker": "😊 Ada yang bisa dibantu, kak?",
     "location": "Makasih kak, lokasinya sudah masuk. Soal pengantaran dijawab oleh tim kami ya.",
     "off_topic": "Maaf kak, saya hanya bisa bantu soal {shop}: menu, harga, dan stok 😊",
-    "unknown": "Maaf kak, saya kurang paham yang itu 🙏 Boleh ditulis dengan kata lain? "
-    "Kalau mau bicara dengan tim kami, tulis *admin* ya.",
+    "unknown": "Maaf kak, saya kurang paham yang itu 🙏 Saya bisa bantu soal menu, harga, stok, "
+    "pesanan, dan pembayaran. Kalau mau bicara dengan tim kami, tulis *admin* ya.",
+    "still_unknown": "Maaf kak, saya masih kurang paham.",
+    "no_info": "Maaf kak, info soal {topic} belum ada di sini.",
+    "no_info_no_topic": "Maaf kak, info soal itu belum ada di sini.",
     "tool_failed": "Maaf kak, datanya belum bisa saya buka sekarang. Boleh coba sebentar lagi?",
     "shop": "toko kami",
 }
 
 ENGLISH: Mapping[str, str] = {
-    "hello": "Hi{name}! 👋",
-    "morning": "Good morning{name}! 👋",
-    "noon": "Hello{name}! 👋",
-    "afternoon": "Good afternoon{name}! 👋",
-    "evening": "Good evening{name}! 👋",
-    "salam": "Waalaikumsalam{name} 🙏",
+    "hello": "Hi! 👋",
+    "morning": "Good morning! 👋",
+    "noon": "Hello! 👋",
+    "afternoon": "Good afternoon! 👋",
+    "evening": "Good evening! 👋",
+    "salam": "Waalaikumsalam 🙏",
     "welcome": "Welcome to {shop}.",
     "how_can_i_help": "How can I help? Ask me about our menu, prices or stock 😊",
     "anything_else": "Anything else I can help with?",
@@ -130,7 +129,6 @@ ENGLISH: Mapping[str, str] = {
     "details_sold_out": "Here are the details, though it's sold out for now: {product}",
     "price": "Here's the price: {product}",
     "price_sold_out": "Here's the price: {product}\nSorry, this one is sold out for now.",
-    "in_stock": "{product} is in stock.",
     "in_stock_number": "Yes, it's in stock! {product} – {price}, {stock} left.",
     "stock_head": "Yes, it's in stock! {product}:",
     "stock_line": "- {variant}: {price} ({stock} left)",
@@ -145,18 +143,13 @@ ENGLISH: Mapping[str, str] = {
     "not_known": "I have no note about that here.",
     "not_found": "Sorry, we don't have {topic} on our menu.",
     "not_found_no_topic": "Sorry, we don't have that on our menu.",
-    "not_found_narrow": "Nothing {modifier} there, sorry, but here's what we have for {topic}:",
     "categories": "We do have: {categories}. Which would you like to see?",
     "ask_category": "Is there something else you're looking for?",
     "which_product": "Which product do you mean? Just tell me its name.",
     "no_such_number": "Sorry, that number isn't on the list. Which product do you mean?",
-    "order": "Great choice! {product}",
-    "order_sold_out": "Sorry, {product} is sold out for now, so it can't be ordered.",
     "order_what": "Sure! What would you like to order?",
     "order_list": "Sure! These are the choices:",
     "order_which": "Which one would you like?",
-    "order_staff": "Our team takes the orders. Shall I connect you now?",
-    "order_status": "Sorry, I can't see or change orders yet.",
     "offer_person": "Shall I connect you with our team?",
     "handed_over": "Sure, I'm connecting you with our team. One moment please 🙏",
     "complaint": "I'm really sorry about that 🙏",
@@ -171,6 +164,7 @@ ENGLISH: Mapping[str, str] = {
     "no_payment": "I don't have information about ways to pay.",
     "no_promo": "There is no promotion that I know of, sorry; our prices are as listed 🙏",
     "policy": "Here's how we do it: {policy}",
+    "praise": "Thank you, that's lovely to hear 😊",
     "thanks": "You're welcome! 🙏",
     "goodbye": "See you next time! 👋",
     "yes": "Great 😊 If you're looking for something, just tell me its name.",
@@ -189,21 +183,23 @@ ENGLISH: Mapping[str, str] = {
     "sticker": "😊 How can I help?",
     "location": "Thanks, I got your location. Our team answers questions about delivery.",
     "off_topic": "Sorry, I can only help with {shop}: menu, prices and stock 😊",
-    "unknown": "Sorry, I didn't quite get that 🙏 Could you put it another way? "
-    "To talk to our team, write *staff*.",
+    "unknown": "Sorry, I didn't quite get that 🙏 I can help with the menu, prices, stock, orders "
+    "and payment. To talk to our team, write *staff*.",
+    "still_unknown": "Sorry, I still didn't quite get that.",
+    "no_info": "Sorry, I don't have anything about {topic} here.",
+    "no_info_no_topic": "Sorry, I don't have anything about that here.",
     "tool_failed": "Sorry, I can't look that up right now. Could you try again in a moment?",
     "shop": "our shop",
 }
 
-OFFER_MARKS = ("sambungkan ke tim", "sambungkan sekarang", "connect you")
+UNKNOWN_MARKS = ("kurang paham", "quite get that")
+"""Phrases that identify an earlier reply as "I did not understand"."""
+OFFER_MARKS = ("sambungkan ke tim", "connect you")
 """Phrases that identify a hand-over offer in an earlier reply."""
 
 
-_ALL: Mapping[str, Mapping[str, str]] = {
-    "id": {**INDONESIAN, **{f"sale_{key}": text for key, text in sale_phrases.INDONESIAN.items()}},
-    "en": {**ENGLISH, **{f"sale_{key}": text for key, text in sale_phrases.ENGLISH.items()}},
-}
-
-
+@cache
 def phrases(language: str) -> Mapping[str, str]:
-    return _ALL["en" if language == "en" else "id"]
+    sale = sale_phrases.ENGLISH if language == "en" else sale_phrases.INDONESIAN
+    general = ENGLISH if language == "en" else INDONESIAN
+    return {**general, **{f"sale_{key}": text for key, text in sale.items()}}

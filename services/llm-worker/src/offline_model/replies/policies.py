@@ -8,11 +8,18 @@ from typing import Final
 
 from offline_model.dialogue import Shop
 from offline_model.parsing.items import bare
+from offline_model.parsing.lexicon import ENGLISH, FILLER, INDONESIAN
 from offline_model.parsing.sentences import asks, plain, sentences
-from offline_model.parsing.stems import root
-from offline_model.parsing.words import ENGLISH, FILLER, INDONESIAN
-from offline_model.policy.names import alike, words_of
-from offline_model.policy.products import Product
+from offline_model.policy.naming import Product, alike, words_of
+
+_PREFIX: Final = re.compile(r"(?:di|ber|ter|(?:me|pe)(?:ng|ny|n|m|r)?|ng|ny)(?=\w{4})")
+_SUFFIX: Final = re.compile(r"(?<=\w{4})(?:nya)?$|(?<=\w{4})(?:kan|an|in|i)(?:nya)?$")
+
+
+def root(word: str) -> str:
+    """Strip affixes. Stems are approximate ("pengiriman" gives "irim"), so compare them fuzzily."""
+    return _SUFFIX.sub("", _PREFIX.sub("", word, count=1), count=1)
+
 
 STRONG_MATCH: Final = 2
 """From this score on, a policy answers the question even if it names a product."""

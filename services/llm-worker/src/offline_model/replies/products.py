@@ -5,37 +5,15 @@ from collections.abc import Sequence
 
 from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.intents import Intent
-from offline_model.parsing.items import is_variant_word
+from offline_model.parsing.lexicon import SYNONYMS
 from offline_model.parsing.messages import Request
-from offline_model.parsing.words import MODIFIERS
-from offline_model.policy.lookups import (
-    DETAILS,
-    IMAGE,
-    STOCK,
-    best_found,
-    best_match,
-    mentioned_item,
-    needs_topic,
-    resolve,
-    search_result,
-    single_match,
-    topic_of,
-)
-from offline_model.policy.names import contains_word, words_of
-from offline_model.policy.products import (
-    Product,
-    is_available,
-    lowest_price,
-    name_of,
-    products_of,
-    variants_of,
-)
-from offline_model.policy.variant_hints import hinted_variant
-from offline_model.policy.variants import find_variants
+from offline_model.policy import lookups, naming
+from offline_model.policy.variants import find_variants, hinted_variant
 from offline_model.replies import formatting
-from offline_model.replies.reply import Reply
+from offline_model.replies.formatting import Reply
 
 _MAX_CHEAPEST = 3
+_GOODS = frozenset({*SYNONYMS, "jual", "jualan", "menu", "sell", "serve"})
 
 
 class ProductAnswers:
@@ -49,20 +27,20 @@ class ProductAnswers:
         self._max_list_length = max(2, formatting.MAX_PRODUCTS // max(1, _lists_in(dialogue)))
 
     def answer(self, request: Request, position: int) -> None:
-        queries = resolve(self._dialogue, request, position)
+        queries = lookups.resolve(self._dialogue, request, position)
         if queries:
             for query in queries:
                 self._found(request, position, query)
         elif request.ordinal is not None:
             self._reply.ask("no_such_number" if self._dialogue.listed else "which_product")
-        elif needs_topic(request):
+        elif lookups.needs_topic(request):
             self._reply.ask("order_what" if request.intent is Intent.ORDER else "which_product")
         else:
             self._overview(request)
 
     def _found(self, request: Request, position: int, query: str) -> None:
-        query, result = best_found(self._dialogue, request, query)
-        products = _filter_by_variant(products_of(result), query)
+        result = lookups.search_result(self._dialogue, query)
+        products: Sequence[naming.Product] = naming.products_of(result)
         products = _direct_matches(products, query) if _is_sorted(request) else products
         if result is None or result.failed:
             self._reply.say("tool_failed")
@@ -75,34 +53,37 @@ class ProductAnswers:
         else:
             self._several(request, query, products, result)
 
-    def _single_match(self, result: Result, query: str, position: int) -> Product | None:
-        return single_match(result, query) or best_match(
-            result, mentioned_item(self._dialogue, position), query
+    def _single_match(self, result: Result, query: str, position: int) -> naming.Product | None:
+        return lookups.single_match(result, query) or lookups.best_match(
+            result, lookups.mentioned_item(self._dialogue, position), query
         )
 
-    def _with_asked_variants(self, product: Product, position: int) -> Product:
+    def _with_asked_variants(self, product: naming.Product, position: int) -> naming.Product:
         """Return the product with only the variants that the question is about."""
         mentions = self._dialogue.incoming[position].purchase.mentions
         each = [kind for item in mentions for kind in find_variants(product, item, loosely=True)]
         several = [kind for at, kind in enumerate(each) if kind not in each[:at]]
-        kinds = find_variants(product, mentioned_item(self._dialogue, position), loosely=True)
+        kinds = find_variants(
+            product, lookups.mentioned_item(self._dialogue, position), loosely=True
+        )
         if len(mentions) > 1 and len(several) == len(mentions):  # "yang 5 berapa, yang 10 berapa?"
             kinds = tuple(several)
         if not kinds and (
-            one := hinted_variant(variants_of(product), [self._dialogue.texts[position]])
+            one := hinted_variant(naming.variants_of(product), [self._dialogue.texts[position]])
         ):
             kinds = (one,)  # "yg 250 ada?" picks a variant by price
         return {**product, "variants": list(kinds)} if kinds else product
 
-    def _cheapest(self, products: Sequence[Product]) -> None:
-        available = [each for each in products if is_available(each)] or products
+    def _cheapest(self, products: Sequence[naming.Product]) -> None:
+        available = [each for each in products if naming.is_available(each)] or products
         self._list(
-            (self._words["cheapest"], sorted(available, key=lowest_price)[:_MAX_CHEAPEST]), None
+            (self._words["cheapest"], sorted(available, key=naming.lowest_price)[:_MAX_CHEAPEST]),
+            None,
         )
 
     def _overview(self, request: Request) -> None:
-        result = search_result(self._dialogue, "")
-        products = products_of(result)
+        result = lookups.search_result(self._dialogue, "")
+        products = naming.products_of(result)
         if not products:
             self._reply.say("tool_failed")
             return
@@ -113,7 +94,7 @@ class ProductAnswers:
             self._reply.ask("categories", categories=", ".join(groups))
 
     def _several(
-        self, request: Request, query: str, products: Sequence[Product], result: Result
+        self, request: Request, query: str, products: Sequence[naming.Product], result: Result
     ) -> None:
         if request.intent is Intent.ORDER:
             head = self._words["order_list"]
@@ -128,22 +109,22 @@ class ProductAnswers:
             self._reply.ask("order_which")
 
     def _narrowed(
-        self, request: Request, products: Sequence[Product], head: str
-    ) -> tuple[str, list[Product]]:
+        self, request: Request, products: Sequence[naming.Product], head: str
+    ) -> tuple[str, list[naming.Product]]:
         """Sort and filter by price as requested. Return the heading and the products."""
         head, chosen = self._words.get(head, head), list(products)
         if request.intent is Intent.RECOMMEND:
-            chosen = [each for each in chosen if is_available(each)][:5] or chosen
+            chosen = [each for each in chosen if naming.is_available(each)][:5] or chosen
         if _is_sorted(request):
-            chosen.sort(key=lowest_price)
+            chosen.sort(key=naming.lowest_price)
             head = self._words["cheapest"]
         if request.budget is not None:
-            fitting = [each for each in chosen if lowest_price(each) <= request.budget]
+            fitting = [each for each in chosen if naming.lowest_price(each) <= request.budget]
             head = self._words["within_budget" if fitting else "nothing_within_budget"]
             chosen = fitting or chosen[:3]
         return head, chosen
 
-    def _list(self, chosen: tuple[str, Sequence[Product]], result: Result | None) -> None:
+    def _list(self, chosen: tuple[str, Sequence[naming.Product]], result: Result | None) -> None:
         head, products = chosen
         shown = products[: self._max_list_length]
         self._reply.parts.append(f"{head}\n\n{self._numbered(shown)}")
@@ -152,13 +133,15 @@ class ProductAnswers:
             self._reply.say("more")
         self._reply.ask("which_one")
 
-    def _numbered(self, products: Sequence[Product]) -> str:
+    def _numbered(self, products: Sequence[naming.Product]) -> str:
         """Continue the numbering across the lists of a reply, so each number is unique."""
         text = formatting.numbered(products, self._words, first=self._listed + 1)
         self._listed += len(products)
         return text
 
-    def _one(self, request: Request, product: Product, products: Sequence[Product]) -> None:
+    def _one(
+        self, request: Request, product: naming.Product, products: Sequence[naming.Product]
+    ) -> None:
         if request.intent is Intent.STOCK:
             self._stock_of(product, products)
         elif request.intent is Intent.PHOTO:
@@ -166,18 +149,21 @@ class ProductAnswers:
         else:
             self._describe(request, self._detailed(product), products)
 
-    def _describe(self, request: Request, product: Product, products: Sequence[Product]) -> None:
+    def _describe(
+        self, request: Request, product: naming.Product, products: Sequence[naming.Product]
+    ) -> None:
         is_priced = request.intent is Intent.PRICE
         wants_text = not is_priced and not self._dialogue.is_retry
         shown = formatting.block(product, self._words, description=wants_text)
-        compares = request.intent is Intent.COMPARE and len(variants_of(product)) > 1
+        compares = request.intent is Intent.COMPARE and len(naming.variants_of(product)) > 1
         is_known = request.intent in (Intent.DETAILS, Intent.COMPARE) or request.ordinal is not None
         key = "price" if is_priced else "details" if is_known else "one"
-        if is_available(product):
+        if naming.is_available(product):
             self._reply.say(key, product=shown)
             if compares:
                 cheapest = min(
-                    variants_of(product), key=lambda kind: lowest_price({"variants": [kind]})
+                    naming.variants_of(product),
+                    key=lambda kind: naming.lowest_price({"variants": [kind]}),
                 )
                 self._reply.say("compare", name=cheapest.get("name"))
             self._reply.ask("anything_else")
@@ -185,38 +171,40 @@ class ProductAnswers:
             self._reply.say(f"{key}_sold_out", product=shown)
             self._suggest_alternatives(product, products)
 
-    def _detailed(self, product: Product) -> Product:
-        result = self._dialogue.result(DETAILS, {"product": product.get("code")})
+    def _detailed(self, product: naming.Product) -> naming.Product:
+        result = self._dialogue.result(lookups.DETAILS, {"product": product.get("code")})
         details = result.data.get("product") if result and not result.failed else None
         return (
             {**details, "variants": product["variants"]} if isinstance(details, dict) else product
         )
 
-    def _stock_of(self, product: Product, products: Sequence[Product]) -> None:
-        result = self._dialogue.result(STOCK, {"product": product.get("code")})
+    def _stock_of(self, product: naming.Product, products: Sequence[naming.Product]) -> None:
+        result = self._dialogue.result(lookups.STOCK, {"product": product.get("code")})
         data = result.data if result and not result.failed else product
-        asked = {each.get("code") for each in variants_of(product)}
-        variants = [each for each in variants_of(data) if each.get("code") in asked]
+        asked = {each.get("code") for each in naming.variants_of(product)}
+        variants = [each for each in naming.variants_of(data) if each.get("code") in asked]
         data = {**data, "variants": variants} if variants else data
         self._reply.parts.append(formatting.stock(data, self._words))
-        if is_available(data):
+        if naming.is_available(data):
             self._reply.ask("anything_else")
         else:
             self._suggest_alternatives(product, products)
 
-    def _photo_of(self, product: Product) -> None:
+    def _photo_of(self, product: naming.Product) -> None:
         """Introduce the photo attached to the reply, or say that there is none."""
-        result = self._dialogue.result(IMAGE, {"product": product.get("code")})
+        result = self._dialogue.result(lookups.IMAGE, {"product": product.get("code")})
         is_sent = result is not None and result.data.get("sent_with_reply") is True
         shown = formatting.block(product, self._words)
         self._reply.say("photo" if is_sent else "no_photo", product=shown)
         self._reply.ask("anything_else")
 
-    def _suggest_alternatives(self, product: Product, products: Sequence[Product]) -> None:
+    def _suggest_alternatives(
+        self, product: naming.Product, products: Sequence[naming.Product]
+    ) -> None:
         """Suggest alternatives: other variants first, then other search results."""
-        asked = {each.get("code") for each in variants_of(product)}
+        asked = {each.get("code") for each in naming.variants_of(product)}
         whole = next((each for each in products if each.get("code") == product.get("code")), {})
-        kinds = [each for each in variants_of(whole) if each.get("code") not in asked]
+        kinds = [each for each in naming.variants_of(whole) if each.get("code") not in asked]
         if any(each.get("available") is not False for each in kinds):
             shown = formatting.block({**whole, "variants": kinds}, self._words, description=False)
             self._reply.parts.append(f"{self._words['instead']}\n\n{shown}")
@@ -225,30 +213,31 @@ class ProductAnswers:
         others = [
             each
             for each in products
-            if each.get("code") != product.get("code") and is_available(each)
+            if each.get("code") != product.get("code") and naming.is_available(each)
         ]
         if others:
             self._reply.parts.append(f"{self._words['instead']}\n\n{self._numbered(others[:3])}")
         self._reply.ask("anything_else")
 
     def _nothing_found(self, request: Request, position: int, query: str, empty: Result) -> None:
-        topic = topic_of(self._dialogue, request, position) if request.modifiers else ""
-        wider = search_result(self._dialogue, topic) if topic else None
-        if products := products_of(wider):
-            fitting = [each for each in products if _has_any(each, request.modifiers)]
-            head = self._titled("list", query)
-            if not fitting:
-                modifier = " ".join(request.modifiers)
-                head = self._words["not_found_narrow"].format(modifier=modifier, topic=topic)
-            self._list((head, fitting or products), None)
+        topic = lookups.topic_of(self._dialogue, request, position) if request.modifiers else ""
+        wider = lookups.search_result(self._dialogue, topic) if topic else None
+        if products := naming.products_of(wider):
+            self._list((self._words["list_near"], products), None)
             return
-        if request.intent is Intent.RECOMMEND and products_of(search_result(self._dialogue, "")):
+        if request.intent is Intent.RECOMMEND and naming.products_of(
+            lookups.search_result(self._dialogue, "")
+        ):
             if not self._listed:  # after a list, "for a dark room" only states the purpose
                 self._overview(request)
             return
-        self._reply.parts.append(self._titled("not_found", query))
-        overview = search_result(self._dialogue, "") or empty
-        groups = formatting.categories(products_of(overview), overview.data)
+        # "ada colokan?" may not be about a product at all
+        is_product = request.intent is not Intent.SEARCH or not _GOODS.isdisjoint(
+            naming.words_of(self._dialogue.texts[position])
+        )
+        self._reply.parts.append(self._titled("not_found" if is_product else "no_info", query))
+        overview = lookups.search_result(self._dialogue, "") or empty
+        groups = formatting.categories(naming.products_of(overview), overview.data)
         if groups:
             self._reply.ask("categories", categories=", ".join(groups))
         else:
@@ -264,37 +253,25 @@ class ProductAnswers:
 def _lists_in(dialogue: Dialogue) -> int:
     """Count the product lists in the reply, which share `MAX_PRODUCTS` entries."""
     return sum(
-        max(1, len(resolve(dialogue, request, position)))
+        max(1, len(lookups.resolve(dialogue, request, position)))
         for position, parsed in enumerate(dialogue.incoming)
         for request in parsed.requests
         if parsed.product is request
     )
 
 
-def _filter_by_variant(products: Sequence[Product], query: str) -> Sequence[Product]:
-    """Filter by variant name if the query has only variant words: "navy ada?"."""
-    words = query.split()
-    if not words or not all(map(is_variant_word, words)):
-        return products
-    named = [
-        each
-        for each in products
-        if any(
-            contains_word(words_of(f"{name_of(each)} {kind.get('name') or ''}"), word)
-            for kind in variants_of(each)
-            for word in words
-        )
-    ]
-    return named or products
-
-
-def _direct_matches(products: Sequence[Product], query: str) -> Sequence[Product]:
+def _direct_matches(products: Sequence[naming.Product], query: str) -> Sequence[naming.Product]:
     """Prefer matches by category or first word: the cheapest coffee is not a coffee cup."""
     itself = [
         each
         for each in products
-        for names in [(*words_of(str(each.get("category") or "")), *words_of(name_of(each))[:1])]
-        if any(contains_word(names, word) for word in query.split())
+        for names in [
+            (
+                *naming.words_of(str(each.get("category") or "")),
+                *naming.words_of(naming.name_of(each))[:1],
+            )
+        ]
+        if any(naming.contains_word(names, word) for word in query.split())
     ]
     return itself or products
 
@@ -303,20 +280,7 @@ def _is_sorted(request: Request) -> bool:
     return request.cheapest or request.budget is not None
 
 
-def _is_named(query: str, products: Sequence[Product]) -> bool:
+def _is_named(query: str, products: Sequence[naming.Product]) -> bool:
     """Check that the query appears in a name or category, so that typos are not echoed."""
     names = " ".join(f"{each.get('name', '')} {each.get('category', '')}" for each in products)
     return query.lower() in names.lower()
-
-
-def _has_any(product: Product, modifiers: Sequence[str]) -> bool:
-    searchable = " ".join(
-        str(text)
-        for text in (
-            product.get("name", ""),
-            product.get("description", ""),
-            *(each.get("name", "") for each in variants_of(product)),
-        )
-    ).lower()
-    words = frozenset(re.findall(r"[^\W\d_]+", searchable))
-    return all(words & set(MODIFIERS.get(each, (each,))) for each in modifiers)

@@ -26,10 +26,9 @@ from langchain_core.utils.function_calling import convert_to_openai_tool
 from pydantic import Field
 
 from offline_model.dialogue import read_dialogue
-from offline_model.jobs import answer_job, is_job
+from offline_model.jobs import answer_job, fill, is_job
 from offline_model.policy.tools import Call
 from offline_model.replies.phrases import OFFER_MARKS
-from offline_model.structured import fill
 from offline_model.turn import next_step
 
 MODEL_NAME = "offline-demo"

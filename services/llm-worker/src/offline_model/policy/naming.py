@@ -1,15 +1,50 @@
-"""Fuzzy matching of customers' words against product names."""
+"""Products in tool results, and fuzzy matching of customers' words against their names."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from difflib import SequenceMatcher
 from functools import lru_cache
-from typing import Final
+from typing import Any, Final, TypeAlias
 
+from offline_model.dialogue import Result
 from offline_model.parsing.items import Item
+from offline_model.parsing.lexicon import SYNONYMS
 from offline_model.parsing.normalise import read
 from offline_model.parsing.quantities import is_size, same_size, sizes_in
-from offline_model.parsing.words import SYNONYMS
+
+Product: TypeAlias = Mapping[str, Any]
+Variant: TypeAlias = Mapping[str, Any]
+
+
+def products_of(result: Result | None) -> list[Product]:
+    found = result.data.get("products") if result else None
+    return found if isinstance(found, list) else []
+
+
+def variants_of(product: Product) -> list[Variant]:
+    return list(product.get("variants", ()))
+
+
+def name_of(product: Product) -> str:
+    return str(product.get("name") or "")
+
+
+def is_available(product: Product) -> bool:
+    return any(each.get("available") is not False for each in variants_of(product))
+
+
+def lowest_price(product: Product) -> int:
+    """Return the lowest price, for comparison only. Replies show the tool's formatted price."""
+    prices = [amount_of(str(each.get("price", ""))) for each in variants_of(product)]
+    return min((price for price in prices if price is not None), default=0)
+
+
+def amount_of(price: str) -> int | None:
+    """Parse a price into whole units: ``Rp25.000`` is 25000 and ``$12.50`` is 12."""
+    digits = re.sub(r"[.,]\d{1,2}(?!\d)", "", price)
+    digits = re.sub(r"\D", "", digits)
+    return int(digits) if digits else None
+
 
 _MIN_SIMILARITY: Final = 0.8
 """The similarity (0 to 1) from which a word of four or more letters counts as a typo."""

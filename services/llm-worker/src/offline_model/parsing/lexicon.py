@@ -45,9 +45,10 @@ INDONESIAN_TALK = _words(
     "kalau karena tetap sendiri ketemu hubungi kabari kirim bayar harga gimana bagaimana cepat"
 )
 """Words that are often typed without their vowels."""
-INDONESIAN_FOOD = _words(
+FOOD = _words(
     "dingin panas manis besar kecil kopi teh roti kue susu coklat keju pisang air minum minuman "
-    "makan makanan"
+    "makan makanan cold hot iced sweet large small coffee tea bread cake milk chocolate cheese "
+    "banana drink drinks food pastry pastries"
 )
 ENGLISH = _words(
     "hello hi hey good morning afternoon evening what which who where when how much many is are "
@@ -59,12 +60,6 @@ ENGLISH = _words(
     "delivery deliver pay paid will give something anything add remove change cancel checkout "
     "send ship pick up all total link also another"
 )
-ENGLISH_FOOD = _words(
-    "cold hot iced sweet large small coffee tea bread cake milk chocolate cheese banana drink "
-    "drinks food pastry pastries"
-)
-
-"""Menus mix English and Indonesian food words, so these are only a fallback for detection."""
 
 FILLER = _words(
     "kak mbak mas bang pak bu min gan sis om tante dek bro ya iya dong sih deh kok ini itu kan "
@@ -219,6 +214,7 @@ ORDINALS = {
 EMOJI = re.compile(r"[\U0001F000-\U0001FAFF\u2190-\u2BFF\uFE0F\u200D]+")
 
 _PAIRS = """
+    pizza piza|burger hamburger
     exchange tukar ganti fit muat kegedean kebesaran kekecilan kesempitan|return kembalikan
     warranty guarantee garansi|size ukuran|cleaner pembersih|fresh segar
     leather kulit|sunflower matahari|lily lilies lili|wheat gandum|teether gigit
