@@ -56,7 +56,7 @@ async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
             page.on("console", lambda message: errors.append(message.text))
 
             async def press(name):
-                await page.get_by_role("button", name=name, exact=True).click()
+                await page.get_by_role("button", name=name, exact=True).last.click()
 
             async def shows(selector, text):
                 await expect(page.locator(selector)).to_contain_text(text, timeout=PATIENCE)

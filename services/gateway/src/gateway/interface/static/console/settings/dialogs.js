@@ -6,6 +6,8 @@ document.addEventListener("click", ({ target }) => {
   const button = target.closest("[data-insert]");
   if (!button) return;
   const text = button.form.querySelector("textarea");
+  const isUntouched = text.selectionEnd === 0 && text.value === text.defaultValue;
+  if (isUntouched) text.selectionStart = text.value.length;
   text.setRangeText(button.dataset.insert, text.selectionStart, text.selectionEnd, "end");
   text.focus();
   text.dispatchEvent(new Event("input", { bubbles: true }));
