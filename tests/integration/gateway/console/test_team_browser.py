@@ -55,8 +55,8 @@ async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
             page.on("pageerror", lambda error: errors.append(str(error)))
             page.on("console", lambda message: errors.append(message.text))
 
-            async def press(name):
-                await page.get_by_role("button", name=name, exact=True).last.click()
+            async def press(name, within="body"):
+                await page.locator(within).get_by_role("button", name=name, exact=True).click()
 
             async def shows(selector, text):
                 await expect(page.locator(selector)).to_contain_text(text, timeout=PATIENCE)
@@ -71,7 +71,7 @@ async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
             assert await page_problems(page) == []
             await press("Done")
             await press("Eka")
-            await press("Save")
+            await press("Save", "#modal")
             await expect(page.locator("#modal")).to_be_hidden()
 
             await page.goto(f"{url}/console/settings/notifications")
@@ -79,7 +79,7 @@ async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
             await page.locator("[name=text]").fill("Lunas, ")
             await press("Customer's name")
             await shows("#preview", "Lunas, Sari")
-            await press("Save")
+            await press("Save", "#modal")
             await shows("#notifications", "Lunas, Sari")
 
             await page.goto(f"{url}/console/settings/alerts")
