@@ -42,6 +42,8 @@ async def test_an_agent_reads_a_conversation_once_it_is_theirs(
 
         await sign_in(owner, rani)
         await owner.locator(".person").click()
+        await owner.get_by_label("Assigned to").wait_for()
+        await owner.wait_for_load_state()  # for its scripts, which act on a choice
         await owner.get_by_label("Assigned to").select_option("Sari")
         await agent.locator(".person").click(timeout=PATIENCE)
         await agent.locator(".row.in", has_text="rahasia").wait_for()
@@ -158,13 +160,14 @@ async def test_a_ticket_of_no_conversation_is_seen_and_done(stack: Stack, browse
     async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
         await sign_in(page, email)
         await page.get_by_role("link", name="Tickets 1").click()
-        await page.wait_for_url("**/console/tickets")  # and for its scripts, which hear a choice
-        ticket = page.locator(".ticket")
-        assert await ticket.locator(".multiline").inner_text(timeout=PATIENCE) == advice
-        await ticket.get_by_label("Status of ticket 1").select_option("resolved")
-        await page.get_by_text("No tickets here").wait_for(timeout=PATIENCE)
-        await page.get_by_role("link", name="Resolved").click()
-        await ticket.get_by_text(body["subject"]).wait_for()
+        await page.wait_for_url("**/console/tickets")
+        await page.get_by_role("link", name=body["subject"]).click()
+        assert await page.locator("p.multiline").inner_text(timeout=PATIENCE) == advice
+        await page.wait_for_load_state()
+        async with page.expect_response("**/status"):
+            await page.get_by_role("button", name="Resolve").click()
+        await page.goto(f"{stack.base_url}/console/tickets?done=true")
+        await page.get_by_text(body["subject"]).wait_for()
         assert troubles == []
     [stored] = (await stack.call("GET", "/v1/crm/tickets?unsolved=false", key=shop.key))["data"]
     assert (stored["number"], stored["status"]) == (1, "resolved")

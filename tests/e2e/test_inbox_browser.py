@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.browser import PATIENCE, looking
 from tests.support.console import DESK, page_problems, sign_in
-from tests.support.stack import until
+from tests.support.stack import a_product, until
 
 pytestmark = pytest.mark.browser
 
@@ -73,7 +73,7 @@ async def test_live_events_keep_search_scroll_history_and_draft(stack, browser):
 
 
 async def test_neither_a_note_nor_half_a_shortcut_reaches_the_customer(stack, browser):
-    shop = await stack.a_shop("teliti")
+    shop = await stack.a_shop("teliti", products=(a_product("Teh", 5), a_product("Kopi", 9)))
     email = await stack.hire(shop.id, name="Sari")
     await stack.hire(shop.id, name="Eka")
     await shop.call("POST", "/quick-replies", {"shortcut": "/rek", "content": "BCA 123"})
@@ -83,6 +83,8 @@ async def test_neither_a_note_nor_half_a_shortcut_reaches_the_customer(stack, br
     async with looking(browser, url, viewport=DESK) as (page, errors):
         await sign_in(page, email)
         field = page.get_by_label("Write a message")
+        await field.wait_for()
+        await page.wait_for_load_state()
         async with page.expect_response("**/draft"):
             await field.fill("Dia sering telat bayar")
         async with page.expect_response("**/draft"):
@@ -101,6 +103,12 @@ async def test_neither_a_note_nor_half_a_shortcut_reaches_the_customer(stack, br
         await field.press("Enter")
         await page.locator(".row.by-staff").wait_for()
         assert await page.locator(".row.by-staff .text").all_inner_texts() == ["BCA 123"]
+
+        await page.get_by_label("Send a product").click()
+        await page.get_by_label("Search products").fill("kopi")
+        await page.get_by_label("Send Teh").wait_for(state="detached")
+        await page.get_by_label("Send Kopi").click()
+        await page.locator(".row.by-staff", has_text="Rp9").wait_for()
 
         await page.get_by_label("Assigned to").press("e")
         await page.get_by_text("Sari assigned the chat to Eka").wait_for(timeout=PATIENCE)

@@ -103,7 +103,9 @@ addEventListener("pagehide", () => saveTimer && saveDraft());
 document.addEventListener("chat:opened", () => {
   if (!textField()) return;
   const note = sessionStorage.getItem(noteKey(chatUrl()));
-  if (note) {
+  if (textField().value !== textField().defaultValue) {
+    saveDraft(); // typed before this script had loaded
+  } else if (note) {
     $("composer").elements.as.value = "note";
     textField().value = note;
   }

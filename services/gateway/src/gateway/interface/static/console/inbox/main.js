@@ -73,6 +73,10 @@ document.addEventListener("region:refreshed", ({ target }) => {
   search = location.search;
   if (target.id === "talk-head") markRead();
 });
+// The header also shows the shop's pause and the customer, whose events do not name the chat.
+document.addEventListener("live:changed", ({ detail }) => {
+  if (chatUrl() && /^(tenant|customer)\./.test(detail.name)) refresh($("talk-head"));
+});
 addEventListener("popstate", () => {
   if (location.search !== search) location.reload();
   else if (location.pathname !== (chatUrl() ?? INBOX)) show(location.pathname);
