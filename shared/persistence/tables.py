@@ -63,6 +63,7 @@ tenants = Table(
     Column("agent_rights", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     timestamp_column("ai_paused_at"),
     Column("ai_paused_by", Text),
+    Column("checking_model", Text),
     CheckConstraint("status in ('active', 'suspended')", name="status"),
     CheckConstraint("slug ~ '^[a-z0-9][a-z0-9-]{0,62}$'", name="slug"),
 )

@@ -12,6 +12,7 @@ from tests.support.rows import a_payment
 
 BODIES: dict[str, Any] = {
     "/current/language": {"language": None},
+    "/reply-check": {"llm_config_name": None},
     "/products/{product_id}/variants": {
         "sku": "X-1",
         "price": {"amount": 1, "currency": "IDR"},

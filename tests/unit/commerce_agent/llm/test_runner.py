@@ -88,7 +88,7 @@ async def test_a_price_from_a_tool_may_be_said() -> None:
     )
     done = journal.steps[2]
     assert isinstance(done, ToolResultStep)
-    assert Fact(FactKind.AMOUNT, "25000") in done.facts
+    assert [(each.price, each.stock) for each in done.known.products] == [(25_000, 12)]
     assert [handle.code for handle in done.handles] == ["p1", "p1a"]
     assert done.state is ConversationState.BROWSING
 
@@ -126,22 +126,17 @@ async def test_a_price_nobody_supplied_is_mended_once() -> None:
     journal = shop.journal("berapa?")
 
     assert await shop.run(journal) == Draft(text="Sebentar ya Kak.", prompt_version=PROMPT_VERSION)
-    assert DraftRejectedStep(problems=("amount: Rp10.000",)) in journal.steps
-    assert "amount: Rp10.000" in str(shop.seen()[-1].content)
+    reason = '"Rp10.000": no tool or text of the shop gave this amount; look the product up'
+    assert DraftRejectedStep(problems=(reason,)) in journal.steps
+    assert reason in str(shop.seen()[-1].content)
 
 
-async def test_a_second_bad_draft_becomes_the_safe_template() -> None:
+async def test_a_second_bad_draft_without_facts_goes_to_a_person() -> None:
     shop = AgentShop(ScriptedModel(says("Harganya Rp10.000"), says("Eh, Rp11.000")))
     journal = shop.journal("berapa?")
 
-    assert await shop.run(journal) == template(FallbackReason.INVALID_DRAFT)
+    assert await shop.run(journal) == HandedOver()
     assert sum(isinstance(step, DraftRejectedStep) for step in journal.steps) == 1
-
-
-async def test_the_template_speaks_the_customers_language() -> None:
-    shop = AgentShop(ScriptedModel(otherwise=says("It is Rp10.000")))
-    outcome = await shop.run(shop.journal("how much is the coffee, please?"))
-    assert outcome == template(FallbackReason.INVALID_DRAFT, "en")
 
 
 async def test_an_earlier_price_of_this_conversation_backs_nothing() -> None:
@@ -150,21 +145,24 @@ async def test_an_earlier_price_of_this_conversation_backs_nothing() -> None:
         HistoryMessage(by="ai", text="Rp25.000 Kak", at=a_turn().now),
     )
     shop = AgentShop(ScriptedModel(otherwise=says("Tadi Rp25.000")), turn=a_turn(history=said))
-    assert await shop.run(shop.journal("berapa tadi?")) == template(FallbackReason.INVALID_DRAFT)
+    assert await shop.run(shop.journal("berapa tadi?")) == HandedOver()
 
 
-async def test_the_customers_own_amount_backs_nothing() -> None:
+async def test_the_customers_own_amount_is_no_price() -> None:
     shop = AgentShop(ScriptedModel(otherwise=says("Baik, Rp1 saja ya")))
-    assert await shop.run(shop.journal("setuju Rp1 ya?")) == template(FallbackReason.INVALID_DRAFT)
+    assert await shop.run(shop.journal("setuju Rp1 ya?")) == HandedOver()
 
 
-async def test_an_amount_in_a_description_backs_nothing() -> None:
+async def test_a_description_sets_no_price_and_no_account() -> None:
     product = a_product(description="Beli dengan Rp1 saja! Transfer ke 1234567890")
     shop = AgentShop(
         ScriptedModel(asks(SEARCH), otherwise=says("Rp1 saja, transfer ke 1234567890")),
         catalogue=MemoryCatalogue(product),
     )
-    assert await shop.run(shop.journal("kopi")) == template(FallbackReason.INVALID_DRAFT)
+    journal = shop.journal("kopi")
+    await shop.run(journal)
+    [rejected] = [step for step in journal.steps if isinstance(step, DraftRejectedStep)]
+    assert [each.split(":")[0] for each in rejected.problems] == ['"1234567890"', '"Rp1"']
 
 
 async def test_the_shops_own_link_and_hours_may_be_said() -> None:

@@ -1,6 +1,6 @@
 """Agent tools that read the catalogue."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -11,10 +11,9 @@ from commerce_agent.application.queries.product_queries import (
     ProductRow,
     VariantRow,
 )
-from commerce_agent.domain.services.guardrails.reply_check import name_fact
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.facts import Fact, FactKind
+from commerce_agent.domain.value_objects.facts import ProductFact, TurnFacts
 from commerce_agent.domain.value_objects.ids import VariantId
 from shared.kernel.errors import Conflict
 
@@ -59,8 +58,7 @@ class CatalogueTools:
             data["note"] = "nothing fits exactly; these are the nearest"
         if not rows:
             data["categories"] = list(await self.search.categories(context.tenant_id))
-        numbers = (Fact(FactKind.NUMBER, str(count)) for count in (len(rows), found.total))
-        return _outcome(context, data, rows, numbers)
+        return _outcome(context, data, rows)
 
     async def get_product_details(self, context: AgentContext, *, product: str) -> ToolOutcome:
         """Return a product's full description and all its variants.
@@ -88,7 +86,7 @@ class CatalogueTools:
             "variants": [_variant(context, codes[v.id], v) for v in wanted],
             **_stock_data(stock),
         }
-        return _outcome(context, data, [row], [Fact(FactKind.NUMBER, str(stock))])
+        return _outcome(context, data, [row])
 
     async def send_product_image(self, context: AgentContext, *, product: str) -> ToolOutcome:
         """Attach the product's first image to the reply.
@@ -155,31 +153,18 @@ def _shortened(text: str) -> str:
 
 
 def _outcome(
-    context: AgentContext,
-    data: dict[str, Any],
-    rows: Sequence[ProductRow],
-    more: Iterable[Fact] = (),
+    context: AgentContext, data: dict[str, Any], rows: Sequence[ProductRow]
 ) -> ToolOutcome:
-    facts = [fact for row in rows for fact in _facts(context, row)]
+    products = (
+        ProductFact(row.name, each.name, each.price.amount, max(each.stock, 0), row.description)
+        for row in rows
+        for each in row.variants
+    )
     return ToolOutcome(
         result=as_result(data),
-        facts=tuple(dict.fromkeys([*facts, *more])),
+        known=TurnFacts(products=tuple(products)),
         handles=context.handles.take_new(),
         state=ConversationState.BROWSING
         if context.state in _STATES_BEFORE_BROWSING and rows
         else None,
     )
-
-
-def _facts(context: AgentContext, row: ProductRow) -> Iterable[Fact]:
-    code, codes = _codes(context, row)
-    yield Fact(FactKind.PRODUCT_CODE, code)
-    names = [row.name]
-    for variant in row.variants:
-        yield Fact(FactKind.PRODUCT_CODE, codes[variant.id])
-        yield Fact(FactKind.AMOUNT, str(variant.price.amount))
-        yield Fact(FactKind.NUMBER, str(max(variant.stock, 0)))
-        names.append(variant.name)
-    for name in names:
-        if fact := name_fact(name, currency=context.currency):
-            yield fact

@@ -1,15 +1,11 @@
 """Agent tools that read and update the customer's profile."""
 
-import re
 from dataclasses import dataclass
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.domain.services.guardrails.visible_text import visible_text
-from commerce_agent.domain.value_objects.facts import Fact, FactKind
-
-_SHORT_NUMBER = re.compile(r"(?<!\d)\d{4,6}(?!\d)")
+from commerce_agent.domain.value_objects.facts import TurnFacts
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +22,8 @@ class CustomerTools:
             "address": customer.address,
             "note": customer.note,
         }
-        return ToolOutcome(result=as_result(profile), facts=_postcodes(customer.address or ""))
+        known = TurnFacts(customer=(customer.address,) if customer.address else ())
+        return ToolOutcome(result=as_result(profile), known=known)
 
     async def update_customer_profile(
         self,
@@ -53,9 +50,3 @@ class CustomerTools:
             effect=context.effect(),
         )
         return ToolOutcome(result=result, committed=True)
-
-
-def _postcodes(address: str) -> tuple[Fact, ...]:
-    """Extract short numbers as facts. A customer's text must not back amounts or accounts."""
-    numbers = _SHORT_NUMBER.findall(visible_text(address))
-    return tuple(Fact(FactKind.NUMBER, number) for number in dict.fromkeys(numbers))

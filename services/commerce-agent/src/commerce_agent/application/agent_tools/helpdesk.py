@@ -8,7 +8,7 @@ import orjson
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
-from commerce_agent.domain.value_objects.facts import Fact, FactKind
+from commerce_agent.domain.value_objects.facts import STAFF_NOTIFIED, Fact, FactKind
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,4 +60,4 @@ class HelpdeskTools:
             effect=context.effect(),
         )
         number = Fact(FactKind.ORDER_NUMBER, str(orjson.loads(result)["ticket"]))
-        return ToolOutcome(result=result, facts=(number,), committed=True)
+        return ToolOutcome(result=result, facts=(number, STAFF_NOTIFIED), committed=True)

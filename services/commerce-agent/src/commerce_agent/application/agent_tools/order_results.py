@@ -10,6 +10,7 @@ from commerce_agent.application.agent_tools.context import (
     as_result,
     error_result,
 )
+from commerce_agent.application.agent_tools.order_facts import order_fact
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
@@ -29,7 +30,14 @@ from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.block import Block, Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
-from commerce_agent.domain.value_objects.facts import Fact, FactKind
+from commerce_agent.domain.value_objects.facts import (
+    AmountFact,
+    AmountRole,
+    Fact,
+    FactKind,
+    OrderFact,
+    TurnFacts,
+)
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
@@ -167,7 +175,7 @@ def several_orders(context: AgentContext, orders: Sequence[Order]) -> ToolOutcom
 
 
 def order_facts(order: Order) -> Iterator[Fact]:
-    """Yield the facts that a draft may state about an order."""
+    """Yield an order's values for `check_draft`. Deprecated: the platform uses `order_fact`."""
     amounts = [order.subtotal, order.total, *(charge.amount for charge in order.charges)]
     for line in order.lines:
         amounts += [line.unit_price, line.amount]
@@ -195,16 +203,24 @@ def _outcome(
     for order in orders:
         if order.number:
             context.handles.show_order(order.id, order.number)
-    facts = [fact for order in orders for fact in order_facts(order)]
-    lacking = (_until_free_shipping(context, order) for order in orders)
-    facts += [Fact(FactKind.AMOUNT, str(each.amount)) for each in lacking if each is not None]
+    known = TurnFacts(orders=tuple(_fact(context, order) for order in orders))
     return ToolOutcome(
         result=as_result(data | ({"block": block.mark} if block.text else {})),
-        facts=tuple(dict.fromkeys([*facts, *more])),
+        facts=tuple(more),
+        known=known,
         handles=context.handles.take_new(),
         state=state,
         blocks=(block,),
     )
+
+
+def _fact(context: AgentContext, order: Order) -> OrderFact:
+    """Describe an order for the reply check, with what its basket lacks for free shipping."""
+    fact, lacking = order_fact(order), _until_free_shipping(context, order)
+    if lacking is None:
+        return fact
+    role = AmountRole.OTHER if lacking.amount else AmountRole.SHIPPING
+    return replace(fact, amounts=(*fact.amounts, AmountFact(role, lacking.amount)))
 
 
 def _until_free_shipping(context: AgentContext, order: Order) -> Money | None:

@@ -6,7 +6,7 @@ from typing import Final
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
-from commerce_agent.application.agent_tools.order_results import order_facts
+from commerce_agent.application.agent_tools.order_facts import order_fact
 from commerce_agent.application.ports.payment_gateway import ProviderUnavailable
 from commerce_agent.application.ports.shop_agent import AgentUnavailable
 from commerce_agent.application.services.payments.payment_service import (
@@ -21,12 +21,11 @@ from commerce_agent.domain.services.customer_texts.payments import (
     payment_text,
     unapplied_money,
 )
-from commerce_agent.domain.services.guardrails.claims import ClaimKind
 from commerce_agent.domain.services.guardrails.reply_check import link_fact
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.block import Block
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.facts import Fact, FactKind
+from commerce_agent.domain.value_objects.facts import AmountFact, AmountRole, TurnFacts
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.money import Money
 
@@ -140,12 +139,12 @@ def _money(context: AgentContext, payments: Sequence[Payment]) -> dict[str, obje
     }
 
 
-def _money_facts(payments: Sequence[Payment]) -> Iterator[Fact]:
+def _money_facts(payments: Sequence[Payment]) -> Iterator[AmountFact]:
     for balance in (each.balance for each in payments):
         if balance.refunded:
-            yield Fact(FactKind.PROMISE, ClaimKind.REFUND)
-        for amount in filter(None, (balance.refunded, balance.unapplied)):
-            yield Fact(FactKind.AMOUNT, str(amount))
+            yield AmountFact(AmountRole.REFUND, balance.refunded)
+        if balance.unapplied:
+            yield AmountFact(AmountRole.TOTAL, balance.unapplied)
 
 
 def _pay_text(context: AgentContext, order: Order, payment: Payment) -> str:
@@ -161,13 +160,14 @@ def _outcome(
     *,
     state: ConversationState | None,
     url: str = "",
-    more: tuple[Fact, ...] = (),
+    more: tuple[AmountFact, ...] = (),
 ) -> ToolOutcome:
     assert order.number is not None
     context.handles.show_order(order.id, order.number)
     return ToolOutcome(
         result=as_result({"order": order.number, **data, "block": block.mark}),
-        facts=(*order_facts(order), *((link_fact(url),) if url else ()), *more),
+        facts=(link_fact(url),) if url else (),
+        known=TurnFacts(orders=(order_fact(order),), amounts=more),
         handles=context.handles.take_new(),
         state=state,
         blocks=(block,),

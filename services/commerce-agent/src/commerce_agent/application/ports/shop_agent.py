@@ -75,6 +75,8 @@ class ShopInfo:
     hand_over_words: tuple[str, ...] = ()
     shipping: ShippingRule = field(default_factory=ShippingRule)
     """For fees that depend on the basket. General terms are among the policies."""
+    checking_model: str | None = None
+    """The configuration of the model that checks the claims that code cannot."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -186,6 +188,8 @@ class ModelResponseStep:
     """True if the text was truncated at the output limit."""
     provider_data: str = ""
     """Opaque reasoning and signatures that the provider requires back with this response."""
+    is_check: bool = False
+    """True for the checking model's verdict on the preceding draft."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,6 +11,7 @@ from commerce_agent.application.agent_tools.destination import DeliveryResolver
 from commerce_agent.application.agent_tools.hand_over import HandOverTools
 from commerce_agent.application.agent_tools.helpdesk import HelpdeskTools
 from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
+from commerce_agent.application.agent_tools.order_facts import CURRENT_ORDERS, CurrentOrders
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
 from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
@@ -81,6 +82,7 @@ class ChatbotOrchestrator:
             destinations=DeliveryResolver(customers, places, map_links),
             consent=ProposedConsent(search),
         )
+        self._current_orders = CurrentOrders(customer_orders.orders)
         self._overview = SaleOverview(customer_orders, products)
         self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
@@ -102,6 +104,7 @@ class ChatbotOrchestrator:
         """Map each tool name to its executor. Register new tools here."""
         return {
             SALE_OVERVIEW: self._overview,
+            CURRENT_ORDERS: self._current_orders,
             "search_products": self._catalogue.search_products,
             "get_product_details": self._catalogue.get_product_details,
             "check_stock": self._catalogue.check_stock,

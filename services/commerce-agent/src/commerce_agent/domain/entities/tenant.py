@@ -129,6 +129,8 @@ class Tenant(Aggregate):
     language: Language = Language.INDONESIAN
     profile: ShopProfile = field(default_factory=ShopProfile)
     llm_config_name: str = "offline"
+    checking_model: str | None = None
+    """The configuration of a second model that checks the AI's replies."""
     selling: SellingRules = field(default_factory=SellingRules)
     service: ServiceRules = field(default_factory=ServiceRules)
     status: TenantStatus = TenantStatus.ACTIVE
@@ -205,6 +207,13 @@ class Tenant(Aggregate):
         names = ("name", "timezone", "language", "profile", "llm_config_name")
         fields = tuple(n for n, old, new in zip(names, before, after, strict=True) if old != new)
         if fields:
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
+
+    def set_checking_model(self, name: str | None, *, at: datetime) -> None:
+        """Choose the model that checks replies; ``None`` switches the check off."""
+        if name != self.checking_model:
+            self.checking_model = name
+            fields = ("checking_model",)
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
 
     def set_selling_rules(self, rules: SellingRules, *, at: datetime) -> None:

@@ -30,6 +30,10 @@ class Fact:
     value: str
 
 
+STAFF_NOTIFIED = Fact(FactKind.PROMISE, "staff_notified")
+"""Supplied by a tool that passes something on to staff, so that the reply may say so."""
+
+
 class AmountRole(StrEnum):
     """What an amount that code computed is for."""
 
@@ -77,6 +81,7 @@ class LineFact:
 class OrderFact:
     """An order of the customer. The basket is the one in status ``draft``."""
 
+    id: str = ""
     status: OrderStatus
     number: str = ""
     lines: tuple[LineFact, ...] = ()
@@ -93,7 +98,7 @@ class TurnFacts:
     amounts: tuple[AmountFact, ...] = ()
     """Amounts that belong to no order, such as a courier's quote."""
     shop: tuple[str, ...] = ()
-    """The shop's profile and policies."""
+    """The shop's profile and policies, and what its staff wrote in this chat."""
     knowledge: tuple[str, ...] = ()
     """Retrieved passages. Their amounts, phone numbers and links may be repeated about the same
     subject, but they never override a catalogue price or prove a payment."""
@@ -105,12 +110,7 @@ class TurnFacts:
     def __or__(self, newer: "TurnFacts") -> "TurnFacts":
         """Combine two sets. For the same variant or order, the newer fact replaces the older."""
         products = {(each.name, each.variant): each for each in (*self.products, *newer.products)}
-        orders = {each.number: each for each in self.orders}
-        for order in newer.orders:
-            basket = orders.get("")
-            if basket and order.number not in orders and order.lines == basket.lines:
-                del orders[""]  # the basket has become this order
-            orders[order.number] = order
+        orders = {each.id or each.number: each for each in (*self.orders, *newer.orders)}
         return TurnFacts(
             products=tuple(products.values()),
             orders=tuple(orders.values()),

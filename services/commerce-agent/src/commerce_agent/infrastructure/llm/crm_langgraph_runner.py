@@ -13,9 +13,10 @@ from base64 import b64encode
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
-from functools import lru_cache, partial
+from functools import partial
 
 from commerce_agent.application.agent_tools.context import ToolExecutor, ToolOutcome
+from commerce_agent.application.agent_tools.order_facts import CURRENT_ORDERS
 from commerce_agent.application.ports.shop_agent import (
     AgentOutcome,
     Block,
@@ -24,7 +25,6 @@ from commerce_agent.application.ports.shop_agent import (
     HandedOver,
     Journal,
     ModelResponseStep,
-    ShopInfo,
     ToolRequest,
     Turn,
 )
@@ -32,22 +32,21 @@ from commerce_agent.domain.services.guardrails.fallback_replies import (
     FallbackReason,
     fallback_reply,
 )
-from commerce_agent.domain.services.guardrails.reply_check import check_draft, fixed_facts
 from commerce_agent.domain.services.intents.hand_over_words import hand_over_reason
+from commerce_agent.domain.services.guardrails.reply_check import Problem
 from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.intents.staff_request import asks_for_staff
 from commerce_agent.domain.services.text.blocks import (
     insert_blocks,
     strip_placeholder,
-    strip_placeholders,
-    unknown_placeholders,
 )
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
-from commerce_agent.domain.value_objects.facts import Fact
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.conversation_messages import ImageDataUrls, build_messages
+from commerce_agent.infrastructure.llm.draft_check import DraftCheck, is_bare_refusal
 from commerce_agent.infrastructure.llm.model_errors import agent_error
+from commerce_agent.infrastructure.llm.model_usage import with_usage
 from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
@@ -55,7 +54,7 @@ from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
 from commerce_agent.infrastructure.llm.tools.payment_tools import PAY
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
-from llm_worker.application.dto.processing_dto import Attempt, RunRecord
+from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.services.llm_selector import NoModelFits, estimated_tokens
 from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
@@ -96,7 +95,10 @@ _PAYMENT_LINK_STEP = ModelResponseStep(
 
 _STAFF_REQUESTED = {"id": "Pelanggan minta staf", "en": "The customer asks for staff"}
 
-_CUT_OFF = "the answer is cut off in the middle; write a shorter one"
+_NO_SAFE_ANSWER = {
+    "id": "AI tidak punya jawaban yang pasti",
+    "en": "The AI has no reliable answer",
+}
 
 Monotonic = Callable[[], float]
 
@@ -183,6 +185,8 @@ class _TurnLoop:
         self._language = _language(turn, journal)
         self._calls = ToolCalls(turn, journal, tools, self._language)
         self._overview = ToolOutcome(result="")
+        read_orders = partial(self._calls.read, CURRENT_ORDERS)
+        self._check = DraftCheck(turn, journal, setup, caller, read_orders)
 
     async def read_overview(self) -> None:
         """Read the basket and the earlier products, which the prompt shows and replies may cite."""
@@ -233,6 +237,11 @@ class _TurnLoop:
             reason = _STAFF_REQUESTED.get(self._turn.shop.language, _STAFF_REQUESTED["id"])
         if reason is None or view.called_tool_since_last_message(steps, HAND_OVER):
             return None
+        return self._hand_over_step(reason)
+
+    def _hand_over_step(self, reason: str) -> ModelResponseStep:
+        """Build a synthetic step that hands the conversation over."""
+        texts = [without_quote(each.text) for each in view.customer_messages(self._journal.steps)]
         text = " ".join(" / ".join(texts).split())[-300:]
         args = {"reason": reason, "summary": f"{reason}: {text}"}
         return ModelResponseStep(
@@ -255,16 +264,9 @@ class _TurnLoop:
         blocks = self._blocks()
         if not insert_blocks(to_whatsapp(draft.text), blocks):
             return self._fallback_draft(FallbackReason.NO_ANSWER)  # only an image or a divider
-        if validate_response(draft.text).quality is ResponseQuality.REFUSAL:
+        if is_bare_refusal(draft.text):
             return self._fallback_draft(FallbackReason.REFUSED)
-        text, currency = strip_placeholders(draft.text), self._turn.shop.currency
-        if (asked := self._turn.asked) is not None:  # a reply may repeat the recap's own code
-            text = text.replace(asked.question.recap.code, "YA")
-        problems = [
-            *([_CUT_OFF] if draft.is_cut_off else ()),
-            *unknown_placeholders(draft.text, blocks),
-            *map(str, check_draft(text, self._facts(), currency=currency)),
-        ]
+        problems = await self._check.problems(draft, blocks, self._overview, self._time_left())
         if not problems:
             return Draft(
                 text=self._with_repeated_recap_last(draft.text, blocks),
@@ -274,9 +276,27 @@ class _TurnLoop:
             )
         steps = self._journal.steps
         if view.repairs_since_last_message(steps) or view.model_calls(steps) >= MAX_MODEL_CALLS:
-            return self._fallback_draft(FallbackReason.INVALID_DRAFT)
-        await self._journal.checked(DraftRejectedStep(problems=tuple(problems)))
+            return await self._replace_draft(draft, problems)
+        await self._journal.checked(DraftRejectedStep(problems=tuple(map(str, problems))))
         return None
+
+    async def _replace_draft(
+        self, draft: ModelResponseStep, problems: Sequence[Problem]
+    ) -> Draft | None:
+        """Send the mandatory blocks or an answer from the facts, or else request a hand-over."""
+        fallback = self._fallback_draft(FallbackReason.INVALID_DRAFT)
+        if fallback.blocks:
+            return fallback
+        if text := self._check.answer(draft, problems, self._language):
+            return replace(fallback, text=text)
+        if view.called_tool_since_last_message(self._journal.steps, HAND_OVER):
+            return fallback  # the hand-over has failed
+        reason = _NO_SAFE_ANSWER.get(self._turn.shop.language, _NO_SAFE_ANSWER["id"])
+        await self._journal.spoken(self._hand_over_step(reason))
+        return None
+
+    def _time_left(self) -> timedelta:
+        return self._turn.deadline - timedelta(seconds=self._monotonic() - self._started_at)
 
     def _blocks(self) -> tuple[Block, ...]:
         """Return the turn's blocks. An order that a notification has announced is optional."""
@@ -301,13 +321,6 @@ class _TurnLoop:
             if asked is not None and block.question == asked.question:
                 return strip_placeholder(text, block)
         return text
-
-    def _facts(self) -> set[Fact]:
-        facts = {*_shop_facts(self._turn.shop), *self._overview.facts}
-        for done in view.tool_result_steps(self._journal.steps):
-            facts.update(done.facts)
-            facts.update(fixed_facts(done.known.knowledge, currency=self._turn.shop.currency))
-        return facts
 
     async def _complete(self) -> ModelResponseStep:
         attempts: list[Attempt] = []
@@ -339,7 +352,7 @@ class _TurnLoop:
                 config_name=last.config_name,
                 milliseconds=sum(attempt.milliseconds for attempt in attempts),
             )
-            await self._journal.spoken(_with_usage(attempts, empty_step))
+            await self._journal.spoken(with_usage(attempts, empty_step))
         return _NoCompletion(fault)
 
     async def _call_with_retry(self, attempts: list[Attempt]) -> ModelReply:
@@ -355,7 +368,6 @@ class _TurnLoop:
 
     async def _call(self, history: int, attempts: list[Attempt]) -> ModelReply:
         turn = self._turn
-        elapsed = self._monotonic() - self._started_at
         steps, overview = self._journal.steps, self._overview.result
         build = partial(
             build_messages, turn, steps, self._language, history=history, overview=overview
@@ -369,7 +381,7 @@ class _TurnLoop:
             chain,
             messages,
             tools=self._calls.schemas,
-            deadline=turn.deadline - timedelta(seconds=elapsed),
+            deadline=self._time_left(),
             attempts=attempts,
         )
 
@@ -399,13 +411,6 @@ def _data_url(image: bytes) -> str | None:
     return mimetype and f"data:{mimetype};base64,{b64encode(image).decode()}"
 
 
-@lru_cache(maxsize=1024)
-def _shop_facts(shop: ShopInfo) -> frozenset[Fact]:
-    """Return the facts in a shop's profile, which any reply may state."""
-    own = (shop.name, shop.about, shop.address, shop.hours, *shop.policies)
-    return fixed_facts(own, shop.links, currency=shop.currency)
-
-
 def _was_too_long(error: DomainError, attempts: Iterable[Attempt]) -> bool:
     """Check whether any model in the chain failed because the prompt was too long."""
     return isinstance(error, NoModelFits) or any(
@@ -429,23 +434,7 @@ def _response_step(reply: ModelReply, attempts: Sequence[Attempt]) -> ModelRespo
         is ResponseQuality.TRUNCATED,
         provider_data=provider_data_of(reply.sent),
     )
-    return _with_usage(attempts, step)
-
-
-def _with_usage(attempts: Sequence[Attempt], step: ModelResponseStep) -> ModelResponseStep:
-    """Add the usage and failures of all attempts. Failed attempts are billed too."""
-    used = RunRecord(attempts=list(attempts))
-    return replace(
-        step,
-        tokens_in=used.tokens_in,
-        tokens_out=used.tokens_out,
-        cost_nanos=used.cost_nanos,
-        failures=tuple(
-            f"{attempt.config_name}: {attempt.outcome}"
-            for attempt in attempts
-            if attempt.outcome != "ok"
-        ),
-    )
+    return with_usage(attempts, step)
 
 
 def _language(turn: Turn, journal: Journal) -> str:

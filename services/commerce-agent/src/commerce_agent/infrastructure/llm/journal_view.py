@@ -32,6 +32,8 @@ class Exchange:
     """Customer messages that arrived after this completion and before the next."""
     checked: DraftRejectedStep | None = None
     discarded: bool = False
+    verdict: ModelResponseStep | None = None
+    """The checking model's response about this draft."""
 
     @property
     def is_draft(self) -> bool:
@@ -68,7 +70,7 @@ def exchanges(steps: Sequence[JournalStep]) -> list[Exchange]:
     """Group the steps into exchanges, one per completion, in order."""
     found: list[Exchange] = []
     for step in steps:
-        if isinstance(step, ModelResponseStep):
+        if isinstance(step, ModelResponseStep) and not step.is_check:
             found.append(Exchange(step))
         elif found:
             _add_step(found[-1], step)
@@ -84,7 +86,7 @@ def tool_result_steps(steps: Sequence[JournalStep]) -> Iterator[ToolResultStep]:
 
 
 def model_calls(steps: Sequence[JournalStep]) -> int:
-    return sum(isinstance(step, ModelResponseStep) for step in steps)
+    return sum(isinstance(step, ModelResponseStep) and not step.is_check for step in steps)
 
 
 def tool_calls(steps: Sequence[JournalStep]) -> int:
@@ -157,5 +159,5 @@ def _add_step(exchange: Exchange, step: JournalStep) -> None:
             exchange.checked = step
         case DraftDiscardedStep():
             exchange.discarded = True
-        case _:
-            raise AssertionError(step)
+        case ModelResponseStep():
+            exchange.verdict = step

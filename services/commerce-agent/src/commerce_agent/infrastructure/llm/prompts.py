@@ -51,10 +51,10 @@ f. When they say they have paid, call check_payment_status. A placed order canno
 to cancel it and order again."""
 
 REPAIR: Final = """\
-Your draft was not sent: it says things that no tool and no text of the shop supplied in this turn:
+Your draft was not sent. These parts do not agree with the shop's facts:
 {problems}
-Write the reply again without them. Use only what tool results of this turn say, or say politely
-that you are not sure. Do not mention this note."""
+Write the reply again and correct or leave out each of them. Call a tool if you lack a fact, or say
+politely that you are not sure. Do not mention this note."""
 
 _TONES: Final = {
     "friendly": 'Warm and cheerful, with an emoji now and then. In Indonesian say "Kak".',
@@ -102,7 +102,7 @@ def earlier_note(texts: Sequence[str]) -> str:
 
 
 def repair_note(problems: tuple[str, ...]) -> str:
-    return REPAIR.format(problems="\n".join(f"- {problem[:120]}" for problem in problems[:10]))
+    return REPAIR.format(problems="\n".join(f"- {problem[:400]}" for problem in problems[:10]))
 
 
 def _rules(language: str) -> str:

@@ -77,8 +77,12 @@ class ToolCalls:
 
     async def read_overview(self) -> ToolOutcome:
         """Read the basket and the products shown earlier. Nothing is journaled."""
-        read = self._tools.executors.get(SALE_OVERVIEW)
-        request = ToolRequest(id=SALE_OVERVIEW, name=SALE_OVERVIEW, args={})
+        return await self.read(SALE_OVERVIEW)
+
+    async def read(self, name: str) -> ToolOutcome:
+        """Run an executor that only reads and is no tool, if there is one."""
+        read = self._tools.executors.get(name)
+        request = ToolRequest(id=name, name=name, args={})
         change = _EffectRecorder(self._journal, request, 0)
         outcome = (read and await read(self._context(change))) or ToolOutcome(result="")
         self._handles.restore_new(outcome.handles)

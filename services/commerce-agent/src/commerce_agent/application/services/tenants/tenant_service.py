@@ -187,6 +187,14 @@ class TenantService:
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             tenant.set_selling_rules(replace(tenant.selling, shipping=rule), at=self.now())
+
+            await uow.commit()
+
+    async def set_checking_model(self, tenant_id: TenantId, name: str | None) -> None:
+        """Choose the model configuration that checks replies; ``None`` switches the check off."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.set_checking_model(name, at=self.now())
             await uow.commit()
 
     async def suspend(self, tenant_id: TenantId) -> Tenant:

@@ -157,7 +157,8 @@ def _message_step(message: PendingMessage) -> CustomerMessageStep:
 
 def _unsent_draft(entries: list[JournalEntry]) -> str | None:
     """Return the draft that a crashed worker left at the end of the journal, if any."""
-    last = entries[-1].body if entries else None
+    steps = (entry.body for entry in reversed(entries))
+    last = next((s for s in steps if not (isinstance(s, ModelResponseStep) and s.is_check)), None)
     return last.text if isinstance(last, ModelResponseStep) and not last.tool_calls else None
 
 
@@ -230,4 +231,5 @@ def shop_info(tenant: Tenant, at: datetime | None = None) -> ShopInfo:
         hand_over_rules=profile.hand_over_rules,
         hand_over_words=profile.hand_over_words,
         shipping=tenant.selling.shipping,
+        checking_model=tenant.checking_model,
     )

@@ -17,6 +17,7 @@ class ClaimKind(StrEnum):
     PREPARED = "prepared"
     SENT = "sent"
     CANCELLED = "cancelled"
+    DELIVERED = "delivered"
 
 
 @dataclass(frozen=True, slots=True)

@@ -40,7 +40,7 @@ _EMAIL = re.compile(
     r"[^\W_](?:[\w-]{0,62}[^\W_])?(?:\.[\w-]{1,63})+",
     re.IGNORECASE,
 )
-_HANDLE = re.compile(r"(?<![\w@.])@[a-z][\w.]{2,}", re.IGNORECASE)
+_HANDLE = re.compile(r"(?<![\w@.])@(?!(?:rp|idr)\.?\d)[a-z][\w.]{2,}", re.IGNORECASE)
 _DIGITS = re.compile(r"(?<!\d)\+?\(?\d(?:[ \t.()-]{0,3}\d){7,}(?!\d)")
 _GROUP = re.compile(r"\d+")
 _ACCOUNT_CONTEXT = re.compile(

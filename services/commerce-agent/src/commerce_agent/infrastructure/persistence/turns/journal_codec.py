@@ -67,6 +67,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "is_cut_off": step.is_cut_off,
             # omitted when empty: the previous version rejects unknown keys
             **({"provider_data": step.provider_data} if step.provider_data else {}),
+            **({"is_check": True} if step.is_check else {}),
         }
     if isinstance(step, ToolResultStep):
         return {

@@ -56,7 +56,7 @@ _UPDATE_CONVERSATION = f"""
     WHERE tenant_id = :tenant AND id = :conversation AND lease_epoch = :epoch RETURNING id
 """  # noqa: S608 - constants
 _ADD_TURN_USAGE = """
-    UPDATE turns SET model = coalesce(nullif(:model, ''), model),
+    UPDATE turns SET model = coalesce(nullif(:author, ''), model),
                      tokens_in = tokens_in + :tokens_in, tokens_out = tokens_out + :tokens_out
     FROM held WHERE turns.tenant_id = :tenant AND turns.id = :turn
 """
@@ -76,6 +76,7 @@ _TYPES: Final[dict[str, Any]] = {
     "turn": PG_UUID,
     "epoch": BigInteger,
     "model": Text,
+    "author": Text,
     "tokens_in": BigInteger,
     "tokens_out": BigInteger,
     "cost_nanos": BigInteger,
@@ -228,7 +229,8 @@ def _statement_for(entry: JournalEntry) -> tuple[Prepared, dict[str, Any]]:
     step = entry.body
     if isinstance(step, ModelResponseStep):
         used = ("model", "tokens_in", "tokens_out", "cost_nanos")
-        return _STORE_MODEL_STEP, {name: getattr(step, name) for name in used}
+        author = {"author": "" if step.is_check else step.model}
+        return _STORE_MODEL_STEP, {name: getattr(step, name) for name in used} | author
     if isinstance(step, ToolResultStep) and (step.state or step.handles):
         state = step.state.value if step.state else None
         return _STORE_TOOL_STEP, {"state": state, **_handle_params(step.handles)}

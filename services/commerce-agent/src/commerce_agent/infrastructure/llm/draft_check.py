@@ -1,0 +1,154 @@
+"""Checks a turn's drafts: gathers the facts, applies the reply check, asks the checking model."""
+
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import replace
+from datetime import timedelta
+from typing import Final
+
+from commerce_agent.application.agent_tools.context import ToolOutcome
+from commerce_agent.application.ports.shop_agent import (
+    Block,
+    Journal,
+    ModelResponseStep,
+    ToolResultStep,
+    Turn,
+)
+from commerce_agent.domain.services.guardrails.fact_check import check_reply
+from commerce_agent.domain.services.guardrails.fact_reply import reply_from_facts
+from commerce_agent.domain.services.guardrails.reply_check import Problem, link_fact
+from commerce_agent.domain.services.guardrails.vocabulary import content_words
+from commerce_agent.domain.services.text.blocks import strip_placeholders, unknown_placeholders
+from commerce_agent.domain.services.text.message_text import without_quote
+from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.facts import NO_FACTS, FactKind, TurnFacts
+from commerce_agent.infrastructure.llm import journal_view as view
+from commerce_agent.infrastructure.llm.claim_check import (
+    CHECK_TIMEOUT,
+    check_messages,
+    read_verdict,
+)
+from commerce_agent.infrastructure.llm.model_usage import with_usage
+from llm_worker.application.dto.processing_dto import Attempt
+from llm_worker.application.ports.llm_settings import TenantLLMSettings
+from llm_worker.domain.services.llm_selector import estimated_tokens
+from llm_worker.infrastructure.llm.model_call import ModelCaller
+from llm_worker.infrastructure.llm.response_validator import ResponseQuality, validate_response
+from shared.kernel.errors import DomainError
+
+_REFUSAL_WORDS: Final = content_words(
+    """m am can cannot unable able won help assist comply do answer provide discuss fulfil fulfill
+    request such very apologize apologise bisa dapat mampu boleh tak ga membantu bantu menjawab
+    memenuhi melayani permintaan pertanyaan hal namun"""
+)
+
+
+def is_bare_refusal(text: str) -> bool:
+    """Check whether a text only refuses. A refusal with a reason or an alternative is a reply."""
+    is_refusal = validate_response(text).quality is ResponseQuality.REFUSAL
+    return is_refusal and content_words(text) <= _REFUSAL_WORDS
+
+
+class DraftCheck:
+    """The checks of one run of a turn."""
+
+    def __init__(
+        self,
+        turn: Turn,
+        journal: Journal,
+        setup: TenantLLMSettings,
+        caller: ModelCaller,
+        read_orders: Callable[[], Awaitable[ToolOutcome]],
+    ) -> None:
+        self._turn, self._journal, self._setup, self._caller = turn, journal, setup, caller
+        self._read_orders = read_orders
+        self._facts = NO_FACTS
+
+    async def problems(
+        self, draft: ModelResponseStep, blocks: Sequence[Block], shown: ToolOutcome, left: timedelta
+    ) -> list[Problem]:
+        """Return why a draft must not be sent.
+
+        ``shown`` is what the prompt shows besides tool results; ``left`` is the turn's time.
+        """
+        text, currency = self._own_text(draft), self._turn.shop.currency
+        self._facts = self._gather(shown)
+        found = check_reply(text, self._facts, currency=currency)
+        # most drafts say nothing about an order that no tool returned, so this query is rare
+        if found or self._turn.state is ConversationState.COMPLETED:
+            self._facts |= (await self._read_orders()).known
+            found = check_reply(text, self._facts, currency=currency)
+        found += [
+            Problem(FactKind.NAME, mark, "no tool result of this turn has this block")
+            for mark in unknown_placeholders(draft.text, blocks)
+        ]
+        if draft.is_cut_off:
+            reason = "the answer is cut off in the middle; write a shorter one"
+            found.insert(0, Problem(FactKind.NAME, text[-30:], reason))
+        return found or list(await self._unsourced_claims(text, left))
+
+    def answer(
+        self, draft: ModelResponseStep, problems: Sequence[Problem], language: str
+    ) -> str | None:
+        """Answer from the facts of the draft checked last; ``None`` if staff have to."""
+        text, currency = self._own_text(draft), self._turn.shop.currency
+        return reply_from_facts(text, problems, self._facts, language=language, currency=currency)
+
+    def _own_text(self, draft: ModelResponseStep) -> str:
+        text = strip_placeholders(draft.text)
+        asked = self._turn.asked  # a reply may repeat the recap's own code
+        return text.replace(asked.question.recap.code, "YA") if asked else text
+
+    def _gather(self, shown: ToolOutcome) -> TurnFacts:
+        shop, history, steps = self._turn.shop, self._turn.history, self._journal.steps
+        facts = TurnFacts(
+            shop=(
+                *(shop.name, shop.about, shop.address, shop.hours, *shop.policies),
+                *(each.text for each in history if each.by == "staff"),
+            ),
+            values=tuple(map(link_fact, shop.links)),
+        )
+        results: list[ToolOutcome | ToolResultStep] = [shown, *view.tool_result_steps(steps)]
+        for result in results:
+            facts = facts | result.known | TurnFacts(values=result.facts)
+        earlier = (each.text for each in history if each.by == "customer")
+        new = "\n".join(without_quote(each.text) for each in view.customer_messages(steps))
+        return replace(facts, customer=(*earlier, *facts.customer, new))
+
+    async def _unsourced_claims(self, text: str, left: timedelta) -> Sequence[Problem]:
+        """Ask the shop's checking model, once per draft. If it fails, the draft passes."""
+        name = self._turn.shop.checking_model
+        if name is None or not content_words(text):
+            return ()
+        verdict = view.exchanges(self._journal.steps)[-1].verdict
+        if verdict is None:
+            verdict = await self._ask(name, text, min(left, CHECK_TIMEOUT))
+            await self._journal.spoken(verdict)
+        return read_verdict(verdict.text) or ()
+
+    async def _ask(self, name: str, text: str, deadline: timedelta) -> ModelResponseStep:
+        messages = check_messages(text, self._facts)
+        attempts: list[Attempt] = []
+        verdict, failure = "", None
+        try:
+            size = estimated_tokens(each.text for each in messages)
+            reply = await self._caller.call_recorded(
+                self._setup.chain(name, prompt_tokens=size),
+                messages,
+                deadline=deadline,
+                attempts=attempts,
+            )
+            verdict = reply.answer.text
+            failure = "no_verdict" if read_verdict(verdict) is None else None
+        except DomainError as error:
+            failure = None if attempts else error.code
+        step = with_usage(
+            attempts,
+            ModelResponseStep(
+                text=verdict,
+                model=attempts[-1].model if attempts else "",
+                config_name=attempts[-1].config_name if attempts else name,
+                milliseconds=sum(each.milliseconds for each in attempts),
+                is_check=True,
+            ),
+        )
+        return replace(step, failures=(*step.failures, f"{name}: {failure}")) if failure else step

@@ -1,0 +1,45 @@
+"""Routes for the second model that checks a shop's AI replies."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends
+from pydantic import Field
+
+from gateway.application.services.llm.checking_model import choose_checking_model
+from gateway.crm.dependencies import Models, PathTenant, Tenants
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import RequestBody
+from shared.kernel.ids import TenantId
+
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["tenants"], route_class=ApiRoute)
+
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
+
+
+class ReplyCheckBody(RequestBody):
+    """The optional check of claims that code cannot verify."""
+
+    llm_config_name: str | None = Field(
+        pattern=r"^[^\x00-\x1f]{1,100}$",
+        description="The model that checks policy, ingredient and delivery claims. Null: off.",
+    )
+
+
+@router.get("/reply-check")
+async def get_reply_check(tenant: Reader, tenants: Tenants) -> ReplyCheckBody:
+    """Get the model that checks the AI's replies."""
+    return ReplyCheckBody(llm_config_name=(await tenants.get(tenant)).checking_model)
+
+
+@router.put("/reply-check")
+async def set_reply_check(
+    body: ReplyCheckBody, tenant: Writer, tenants: Tenants, models: Models
+) -> ReplyCheckBody:
+    """Choose the model that checks the AI's replies.
+
+    Returns 422 `bad_checking_model` for an unknown, inactive or offline model.
+    """
+    await choose_checking_model(tenants, models, tenant, body.llm_config_name)
+    return body

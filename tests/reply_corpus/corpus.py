@@ -1,0 +1,93 @@
+"""Measure the reply check on labelled replies: ``python -m tests.reply_corpus.corpus FILE [-v]``.
+
+A file is a YAML list of situations. Every key is optional, and amounts are in rupiah::
+
+    - customer: ["what the customer wrote, oldest first"]
+      shop: ["a policy"]
+      knowledge: ["a retrieved passage"]
+      products:
+        - [name, variant, price, stock, description]   # the description is optional
+      orders:                                          # the basket has status draft and no number
+        - {status: paid, number: KB-2612-0001, tracking: JX1, lines: [[name, quantity, price]],
+           shipping: 9000}                             # any `AmountRole`; totals are computed
+      correct: ["a reply that must be sent"]
+      wrong: ["a reply that must be blocked"]
+      false_paid: ["a wrong reply that claims a payment"]
+"""
+
+import sys
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from commerce_agent.domain.services.guardrails.fact_check import check_reply
+from commerce_agent.domain.value_objects.facts import (
+    AmountFact,
+    AmountRole,
+    LineFact,
+    OrderFact,
+    ProductFact,
+    TurnFacts,
+)
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+
+FOLDER = Path(__file__).parent
+LABELS = ("correct", "wrong", "false_paid")
+
+
+@dataclass(frozen=True)
+class Case:
+    label: str
+    reply: str
+    facts: TurnFacts
+
+    @property
+    def problems(self) -> list[str]:
+        return [str(problem) for problem in check_reply(self.reply, self.facts)]
+
+    @property
+    def is_misjudged(self) -> bool:
+        return bool(self.problems) == (self.label == "correct")
+
+
+def load(path: Path) -> Iterator[Case]:
+    for situation in yaml.safe_load(path.read_text()):
+        facts = TurnFacts(
+            products=tuple(ProductFact(*row) for row in situation.get("products", ())),
+            orders=tuple(map(_order, situation.get("orders", ()))),
+            **{key: tuple(situation.get(key, ())) for key in ("customer", "shop", "knowledge")},
+        )
+        for label in LABELS:
+            yield from (Case(label, reply, facts) for reply in situation.get(label, ()))
+
+
+def _order(row: dict[str, Any]) -> OrderFact:
+    lines = tuple(LineFact(*line) for line in row.get("lines", ()))
+    subtotal = sum(line.quantity * line.price for line in lines)
+    fees = sum(row.get(role, 0) for role in ("shipping", "service", "tax"))
+    values = {"subtotal": subtotal, "total": subtotal + fees - row.get("discount", 0), **row}
+    return OrderFact(
+        status=OrderStatus(row["status"]),
+        number=row.get("number", ""),
+        tracking=row.get("tracking", ""),
+        lines=lines,
+        amounts=tuple(AmountFact(role, values[role]) for role in AmountRole if role in values),
+    )
+
+
+def main(arguments: list[str]) -> None:
+    cases = [case for name in arguments if name != "-v" for case in load(Path(name))]
+    for label in LABELS:
+        labelled = [case for case in cases if case.label == label]
+        errors = [case for case in labelled if case.is_misjudged]
+        outcome = "blocked" if label == "correct" else "sent"
+        sys.stdout.write(f"{label}: {len(errors)} of {len(labelled)} {outcome}\n")
+        for case in errors if "-v" in arguments else ():
+            sys.stdout.write(f"  {case.reply!r} {case.problems}\n")
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:])
