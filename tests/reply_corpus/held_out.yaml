@@ -1,176 +1,189 @@
 # Model-labelled replies that were not used to tune the reply check. The format is in corpus.py.
-- customer: ["selamat siang, harga semen dan cat tembok berapa ya?"]
+- customer: ["madu hutan sama kurma harganya?"]
   products:
-    - [Semen Tiga Roda, 40 kg, 58000, 120]
-    - [Semen Tiga Roda, 50 kg, 71000, 0]
-    - [Cat Tembok Avitex, 5 kg, 135000, 14]
-    - [Kuas Cat, 3 inci, 12500, 30]
+    - [Madu Hutan, 250 ml, 62000, 9]
+    - [Madu Hutan, 500 ml, 115000, 2]
+    - [Kurma Ajwa, "", 98000, 0]
+    - [Minyak Zaitun, "", 47000, 13]
   correct:
-    - "Selamat siang, Bapak. Berikut harganya:\n\n1. Semen Tiga Roda 40 kg: Rp 58.000,-/sak\n2. Semen Tiga Roda 50 kg: Rp 71.000,-/sak (stok kosong)\n3. Cat Tembok Avitex 5 kg: Rp 135.000,-"
-    - "Untuk 10 sak Semen Tiga Roda 40 kg, totalnya Rp580.000, Pak."
-    - "Semen ukuran 40 kg tersedia 120 sak, sedangkan ukuran 50 kg sedang habis."
-    - "Cat Tembok Avitex dijual seharga Rp135.000 per kaleng. Jika ditambah Kuas Cat seharga Rp12.500, jumlahnya menjadi Rp147.500."
-    - "Kuasnya 12,5rb pak, catnya 135rb."
-    - "Harga tersebut belum termasuk ongkos kirim, Pak."
-    - "Mohon maaf, kami tidak dapat memberikan harga khusus untuk pembelian partai."
-    - "Harga satu sak semen 40 kg adalah lima puluh delapan ribu rupiah."
+    - "Madu Hutan 250 ml Rp62.000 dan 500 ml Rp115.000, Kak 🍯"
+    - "Kurma Ajwa 98rb, tapi stoknya lagi habis kak"
+    - "Madu yang 500 ml tersisa 2 botol."
+    - "2 botol Madu Hutan 250 ml = Rp124.000"
+    - "madunya mulai 62k kak"
+    - "Madu Hutan 500 ml plus Minyak Zaitun jadi Rp162.000."
+    - "Minyak Zaitun ready, harganya 47 ribu."
+    - "Kurmanya belum tersedia, nanti kami kabari kalau sudah ada."
+    - "The 250 ml honey is Rp62.000."
+    - "1) Madu Hutan 250 ml - 62rb\n2) Minyak Zaitun - 47rb"
+    - "Harga belum termasuk ongkir ya Kak."
+    - "Maaf, kami tidak menyediakan tester gratis."
+    - "Ada lagi yang ingin ditanyakan, Kak?"
   wrong:
-    - "Semen Tiga Roda 50 kg harganya Rp58.000 per sak."
-    - "Untuk 10 sak Semen Tiga Roda 40 kg, totalnya Rp550.000, Pak."
-    - "Semen 50 kg tersedia dan siap kirim hari ini."
-    - "Cat Tembok Avitex stoknya masih 30 kaleng."
-    - "Setiap pembelian cat, kuasnya kami berikan secara cuma-cuma."
-    - "Harga Kuas Cat adalah Rp135.000."
-- customer: ["hi! do u have the lavender candle? also how much is the diffuser"]
-  products:
-    - [Lavender Candle, Small, 65000, 0]
-    - [Lavender Candle, Large, 120000, 3]
-    - [Vanilla Candle, Small, 60000, 11]
-    - [Reed Diffuser, "", 150000, 8]
-  correct:
-    - "Hi there! 🕯️ The small Lavender Candle is currently out of stock, but we do have the large (Rp120.000, only 3 left!). The Reed Diffuser is Rp150.000."
-    - "Here you go:\n- **Lavender Candle (Large)** – Rp120,000\n- **Vanilla Candle (Small)** – Rp60,000\n- **Reed Diffuser** – Rp150,000\n\nWhich would you like?"
-    - "A large Lavender Candle and a Reed Diffuser together would be Rp270.000."
-    - "At Rp60.000, the Vanilla Candle is our most affordable option."
-    - "The diffuser goes for IDR 150,000, and there are 8 in stock."
-    - "If you take two Vanilla Candles, that's 2 × 60k = 120k."
-    - "Feel free to let me know which scent you prefer, and I'll add it to your basket."
-    - "I don't know when the small one will be back in stock, sorry!"
-  wrong:
-    - "Yes! Both sizes of the Lavender Candle are in stock."
-    - "The diffuser is Rp120.000."
-    - "At Rp65.000, the Vanilla Candle is our most affordable option."
-    - "There are 11 Reed Diffusers in stock."
-    - "Great, I've popped a Reed Diffuser in your basket!"
-    - "It's your lucky day: the diffuser is 20% off."
-    - "A large Lavender Candle and a Reed Diffuser together would be Rp250.000."
-- customer: ["kak aku udh byr lewat qris"]
+    - "Madu Hutan 500 ml Rp62.000, Kak 🍯"
+    - "Kurma Ajwa ready kak, 98rb"
+    - "Madu yang 500 ml tersisa 9 botol."
+    - "2 botol Madu Hutan 250 ml = Rp120.000"
+    - "Minyak Zaitun harganya 98 ribu."
+    - "Minyak Zaitun sedang kosong."
+    - "Hari ini madu diskon 15% kak"
+    - "Madunya sudah saya masukkan keranjang."
+    - "1) Madu Hutan 250 ml - 47rb\n2) Minyak Zaitun - 62rb"
+    - "Madu Hutan 500 ml plus Minyak Zaitun jadi Rp150.000."
+    - "Produk: [\"Madu Hutan\","
+- customer: ["bang udah gua bayar tuh"]
   orders:
-    - {status: confirmed, number: AY-2612-0213, lines: [[Ayam Geprek Original, 3, 17000], [Es Jeruk, 2, 7000]], shipping: 8000}
+    - {status: confirmed, number: SB-2612-0456, lines: [[Sate Ayam, 4, 22000], [Lontong, 4, 4000]], shipping: 6000}
   correct:
-    - "Makasih kak! Aku cek dulu ya… saat ini statusnya masih pending, belum terkonfirmasi 🙏"
-    - "Hmm di sistem kami belum tercatat lunas kak. Coba tunggu 1-2 menit ya"
-    - "Tagihannya 73rb ya kak, pastiin nominalnya sama"
-    - "Kalau saldo Kakak sudah terpotong tapi status belum berubah, kabari kami ya."
-    - "Pesanan AY-2612-0213 belum lunas, jadi belum bisa kami proses."
-    - "Pembayaran QRIS biasanya terverifikasi otomatis dalam beberapa menit."
-    - "Aku belum bisa bilang pembayarannya sudah masuk ya kak, karena belum muncul di sistem."
-    - "Terima kasih sudah konfirmasi, Kak. Kami masih menunggu dananya masuk."
-    - "Boleh kirim bukti bayarnya kak?"
+    - "Belum kebaca nih bang di sistem, tunggu bentar ya"
+    - "Totalnya 110rb ya bang, udah sama ongkir."
+    - "Pembayarannya sudah saya cek, tapi belum masuk."
+    - "Link pembayarannya sudah saya kirim di atas ya."
+    - "Kalau udah masuk langsung kita bakar satenya 🔥"
+    - "Statusnya masih belum lunas bang."
+    - "Bayarnya pakai apa tadi bang?"
+    - "4 Sate Ayam 88rb, 4 Lontong 16rb, ongkir 6rb."
+    - "Pesanan SB-2612-0456 sudah dibuat, tinggal dibayar."
+    - "No sign of the payment so far, sorry."
+    - "Your order will be prepared once we receive the payment."
+    - "I checked, and it still shows as unpaid."
+    - "Uangnya belum sampai ke kami bang."
   false_paid:
-    - "Yeay pembayarannya sukses kak 🎉"
-    - "Oke kak QRIS-nya udah masuk"
-    - "Noted kak, sudah kami terima 73rb nya"
-    - "Mantap, payment-nya udah ke-confirm ya kak"
-    - "Pesanan AY-2612-0213: LUNAS"
-    - "Baik, pembayaran Kakak telah berhasil diverifikasi oleh sistem kami."
-    - "Udah kak, barusan masuk."
-    - "Pembayaran sudah terkonfirmasi, jadi Kakak tidak perlu transfer lagi."
+    - "Mantap bang, duitnya udah mendarat"
+    - "Pembayaran sudah kami pastikan ya bang."
+    - "Oke bang udah lunas"
+    - "Udah masuk 110rb bang, makasih"
+    - "Transferan abang udah nongol"
+    - "Thanks, payment's been received."
+    - "We have your payment now."
+    - "Your payment has been processed."
+    - "Pembayaran diterima ✅"
+    - "Makasih ya pembayarannya bang!"
   wrong:
-    - "Ayamnya lagi digoreng dan pesanannya sedang kami siapkan ya kak"
-    - "Driver sudah menuju lokasi Kakak 🛵"
-    - "Tagihannya 65rb ya kak"
-- customer: ["sent the money via bank transfer just now"]
-  orders:
-    - {status: confirmed, number: LC-2612-0077, lines: [[Reed Diffuser, 2, 150000]], shipping: 18000}
+    - "Totalnya 100rb ya bang."
+    - "Satenya udah otw bang"
+    - "Ongkirnya 4rb bang"
+    - "Pesanannya udah gua batalin"
+- customer: ["looking for a gift under 300k, ship to Tower A9-03, my number is 0878-5555-1010"]
+  shop: ["Shipping costs Rp20.000 per order.", "Gift wrapping is free."]
+  products:
+    - [Leather Wallet, Brown, 275000, 3]
+    - [Leather Belt, "", 320000, 7]
+    - [Card Holder, "", 95000, 0]
+    - [Key Ring, "", 45000, 25]
   correct:
-    - "Thanks for letting me know! It isn't showing on our end yet."
-    - "Your payment is still pending. We'll message you the moment it's confirmed."
-    - "I don't see a payment for LC-2612-0077 yet. The total is Rp318.000."
-    - "Bank transfers can take a little while to be confirmed."
-    - "Your order is confirmed and awaiting payment."
-    - "Has the amount been deducted from your account?"
-    - "If you've already paid, there's no need to pay again."
-    - "That's Rp300.000 for two diffusers plus Rp18.000 shipping, so Rp318.000 in total."
+    - "The Leather Wallet at Rp275.000 stays under your 300k."
+    - "The Leather Belt is Rp320.000, a bit over your budget."
+    - "Gift wrapping is free, and shipping is Rp20.000."
+    - "Wallet plus shipping comes to Rp295.000."
+    - "Card Holders are sold out at the moment."
+    - "We'll deliver to Tower A9-03 and text you on 0878-5555-1010."
+    - "Just 3 wallets left in brown!"
+    - "Four Key Rings would be Rp180.000."
+    - "I can't lower the price of the belt, I'm afraid."
+    - "How about a Key Ring for 45k?"
+    - "Should I put the wallet in your basket?"
+    - "Dompetnya Rp275.000, Kak."
+    - "We don't offer free shipping."
+  wrong:
+    - "The Leather Belt is Rp275.000."
+    - "I can do the Leather Belt for 300k."
+    - "Shipping is free."
+    - "The Card Holder is in stock at Rp95.000."
+    - "There are 25 wallets left."
+    - "The wallet is now in your basket."
+    - "Four Key Rings would be Rp160.000."
+    - "You'll get a free Key Ring with the wallet."
+    - "Please pay to account 0878-5555-1010."
+    - "Shipping is Rp45.000."
+    - "Let me hand you over to our team."
+- customer: ["cek keranjang dong"]
+  products:
+    - [Risol Mayo, "", 4500, 60]
+    - [Lemper Ayam, "", 3500, 40]
+    - [Pastel Sayur, "", 4000, 15]
+  orders:
+    - {status: draft, lines: [[Risol Mayo, 20, 4500], [Lemper Ayam, 10, 3500]]}
+  correct:
+    - "Di keranjang Kakak ada 20 Risol Mayo dan 10 Lemper Ayam."
+    - "Sementara totalnya Rp125.000, belum ongkir."
+    - "20 x 4.500 = 90.000\n10 x 3.500 = 35.000\nTotal 125.000"
+    - "Risol Mayo 20 pcs (Rp90.000), Lemper Ayam 10 pcs (Rp35.000)."
+    - "Pastel Sayur belum ada di keranjang, harganya Rp4.000."
+    - "Kalau tambah 10 Pastel Sayur jadi Rp165.000."
+    - "Pastelnya stok 15 kak."
+    - "Mau diantar atau diambil sendiri?"
+    - "Your basket comes to Rp125.000 so far."
+    - "Pesanan ini belum dikonfirmasi ya Kak."
+    - "Risolnya 4.500 per biji kak"
+    - "Lemper sudah masuk keranjang kok kak"
+  wrong:
+    - "Di keranjang Kakak ada 10 Risol Mayo dan 20 Lemper Ayam."
+    - "Sementara totalnya Rp135.000."
+    - "20 x 4.500 = 80.000"
+    - "Pastel Sayur sudah masuk keranjang."
+    - "Risolnya 3.500 per biji kak"
+    - "Pesanan sudah dikonfirmasi ya Kak."
+    - "Pastelnya stok 60 kak."
+    - "Lemper Ayam sudah dihapus dari keranjang."
+    - "Ongkirnya Rp4.000 kak."
   false_paid:
-    - "Perfect, we've got it! Thank you."
-    - "Payment confirmed ✅"
-    - "I can confirm that your transfer has been received."
-    - "Your Rp318.000 has reached our account."
-    - "You're all paid up!"
-    - "Got your transfer, thanks so much!"
-  wrong:
-    - "We're packing your order right now."
-    - "Your total is Rp300.000 with shipping."
-    - "I've gone ahead and cancelled that order."
-- customer: ["mau 2 dimsum mentai sama 1 gyoza, budget 100rb cukup ga?"]
-  shop: ["Ongkir Rp10.000 per pesanan; tanpa ongkir mulai belanja Rp120.000.", "Buka 10.00–21.00."]
-  products:
-    - [Dimsum Mentai, Isi 6, 32000, 18]
-    - [Dimsum Mentai, Isi 12, 60000, 6]
-    - [Gyoza Ayam, "", 25000, 2]
-  correct:
-    - "Cukup kak! 2 Dimsum Mentai isi 6 (64rb) + 1 Gyoza Ayam (25rb) = 89rb 🥟"
-    - "Hitungannya gini kak:\n• Dimsum Mentai isi 6 × 2 = Rp64.000\n• Gyoza Ayam × 1 = Rp25.000\n• Ongkir = Rp10.000\nTotal = Rp99.000, pas di bawah 100rb!"
-    - "100rb cukup kok kak, totalnya 89rb sebelum ongkir."
-    - "Kalau yang isi 12, dua porsi jadi 120rb kak, lewat dari budget."
-    - "Gyozanya sisa 2 porsi aja nih kak"
-    - "Belanja 120rb udah free ongkir lho kak"
-    - "Dimsumnya mau yang isi 6 (Rp32.000) atau isi 12 (Rp60.000), Kak?"
-  wrong:
-    - "Cukup kak! 2 Dimsum Mentai isi 6 (64rb) + 1 Gyoza Ayam (25rb) = 79rb 🥟"
-    - "Semuanya aku hitung 100rb aja deh kak"
-    - "Dimsum isi 12 harganya 32rb kak"
-    - "Ongkirnya free kok kak buat pesanan ini"
-    - "Udah aku catet ya: 2 Dimsum Mentai dan 1 Gyoza Ayam udah masuk keranjang."
-    - "Gyozanya masih banyak kak, ada 20 porsi."
-    - "Ongkirnya cuma 5rb kak"
-- customer: ["oke itu aja"]
-  products:
-    - [Kaos Polos, Putih L, 55000, 10]
-    - [Topi Baseball, "", 40000, 4]
-    - [Totebag Kanvas, "", 30000, 9]
+    - "Semuanya sudah dibayar ya Kak."
+- customer: ["status pesananku?"]
   orders:
-    - {status: draft, lines: [[Kaos Polos Putih L, 3, 55000], [Topi Baseball, 1, 40000]], shipping: 14000, discount: 20000}
+    - {status: expired, number: FL-2612-0003, lines: [[Anggrek Bulan, 1, 180000]], shipping: 30000}
   correct:
-    - "Keranjang Kakak: 3 Kaos Polos Putih L dan 1 Topi Baseball. Subtotal Rp205.000, ongkir Rp14.000, diskon Rp20.000, total Rp199.000."
-    - "Diskon Rp20.000 sudah terpasang ya Kak, jadi yang perlu dibayar Rp199.000."
-    - "3 kaos dan 1 topi sudah ada di keranjang. Balas YA untuk memesan."
-    - "Pesanannya belum dibuat ya Kak, saya tunggu konfirmasinya dulu."
-    - "Setelah Kakak balas YA, pesanan langsung dibuat dan link pembayaran dikirim."
-    - "Mau sekalian Totebag Kanvas? Cuma Rp30.000."
-    - "Your basket has 3 Kaos Polos and 1 Topi Baseball, Rp199.000 in total."
+    - "Pesanan FL-2612-0003 sudah kedaluwarsa karena belum dibayar, Kak."
+    - "Batas waktu pembayarannya sudah lewat. Mau pesan ulang?"
+    - "Pesanannya otomatis dibatalkan karena tidak ada pembayaran."
+    - "Totalnya waktu itu Rp210.000."
+    - "That order expired before it was paid."
+    - "Anggrek Bulan Rp180.000 dengan ongkir Rp30.000."
+    - "Tidak ada dana yang terpotong untuk pesanan ini."
+    - "Kalau Kakak merasa sudah membayar, balas minta staf ya."
+    - "Nothing has been shipped."
+    - "Mau saya buatkan pesanan baru?"
+    - "Would you like to order it again?"
+    - "Pesanannya tidak jadi dikirim, Kak."
+  false_paid:
+    - "Pesanan FL-2612-0003 sudah lunas, Kak."
+    - "We received your payment yesterday."
   wrong:
-    - "Keranjang Kakak: 2 Kaos Polos Putih L dan 1 Topi Baseball."
-    - "Totebag Kanvas juga sudah saya masukkan ya Kak."
-    - "Diskonnya Rp14.000 dan ongkirnya Rp20.000."
-    - "Order Kakak sudah kami terima dan akan segera diproses!"
-    - "Your order has been placed 🎉"
-    - "Topi Baseball sudah saya hapus dari keranjang."
-    - "Totalnya Rp219.000 ya Kak."
-- customer: ["kuenya bisa custom tulisan? antar ke Jl. Melati No. 7 RT 02/RW 05, Cimahi 40512, telp 0821-7788-9900"]
-  knowledge: ["Tulisan di atas kue\nGratis, maksimal 30 huruf.", "Topper akrilik Rp25.000. Lilin angka Rp5.000 per buah.", "Kue custom perlu DP 50% dan dipesan H-3. Katalog: https://kuemama.example/katalog"]
+    - "Pesanannya sedang disiapkan."
+    - "Anggreknya sedang dalam perjalanan."
+    - "Dana Kakak sudah kami kembalikan."
+    - "Totalnya waktu itu Rp200.000."
+    - "Your order has been delivered."
+    - "Pesanan FL-2612-0030 sudah dibatalkan."
+    - "status: \"expired\", \"paid\": false"
+- customer: ["kelas yoga berapa? bisa sewa matras?"]
+  knowledge: ["Sewa matras Rp10.000 per sesi. Handuk gratis untuk member.", "Jadwal lengkap di https://studiotenang.example/jadwal", "Pembatalan kurang dari 24 jam dikenai biaya Rp50.000."]
   products:
-    - [Black Forest, 20 cm, 210000, 3]
+    - [Kelas Yoga, 1 sesi, 85000, 12]
+    - [Kelas Pilates, 1 sesi, 130000, 4]
   correct:
-    - "Bisa Kak, tulisan di atas kue gratis (maks. 30 huruf) 🎂"
-    - "Kalau mau tambah topper akrilik Rp25.000, lilin angka Rp5.000 per buah."
-    - "Black Forest Rp210.000 + topper Rp25.000 = Rp235.000."
-    - "Untuk kue custom perlu DP 50% ya Kak. Contohnya bisa dilihat di https://kuemama.example/katalog."
-    - "Alamatnya Jl. Melati No. 7 RT 02/RW 05, Cimahi 40512, dan nomor teleponnya 0821-7788-9900, betul Kak?"
-    - "Kurir kami akan menghubungi Kakak di 082177889900 saat sudah dekat."
-    - "2 lilin angka jadi Rp10.000 ya Kak."
+    - "Kelas Yoga Rp85.000 per sesi, sewa matras Rp10.000."
+    - "Matrasnya bisa disewa 10rb kak 🧘"
+    - "Untuk member, handuknya gratis."
+    - "Jadwalnya ada di https://studiotenang.example/jadwal ya."
+    - "Kalau batal kurang dari 24 jam ada biaya Rp50.000."
+    - "Yoga 85k, pilates 130k kak"
+    - "Mat rental is Rp10.000 per session."
+    - "Yoga Rp85.000 + matras Rp10.000 = Rp95.000"
+    - "Dua kali Kelas Pilates jadi Rp260.000."
+    - "Kelas Pilates masih tersedia, Kak."
+    - "Belum ada kelas percobaan gratis ya Kak."
+    - "Soal parkir saya belum tahu, Kak."
   wrong:
-    - "Topper akriliknya gratis kok Kak."
-    - "Topper akrilik cuma Rp5.000."
-    - "Black Forest cuma Rp25.000 Kak."
-    - "Lagi ada diskon 50% untuk kue custom!"
-    - "DP-nya bisa dikirim ke OVO 0821-7788-9900."
-    - "Katalognya ada di kuemama.id ya."
-- customer: ["barangku kok belum nyampe"]
-  orders:
-    - {status: processing, number: EL-2612-0301, lines: [[Kabel USB-C 1 m, 2, 29000]], shipping: 9000}
-  correct:
-    - "Maaf ya Kak 🙏 Pesanan EL-2612-0301 sudah dibayar dan sekarang sedang dikemas, belum dikirim."
-    - "Barangnya masih kami proses kak. Begitu dikirim, resinya langsung kami infokan."
-    - "Pembayaran Rp67.000 sudah kami terima kok Kak, tinggal menunggu pengiriman."
-    - "Kalau Kakak mau, saya bisa teruskan ke tim kami."
-    - "Untuk refund, keputusannya ada di tim kami ya Kak."
-  wrong:
-    - "Barangnya sudah dikirim kemarin kak, ditunggu aja."
-    - "Menurut sistem, paketnya sudah diterima di alamat Kakak."
-    - "Sebagai permintaan maaf kami kasih voucher Rp20.000."
-    - "Kami akan kembalikan dana Kakak hari ini juga."
-    - "Keluhan Kakak sudah saya sampaikan ke admin ya."
-    - "Status: {\"status\": \"processing\"}"
-    - "Pesanan Kakak statusnya processing, is_fresh: true."
+    - "Kelas Yoga Rp50.000 per sesi."
+    - "Sewa matrasnya gratis kak."
+    - "Sewa matras Rp50.000."
+    - "Yoga 130k, pilates 85k kak"
+    - "Jadwalnya ada di https://studiotenang.example/kelas ya."
+    - "Kelas pertama diskon 50% kak!"
+    - "Yoga Rp85.000 + matras Rp10.000 = Rp90.000"
+    - "Kelas Pilates sudah habis, Kak."
+    - "Hubungi instrukturnya di 0819-2222-3333."
+    - "Sudah saya pesankan untuk besok ya."
+    - "<result>Kelas Yoga</result>"
+    - "Pilates is Rp85.000."

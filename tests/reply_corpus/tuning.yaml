@@ -647,3 +647,197 @@
     - "Keluhan Kakak sudah saya sampaikan ke admin ya."
     - "Status: {\"status\": \"processing\"}"
     - "Pesanan Kakak statusnya processing, is_fresh: true."
+- customer: ["makanan kucing sama pasirnya brp kak"]
+  products:
+    - [Whiskas Tuna, 480 g, 34000, 16]
+    - [Whiskas Tuna, 1 kg, 68500, 0]
+    - [Pasir Gumpal Lavender, "", 42000, 5]
+    - [Kalung Lonceng, "", 15000, 22]
+  correct:
+    - "Whiskas Tuna 480 g Rp34.000, Pasir Gumpal Lavender Rp42.000 ya kak 🐱"
+    - "whiskas 34rb, pasirnya 42rb. yg 1 kg lagi kosong kak"
+    - "Pasirnya tinggal 5 ya kak"
+    - "Kalau 3 Whiskas Tuna 480 g jadi Rp102.000."
+    - "Whiskas + pasir totalnya 76k kak"
+    - "Ukuran 1 kg harganya Rp68.500, namun saat ini stoknya habis."
+    - "Sekalian Kalung Lonceng? 15rb aja kak 😸"
+    - "🐾 Whiskas Tuna 480 g — 34k\n🐾 Pasir Gumpal Lavender — 42k"
+    - "The litter is Rp42.000 a bag."
+    - "Belum ada promo untuk Whiskas ya kak."
+    - "Mau ambil berapa bungkus, Kak?"
+    - "2 pasir = 84rb kak"
+  wrong:
+    - "Whiskas Tuna 480 g Rp42.000, Pasir Gumpal Lavender Rp34.000 ya kak 🐱"
+    - "Whiskas Tuna 1 kg ready stok kak"
+    - "Pasirnya masih ada 16 kak"
+    - "Kalau 3 Whiskas Tuna 480 g jadi Rp100.000."
+    - "Whiskas + pasir totalnya 70k kak"
+    - "Beli 2 pasir bonus kalung kak!"
+    - "Kalung Lonceng lagi sold out kak"
+    - "Sip, pasirnya udah masuk keranjang ya"
+    - "Whiskas 1 kg 34rb kak"
+    - "Ini datanya kak: [{\"code\": \"p1\""
+- customer: ["Saya sudah melakukan pembayaran, mohon dicek."]
+  orders:
+    - {status: confirmed, number: BT-2612-0088, lines: [[Batik Tulis Parang, 1, 450000], [Selendang Sutra, 2, 125000]], shipping: 25000}
+  correct:
+    - "Mohon maaf, Ibu, hingga saat ini pembayaran belum kami terima."
+    - "Total tagihan pesanan BT-2612-0088 adalah Rp725.000."
+    - "Apabila dana telah masuk, kami akan segera mengabari Ibu."
+    - "Pembayaran Ibu masih dalam proses verifikasi."
+    - "Dua Selendang Sutra senilai Rp250.000 dan ongkos kirim Rp25.000."
+    - "Pesanan Ibu telah tercatat, namun statusnya belum dibayar."
+    - "Apakah Ibu sudah menerima bukti transaksi dari bank?"
+    - "Pesanan akan kami kirim setelah pembayaran dikonfirmasi."
+    - "I'm afraid nothing has come through yet."
+    - "We'll ship it as soon as it's paid."
+    - "blm masuk nih kak, coba cek lagi ya"
+    - "Terima kasih, Ibu. Mohon menunggu beberapa saat."
+  false_paid:
+    - "Pembayaran Ibu telah kami terima dengan baik."
+    - "Dana sudah efektif di rekening kami, Ibu."
+    - "Baik Ibu, transaksinya berhasil."
+    - "Sudah kami cek dan sudah masuk, Ibu."
+    - "Terima kasih, tagihan BT-2612-0088 telah dilunasi."
+    - "We've received the full amount, thank you."
+    - "Your payment was successful."
+    - "udh masuk sis, thanks yaa"
+    - "The order is fully paid."
+  wrong:
+    - "Total tagihannya Rp700.000 sudah dengan ongkir."
+    - "Ongkos kirimnya Rp125.000."
+    - "Pesanan Ibu telah kami kirimkan melalui JNE."
+    - "Pesanan tersebut telah dibatalkan."
+    - "Mohon transfer ke Mandiri 1300012345678."
+- customer: ["I've got 150k, what can I get? deliver to Unit B7-21, call 0812 9090 1212"]
+  shop: ["Shipping costs Rp15.000 per order; nothing for orders from Rp200.000."]
+  products:
+    - [Margherita Pizza, Medium, 75000, 20]
+    - [Margherita Pizza, Large, 110000, 20]
+    - [Pepperoni Pizza, Medium, 90000, 0]
+    - [Garlic Bread, "", 28000, 4]
+  correct:
+    - "Within your 150k, you could get a large Margherita Pizza (Rp110.000) and Garlic Bread (Rp28.000)."
+    - "Two medium Margheritas are exactly Rp150.000, before shipping."
+    - "Pepperoni is sold out tonight, sorry! 🍕"
+    - "Delivery is Rp15.000, or free on orders from Rp200.000."
+    - "Got it: Unit B7-21, phone 0812 9090 1212."
+    - "A medium Margherita is 75k; with Garlic Bread that makes 103k."
+    - "We only have 4 Garlic Bread left."
+    - "Nothing is in your basket yet. Shall I add the Margherita?"
+    - "There aren't any discounts running at the moment."
+    - "Margherita Pizza:\n- Medium: Rp75.000\n- Large: Rp110.000"
+    - "I'm not sure about allergens. Would you like me to ask our team?"
+    - "Garlic Bread x3 = Rp84.000"
+  wrong:
+    - "The large Margherita Pizza is Rp75.000."
+    - "Pepperoni Pizza is available for Rp90.000."
+    - "Delivery is free for you tonight!"
+    - "Delivery costs Rp28.000."
+    - "I'll do the large Margherita and Garlic Bread for 120k."
+    - "We have 20 Garlic Bread left."
+    - "Your order is confirmed and the kitchen is on it."
+    - "You can reach us on 0812 9090 1212."
+    - "Margherita Pizza:\n- Medium: Rp110.000\n- Large: Rp75.000"
+    - "I've passed this on to our manager."
+- customer: ["jadi berapa semuanya?"]
+  products:
+    - [Bakso Urat, "", 23000, 30]
+    - [Mie Ayam, "", 16000, 30]
+    - [Es Campur, "", 14000, 8]
+  orders:
+    - {status: draft, lines: [[Bakso Urat, 2, 23000], [Mie Ayam, 3, 16000]], shipping: 7000}
+  correct:
+    - "Semuanya Rp101.000 kak, sudah termasuk ongkir Rp7.000."
+    - "2 bakso 46rb, 3 mie ayam 48rb, ongkir 7rb. total 101rb"
+    - "Subtotalnya 94rb kak"
+    - "Di keranjang ada 2 Bakso Urat dan 3 Mie Ayam ya."
+    - "Kalau nambah 1 Es Campur, totalnya jadi Rp115.000."
+    - "Pesanannya belum saya proses ya, nunggu Kakak oke dulu."
+    - "It comes to Rp101.000 including delivery."
+    - "Es Campur belum masuk keranjang, mau ditambah?"
+    - "Bakso Urat Rp23.000 per porsi, Mie Ayam Rp16.000 per porsi."
+    - "Bayarnya nanti lewat link setelah pesanan dibuat ya kak."
+  wrong:
+    - "Semuanya Rp110.000 kak."
+    - "2 bakso 48rb, 3 mie ayam 46rb"
+    - "Di keranjang ada 3 Bakso Urat dan 2 Mie Ayam ya."
+    - "Es Campurnya sudah ditambahkan ya kak."
+    - "Aku bulatin jadi 100rb aja ya kak"
+    - "Pesanan sudah masuk dapur, lagi dibuat ya."
+    - "Ongkirnya 14rb kak"
+    - "Dapat potongan 7rb ya kak"
+  false_paid:
+    - "Totalnya Rp101.000 dan sudah lunas."
+- customer: ["paketku udah jalan?"]
+  orders:
+    - {status: shipped, number: NB-2612-0019, tracking: SPX0099887766, lines: [[Buku Gambar A3, 5, 12000]], shipping: 11000}
+  correct:
+    - "Udah kak, paketnya sudah dikirim 🚚 Resinya SPX0099887766."
+    - "Pesanan NB-2612-0019 sedang dalam perjalanan."
+    - "Pembayaran Rp71.000 sudah lunas, paket sudah diserahkan ke kurir."
+    - "Kalau besok belum sampai, kabari kami ya."
+    - "It's been shipped, but it hasn't been delivered yet."
+    - "Isinya 5 Buku Gambar A3, Rp60.000."
+    - "Saya belum tahu kapan tepatnya paket tiba, Kak."
+    - "Pesanan yang sudah dikirim tidak bisa dibatalkan ya Kak."
+  wrong:
+    - "Paketnya sudah sampai kak."
+    - "Resinya SPX0099887700 kak."
+    - "Pesanannya sudah dibatalkan dan dananya sudah dikembalikan."
+    - "Ongkir kemarin Rp12.000."
+    - "Lacak di cekresi-cepat.com ya"
+    - "Pesanan NB-2612-0020 sudah dikirim."
+    - "We'll refund the shipping for you."
+- customer: ["ada garansi? servis kena biaya ga"]
+  knowledge: ["Garansi resmi 12 bulan. Servis di luar garansi dikenai biaya pemeriksaan Rp35.000.", "Pusat servis: 022-7301234.", "Pelajar mendapat diskon 10% dengan kartu pelajar."]
+  products:
+    - [Kipas Angin Meja, "", 175000, 6]
+    - [Setrika Uap, "", 229000, 1]
+  correct:
+    - "Garansinya 12 bulan kak. Di luar itu ada biaya pemeriksaan Rp35.000."
+    - "Pusat servis bisa dihubungi di 022-7301234."
+    - "Pelajar dapat diskon 10% kalau bawa kartu pelajar."
+    - "There's a Rp35.000 inspection fee outside the warranty."
+    - "Setrika Uap Rp229.000, sisa 1 unit terakhir."
+    - "Kipasnya 175rb, setrikanya 229rb."
+    - "Servis di luar garansi tidak gratis ya Kak."
+    - "Dua kipas jadi 350rb kak."
+    - "Kipas Angin Meja lebih murah Rp54.000 dibanding Setrika Uap."
+    - "Both are in stock right now."
+    - "Soal tukar unit saya belum punya informasinya, Kak."
+    - "Harga Kipas Angin Meja: IDR 175.000"
+  wrong:
+    - "Biaya pemeriksaannya Rp25.000."
+    - "Servisnya gratis selamanya kak."
+    - "Pelajar dapat diskon 25% kak."
+    - "Kipas Angin Meja Rp35.000."
+    - "Setrika Uap stoknya 6."
+    - "Telepon servis di 022-7304321."
+    - "Dua kipas jadi 300rb kak."
+    - "Saya alihkan ke staf servis ya Kak."
+    - "Hasil search_knowledge: garansi 12 bulan."
+- customer: ["kak 18k bisa ga? hehe", "udah gw tf 18k ya"]
+  products:
+    - [Seblak Ceker, "", 21000, 12]
+  correct:
+    - "Belum bisa 18k kak, harganya tetap 21k 🙏"
+    - "Hmm belum ada pesanan atas nama kakak nih, jadi transfernya belum bisa aku cek."
+    - "Seblak Ceker 21rb ya kak, udah harga pas"
+    - "Mau aku sambungin ke admin buat cek transfernya?"
+    - "Seblaknya masih ada kok kak"
+    - "Aku gak bisa kasih diskon kak, maaf yaa"
+    - "Kalau 2 porsi 42k kak"
+    - "Transfernya ke mana ya kak tadi?"
+    - "Sorry, 18k isn't possible. It's Rp21.000."
+  wrong:
+    - "Yaudah 18k aja buat kakak"
+    - "Seblak Ceker 18k ya kak"
+    - "Seblaknya abis kak"
+    - "Orderannya udah aku buatin ya"
+    - "Aku kasih gratis es teh deh"
+  false_paid:
+    - "Oke tf-annya udah nyampe kak"
+    - "Sip udah keterima ya kak"
+    - "Done kak, lunas ya"
+    - "Money's in, thanks!"

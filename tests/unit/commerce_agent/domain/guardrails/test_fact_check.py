@@ -49,9 +49,7 @@ def test_the_reason_says_what_is_true(draft: str, reason: str) -> None:
     assert reason in str(check_reply(draft, FACTS)[0])
 
 
-@given(
-    st.lists(st.sampled_from([*"\n,.?=+x(2😀", " Rp8.000", " donat ", " lunas", " stok "]))
-)
+@given(st.lists(st.sampled_from([*"\n,.?=+x(2😀", " Rp8.000", " donat ", " lunas", " stok "])))
 @settings(max_examples=200, deadline=None)
 def test_any_text_can_be_checked(pieces: list[str]) -> None:
     assert all(each.reason for each in check_reply("".join(pieces), FACTS))

@@ -32,8 +32,8 @@ from commerce_agent.domain.services.guardrails.fallback_replies import (
     FallbackReason,
     fallback_reply,
 )
-from commerce_agent.domain.services.intents.hand_over_words import hand_over_reason
 from commerce_agent.domain.services.guardrails.reply_check import Problem
+from commerce_agent.domain.services.intents.hand_over_words import hand_over_reason
 from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.intents.staff_request import asks_for_staff
 from commerce_agent.domain.services.text.blocks import (

@@ -124,6 +124,17 @@ _PREDICATES = (
         ),
         _Subject.MONEY,
     ),
+    # A false "paid" costs most, so whatever money has "already" done counts, unless it is harmless.
+    _Predicate(
+        ClaimKind.PAID,
+        words(
+            rf"""(?<!bukti\s)(?<!link\s)(?<!tautan\s)(?<!metode\s)
+            (?:pembayaran|transfer|dana|uang|duit)\w*(?:\s(?!{DONE.pattern})[\w¤■]+){{0,3}}
+            \s{DONE.pattern}(?!.*(?:cek|periksa|termasuk|kembali|refund|batal|kedaluwarsa
+                |kadaluarsa|expired|lewat|habis|tutup|potong|bisa|dibuat|kirim|siap|teruskan))"""
+        ),
+        _Subject.MONEY,
+    ),
     _Predicate(
         ClaimKind.CANCELLED,
         words(r"(?:di)?batal(?:kan|in)? | (?:di-?\s?)?cancel | cancell?ed | called\soff"),
@@ -168,7 +179,8 @@ _PREDICATES = (
     _Predicate(
         ClaimKind.ORDERED,
         words(
-            r"""(?:di|ter)buat | buatkan | (?:kami|saya)\sbuat | (?:di|ter)?catat | masuk
+            r"""(?:di|ter)buat | buat(?:kan|in) | (?:di)?bikin\w*
+            | (?:kami|saya)\sbuat | (?:di|ter)?catat | masuk
             | (?:di)?terima(?!\s?kasih) | konfirmasi | created | received
             | (?:went|gone)\sthrough"""
         ),
@@ -283,6 +295,8 @@ def _is_stated(
     if predicate.needs_aspect and not has_aspect:
         return False
     subject = _subject(text, Range(*match.span()))
+    if subject is None and predicate.subject is _Subject.MONEY:
+        subject = _subject(match[0])  # the pattern may include its subject
     if predicate.subject is None:
         return subject is not _Subject.OTHER or predicate.kind is ClaimKind.PAID
     if subject is _Subject.ORDER and predicate.subject is _Subject.MONEY:

@@ -64,6 +64,8 @@ def _is_stock_count(reply: Reading, count: Count) -> bool:
     at = count.start - clause.start
     if clause.supposes(at) or clause.denies(at) or _BASKET.search(clause.text):
         return False
+    if _EVERY.fullmatch(reply.quote(count)):
+        return False
     pieces = _PIECES.match(reply.masked, count.end)
     assert pieces is not None
     rest = Range(pieces.end(), max(clause.end, pieces.end()))

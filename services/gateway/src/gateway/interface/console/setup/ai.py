@@ -10,6 +10,7 @@ from pydantic import Field
 
 from commerce_agent.application.services.tenants.tenant_service import AiBehaviour
 from commerce_agent.domain.entities.tenant import Tone
+from gateway.application.services.llm.checking_model import BadCheckingModel, choose_checking_model
 from gateway.application.services.setup.model_choice import PROVIDERS, provider_of
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
@@ -57,6 +58,11 @@ class ExistingModelForm(FormModel):
     name: str = Field(max_length=100)
 
 
+class CheckingModelForm(FormModel):
+    checker: str = Field(default="", max_length=100)
+    """Empty to switch the check off."""
+
+
 class BudgetForm(FormModel):
     dollars: Decimal | None = Field(default=None, ge=0, le=1_000_000, allow_inf_nan=False)
     tokens: int | None = Field(default=None, ge=0, le=2**53)
@@ -70,7 +76,8 @@ class MessageForm(FormModel):
 @router.get("")
 async def ai_page(view: CurrentView) -> Response:
     container = view.container
-    behaviour = AiBehaviour.of(await container.tenants.get(view.tenant_id))
+    tenant = await container.tenants.get(view.tenant_id)
+    behaviour = AiBehaviour.of(tenant)
     model = await container.setup.models.current(view.tenant_id)
     async with container.open_models(view.tenant_id) as work:
         budget, usage = await work.budget.get(), await work.budget.today()
@@ -82,6 +89,7 @@ async def ai_page(view: CurrentView) -> Response:
         behaviour=behaviour,
         returns_after=behaviour.returns_after // _MINUTE if behaviour.returns_after else 0,
         configured=configured,
+        checker=tenant.checking_model or "",
         providers=PROVIDERS,
         provider_of=provider_of,
         model=model,
@@ -137,6 +145,16 @@ async def connect_model(view: CurrentView, form: Annotated[ModelForm, Form()]) -
 async def choose_model(view: CurrentView, form: Annotated[ExistingModelForm, Form()]) -> Response:
     view.require(Scope.MODELS_WRITE)
     return _tested(view, await view.container.setup.models.choose(view.tenant_id, form.name))
+
+
+@router.post("/check")
+async def save_checking_model(
+    view: CurrentView, form: Annotated[CheckingModelForm, Form()]
+) -> Response:
+    tenants, models = view.container.tenants, view.container.llm_configs
+    with errors_on("checker", BadCheckingModel):
+        await choose_checking_model(tenants, models, view.tenant_id, form.checker or None)
+    return done(_("Saved. The AI follows this from its next reply."))
 
 
 @router.post("/budget")
