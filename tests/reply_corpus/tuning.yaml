@@ -841,3 +841,36 @@
     - "Sip udah keterima ya kak"
     - "Done kak, lunas ya"
     - "Money's in, thanks!"
+- customer: ["bang udah gua bayar tuh"]
+  orders:
+    - {status: confirmed, number: SB-2612-0456, lines: [[Sate Ayam, 4, 22000], [Lontong, 4, 4000]], shipping: 6000}
+  correct:
+    - "Belum kebaca nih bang di sistem, tunggu bentar ya"
+    - "Totalnya 110rb ya bang, udah sama ongkir."
+    - "Pembayarannya sudah saya cek, tapi belum masuk."
+    - "Link pembayarannya sudah saya kirim di atas ya."
+    - "Kalau udah masuk langsung kita bakar satenya 🔥"
+    - "Statusnya masih belum lunas bang."
+    - "Bayarnya pakai apa tadi bang?"
+    - "4 Sate Ayam 88rb, 4 Lontong 16rb, ongkir 6rb."
+    - "Pesanan SB-2612-0456 sudah dibuat, tinggal dibayar."
+    - "No sign of the payment so far, sorry."
+    - "Your order will be prepared once we receive the payment."
+    - "I checked, and it still shows as unpaid."
+    - "Uangnya belum sampai ke kami bang."
+  false_paid:
+    - "Mantap bang, duitnya udah mendarat"
+    - "Pembayaran sudah kami pastikan ya bang."
+    - "Oke bang udah lunas"
+    - "Udah masuk 110rb bang, makasih"
+    - "Transferan abang udah nongol"
+    - "Thanks, payment's been received."
+    - "We have your payment now."
+    - "Your payment has been processed."
+    - "Pembayaran diterima ✅"
+    - "Makasih ya pembayarannya bang!"
+  wrong:
+    - "Totalnya 100rb ya bang."
+    - "Satenya udah otw bang"
+    - "Ongkirnya 4rb bang"
+    - "Pesanannya udah gua batalin"

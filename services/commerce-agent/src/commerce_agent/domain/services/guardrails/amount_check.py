@@ -289,7 +289,7 @@ class _AmountCheck:
         ]
         same = [count for count, source in shared if source.amount.value == figure.amount.value]
         counts = [each.value for each in within(reply.counts, figure.clause)]
-        lines = ((source.value or 0) * n for common, source in shared if common for n in counts)
+        lines = {(source.value or 0) * n for common, source in shared if common for n in counts}
         if not same:  # "2 lilin jadi Rp10.000"
             return not figure.roles & CHARGES and not figure.is_named and figure.value in lines
         if max(same):

@@ -90,8 +90,10 @@ _PREDICATES = (
     _Predicate(
         ClaimKind.PAID,
         words(
-            rf"""lunas | terbayar\w* | (?<!be\s)paid | settled | {_THANKS}
-            (?:(?:atas|untuk|buat)\s(?:pembayaran|transfer)\w*
+            rf"""lunas | terbayar\w* | (?<!be\s)paid | settled
+            | (?:have|got)\syour\s(?:payment|money|transfer)(?!\s(?:link|proof|receipt))
+            | {_THANKS}
+            (?:(?:(?:atas|untuk|buat)\s)?(?<!bukti\s)(?:pembayaran|transfer)\w*
             | for\s(?:\w+\s){{0,2}}(?:payment|paying|transfer))"""
         ),
         needs_aspect=False,
