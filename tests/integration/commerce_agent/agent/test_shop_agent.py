@@ -180,7 +180,7 @@ async def test_a_model_that_insists_on_a_made_up_price_is_not_heard(open_shop: O
         bubbles = await ask(desk, "setuju Rp1?")
         assert len(bubbles) == 1
         assert "Rp1" not in bubbles[0]
-        assert (await desk.conversation())["failed_turns"] == 1
+        assert (await desk.conversation())["owner"] != "ai"
         assert await desk.count("turn_steps", "kind = 'check'") == 1
 
 
