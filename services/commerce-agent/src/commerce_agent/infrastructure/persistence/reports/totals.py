@@ -1,5 +1,6 @@
 """SQL report totals: refreshed from what changed, and read at a cost that volume does not raise."""
 
+import asyncio
 import time
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -16,14 +17,16 @@ from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
-_CHANGES_PER_BATCH: Final = 2000
+_CHANGES_PER_BATCH: Final = 250
+"""Small, because a batch is slow after a bulk load, until PostgreSQL has analysed the tables."""
+_LOCK_RETRY_SECONDS: Final = 0.05
 
 _HAS_CHANGES = text("SELECT EXISTS (SELECT FROM report_changes WHERE tenant_id = :tenant)")
 # The lock lets one refresh run per shop. Plans are made for each batch, because a plan that was
 # cached while the shop was empty would scan all of it.
 _BEGIN = text(
     """
-    SELECT pg_advisory_xact_lock(hashtextextended('reports ' || CAST(:tenant AS uuid), 0)),
+    SELECT pg_try_advisory_xact_lock(hashtextextended('reports ' || CAST(:tenant AS uuid), 0)),
            set_config('jit', 'off', true), set_config('enable_seqscan', 'off', true),
            set_config('plan_cache_mode', 'force_custom_plan', true)
     """
@@ -99,10 +102,12 @@ class SqlReportTotals:
             async with Transaction(self._database, tenant_id) as tx:
                 taken = await _refresh_batch(tx.connection, tenant_id)
                 await tx.commit()
-            if taken < _CHANGES_PER_BATCH:
+            if taken is not None and taken < _CHANGES_PER_BATCH:
                 return True
             if time.monotonic() >= deadline:
                 return False
+            if taken is None:
+                await asyncio.sleep(_LOCK_RETRY_SECONDS)
 
     async def by_day(
         self, tenant_id: TenantId, metrics: Sequence[Metric], period: Period
@@ -142,12 +147,16 @@ class SqlReportTotals:
             return {row.key: row.value for row in await tx.connection.execute(_BY_KEY, values)}
 
 
-async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> int:
-    """Replace the facts of some changed subjects, and return the number of changes taken."""
+async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> int | None:
+    """Replace the facts of some changed subjects, and return the number of changes taken.
+
+    Returns ``None`` if another refresh of the shop is running.
+    """
     tenant = {"tenant": tenant_id}
     if not await connection.scalar(_HAS_CHANGES, tenant):
         return 0
-    await connection.execute(_BEGIN, tenant)
+    if not await connection.scalar(_BEGIN, tenant):
+        return None
     batch = (await connection.execute(_TAKE_CHANGES, tenant | {"limit": _CHANGES_PER_BATCH})).one()
     if batch.ids:
         values = tenant | batch._asdict()
