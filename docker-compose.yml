@@ -113,7 +113,7 @@ services:
 
   # The source of truth: back this volume up.
   postgres:
-    image: postgres:18
+    image: pgvector/pgvector:pg18-trixie
     # analyze tables often, or query plans made for empty tables stay in use for a minute;
     # and do not make commits wait while a new WAL file is zero-filled
     command: [postgres, -c, max_connections=200, -c, autovacuum_naptime=15s, -c, wal_init_zero=off]

@@ -264,6 +264,24 @@ class ObservabilitySettings(Group):
     """Services whose heartbeat `/ready` waits for."""
 
 
+class EmbeddingSettings(Group):
+    embedding_model: str = ""
+    """Empty means that search is lexical only."""
+    embedding_base_url: ServerAddress = None
+    embedding_api_key: Secret = None
+
+    @property
+    def server(self) -> str | None:
+        """The OpenAI-compatible server, or ``None`` for a model that runs in the process."""
+        default = "https://api.openai.com/v1" if self.embedding_api_key else None
+        return self.embedding_base_url or default
+
+    @property
+    def hosts(self) -> tuple[str, ...]:
+        """The server as an allowed host: the operator chose it, so it may be private."""
+        return _hosts(self.server)
+
+
 class PlatformSettings(Group):
     """All settings groups. Each service reads the ones it needs."""
 
@@ -278,6 +296,7 @@ class PlatformSettings(Group):
     conversation: ConversationSettings = Field(default_factory=ConversationSettings)
     observability: ObservabilitySettings = Field(default_factory=ObservabilitySettings)
     email: EmailSettings = Field(default_factory=EmailSettings)
+    embeddings: EmbeddingSettings = Field(default_factory=EmbeddingSettings)
 
     @property
     def outbound_hosts(self) -> tuple[str, ...]:

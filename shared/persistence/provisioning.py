@@ -2,6 +2,7 @@
 
 import secrets
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Final
 
 import asyncpg
@@ -13,6 +14,8 @@ from shared.persistence.roles import OWNER, RUNTIME, SYSTEM_ROLES, create_databa
 MIN_SERVER_VERSION: Final = 15
 _LOCALE: Final = "C.UTF-8"
 """Sorts the same on every server, and no update of the system's libraries breaks its indexes."""
+HAS_PGVECTOR: Final = "SELECT to_regtype('vector') IS NOT NULL"
+"""Whether the extension is installed in a schema that the connected role searches."""
 
 
 class ProvisioningRefused(Forbidden):
@@ -47,7 +50,9 @@ async def provision(
         # a failure never leaves a password that nobody was shown.
         new_roles = await create_roles(admin)
         await _create_database(admin, database)
-        await _grant_access(admin_url, database)
+        url = parse_url(admin_url).set(database=database).render_as_string(hide_password=False)
+        await _grant_access(url, database)
+        await enable_pgvector(url)
         chosen = {
             role: passwords.get(role) or secrets.token_hex(24)
             for role in (OWNER, RUNTIME)
@@ -65,6 +70,16 @@ async def provision(
     finally:
         await admin.close()
     return chosen
+
+
+async def enable_pgvector(database_url: str) -> None:
+    """Create the pgvector extension, if the server has it and the role may. It is optional."""
+    database = await connect(database_url, timeout=30)
+    try:
+        with suppress(asyncpg.PostgresError):
+            await database.execute("CREATE EXTENSION IF NOT EXISTS vector")
+    finally:
+        await database.close()
 
 
 def role_url(admin_url: str, database: str, role: str, password: str | None) -> str:
@@ -111,9 +126,8 @@ async def _create_database(admin: asyncpg.Connection, name: str) -> None:
         await create_database(admin, name)  # the server does not have that locale
 
 
-async def _grant_access(admin_url: str, database: str) -> None:
+async def _grant_access(url: str, database: str) -> None:
     """Grant the platform's roles access to a database or schema that the provider owns."""
-    url = parse_url(admin_url).set(database=database).render_as_string(hide_password=False)
     admin = await connect(url, timeout=30)
     try:
         await admin.execute(

@@ -41,3 +41,11 @@ WHERE NOT pg_has_role('platform_owner', 'USAGE')
 SELECT 'CREATE DATABASE ai_platform OWNER platform_owner TEMPLATE template0 LOCALE ''C.UTF-8'''
 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = 'ai_platform')
 \gexec
+
+-- pgvector is optional: without it, search is lexical only
+\connect ai_platform
+DO $$ BEGIN
+    CREATE EXTENSION IF NOT EXISTS vector;
+EXCEPTION WHEN OTHERS THEN
+    RAISE NOTICE 'pgvector was not installed: %', SQLERRM;
+END $$;

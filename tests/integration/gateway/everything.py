@@ -62,6 +62,8 @@ BODIES: dict[str, Any] = {
     "/quick-replies": {"shortcut": "/x", "content": "X"},
     "/expand": {"text": "X"},
     "/knowledge": {"title": "X", "text": "X"},
+    "/knowledge/pages": {"url": "https://example.com"},
+    "/{question_id}/answer": {"text": "X"},
     "/move": {"status": "closed"},
     "/draft": {"text": "X"},
     "/labels/batch/apply": {"conversation_ids": [str(new_id())], "label_ids": [str(new_id())]},
@@ -91,7 +93,7 @@ TABLES = (
     "ledger_entries", "reconciliations",
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
-    "knowledge_entries", "knowledge_passages",
+    "knowledge_entries", "knowledge_passages", "knowledge_questions",
     "participants", "drafts", "webhook_endpoints",
 )  # fmt: skip
 
@@ -159,6 +161,11 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         " VALUES ($1, $2, 'text', 'rahasia', 'rahasia')",
         shop.id,
         ids["entry"],
+    )
+    await gateway_db.execute(
+        "INSERT INTO knowledge_questions (tenant_id, id, conversation_id, question, topic)"
+        " VALUES ($1, $2, $3, 'rahasia', 'rahasia')",
+        *(shop.id, ids["entry"], ids["conversation"]),
     )
     await gateway_db.execute(
         "INSERT INTO ticket_boards (tenant_id, id, name, columns) VALUES ($1, $2, 'rahasia', '[]')",
@@ -275,6 +282,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "label_id": ids["label"],
         "reply_id": ids["reply"],
         "entry_id": ids["entry"],
+        "question_id": ids["entry"],
         "user_id": ids["member"],
         "shortcut": "rahasia",
         "board_id": ids["board"],

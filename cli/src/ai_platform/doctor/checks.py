@@ -8,6 +8,7 @@ from pydantic import ValidationError
 from ai_platform.commands.arguments import settings_problem
 from ai_platform.doctor import machine, models, services
 from ai_platform.doctor.report import Finding, failed, note, ok
+from ai_platform.doctor.search import check_search
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.targets import serves_this_installation
@@ -34,7 +35,9 @@ async def run_checks(data_dir: DataDir, host: str, port: int) -> AsyncIterator[F
     yield ok("Settings", "can be read" + (f", with {env_file.path}" if env_file else ""))
     if not uses_data_dir:
         yield await services.check_gateway(settings.http)
-    checks = _distributed(settings) if settings.database.database_url else _embedded(data_dir)
+    checks = (
+        _distributed(settings) if settings.database.database_url else _embedded(data_dir, settings)
+    )
     async for finding in checks:
         yield finding
     rabbitmq = settings.queue.rabbitmq_url
@@ -54,11 +57,12 @@ async def _distributed(settings: PlatformSettings) -> AsyncIterator[Finding]:
     yield await services.check_schema(owner.get_secret_value() if owner else None)
     async for finding in models.check_models(url.get_secret_value()):
         yield finding
+    yield await check_search(url.get_secret_value(), settings.embeddings)
     redis = settings.cache.redis_url
     yield await services.check_redis(redis.get_secret_value() if redis else None)
 
 
-async def _embedded(data_dir: DataDir) -> AsyncIterator[Finding]:
+async def _embedded(data_dir: DataDir, settings: PlatformSettings) -> AsyncIterator[Finding]:
     yield machine.check_embedded_postgres()
     server = data_dir.running()
     if server is None:
@@ -74,5 +78,6 @@ async def _embedded(data_dir: DataDir) -> AsyncIterator[Finding]:
         yield await services.check_schema(server.database_migration_url)
         async for finding in models.check_models(server.database_url):
             yield finding
+        yield await check_search(server.database_url, settings.embeddings)
     if server.redis_url is not None:
         yield await services.check_redis(server.redis_url)

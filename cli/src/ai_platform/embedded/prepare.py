@@ -4,6 +4,7 @@ from ai_platform.embedded.environment import DATABASE
 from ai_platform.embedded.postgres import SUPERUSER, EmbeddedPostgres
 from shared.persistence.connect import connect
 from shared.persistence.migrate import migrate
+from shared.persistence.provisioning import enable_pgvector
 from shared.persistence.roles import OWNER, create_database, create_roles
 
 
@@ -20,4 +21,5 @@ async def create_empty_database(postgres: EmbeddedPostgres) -> str:
         await create_database(connection, DATABASE)
     finally:
         await connection.close()
+    await enable_pgvector(postgres.url(SUPERUSER, DATABASE))
     return postgres.url(OWNER, DATABASE)

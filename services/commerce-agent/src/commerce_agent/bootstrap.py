@@ -18,6 +18,7 @@ from commerce_agent.application.handlers.wa_message_handler import WAMessageHand
 from commerce_agent.application.ports.callbacks import CallbackSender
 from commerce_agent.application.ports.channel_files import ChannelFiles
 from commerce_agent.application.ports.channel_server import ChannelServers
+from commerce_agent.application.ports.embeddings import Embedder
 from commerce_agent.application.ports.payment_accounts import PaymentGateways
 from commerce_agent.application.ports.shop_agent import ShopAgent
 from commerce_agent.application.services.chatbot_orchestrator import (
@@ -35,7 +36,10 @@ from commerce_agent.application.services.inbound.customer_messages import Custom
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
+from commerce_agent.application.services.knowledge.documents import DocumentImport
+from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
+from commerce_agent.application.services.knowledge.semantic import EmbeddingUpdate
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.order_service import OrderService
@@ -60,6 +64,8 @@ from commerce_agent.infrastructure.alerts.sender import AlertSender
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.cache.conversation_cache import ConversationCache
 from commerce_agent.infrastructure.email.smtp import SmtpMailer
+from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
+from commerce_agent.infrastructure.embeddings.open import open_embedder, semantic_search
 from commerce_agent.infrastructure.maps.short_links import HttpMapLinkResolver
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from commerce_agent.infrastructure.persistence.alerts.dispatch import SqlAlertDispatcher
@@ -68,6 +74,7 @@ from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalo
 from commerce_agent.infrastructure.persistence.channels.restore_gap import SqlRestoreGap
 from commerce_agent.infrastructure.persistence.conversations.locations import SqlLocationFinder
 from commerce_agent.infrastructure.persistence.knowledge.index import SqlKnowledgeIndex
+from commerce_agent.infrastructure.persistence.knowledge.vectors import SqlVectorStore
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -130,20 +137,37 @@ async def build(
         open_cache(settings.cache) as cache,
         aclosing(HttpCallbackSender(settings.security.outbound_allow_hosts)) as sender,
         open_payment_gateways(settings, work.database, keys) as gateways,
+        open_embedder(settings.embeddings) as embedder,
     ):
         conversations = ConversationService(
             partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
         )
         if agent is not None:
             yield assemble(
-                settings, work, keys, cache, conversations, agent, gateways, sender=sender
+                settings,
+                work,
+                keys,
+                cache,
+                conversations,
+                agent,
+                gateways,
+                sender=sender,
+                embedder=embedder,
             )
             return
         async with _open_agent(
-            settings, work.database, keys, cache, conversations, gateways, guards
+            settings, work.database, keys, cache, conversations, gateways, guards, embedder
         ) as llm_agent:
             yield assemble(
-                settings, work, keys, cache, conversations, llm_agent, gateways, sender=sender
+                settings,
+                work,
+                keys,
+                cache,
+                conversations,
+                llm_agent,
+                gateways,
+                sender=sender,
+                embedder=embedder,
             )
 
 
@@ -158,6 +182,7 @@ def assemble(
     servers: ChannelServers | None = None,
     sender: CallbackSender | None = None,
     files: ChannelFiles | None = None,
+    embedder: Embedder | None = None,
 ) -> Container:
     """Wire the services and task routes from already opened resources."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, work.database)
@@ -228,6 +253,10 @@ def assemble(
             notices=OrderNotifier(uow, announcements, SqlRestoreGap(work.database)),
             follow_up=OrderFollowUp(uow, announcements),
             join=SqlUnitOfWork.joining,
+            documents=DocumentImport(
+                uow, IsolatedDocumentReader(settings.security.outbound_allow_hosts)
+            ),
+            embeddings=EmbeddingUpdate(uow, SqlVectorStore(work.database), embedder),
         ),
         sweeper=SqlSweeper(work.database),
         conversations=conversations,
@@ -246,6 +275,7 @@ async def _open_agent(
     conversations: ConversationService,
     gateways: PaymentGateways,
     guards: "ResilienceState | None",
+    embedder: Embedder | None,
 ) -> AsyncIterator[ShopAgent]:
     from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
     from llm_worker.bootstrap import open_models
@@ -271,6 +301,7 @@ async def _open_agent(
             lambda executors: CRMLangGraphRunner(
                 models.caller, executors, media=MediaFolder(settings.http.media_dir)
             ),
+            embedder=embedder,
         )
 
 
@@ -280,14 +311,16 @@ def shop_agent(
     gateways: PaymentGateways,
     setups: LLMSettingsSource,
     build_runner: Callable[[Mapping[str, ToolExecutor]], AgentRunner],
+    embedder: Embedder | None = None,
 ) -> ShopAgent:
     """Build the agent and its tools. ``build_runner`` creates the loop that calls the model."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, database)
     checks = PaymentStatusSync(uow, gateways)
+    semantic = semantic_search(database, embedder)
     return ChatbotOrchestrator(
         build_runner=build_runner,
         setups=setups,
-        search=SqlCatalogueSearch(database),
+        search=SqlCatalogueSearch(database, semantic=semantic),
         products=SqlProductQueries(database),
         customers=CustomerService(uow, utc_now),
         orders=OrderService(uow, checks),
@@ -297,6 +330,9 @@ def shop_agent(
         tickets=TicketService(uow),
         places=SqlLocationFinder(database),
         map_links=HttpMapLinkResolver(),
-        knowledge=KnowledgeTools(KnowledgeSearch(SqlKnowledgeIndex(database))),
+        knowledge=KnowledgeTools(
+            KnowledgeSearch(SqlKnowledgeIndex(database), semantic),
+            QuestionService(uow, conversations.announcements),
+        ),
         conversations=conversations,
     )

@@ -11,6 +11,7 @@ from pydantic import SecretStr
 from sqlalchemy import text
 
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.infrastructure.embeddings.open import open_embedder, semantic_search
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.defaults.channel import DefaultChannel
@@ -70,6 +71,7 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
         open_cache(settings.cache, always=AWAITED_JOB_TOPICS) as cache,
         InboxWriter(database) as inbox,
         open_payment_gateways(settings, database, keys) as gateways,
+        open_embedder(settings.embeddings) as embedder,
     ):
         resources = Resources(
             settings=settings,
@@ -81,6 +83,7 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
             media=MediaFolder(settings.http.media_dir),
             addresses=PublicAddresses(settings.http.base_url),
             gateways=gateways,
+            semantic=semantic_search(database, embedder),
         )
         container = Container(
             settings=settings,

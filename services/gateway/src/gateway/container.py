@@ -34,7 +34,9 @@ from commerce_agent.application.services.customers.customer_service import Custo
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.wizard import ImportWizard
+from commerce_agent.application.services.knowledge.documents import DocumentService
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
+from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
@@ -135,6 +137,8 @@ class KnowledgeServices:
     entries: KnowledgeService
     queries: KnowledgeQueries
     search: KnowledgeSearch
+    documents: DocumentService
+    questions: QuestionService
 
 
 @dataclass(frozen=True, kw_only=True)

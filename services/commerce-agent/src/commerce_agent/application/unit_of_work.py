@@ -26,6 +26,7 @@ from commerce_agent.application.ports.shop_agent import Effect, EffectKey, ToolR
 from commerce_agent.application.ports.stock import Stock
 from commerce_agent.application.ports.turn_snapshot import TurnSnapshotReader
 from commerce_agent.application.ports.turn_store import TurnStore
+from commerce_agent.application.ports.unanswered_questions import UnansweredQuestions
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import ConversationRepository
@@ -75,6 +76,7 @@ class UnitOfWork(Protocol):
     labels: LabelRepository
     quick_replies: QuickReplyRepository
     knowledge: KnowledgeRepository
+    questions: UnansweredQuestions
     tickets: TicketRepository
     ticket_boards: TicketBoardRepository
     ticket_templates: TicketTemplateRepository

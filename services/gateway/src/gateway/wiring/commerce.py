@@ -63,7 +63,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
         tenant_queries=SqlTenantQueries(database),
         products=product_service,
         product_queries=products,
-        catalogue_search=SqlCatalogueSearch(database),
+        catalogue_search=SqlCatalogueSearch(database, semantic=resources.semantic),
         pictures=ProductImageService(resources.media, product_service),
         catalogue_sheets=catalogue_sheets,
         customer_queries=customers,

@@ -2,8 +2,11 @@
 
 from functools import partial
 
+from commerce_agent.application.services.knowledge.documents import DocumentService
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
+from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.knowledge.index import SqlKnowledgeIndex
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -17,5 +20,7 @@ def build_knowledge(resources: Resources) -> KnowledgeServices:
     return KnowledgeServices(
         entries=KnowledgeService(uow),
         queries=SqlKnowledgeQueries(database),
-        search=KnowledgeSearch(SqlKnowledgeIndex(database)),
+        search=KnowledgeSearch(SqlKnowledgeIndex(database), resources.semantic),
+        documents=DocumentService(uow),
+        questions=QuestionService(uow, CacheChangeNotifier(resources.cache)),
     )

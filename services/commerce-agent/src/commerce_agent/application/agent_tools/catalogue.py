@@ -54,6 +54,10 @@ class CatalogueTools:
             "products": [_product_data(context, row, short=True) for row in rows],
             "total": found.total,
         }
+        if found.lacks_sales:
+            data["note"] = "none of these has sold lately, so do not call any a best seller"
+        elif found.sorted_by:
+            data["sorted_by"] = found.sorted_by
         if found.near and rows:
             data["note"] = "nothing fits exactly; these are the nearest"
         if not rows:

@@ -1,31 +1,103 @@
-"""Agent tool that searches the shop's knowledge."""
+"""Agent tools that search the shop's knowledge and pass questions on to staff."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Final
+from typing import Any, Final
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.services.knowledge.search import KnowledgeSearch
-from commerce_agent.domain.value_objects.facts import TurnFacts
+from commerce_agent.application.services.knowledge.questions import QuestionService
+from commerce_agent.application.services.knowledge.search import KnowledgeHit, KnowledgeSearch
+from commerce_agent.domain.services.intents import safety
+from commerce_agent.domain.services.knowledge.terms import topic_of
+from commerce_agent.domain.value_objects.facts import Fact, FactKind, TurnFacts
 
 MAX_PASSAGES: Final = 3
+NEEDS_PERSON: Final = "needs_person"
+"""The result's flag for a safety question without a source. The agent loop then hands over."""
+
+_SAFETY_CANDIDATES: Final = 10
+_STAFF_ASKED: Final = "Say that you do not know and have asked the team, then carry on."
+_UNLESS_RELATED: Final = f"If `related` clearly answers it, use that. Otherwise: {_STAFF_ASKED}"
 
 
 @dataclass(frozen=True, slots=True)
 class KnowledgeTools:
-    """Executors of the knowledge tools. Without its services, it finds nothing."""
+    """Executors of the knowledge tools. Without their services they find and record nothing."""
 
     search: KnowledgeSearch | None = None
+    questions: QuestionService | None = None
 
-    async def search_knowledge(self, context: AgentContext, *, query: str) -> ToolOutcome:
-        """Return the relevant passages, best first."""
-        hits = (
-            await self.search.search(context.tenant_id, query, limit=MAX_PASSAGES)
-            if self.search
-            else []
+    async def search_knowledge(self, context: AgentContext, *, query: str) -> ToolOutcome | None:
+        """Return the relevant passages. A question that has none is passed on to staff."""
+        earlier = context.written.removesuffix(context.said)
+        if safety.is_safety_question(query, earlier=earlier) and safety.is_safety_question(
+            context.said, earlier=earlier
+        ):
+            return await self._search_safety(context, query, earlier)
+        hits = await self._search(context, query, MAX_PASSAGES)
+        if relevant := [hit for hit in hits if hit.relevant]:
+            return _outcome(relevant)
+        if not (topic_of(query) and safety.is_question(f"{context.said}\n{query}")):
+            return _outcome([], related=hits)
+        note = _UNLESS_RELATED if hits else _STAFF_ASKED
+        outcome = _outcome([], related=hits, staff_asked=True, note=note)
+        return await self._ask(context, query, outcome)
+
+    async def ask_staff(self, context: AgentContext, *, question: str) -> ToolOutcome | None:
+        """Pass a question on to staff without handing the conversation over."""
+        result = as_result({"staff_asked": True, "note": _STAFF_ASKED})
+        return await self._ask(context, question, ToolOutcome(result=result))
+
+    async def _search_safety(
+        self, context: AgentContext, query: str, earlier: str
+    ) -> ToolOutcome | None:
+        """Accept only passages that mention everything that the customer asked about."""
+        subject = safety.safety_subject(query, earlier=earlier)
+        sources = [
+            hit
+            for hit in await self._search(context, subject, _SAFETY_CANDIDATES)
+            if hit.has_all_words and safety.speaks_of_safety(f"{hit.title}\n{hit.text}")
+        ]
+        if sources:
+            return _outcome(
+                sources[:MAX_PASSAGES], note="Say only what these say. Promise nothing."
+            )
+        outcome = _outcome([], **{NEEDS_PERSON: True})
+        return await self._ask(context, query, outcome, with_note=False)
+
+    async def _search(self, context: AgentContext, query: str, limit: int) -> list[KnowledgeHit]:
+        if self.search is None:
+            return []
+        return await self.search.search(context.tenant_id, query, limit=limit)
+
+    async def _ask(
+        self, context: AgentContext, question: str, outcome: ToolOutcome, *, with_note: bool = True
+    ) -> ToolOutcome | None:
+        if self.questions is None:
+            return outcome
+        await self.questions.ask(
+            context.tenant_id,
+            context.conversation_id,
+            question,
+            with_note=with_note,
+            effect=context.change(lambda _: outcome),
         )
-        hits = [hit for hit in hits if hit.relevant]
-        passages = [{"title": hit.title, "text": hit.text} for hit in hits]
-        known = TurnFacts(knowledge=tuple(f"{hit.title}\n{hit.text}" for hit in hits))
-        return ToolOutcome(
-            result=as_result({"found": bool(hits), "passages": passages}), known=known
-        )
+        return None
+
+
+def _outcome(
+    passages: Sequence[KnowledgeHit], /, *, related: Sequence[KnowledgeHit] = (), **more: Any
+) -> ToolOutcome:
+    data = {"found": bool(passages), "passages": _shown(passages)}
+    if related:
+        data["related"] = _shown(related)
+    hits = (*passages, *related)
+    return ToolOutcome(
+        result=as_result(data | more),
+        facts=tuple(Fact(FactKind.SOURCE, str(hit.entry_id)) for hit in hits),
+        known=TurnFacts(knowledge=tuple(f"{hit.title}\n{hit.text}" for hit in hits)),
+    )
+
+
+def _shown(hits: Sequence[KnowledgeHit]) -> list[dict[str, str]]:
+    return [{"title": hit.title, "text": hit.text} for hit in hits]

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from commerce_agent.application.queries.product_queries import ProductRow
+from commerce_agent.domain.services.search.preferences import ProductOrder
 from shared.kernel.ids import TenantId
 
 
@@ -17,6 +18,10 @@ class SearchResult:
     """The number of matches, including those beyond ``limit``."""
     near: bool = False
     """True if nothing matches all words and these are the closest products."""
+    sorted_by: ProductOrder | None = None
+    """The order that the query asked for."""
+    lacks_sales: bool = False
+    """True if best sellers were asked for and none of these has sold lately."""
 
 
 class CatalogueSearch(Protocol):
@@ -29,7 +34,8 @@ class CatalogueSearch(Protocol):
 
         Tolerates typos, applies the tenant's synonyms and ignores stop words. A query without
         search terms returns a sample of each category. An unknown ``category`` is treated as part
-        of the query. No query text is invalid.
+        of the query. It may ask for a price range or an order ("termurah", "under 30rb"); only
+        variants within the range are returned. No query text is invalid.
         """
         ...
 

@@ -6,8 +6,8 @@ from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus, KnowledgeEntry
-from commerce_agent.domain.value_objects.ids import KnowledgeId
-from shared.kernel.ids import TenantId
+from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
+from shared.kernel.ids import ConversationId, TenantId
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -24,6 +24,20 @@ class EntryRow:
     version: int
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class QuestionRow:
+    """An unanswered question, as it was last asked."""
+
+    id: QuestionId
+    question: str
+    conversation_id: ConversationId
+    asked_at: datetime
+    times_asked: int
+    """The number of conversations in which it was asked."""
+    staff_answer: str | None
+    """What staff have since written in that conversation."""
+
+
 class KnowledgeQueries(Protocol):
     async def entries(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
@@ -33,4 +47,10 @@ class KnowledgeQueries(Protocol):
 
     async def entry(self, tenant_id: TenantId, entry_id: KnowledgeId) -> KnowledgeEntry:
         """Raises `EntryNotFound`."""
+        ...
+
+    async def questions(
+        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
+    ) -> Page[QuestionRow]:
+        """List unanswered questions, newest first. Raises `BadCursor`, `BadLimit`."""
         ...

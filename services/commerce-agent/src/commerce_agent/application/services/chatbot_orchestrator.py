@@ -110,6 +110,7 @@ class ChatbotOrchestrator:
             "check_stock": self._catalogue.check_stock,
             "send_product_image": self._catalogue.send_product_image,
             "search_knowledge": self._knowledge.search_knowledge,
+            "ask_staff": self._knowledge.ask_staff,
             "label_conversation": self._helpdesk.label_conversation,
             "get_available_labels": self._helpdesk.get_available_labels,
             "remove_label": self._helpdesk.remove_label,

@@ -20,6 +20,8 @@ class FactKind(StrEnum):
     """A claim in words: paid, refunded, free, discounted, shipped."""
     NAME = "name"
     """Supplied only, never searched for: words in a product name do not count as claims."""
+    SOURCE = "source"
+    """Supplied only: the id of a knowledge entry that was shown, for the reply's trace."""
 
 
 @dataclass(frozen=True, slots=True)

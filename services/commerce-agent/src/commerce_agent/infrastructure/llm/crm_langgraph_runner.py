@@ -49,6 +49,7 @@ from commerce_agent.infrastructure.llm.model_errors import agent_error
 from commerce_agent.infrastructure.llm.model_usage import with_usage
 from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
+from commerce_agent.infrastructure.llm.safety_steps import safety_step
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
@@ -203,6 +204,8 @@ class _TurnLoop:
                 await self._journal.spoken(request)
             elif last is not None and (pending := last.pending()):
                 await self._run_tool(*pending[0])
+            elif (step := safety_step(self._turn, self._journal.steps)) is not None:
+                await self._journal.spoken(step)
             elif last is not None and last.is_waiting_draft:
                 if (draft := await self._validate_draft(last.spoken)) is not None:
                     return draft

@@ -26,6 +26,7 @@ from commerce_agent.application.ports.shop_agent import (
 from commerce_agent.application.ports.stock import Stock
 from commerce_agent.application.ports.turn_snapshot import TurnSnapshotReader
 from commerce_agent.application.ports.turn_store import JournalEntry, TurnStore
+from commerce_agent.application.ports.unanswered_questions import UnansweredQuestions
 from commerce_agent.application.tasks.attachments import removal_task
 from commerce_agent.application.tasks.orders import follow_up_task, notification_tasks_for
 from commerce_agent.application.tasks.turns import turn_task
@@ -99,6 +100,7 @@ from commerce_agent.infrastructure.persistence.inbound.events import SqlInbox
 from commerce_agent.infrastructure.persistence.inbound.out_of_order_events import (
     SqlOutOfOrderEventStore,
 )
+from commerce_agent.infrastructure.persistence.knowledge.questions import SqlUnansweredQuestions
 from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
 from commerce_agent.infrastructure.persistence.notifications.templates import (
     SqlNotificationTemplateStore,
@@ -165,6 +167,7 @@ class SqlUnitOfWork:
     labels: LazyStore[LabelRepository] = viewer_store(SqlLabelRepository)
     quick_replies: LazyStore[QuickReplyRepository] = tenant_store(SqlQuickReplyRepository)
     knowledge: LazyStore[KnowledgeRepository] = tenant_store(SqlKnowledgeRepository)
+    questions: LazyStore[UnansweredQuestions] = tenant_store(SqlUnansweredQuestions)
     tickets: LazyStore[TicketRepository] = LazyStore(
         lambda unit: SqlTicketRepository(unit.tx, unit.seen)
     )

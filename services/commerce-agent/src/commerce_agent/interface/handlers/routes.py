@@ -10,6 +10,8 @@ from commerce_agent.application.services.conversations.inbox_service import Inbo
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
+from commerce_agent.application.services.knowledge.documents import DocumentImport
+from commerce_agent.application.services.knowledge.semantic import EmbeddingUpdate
 from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
 from commerce_agent.application.services.payments.reconciliation_service import (
@@ -25,6 +27,7 @@ from commerce_agent.application.tasks.attachments import MEDIA_TASK, REMOVAL_TAS
 from commerce_agent.application.tasks.backfill import REPAIR_TASK
 from commerce_agent.application.tasks.conversations import CLOCK_TASK
 from commerce_agent.application.tasks.email import EMAIL_TASK
+from commerce_agent.application.tasks.knowledge import EMBED_TASK, READ_TASK
 from commerce_agent.application.tasks.orders import EXPIRE_TASK, FOLLOW_UP_TASK, NOTIFICATION_TASK
 from commerce_agent.application.tasks.payments import CHECK_TASK, RECONCILE_TASK
 from commerce_agent.application.tasks.tickets import TICKET_TASK
@@ -63,6 +66,8 @@ def task_routes(
     notices: OrderNotifier,
     join: Join,
     follow_up: OrderFollowUp | None = None,
+    documents: DocumentImport | None = None,
+    embeddings: EmbeddingUpdate | None = None,
 ) -> dict[str, Route]:
     """Build the commerce agent's routes, by task kind."""
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
@@ -91,6 +96,12 @@ def task_routes(
         FOLLOW_UP_TASK: Route(handle=follow_up.handle),
         DISPATCH_EVENTS: Route(handle=news.handle),
         CALLBACK: Route(handle=callbacks.handle, give_up=callbacks.desk.give_up),
+        **(
+            {READ_TASK: Route(handle=documents.handle, give_up=_joined(join, documents.give_up))}
+            if documents
+            else {}
+        ),
+        **({EMBED_TASK: Route(handle=embeddings.handle)} if embeddings else {}),
     }
 
 

@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Literal
 from uuid import UUID
 
-from pydantic import Field
+from pydantic import Field, computed_field
 
 from commerce_agent.domain.entities.knowledge import (
     MAX_TEXT_LENGTH,
@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.knowledge import (
     EntryKind,
     EntryStatus,
 )
+from commerce_agent.domain.value_objects.read_failure import ReadFailure
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 
 
@@ -32,15 +33,39 @@ class KnowledgeUpdate(RequestBody):
     text: str | None = Field(default=None, max_length=MAX_TEXT_LENGTH)
 
 
+class PageCreate(RequestBody):
+    """A public web page or PDF."""
+
+    url: str = Field(max_length=2000, examples=["https://example.com/faq"])
+    title: str = Field(
+        default="", max_length=MAX_TITLE_LENGTH, description="By default the page's."
+    )
+
+
+class QuestionAnswer(RequestBody):
+    """The answer to an unanswered question."""
+
+    text: str = Field(max_length=4000)
+    title: str | None = Field(
+        default=None, max_length=MAX_TITLE_LENGTH, description="By default the question as asked."
+    )
+    send: bool = Field(default=False, description="Also send it to customers who still wait.")
+
+
 class _Entry(ResponseBody):
     id: UUID
     kind: EntryKind
     title: str
     source: str = Field(description="The file's name or the page's URL.")
     status: EntryStatus
-    error: str | None = Field(description="Why the file or page could not be read, as a code.")
+    error: ReadFailure | None = Field(description="Why the file or page could not be read.")
     updated_at: datetime
     version: int
+
+    @computed_field(description="The `error` in words, with what to do.")  # type: ignore[prop-decorator]
+    @property
+    def error_message(self) -> str | None:
+        return self.error.message if self.error else None
 
 
 class KnowledgeResponse(_Entry):
@@ -64,3 +89,14 @@ class KnowledgeHitResponse(ResponseBody):
     text: str
     score: float = Field(description="0 to 1, relative to the other results of this search.")
     relevant: bool = Field(description="False if it only shares a few words with the query.")
+
+
+class QuestionResponse(ResponseBody):
+    """A question that the agent could not answer, as it was last asked."""
+
+    id: UUID
+    question: str
+    conversation_id: UUID
+    asked_at: datetime
+    times_asked: int = Field(description="The number of conversations in which it was asked.")
+    staff_answer: str | None = Field(description="What staff have since written in that chat.")

@@ -6,6 +6,7 @@ from typing import Annotated
 from pydantic import AliasChoices, Field
 
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
+from commerce_agent.domain.services.search.preferences import ProductOrder
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 
@@ -109,3 +110,6 @@ class ProductSearchResponse(ResponseBody):
     products: list[ProductResponse] = Field(description="The best matches first.")
     total: int = Field(description="The number of matches, including those not returned.")
     near: bool = Field(description="No product matches all the words; these are the closest.")
+    sorted_by: ProductOrder | None = Field(
+        default=None, description="The order that the query asked for."
+    )

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from commerce_agent.application.tasks.knowledge import embed_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.knowledge import (
     EntryKind,
@@ -64,6 +65,7 @@ class KnowledgeService:
         """Delete an entry. Raises `EntryNotFound`."""
         async with self.uow(tenant_id) as uow:
             await uow.knowledge.remove(await uow.knowledge.get(entry_id))
+            await uow.tx.enqueue(embed_task())
             await uow.commit()
 
 
@@ -86,6 +88,7 @@ async def add_entry(
 
 
 async def index_entry(uow: UnitOfWork, entry: KnowledgeEntry) -> None:
-    """Replace the entry's passages in the search index."""
+    """Replace the entry's passages in the search index, and have them embedded."""
     passages = await asyncio.to_thread(passages_of, entry.title, entry.text) if entry.text else []
     await uow.knowledge.index(entry, passages)
+    await uow.tx.enqueue(embed_task())

@@ -8,7 +8,10 @@ from commerce_agent.domain.services.knowledge.terms import QueryWord, content_wo
 
 K = TypeVar("K", bound=Hashable)
 
-SEMANTIC_WEIGHT: Final = 0.5
+SEMANTIC_WEIGHT: Final = 0.3
+_MIN_SIMILARITY: Final = 0.2
+_CLEAR_SIMILARITY: Final = 0.5
+_CLEAR_LEAD: Final = 0.2
 _MIN_COVERAGE: Final = 0.6
 _MIN_COVERAGE_WITH_TITLE: Final = 0.3
 
@@ -20,15 +23,28 @@ def fuse(
 
     Scores are scaled and added. Unlike rank fusion, this lets a clear lexical match stay on top.
     """
-    if not semantic:
-        weight = 0.0
-    scores = dict.fromkeys([*lexical, *semantic], 0.0)
-    for key, score in lexical.items():
-        scores[key] += (1 - weight) * score / max(lexical.values())
-    lowest, highest = min([0.0, *semantic.values()]), max(semantic.values(), default=0.0)
-    for key, score in semantic.items():
-        scores[key] += weight * (score - lowest) / (highest - lowest or 1.0)
+    best_lexical = max(lexical.values(), default=1.0)
+    best_semantic = max([_MIN_SIMILARITY, *semantic.values()])
+    scores = {}
+    for key in (*lexical, *(key for key in semantic if semantic[key] >= _MIN_SIMILARITY)):
+        by_words = lexical.get(key, 0.0) / best_lexical
+        # a passage that is not embedded yet is not penalised
+        by_meaning = max(semantic[key], 0.0) / best_semantic if key in semantic else by_words
+        scores[key] = (1 - weight) * by_words + weight * by_meaning
     return dict(sorted(scores.items(), key=lambda each: -each[1]))
+
+
+def clearly_nearest(similarities: Mapping[K, float]) -> K | None:
+    """Return the passage whose meaning is far closer than any other's, if there is one.
+
+    Similarity alone cannot tell an answer from a passage on a similar topic.
+    """
+    if not similarities:
+        return None
+    first, second, *_ = *sorted(similarities.values(), reverse=True), 0.0
+    if first < _CLEAR_SIMILARITY or first - second < _CLEAR_LEAD:
+        return None
+    return max(similarities, key=similarities.__getitem__)
 
 
 def topic_weights(

@@ -19,6 +19,7 @@ _MAX_WORD_LENGTH: Final = 40
 _MIN_STEM_LENGTH: Final = 4
 _STEM_WEIGHT: Final = 0.8
 _SYNONYM_WEIGHT: Final = 0.7
+_GENERIC_WEIGHT: Final = 0.5
 
 _WORD: Final = re.compile(r"[^\W_]+")
 _ACCENTS: Final = re.compile("[\u0300-\u036f\u00ad]")
@@ -109,12 +110,20 @@ def query_words(query: str) -> list[QueryWord]:
     return [_query_word(word) for word in list(words.values())[:MAX_QUERY_WORDS]]
 
 
+def topic_of(question: str) -> str:
+    """Return a key that is the same for rewordings such as "Ada wifi?" and "wifinya ada ga kak"."""
+    return " ".join(sorted(index_terms(word.text)[0] for word in query_words(question)))
+
+
 def _query_word(word: str) -> QueryWord:
     own = index_terms(word)
     terms = {synonym: _SYNONYM_WEIGHT for term in own for synonym in _SYNONYMS.get(term, ())}
     terms |= dict.fromkeys(own, _STEM_WEIGHT) | {own[0]: 1.0}
     base = _without_clitic(word)
-    return QueryWord(base, terms, is_generic=base in _GENERIC_WORDS)
+    if base not in _GENERIC_WORDS:
+        return QueryWord(base, terms)
+    terms = {term: weight * _GENERIC_WEIGHT for term, weight in terms.items()}
+    return QueryWord(base, terms, is_generic=True)
 
 
 def _without_clitic(word: str) -> str:

@@ -25,7 +25,7 @@ _PAYMENT = ("initiate_payment", "check_payment_status")
 _CUSTOMER = ("get_customer_profile", "update_customer_profile")
 _TICKETS = ("create_ticket", "get_ticket_status")
 _LABELS = ("label_conversation", "get_available_labels", "remove_label")
-_STAFF = ("search_knowledge", *_TICKETS, *_LABELS, "hand_over_to_human")
+_STAFF = ("search_knowledge", "ask_staff", *_TICKETS, *_LABELS, "hand_over_to_human")
 """Allowed in every state: a complaint can come at any time."""
 
 TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(

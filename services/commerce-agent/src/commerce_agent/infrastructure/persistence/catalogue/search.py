@@ -15,16 +15,23 @@ from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.catalogue_search import SearchResult
+from commerce_agent.application.ports.embeddings import Corpus
 from commerce_agent.application.queries.product_queries import VariantRow
+from commerce_agent.application.services.knowledge.semantic import SemanticSearch
+from commerce_agent.domain.services.knowledge.ranking import fuse
+from commerce_agent.domain.services.search.preferences import ProductOrder, parse_preferences
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
 from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary, Term
+from commerce_agent.domain.services.text.number_words import find_numbers
 from commerce_agent.infrastructure.persistence.catalogue.queries import (
     to_product_row,
     to_variant_row,
 )
 from commerce_agent.infrastructure.persistence.catalogue.search_sql import (
+    BEST_SELLERS,
     FOR_SALE,
     browse_statement,
+    listed_statement,
     match_statement,
 )
 from commerce_agent.infrastructure.persistence.catalogue.synonyms import synonyms_of
@@ -35,6 +42,8 @@ from shared.persistence.unit_of_work import Transaction
 
 MAX_RESULTS = 50
 _MAX_CACHED_TENANTS = 256
+_MIN_SIMILARITY = 0.5
+_CURRENCY = text("SELECT currency FROM tenants WHERE id = :tenant")
 
 _NAMES = text(f"SELECT p.name FROM products p WHERE {FOR_SALE}")  # noqa: S608 - constants
 _VARIANT_NAMES = text(
@@ -59,8 +68,10 @@ class SqlCatalogueSearch:
         *,
         words_ttl: timedelta = timedelta(seconds=15),
         monotonic: Callable[[], float] = time.monotonic,
+        semantic: SemanticSearch | None = None,
     ) -> None:
         self._database = database
+        self._semantic = semantic
         self._words_ttl = words_ttl.total_seconds()
         self._monotonic = monotonic
         self._words: dict[TenantId, tuple[float, CatalogueVocabulary]] = {}
@@ -78,10 +89,43 @@ class SqlCatalogueSearch:
                     values["categories"] = list(meant)
                 else:
                     query = f"{query} {category}"
-            terms = words.terms(query)
-            if not terms:
-                return await _page(tx.connection, browse_statement("categories" in values), values)
-            return await _find(tx.connection, terms, values)
+            wanted = parse_preferences(query, await _currency(tx.connection, tenant_id, query))
+            values |= {"min_price": wanted.min_price, "max_price": wanted.max_price}
+            if wanted.order is ProductOrder.BEST_SELLING:
+                sold = await BEST_SELLERS.fetch(tx.connection, values)
+                values["best_sellers"] = [product_id for (product_id,) in sold]
+            if terms := words.terms(wanted.words):
+                found = await _find(tx.connection, terms, values, wanted.order)
+            else:
+                statement = browse_statement("categories" in values, wanted.order)
+                found = await _page(tx.connection, statement, values)
+        if wanted.order is not None:
+            lacks_sales = wanted.order is ProductOrder.BEST_SELLING and not any(
+                product.id in values["best_sellers"] for product in found.products
+            )
+            return replace(found, sorted_by=wanted.order, lacks_sales=lacks_sales)
+        if terms and (found.near or not found.products):
+            return await self._with_similar(tenant_id, wanted.words, found, values)
+        return found
+
+    async def _with_similar(
+        self, tenant_id: TenantId, query: str, found: SearchResult, values: Mapping[str, Any]
+    ) -> SearchResult:
+        """Fuse partial matches with the products that are closest in meaning."""
+        if self._semantic is None:
+            return found
+        lexical = {(UUID(str(row.id)), 0): 1 / at for at, row in enumerate(found.products, 1)}
+        similar = await self._semantic.similarities(
+            tenant_id, Corpus.PRODUCTS, query, also=list(lexical)
+        )
+        close = {k: v for k, v in similar.items() if v >= _MIN_SIMILARITY or k in lexical}
+        if not close:
+            return found
+        ids = [product_id for product_id, _ in fuse(lexical, close)]
+        async with Transaction(self._database, tenant_id) as tx:
+            statement = listed_statement("categories" in values)
+            fused = await _page(tx.connection, statement, {**values, "ids": ids})
+        return replace(fused, total=max(found.total, fused.total), near=bool(fused.products))
 
     async def names_product(
         self, tenant_id: TenantId, words: Sequence[str], *, besides: str
@@ -120,19 +164,29 @@ async def _load_words(connection: AsyncConnection, tenant_id: TenantId) -> Catal
     )
 
 
+async def _currency(connection: AsyncConnection, tenant_id: TenantId, query: str) -> str:
+    """Return the shop's currency, without a query if the text has no number to be a price."""
+    if next(find_numbers(query), None) is None:
+        return "IDR"
+    return str(await connection.scalar(_CURRENCY, {"tenant": tenant_id}))
+
+
 async def _categories(connection: AsyncConnection, tenant_id: TenantId) -> tuple[str, ...]:
     return tuple((await connection.execute(_CATEGORIES, {"tenant": tenant_id})).scalars())
 
 
 async def _find(
-    connection: AsyncConnection, terms: Sequence[Term], values: Mapping[str, Any]
+    connection: AsyncConnection,
+    terms: Sequence[Term],
+    values: Mapping[str, Any],
+    order: ProductOrder | None,
 ) -> SearchResult:
     """Try all terms as written, then all with spelling corrections, then any of them."""
     as_said = [term.as_said() for term in terms]
     attempts = ((as_said, True), (terms, True), (terms, False))
     for meant, all_of_them in attempts:
         statement, own = match_statement(
-            meant, all_of_them=all_of_them, within_categories="categories" in values
+            meant, all_of_them=all_of_them, within_categories="categories" in values, order=order
         )
         found = await _page(connection, statement, {**values, **own})
         if found.products:

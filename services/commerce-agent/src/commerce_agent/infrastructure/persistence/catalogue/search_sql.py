@@ -4,11 +4,13 @@ Statements are cached by query shape, because building them costs more than runn
 `CatalogueVocabulary` hold only letters and digits, but are quoted anyway so that customer text can
 never act as a ``to_tsquery`` operator.
 """
+# ruff: noqa: S608 - every interpolated value is a constant of this module
 
 from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import Any, Final
 
+from commerce_agent.domain.services.search.preferences import ProductOrder
 from commerce_agent.domain.services.search.synonyms import Phrase
 from commerce_agent.domain.services.search.vocabulary import MIN_PREFIX_LENGTH, Term
 from shared.persistence.driver.prepared import Prepared
@@ -16,13 +18,14 @@ from shared.persistence.driver.prepared import Prepared
 FOR_SALE: Final = """p.tenant_id = :tenant AND p.active AND EXISTS (
     SELECT FROM variants v WHERE v.tenant_id = :tenant AND v.product_id = p.id AND v.active)"""
 """Active products of the tenant with at least one active variant."""
-_IN_STOCK = """EXISTS (
-    SELECT FROM variants v WHERE v.tenant_id = :tenant AND v.product_id = p.id AND v.active
-    AND v.on_hand > v.reserved)"""
+_OFFERED = """v.tenant_id = :tenant AND v.product_id = p.id AND v.active
+    AND v.price BETWEEN :min_price AND :max_price"""
+_IN_STOCK = f"EXISTS (SELECT FROM variants v WHERE {_OFFERED} AND v.on_hand > v.reserved)"
 _PAGE = """
     SELECT found.*, (
         SELECT jsonb_agg(to_jsonb(v) - 'tenant_id' ORDER BY v.position, v.id) FROM variants v
-        WHERE v.tenant_id = :tenant AND v.product_id = found.id AND v.active) AS variants
+        WHERE v.tenant_id = :tenant AND v.product_id = found.id AND v.active
+          AND v.price BETWEEN :min_price AND :max_price) AS variants
     FROM (
         SELECT p.id, p.name, p.category, p.description, p.active, p.images, p.version,
                p.created_at, p.updated_at, count(*) OVER () AS total,
@@ -36,49 +39,94 @@ _ORDER = """lower(p.name) = ANY(:whole_names) DESC, {occurs} DESC, {where} DESC,
 category, description), products in stock, and finally the shorter name.
 """
 
+_PREFERRED: Final = {
+    ProductOrder.CHEAPEST: f"(SELECT min(v.price) FROM variants v WHERE {_OFFERED}),",
+    ProductOrder.PRICIEST: f"(SELECT max(v.price) FROM variants v WHERE {_OFFERED}) DESC,",
+    ProductOrder.BEST_SELLING: "array_position(CAST(:best_sellers AS uuid[]), p.id),",
+}
+BEST_SELLERS: Final = Prepared(
+    """
+    SELECT l.product_id
+    FROM unnest(ARRAY['paid', 'processing', 'shipped', 'delivered']) AS s(status),
+         LATERAL (SELECT id, is_test FROM orders WHERE tenant_id = :tenant AND status = s.status
+                  AND created_at > platform_now() - interval '90 days'
+                  ORDER BY created_at DESC LIMIT 1000) AS o,
+         LATERAL (SELECT product_id, quantity FROM order_lines
+                  WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0) AS l
+    WHERE NOT o.is_test GROUP BY 1 ORDER BY sum(l.quantity) DESC, 1 LIMIT 500
+    """
+)
+"""Products by units sold in the latest paid orders of the last 90 days."""
+
 QueryShape = tuple[bool, ...]
 """One flag per term: true if the term excludes some categories."""
 
 
 def match_statement(
-    terms: Sequence[Term], *, all_of_them: bool, within_categories: bool
+    terms: Sequence[Term],
+    *,
+    all_of_them: bool,
+    within_categories: bool,
+    order: ProductOrder | None = None,
 ) -> tuple[Prepared, dict[str, Any]]:
     """Return the statement that matches all or any of the terms, and its term parameters.
 
-    The caller adds ``tenant``, ``limit`` and, with ``within_categories``, ``categories``.
+    The caller adds ``tenant``, ``limit``, ``min_price`` and ``max_price``, and ``categories`` and
+    ``best_sellers`` if the options need them.
     """
     shape = tuple(bool(term.denied_by) for term in terms)
     values: dict[str, Any] = {"whole_names": _whole_names(terms)}
     for number, term in enumerate(terms):
         values |= _values(f"t{number}", term)
-    return _matching(shape, all_of_them, within_categories), values
+    return _matching(shape, all_of_them, within_categories, order), values
 
 
 @lru_cache(maxsize=256)
-def _matching(shape: QueryShape, all_of_them: bool, within_categories: bool) -> Prepared:
+def _matching(
+    shape: QueryShape, all_of_them: bool, within_categories: bool, preferred: ProductOrder | None
+) -> Prepared:
     names = [f"t{number}" for number in range(len(shape))]
     occurs = [_occurs(name, denied) for name, denied in zip(names, shape, strict=True)]
     counted = " + ".join(f"CASE WHEN {each} THEN 1 ELSE 0 END" for each in occurs)
     ranked = " + ".join(_rank(name) for name in names)
     fits = (" AND " if all_of_them else " OR ").join(occurs)
     order = _ORDER.format(occurs=counted, where=ranked, in_stock=_IN_STOCK)
+    if preferred:  # the cheapest coffee is not a cake whose description mentions coffee
+        named = f"least({', '.join(_rank(name) for name in names)}) > 0"
+        order = f"{counted} DESC, {named} DESC, {_IN_STOCK} DESC, {_PREFERRED[preferred]} {order}"
     return Prepared(_PAGE.format(order=order, which=f"{_within(within_categories)} AND ({fits})"))
 
 
 @lru_cache(maxsize=2)
-def browse_statement(within_categories: bool) -> Prepared:
-    """Return the statement that lists products round-robin by category, in-stock ones first."""
+def listed_statement(within_categories: bool) -> Prepared:
+    """Return the statement that loads the products ``ids``, in that order."""
+    which = f"{_within(within_categories)} AND p.id = ANY(CAST(:ids AS uuid[]))"
+    return Prepared(_PAGE.format(order="array_position(CAST(:ids AS uuid[]), p.id)", which=which))
+
+
+@lru_cache(maxsize=8)
+def browse_statement(within_categories: bool, order: ProductOrder | None = None) -> Prepared:
+    """Return the statement that lists products in ``order`` or round-robin by category.
+
+    Those in stock come first.
+    """
+    if order:
+        ranking = f"{_IN_STOCK} DESC, {_PREFERRED[order]} p.name, p.id"
+        return Prepared(_PAGE.format(order=ranking, which=_within(within_categories)))
     turns = f"""
         SELECT p.*, row_number() OVER (
             PARTITION BY p.category ORDER BY {_IN_STOCK} DESC, p.id) AS turn
         FROM products p WHERE {_within(within_categories)}
-    """  # noqa: S608 - constants
+    """
     page = _PAGE.format(order="p.turn, p.category", which="true")
     return Prepared(page.replace("FROM products p", f"FROM ({turns}) AS p"))
 
 
 def _within(categories: bool) -> str:
-    return f"{FOR_SALE} AND p.category = ANY(:categories)" if categories else FOR_SALE
+    offered = (
+        f"p.tenant_id = :tenant AND p.active AND EXISTS (SELECT FROM variants v WHERE {_OFFERED})"
+    )
+    return f"{offered} AND p.category = ANY(:categories)" if categories else offered
 
 
 def _occurs(name: str, denied: bool) -> str:

@@ -91,6 +91,10 @@ _LABELS = text(
 _NOTES = text(
     "UPDATE notes SET conversation_id = :kept WHERE tenant_id = :tenant AND conversation_id = :gone"
 )
+_QUESTIONS = text(
+    "UPDATE knowledge_questions SET conversation_id = :kept WHERE tenant_id = :tenant"
+    " AND conversation_id = :gone"
+)
 _PARTICIPANTS = text(
     """
     WITH gone AS (
@@ -138,7 +142,16 @@ async def merge_conversations(
         "out_seq": kept.out_seq,
         "inbound_seq": kept.inbound_seq,
     }
-    for statement in (*_FIRST, _SECOND_LABELS, _LABELS, _TICKETS, _NOTES, _PARTICIPANTS, _DRAFTS):
+    for statement in (
+        *_FIRST,
+        _SECOND_LABELS,
+        _LABELS,
+        _TICKETS,
+        _NOTES,
+        _QUESTIONS,
+        _PARTICIPANTS,
+        _DRAFTS,
+    ):
         await connection.execute(statement, params)
     kept.out_seq += (await connection.execute(_SENDS, params)).scalar_one()
     kept.inbound_seq += (await connection.execute(_MESSAGES, params)).scalar_one()

@@ -14,7 +14,7 @@ from shared.persistence.database import Database
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
 
-# BM25 with k1 = 1.2 and b = 0.75. A query word counts once, by its best term.
+# BM25 with k1 = 0.6 and b = 0.6. A query word counts once, by its best term.
 # OFFSET 0 keeps one index lookup per term, whatever the table's statistics say.
 _MATCH: Final = Prepared(
     """
@@ -23,8 +23,8 @@ _MATCH: Final = Prepared(
         FROM knowledge_passages WHERE tenant_id = :tenant
     ), matches AS MATERIALIZED (
         SELECT q.word, t.entry_id, t.position,
-               max(q.weight * t.count * 2.2::float8 / (t.count + 0.3::float8
-                   + 0.9::float8 * t.length / (SELECT length FROM corpus))) AS score
+               max(q.weight * t.count * 1.6::float8 / (t.count + 0.24::float8
+                   + 0.36::float8 * t.length / (SELECT length FROM corpus))) AS score
         FROM unnest(CAST(:words AS int[]), CAST(:terms AS text[]), CAST(:weights AS float8[]))
              AS q(word, term, weight),
              LATERAL (SELECT entry_id, position, count, length FROM knowledge_terms

@@ -3,9 +3,9 @@
 from typing import Final
 from uuid import UUID
 
-from sqlalchemy import RowMapping, func, select
+from sqlalchemy import RowMapping, func, select, text
 
-from commerce_agent.application.queries.knowledge_queries import EntryRow
+from commerce_agent.application.queries.knowledge_queries import EntryRow, QuestionRow
 from commerce_agent.application.queries.page import (
     Page,
     decode_cursor,
@@ -15,6 +15,7 @@ from commerce_agent.application.queries.page import (
 )
 from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus, KnowledgeEntry
 from commerce_agent.domain.value_objects.ids import KnowledgeId
+from commerce_agent.infrastructure.persistence.knowledge.questions import STAFF_REPLIES
 from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
 from commerce_agent.infrastructure.persistence.knowledge.tables import knowledge_entries
 from shared.kernel.ids import TenantId
@@ -22,6 +23,21 @@ from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 _EXCERPT_LENGTH: Final = 200
+# Of the first few staff messages the longest is taken, since the very first is often a greeting.
+_QUESTIONS: Final = text(
+    f"""
+    SELECT q.*, (SELECT body FROM ({STAFF_REPLIES} ORDER BY seq LIMIT 3) AS first
+                 WHERE body <> '' ORDER BY length(body) DESC LIMIT 1) AS staff_answer
+    FROM (
+        SELECT * FROM (
+            SELECT DISTINCT ON (topic) id, question, conversation_id, asked_at,
+                   count(*) OVER (PARTITION BY topic) AS times_asked
+            FROM knowledge_questions WHERE tenant_id = :tenant ORDER BY topic, id DESC
+        ) AS topics WHERE id < :before ORDER BY id DESC LIMIT :limit
+    ) AS q ORDER BY id DESC
+    """  # noqa: S608 - constants
+)
+_LAST_ID: Final = UUID(int=2**128 - 1)
 
 
 class SqlKnowledgeQueries:
@@ -50,6 +66,16 @@ class SqlKnowledgeQueries:
     async def entry(self, tenant_id: TenantId, entry_id: KnowledgeId) -> KnowledgeEntry:
         async with Transaction(self._database, tenant_id) as tx:
             return await SqlKnowledgeRepository(tx.connection, tenant_id).get(entry_id)
+
+    async def questions(
+        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
+    ) -> Page[QuestionRow]:
+        before = decode_cursor(cursor, question=UUID)["question"] if cursor else _LAST_ID
+        values = {"tenant": tenant_id, "before": before, "limit": validate_limit(limit) + 1}
+        async with Transaction(self._database, tenant_id) as tx:
+            found = await tx.connection.execute(_QUESTIONS, values)
+        rows = [QuestionRow(**row) for row in found.mappings()]
+        return page_of(rows, limit, lambda row: encode_cursor(question=row.id))
 
 
 def _entry_row(row: RowMapping) -> EntryRow:

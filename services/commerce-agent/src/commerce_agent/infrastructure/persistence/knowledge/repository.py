@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Final
 
-from sqlalchemy import RowMapping, delete, exists, select, text
+from sqlalchemy import ColumnElement, RowMapping, Table, delete, exists, insert, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.knowledge import (
@@ -13,6 +13,7 @@ from commerce_agent.domain.entities.knowledge import (
     KnowledgeEntry,
 )
 from commerce_agent.domain.services.knowledge.passages import Passage
+from commerce_agent.domain.value_objects.ids import KnowledgeId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -22,6 +23,7 @@ from commerce_agent.infrastructure.persistence.knowledge.tables import (
     knowledge_entries,
     knowledge_passages,
     knowledge_terms,
+    knowledge_uploads,
 )
 from shared.kernel.ids import TenantId
 
@@ -45,18 +47,34 @@ class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         super().__init__(connection, tenant_id, _ENTRIES)
 
+    async def find(self, entry_id: KnowledgeId) -> KnowledgeEntry | None:
+        return await self._first(knowledge_entries.c.id == entry_id)
+
+    async def find_page(self, url: str) -> KnowledgeEntry | None:
+        entry = knowledge_entries.c
+        return await self._first(entry.kind == EntryKind.PAGE.value, entry.source == url)
+
+    async def put_upload(self, entry: KnowledgeEntry, content: bytes) -> None:
+        await self.flush()
+        row = {"tenant_id": self._tenant_id, "entry_id": entry.id, "content": content}
+        await self._connection.execute(insert(knowledge_uploads).values(row))
+
+    async def find_upload(self, entry: KnowledgeEntry) -> bytes | None:
+        query = select(knowledge_uploads.c.content).where(*self._of(knowledge_uploads, entry))
+        content: bytes | None = await self._connection.scalar(query)
+        return content
+
+    async def remove_upload(self, entry: KnowledgeEntry) -> None:
+        await self._delete(knowledge_uploads, entry)
+
     async def is_empty(self) -> bool:
         has_entries = exists().where(knowledge_entries.c.tenant_id == self._tenant_id)
         return not await self._connection.scalar(select(has_entries))
 
     async def index(self, entry: KnowledgeEntry, passages: Sequence[Passage]) -> None:
         await self.flush()  # locks the entry's row, so concurrent edits cannot mix their passages
-        for table in (knowledge_terms, knowledge_passages):
-            await self._connection.execute(
-                delete(table).where(
-                    table.c.tenant_id == self._tenant_id, table.c.entry_id == entry.id
-                )
-            )
+        await self._delete(knowledge_terms, entry)
+        await self._delete(knowledge_passages, entry)
         await self._connection.execute(
             _INSERT_PASSAGES,
             {
@@ -69,6 +87,12 @@ class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
                 "terms": [term for passage in passages for term in passage.terms],
             },
         )
+
+    async def _delete(self, table: Table, entry: KnowledgeEntry) -> None:
+        await self._connection.execute(delete(table).where(*self._of(table, entry)))
+
+    def _of(self, table: Table, entry: KnowledgeEntry) -> tuple[ColumnElement[bool], ...]:
+        return table.c.tenant_id == self._tenant_id, table.c.entry_id == entry.id
 
 
 def _to_row(entry: KnowledgeEntry) -> Row:

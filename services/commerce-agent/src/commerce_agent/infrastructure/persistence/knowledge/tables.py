@@ -1,4 +1,4 @@
-"""Knowledge tables: entries, their passages and the inverted index."""
+"""Knowledge tables: entries, passages, the search indexes and unanswered questions."""
 
 from sqlalchemy import (
     CheckConstraint,
@@ -6,11 +6,12 @@ from sqlalchemy import (
     ForeignKeyConstraint,
     Index,
     Integer,
+    LargeBinary,
     PrimaryKeyConstraint,
     Table,
     Text,
 )
-from sqlalchemy.dialects.postgresql import UUID
+from sqlalchemy.dialects.postgresql import ARRAY, BIT, REAL, UUID
 
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
@@ -74,3 +75,51 @@ knowledge_terms = Table(
 A ``tsvector`` would not do: under row-level security ``@@`` cannot use its index, and PostgreSQL's
 ranking ignores how rare a word is.
 """
+
+knowledge_uploads = Table(
+    "knowledge_uploads",
+    metadata,
+    tenant_id(),
+    Column("entry_id", UUID, nullable=False),
+    Column("content", LargeBinary, nullable=False),
+    PrimaryKeyConstraint("tenant_id", "entry_id"),
+    _of_entry(),
+)
+"""A file, until a worker has read it."""
+
+knowledge_questions = Table(
+    "knowledge_questions",
+    metadata,
+    tenant_id(),
+    Column("id", UUID, nullable=False),
+    Column("conversation_id", UUID, nullable=False),
+    Column("question", Text, nullable=False),
+    Column("topic", Text, nullable=False),
+    timestamp_column("asked_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    ForeignKeyConstraint(
+        ["tenant_id", "conversation_id"],
+        ["conversations.tenant_id", "conversations.id"],
+        ondelete="CASCADE",
+    ),
+    Index("ix_knowledge_questions_conversation", "conversation_id"),
+)
+"""Unanswered questions. Erasing a customer deletes theirs with the conversation."""
+
+embeddings = Table(
+    "embeddings",
+    metadata,
+    tenant_id(),
+    Column("source_id", UUID, nullable=False),
+    Column("position", Integer, nullable=False),
+    Column("corpus", Text, nullable=False),
+    Column("model", Text, nullable=False),
+    Column("digest", Text, nullable=False),
+    Column("signs", BIT(varying=True), nullable=False),
+    Column("vector", ARRAY(REAL), nullable=False),
+    PrimaryKeyConstraint(
+        "tenant_id", "corpus", "source_id", "position", postgresql_include=["model", "signs"]
+    ),
+    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+)
+"""Vectors of passages and products. ``digest`` covers the model and the text that were embedded."""

@@ -6,13 +6,14 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import BeforeValidator
 
 from commerce_agent.application.services.knowledge.search import MAX_QUERY_LENGTH, MAX_RESULTS
-from commerce_agent.domain.entities.knowledge import EntryKind
-from commerce_agent.domain.value_objects.ids import KnowledgeId
+from commerce_agent.domain.entities.knowledge import MAX_TITLE_LENGTH, EntryKind
+from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
 from gateway.container import KnowledgeServices
-from gateway.crm.dependencies import PathTenant, get_container
+from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.uploads import file_body
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
@@ -28,6 +29,9 @@ from gateway.interface.schemas.knowledge import (
     KnowledgeResponse,
     KnowledgeSummary,
     KnowledgeUpdate,
+    PageCreate,
+    QuestionAnswer,
+    QuestionResponse,
 )
 from shared.kernel.ids import TenantId
 
@@ -44,6 +48,12 @@ Reader = Annotated[TenantId, Depends(PathTenant(Scope.KNOWLEDGE_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.KNOWLEDGE_WRITE))]
 Knowledge = Annotated[KnowledgeServices, Depends(get_knowledge)]
 ExpectedVersion = Annotated[int | None, Depends(expected_version)]
+_FILE = file_body(
+    "application/pdf",
+    "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+    "text/html",
+    "text/plain",
+)
 
 
 @router.post("", status_code=201)
@@ -78,6 +88,69 @@ async def search_knowledge(
     return PageOf(data=[KnowledgeHitResponse.model_validate(hit) for hit in hits])
 
 
+@router.post("/files", status_code=202, openapi_extra=_FILE)
+async def upload_knowledge_file(
+    request: Request,
+    tenant: Writer,
+    knowledge: Knowledge,
+    name: Annotated[str, Query(max_length=255, description="The file's name.")] = "",
+    title: Annotated[str, Query(max_length=MAX_TITLE_LENGTH)] = "",
+) -> KnowledgeResponse:
+    """Add a PDF, Word, HTML or text file of up to 10 MB, sent as the request body.
+
+    A worker reads it: the entry's `status` goes from `reading` to `ready` or `failed`. Returns 422
+    `unreadable_document` for any other format.
+    """
+    entry = await knowledge.documents.add_file(tenant, await request.body(), name=name, title=title)
+    return KnowledgeResponse.model_validate(entry)
+
+
+@router.post("/pages", status_code=202)
+async def add_knowledge_page(
+    body: PageCreate, tenant: Writer, knowledge: Knowledge
+) -> KnowledgeResponse:
+    """Add a web page, or read it again if the shop has it. A worker downloads and reads it."""
+    entry = await knowledge.documents.add_page(tenant, body.url, title=body.title)
+    return KnowledgeResponse.model_validate(entry)
+
+
+@router.get("/questions")
+async def list_unanswered_questions(
+    tenant: Writer,
+    caller: CurrentCaller,
+    knowledge: Knowledge,
+    limit: Limit = 50,
+    cursor: Cursor = None,
+) -> PageOf[QuestionResponse]:
+    """List the questions that the agent could not answer. Also needs `conversations:read`."""
+    caller.require(Scope.CONVERSATIONS_READ)
+    page = await knowledge.queries.questions(tenant, limit=limit, cursor=cursor)
+    return page_of(page, QuestionResponse.model_validate)
+
+
+@router.post("/questions/{question_id}/answer", status_code=201)
+async def answer_question(
+    question_id: QuestionId,
+    body: QuestionAnswer,
+    tenant: Writer,
+    caller: CurrentCaller,
+    knowledge: Knowledge,
+) -> KnowledgeResponse:
+    """Turn a question and its answer into an entry. `send` also needs `conversations:write`."""
+    if body.send:
+        caller.require(Scope.CONVERSATIONS_WRITE)
+    entry = await knowledge.questions.answer(
+        tenant, question_id, text=body.text, title=body.title, send=body.send, actor=caller.name
+    )
+    return KnowledgeResponse.model_validate(entry)
+
+
+@router.delete("/questions/{question_id}", status_code=204)
+async def dismiss_question(question_id: QuestionId, tenant: Writer, knowledge: Knowledge) -> None:
+    """Take a question off the list without answering it."""
+    await knowledge.questions.dismiss(tenant, question_id)
+
+
 @router.get("/{entry_id}")
 async def get_knowledge_entry(
     entry_id: KnowledgeId, tenant: Reader, knowledge: Knowledge, response: Response
@@ -103,6 +176,14 @@ async def update_knowledge_entry(
     )
     set_etag(response, entry.version)
     return KnowledgeResponse.model_validate(entry)
+
+
+@router.post("/{entry_id}/refresh", status_code=202, responses=errors(409))
+async def refresh_knowledge_page(
+    entry_id: KnowledgeId, tenant: Writer, knowledge: Knowledge
+) -> KnowledgeResponse:
+    """Read a web page again. Its present text stays in use until the new one is read."""
+    return KnowledgeResponse.model_validate(await knowledge.documents.refresh(tenant, entry_id))
 
 
 @router.delete("/{entry_id}", status_code=204)

@@ -1,0 +1,155 @@
+"""Knowledge from files and web pages: accepted at once, read by a worker."""
+
+from dataclasses import dataclass
+from urllib.parse import urlsplit
+from uuid import UUID
+
+from commerce_agent.application.ports.documents import Document, DocumentReader
+from commerce_agent.application.services.knowledge.knowledge_service import index_entry
+from commerce_agent.application.tasks.knowledge import read_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.knowledge import (
+    MAX_TITLE_LENGTH,
+    EntryKind,
+    EntryStatus,
+    KnowledgeEntry,
+    valid_title,
+)
+from commerce_agent.domain.services.knowledge.formats import format_of
+from commerce_agent.domain.value_objects.ids import KnowledgeId
+from commerce_agent.domain.value_objects.read_failure import (
+    MAX_FILE_BYTES,
+    ReadFailure,
+    UnreadableDocument,
+)
+from commerce_agent.domain.value_objects.text import line, tidy_line
+from shared.kernel.ids import TenantId, new_id
+from shared.messaging.port import Claim
+
+MAX_URL_LENGTH = 2000
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentService:
+    """Adds entries in status ``reading``."""
+
+    uow: UnitOfWorkFactory
+
+    async def add_file(
+        self, tenant_id: TenantId, content: bytes, *, name: str = "", title: str = ""
+    ) -> KnowledgeEntry:
+        """Store a file for reading. Raises `UnreadableDocument` for a wrong format or size."""
+        if len(content) > MAX_FILE_BYTES:
+            raise UnreadableDocument(ReadFailure.TOO_LARGE)
+        extension = format_of(content)
+        name = tidy_line(name) or f"document.{extension}"
+        async with self.uow(tenant_id) as uow:
+            entry = await _add(uow, EntryKind.FILE, source=name, title=title)
+            await uow.knowledge.put_upload(entry, content)
+            await uow.commit()
+        return entry
+
+    async def add_page(self, tenant_id: TenantId, url: str, *, title: str = "") -> KnowledgeEntry:
+        """Add a web page, or read it again if the shop has it already.
+
+        Raises:
+            BadText, UnreadableDocument: it is not a web address.
+        """
+        url = _web_address(url)
+        async with self.uow(tenant_id) as uow:
+            if (entry := await uow.knowledge.find_page(url)) is None:
+                entry = await _add(uow, EntryKind.PAGE, source=url, title=title)
+            else:
+                await _read_again(uow, entry)
+            await uow.commit()
+        return entry
+
+    async def refresh(self, tenant_id: TenantId, entry_id: KnowledgeId) -> KnowledgeEntry:
+        """Read a web page again. Raises `EntryNotFound`, `NotAWebPage`."""
+        async with self.uow(tenant_id) as uow:
+            entry = await uow.knowledge.get(entry_id)
+            await _read_again(uow, entry)
+            await uow.commit()
+        return entry
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentImport:
+    """Handles ``knowledge.read``: extracts an entry's text and indexes it."""
+
+    uow: UnitOfWorkFactory
+    reader: DocumentReader
+
+    async def handle(self, claim: Claim) -> None:
+        async with self.uow(claim.tenant_id) as uow:
+            entry = await _find_unread(uow, claim)
+            upload = await uow.knowledge.find_upload(entry) if entry else None
+        outcome = await self._read(entry, upload) if entry else None
+        async with self.uow(claim.tenant_id) as uow:
+            if outcome is not None:
+                await _finish(uow, claim, outcome)
+            uow.tx.finish_with_commit(claim)
+            await uow.commit()
+
+    async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
+        """Mark the entry as failed, so that it does not wait for ever."""
+        await _finish(uow, claim, ReadFailure.TOO_COMPLEX)
+
+    async def _read(self, entry: KnowledgeEntry, upload: bytes | None) -> Document | ReadFailure:
+        try:
+            if entry.kind is EntryKind.PAGE:
+                return await self.reader.read_page(entry.source)
+            return await self.reader.read_file(upload or b"")
+        except UnreadableDocument as error:
+            return error.reason
+
+
+async def _add(uow: UnitOfWork, kind: EntryKind, *, source: str, title: str) -> KnowledgeEntry:
+    entry = KnowledgeEntry(
+        id=KnowledgeId(new_id()),
+        tenant_id=uow.tx.tenant_id,
+        kind=kind,
+        title=valid_title(title.strip() or source[:MAX_TITLE_LENGTH]),
+        source=source,
+        status=EntryStatus.READING,
+        updated_at=await uow.now(),
+    )
+    uow.knowledge.add(entry)
+    await uow.tx.enqueue(read_task(entry.id))
+    return entry
+
+
+async def _read_again(uow: UnitOfWork, entry: KnowledgeEntry) -> None:
+    entry.read_again()
+    await uow.tx.enqueue(read_task(entry.id))
+
+
+async def _find_unread(uow: UnitOfWork, claim: Claim) -> KnowledgeEntry | None:
+    entry = await uow.knowledge.find(KnowledgeId(UUID(claim.key)))
+    return entry if entry and entry.status is EntryStatus.READING else None
+
+
+async def _finish(uow: UnitOfWork, claim: Claim, outcome: Document | ReadFailure) -> None:
+    if (entry := await _find_unread(uow, claim)) is None:
+        return
+    await uow.knowledge.remove_upload(entry)
+    if isinstance(outcome, ReadFailure):
+        entry.fail_reading(outcome, at=await uow.now())
+        return
+    title = tidy_line(outcome.title, longest=MAX_TITLE_LENGTH)
+    entry.finish_reading(text=outcome.text, title=title, at=await uow.now())
+    await index_entry(uow, entry)
+
+
+def _web_address(text: str) -> str:
+    """Validate a URL as people type it. Whether it is public is checked on each download."""
+    url = line(text, field="url", longest=MAX_URL_LENGTH)
+    url = url if "://" in url else f"https://{url}"
+    try:
+        parts = urlsplit(url)
+        is_valid = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0
+    except ValueError:
+        is_valid = False
+    if not is_valid or " " in parts.netloc or "@" in parts.netloc:
+        raise UnreadableDocument(ReadFailure.ADDRESS_REFUSED)
+    return parts._replace(fragment="").geturl()

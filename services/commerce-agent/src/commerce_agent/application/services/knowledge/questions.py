@@ -1,0 +1,115 @@
+"""Questions that the agent passes on to staff while it goes on selling."""
+
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Final
+
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.shop_agent import Effect, journal_step_for
+from commerce_agent.application.services.conversations.participants import ensure_participant
+from commerce_agent.application.services.knowledge.knowledge_service import add_entry
+from commerce_agent.application.services.notifications.send import notify
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import RecipientOptedOut
+from commerce_agent.domain.entities.knowledge import MAX_TITLE_LENGTH, EntryKind, KnowledgeEntry
+from commerce_agent.domain.entities.note import Note
+from commerce_agent.domain.services.knowledge.terms import topic_of
+from commerce_agent.domain.value_objects.ids import QuestionId
+from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.text import PARAGRAPH_LENGTH, paragraph, tidy_line
+from shared.kernel.ids import ConversationId, TenantId
+
+_AUTHOR: Final = "AI"
+_MAX_MENTIONS: Final = 5
+_NOTE: Final = {
+    "id": "Saya belum tahu jawabannya: “{question}”. Mohon jawab di sini atau di Pengetahuan.",
+    "en": "I do not know the answer to “{question}”. Please answer it here or under Knowledge.",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class QuestionService:
+    uow: UnitOfWorkFactory
+    announcements: ChangeNotifier
+
+    async def ask(
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        question: str,
+        *,
+        with_note: bool = True,
+        effect: Effect[None] | None = None,
+    ) -> None:
+        """List a question as unanswered, and mention staff in a note. The AI keeps the chat.
+
+        Raises:
+            Fenced: the worker has lost the conversation's lease.
+        """
+        question = tidy_line(question, longest=MAX_TITLE_LENGTH)
+        async with self.uow(tenant_id, effect) as uow:
+            conversation = await uow.conversations.get(conversation_id)
+            is_new = await uow.questions.add(conversation.id, question, topic=topic_of(question))
+            if is_new and with_note:
+                await _mention_staff(uow, conversation, question)
+            await uow.commit(journal_step_for(effect, None))
+        await self.announcements.conversation_changed(tenant_id, conversation_id)
+
+    async def answer(
+        self,
+        tenant_id: TenantId,
+        question_id: QuestionId,
+        *,
+        text: str,
+        actor: str,
+        title: str | None = None,
+        send: bool = False,
+    ) -> KnowledgeEntry:
+        """Turn a question and its answer into an entry.
+
+        With ``send``, customers who still wait for the answer get it; the AI keeps their chats.
+
+        Raises:
+            QuestionNotFound, BadText: nothing was changed.
+        """
+        text = paragraph(text, field="text", longest=PARAGRAPH_LENGTH)
+        async with self.uow(tenant_id) as uow:
+            asked = await uow.questions.take(question_id)
+            entry = await add_entry(uow, title=title or asked[0].text, text=text, kind=EntryKind.QA)
+            waiting = sorted({each.conversation_id for each in asked if send and each.is_waiting})
+            for conversation_id in waiting:
+                conversation = await uow.conversations.get(conversation_id)
+                with suppress(RecipientOptedOut):
+                    await notify(uow, conversation, entry.text, author=actor)
+            await uow.commit()
+        for conversation_id in waiting:
+            await self.announcements.conversation_changed(tenant_id, conversation_id)
+        return entry
+
+    async def dismiss(self, tenant_id: TenantId, question_id: QuestionId) -> None:
+        """Take a question off the list. Raises `QuestionNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            await uow.questions.take(question_id)
+            await uow.commit()
+
+
+async def _mention_staff(uow: UnitOfWork, conversation: Conversation, question: str) -> None:
+    """Write a note that mentions the assignee or, without one, the owners and admins."""
+    members = await uow.members.active()
+    staff = [each for each in members if each.id == conversation.assignee] or [
+        each for each in members if each.role is not Role.AGENT
+    ]
+    language = (await uow.tenants.get(conversation.tenant_id)).language
+    request = _NOTE.get(language, _NOTE["id"]).format(question=question)
+    note = Note.write(
+        " ".join([*(f"@{each.name}" for each in staff[:_MAX_MENTIONS]), request]),
+        tenant_id=conversation.tenant_id,
+        conversation_id=conversation.id,
+        author=_AUTHOR,
+        members=staff,
+        at=await uow.now(),
+    )
+    uow.notes.add(note)
+    await ensure_participant(uow, conversation.id, note.mentions, actor=_AUTHOR)
+    await uow.participants.set_unread_mention(conversation.id, note.mentions, unread=True)

@@ -1,0 +1,1 @@
+"""Text extraction from files and web pages."""

@@ -1,0 +1,38 @@
+"""The program that extracts one document: bytes on standard input, JSON on standard output."""
+
+import json
+import resource
+import sys
+from contextlib import suppress
+from typing import Final
+
+from commerce_agent.domain.value_objects.read_failure import (
+    READ_TIMEOUT_SECONDS,
+    ReadFailure,
+    UnreadableDocument,
+)
+from commerce_agent.infrastructure.documents.extract import extract
+
+_LIMITS: Final = {
+    resource.RLIMIT_CORE: 0,
+    resource.RLIMIT_DATA: 512 << 20,
+    resource.RLIMIT_CPU: READ_TIMEOUT_SECONDS,  # in case the parent is gone
+}
+
+
+def main() -> None:
+    for kind, value in _LIMITS.items():
+        with suppress(ValueError, OSError):  # a lower limit applies already, or macOS refuses it
+            resource.setrlimit(kind, (value, value))
+    try:
+        document = extract(sys.stdin.buffer.read())
+        result = {"text": document.text, "title": document.title}
+    except UnreadableDocument as error:
+        result = {"error": error.reason}
+    except MemoryError:
+        result = {"error": ReadFailure.TOO_COMPLEX}
+    json.dump(result, sys.stdout)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,1 @@
+"""Embedding models: an OpenAI-compatible server, or a local model."""

@@ -1,0 +1,47 @@
+"""The steps that code takes for an allergy or safety question, before any model sees it."""
+
+from collections.abc import Sequence
+from typing import Final
+
+import orjson
+
+from commerce_agent.application.agent_tools.knowledge import NEEDS_PERSON
+from commerce_agent.application.ports.shop_agent import (
+    JournalStep,
+    ModelResponseStep,
+    ToolRequest,
+    Turn,
+)
+from commerce_agent.application.services.knowledge.search import MAX_QUERY_LENGTH
+from commerce_agent.domain.services.intents.safety import is_safety_question
+from commerce_agent.domain.services.text.message_text import without_quote
+from commerce_agent.infrastructure.llm import journal_view as view
+from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
+from commerce_agent.infrastructure.llm.tools.knowledge_tools import SEARCH_KNOWLEDGE
+
+_REASON: Final = {
+    "id": "Pertanyaan alergi atau keamanan",
+    "en": "An allergy or safety question",
+}
+
+
+def safety_step(turn: Turn, steps: Sequence[JournalStep]) -> ModelResponseStep | None:
+    """Return the next step: a search for a source, or a hand-over if the search found none."""
+    text = "\n".join(without_quote(each.text) for each in view.customer_messages(steps))
+    earlier = "\n".join(each.text for each in turn.history if each.by == "customer")
+    if not is_safety_question(text, earlier=earlier):
+        return None
+    if not view.called_tool_since_last_message(steps, SEARCH_KNOWLEDGE):
+        return _call("safety", SEARCH_KNOWLEDGE, query=text[-MAX_QUERY_LENGTH:])
+    if view.called_tool_since_last_message(steps, HAND_OVER) or not any(
+        done.request.name == SEARCH_KNOWLEDGE and orjson.loads(done.result).get(NEEDS_PERSON)
+        for done in view.tool_result_steps(steps)
+    ):
+        return None
+    reason = _REASON.get(turn.shop.language, _REASON["id"])
+    summary = f"{reason}: {' '.join(text.split())[-300:]}"
+    return _call("unsourced", HAND_OVER, reason=reason, summary=summary)
+
+
+def _call(call_id: str, tool: str, **args: str) -> ModelResponseStep:
+    return ModelResponseStep(text="", tool_calls=(ToolRequest(id=call_id, name=tool, args=args),))
