@@ -19,6 +19,7 @@ SCENARIOS = {
     "prompts": "bench.prompts:Prompts",
     "inbox": "bench.inbox:Inbox",
     "catalogue": "bench.catalogue:Catalogue",
+    "knowledge": "bench.knowledge:Knowledge",
     "in-flight": "bench.in_flight:InFlight",
     "jobs": "bench.jobs:Jobs",
     "scaling": "bench.scaling:Scaling",
@@ -51,6 +52,7 @@ def _run(
             rounds=arguments.rounds,
             quick=arguments.quick,
             scale=arguments.scale,
+            facqa=arguments.facqa,
             folder=Path(folder),
             say=lambda text: console.print(f"[dim]{text}[/]", highlight=False),
             notes=notes,
@@ -81,6 +83,7 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--rounds", type=int, default=3, help="repetitions of each pair (3)")
     parser.add_argument("--quick", action="store_true", help="short runs: does it work at all")
     parser.add_argument("--scale", type=float, default=1.0, help="size of the end-to-end runs (1)")
+    parser.add_argument("--facqa", type=Path, metavar="FOLDER", help="questions for `knowledge`")
     parser.add_argument("--results", type=Path, default=report.RESULTS, metavar="FOLDER")
     parser.add_argument("--date", help="name of the result file (today)")
     return parser

@@ -18,6 +18,7 @@ class Options:
     rounds: int
     quick: bool
     scale: float = 1.0
+    facqa: Path | None = None
     folder: Path
     say: Callable[[str], None] = print
     notes: dict[str, str] = field(default_factory=dict)

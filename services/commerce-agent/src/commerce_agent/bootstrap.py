@@ -63,8 +63,8 @@ from commerce_agent.domain.services.turn_rules import BufferRule
 from commerce_agent.infrastructure.alerts.sender import AlertSender
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.cache.conversation_cache import ConversationCache
-from commerce_agent.infrastructure.email.smtp import SmtpMailer
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
+from commerce_agent.infrastructure.email.smtp import SmtpMailer
 from commerce_agent.infrastructure.embeddings.open import open_embedder, semantic_search
 from commerce_agent.infrastructure.maps.short_links import HttpMapLinkResolver
 from commerce_agent.infrastructure.payment.open import open_payment_gateways

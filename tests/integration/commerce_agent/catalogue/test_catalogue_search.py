@@ -18,6 +18,7 @@ from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.database import Database, open_database
 from tests.integration.commerce_agent.catalogue.conftest import Shop
+from tests.support import rows
 from tests.support.coffee_shop import a_menu
 from tests.support.postgres import PostgresForTests
 
@@ -465,3 +466,53 @@ async def test_operators_are_read_as_words_only(menu: Found, query: str) -> None
     words = query.replace("&", " ").replace("!", " ").strip("':*(\0 ")
 
     assert await menu.names(query) == await menu.names(words)
+
+
+def prices(result):
+    return [[variant.price.amount for variant in row.variants] for row in result.products]
+
+
+async def test_the_cheapest_come_first(menu):
+    found = await menu.result("kopi termurah")
+    lowest = [min(each) for each in prices(found)]
+    assert (found.sorted_by, lowest) == ("cheapest", sorted(lowest))
+    assert all("kopi" in f"{row.name} {row.category}".lower() for row in found.products)
+
+
+async def test_only_variants_within_the_price_are_shown(menu):
+    found = await menu.result("under 20rb", limit=50)
+    affordable = {
+        name
+        for name, product in menu.products.items()
+        if product.active and any(v.active and v.price.amount < 20_000 for v in product.variants)
+    }
+    assert {row.name for row in found.products} == affordable
+    assert max(map(max, prices(found))) < 20_000
+
+
+async def test_best_sellers_follow_paid_orders(own_menu, test_database):
+    assert (await own_menu.result("terlaris")).lacks_sales
+    first, second, unpaid = [own_menu.products[name] for name in await own_menu.names("", limit=3)]
+    customer = await rows.a_customer(test_database, own_menu.tenant_id)
+    sales = ((second, 2, "paid"), (first, 5, "delivered"), (unpaid, 9, "cancelled"))
+    async with test_database.admin() as admin, admin.transaction():
+        await admin.execute("SET LOCAL session_replication_role = replica")
+        for product, quantity, status in sales:
+            await admin.execute(
+                "WITH o AS (INSERT INTO orders (tenant_id, id, customer_id, currency, status,"
+                " number) VALUES ($1, $2, $3, 'IDR', $4, $4) RETURNING tenant_id, id)"
+                " INSERT INTO order_lines (tenant_id, order_id, variant_id, position, product_id,"
+                " sku, name, unit_price, quantity) SELECT *, $5, 0, $2, 'S', 'N', 0, $6 FROM o",
+                *(
+                    own_menu.tenant_id,
+                    product.id,
+                    customer,
+                    status,
+                    product.variants[0].id,
+                    quantity,
+                ),
+            )
+
+    found = await own_menu.result("what is your best seller?", limit=2)
+
+    assert ([row.id for row in found.products], found.lacks_sales) == ([first.id, second.id], False)

@@ -1,36 +1,8 @@
 """A shop adds, finds, edits and deletes knowledge over REST."""
 
-import pytest
-
 from ai_platform.demo.shop import kopi_braga
 from tests.integration.gateway.conftest import a_key, a_shop
-
-
-class Knowledge:
-    """One shop's knowledge routes."""
-
-    def __init__(self, http, shop, key):
-        self.http, self.shop, self.key = http, shop, key
-        self.url = f"/v1/crm/tenants/{shop.slug}/knowledge"
-
-    async def call(self, method, path="", headers=None, **options):
-        headers = self.key | (headers or {})
-        return await self.http.request(method, self.url + path, headers=headers, **options)
-
-    async def add(self, title, text):
-        response = await self.call("POST", json={"title": title, "text": text})
-        assert response.status_code == 201, response.text
-        return response.json()
-
-    async def search(self, query, **params):
-        response = await self.call("GET", "/search", params={"q": query, **params})
-        assert response.status_code == 200, response.text
-        return response.json()["data"]
-
-
-@pytest.fixture
-async def knowledge(http, shop, gateway_db):
-    return Knowledge(http, shop, await a_key(gateway_db, shop, "knowledge:write"))
+from tests.integration.gateway.knowledge.conftest import Knowledge
 
 
 async def test_search_follows_every_change_at_once(knowledge):

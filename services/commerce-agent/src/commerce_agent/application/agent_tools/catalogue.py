@@ -55,7 +55,7 @@ class CatalogueTools:
             "total": found.total,
         }
         if found.lacks_sales:
-            data["note"] = "none of these has sold lately, so do not call any a best seller"
+            data["note"] = "no recent sales; only a description can say what sells best"
         elif found.sorted_by:
             data["sorted_by"] = found.sorted_by
         if found.near and rows:

@@ -62,7 +62,7 @@ class KnowledgeTools:
             return _outcome(
                 sources[:MAX_PASSAGES], note="Say only what these say. Promise nothing."
             )
-        outcome = _outcome([], **{NEEDS_PERSON: True})
+        outcome = _outcome([], related=(), **{NEEDS_PERSON: True})
         return await self._ask(context, query, outcome, with_note=False)
 
     async def _search(self, context: AgentContext, query: str, limit: int) -> list[KnowledgeHit]:

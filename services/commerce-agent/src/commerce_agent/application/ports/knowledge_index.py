@@ -23,8 +23,10 @@ class StoredPassage:
 class LexicalMatches:
     scores: Mapping[PassageKey, float]
     """The BM25 scores of the best passages."""
+    matched: Mapping[PassageKey, frozenset[str]]
+    """The query words that each of them has."""
     frequencies: Mapping[int, int]
-    """The number of passages that match each query word, by the word's index."""
+    """The number of passages with each query word's commonest term, by the word's index."""
     passages: int
     """The number of passages that the shop has."""
 

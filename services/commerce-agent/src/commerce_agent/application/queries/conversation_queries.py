@@ -7,6 +7,7 @@ from typing import Any, Final, Literal, Protocol, TypeAlias
 from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
+from commerce_agent.application.queries.reply_sources import SourceRow, sources_of
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.text.message_text import describe, describe_attachment
 from commerce_agent.domain.value_objects.conversation_state import (
@@ -189,6 +190,11 @@ class TurnRow:
     started_at: datetime
     ended_at: datetime | None
     steps: tuple[StepRow, ...]
+
+    @property
+    def sources(self) -> list[SourceRow]:
+        """The knowledge passages that the model was shown, as they read at the time."""
+        return sources_of((step.body, step.result) for step in self.steps if step.kind == "tool")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

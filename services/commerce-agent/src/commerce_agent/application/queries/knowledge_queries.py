@@ -54,3 +54,7 @@ class KnowledgeQueries(Protocol):
     ) -> Page[QuestionRow]:
         """List unanswered questions, newest first. Raises `BadCursor`, `BadLimit`."""
         ...
+
+    async def count_questions(self, tenant_id: TenantId) -> int:
+        """Count the unanswered questions, each topic once."""
+        ...

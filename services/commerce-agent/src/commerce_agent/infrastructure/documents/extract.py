@@ -3,6 +3,7 @@
 import io
 import re
 import unicodedata
+from copy import deepcopy
 from typing import Any, Final
 
 from commerce_agent.application.ports.documents import Document
@@ -21,7 +22,12 @@ from commerce_agent.infrastructure.imports.encoding import decode
 _MIN_LETTERS_PER_PAGE: Final = 20
 """Scans often carry a little real text, such as the scanner app's name."""
 _LIGATURES: Final = re.compile("[\ufb00-\ufb06]")
-_BLOCKS: Final = ("p", "li", "tr", "br", "h1", "h2", "h3", "h4", "h5", "h6")
+_HEADINGS: Final = ("h1", "h2", "h3", "h4", "h5", "h6", "summary", "dt")
+_BLOCKS: Final = ("p", "div", "section", "li", "dd", "tr", "br", *_HEADINGS)
+_NOT_CONTENT: Final = (
+    "//head | //script | //style | //noscript | //template | //svg | //select | //nav | //footer"
+)
+_MIN_CONTENT_SHARE: Final = 0.9
 
 
 def extract(content: bytes) -> Document:
@@ -47,7 +53,7 @@ def _pdf(content: bytes) -> Document:
     if len(reader.pages) > MAX_PDF_PAGES:
         raise UnreadableDocument(ReadFailure.TOO_LONG)
     pages = [page.extract_text() for page in reader.pages]
-    has_text = any(sum(map(str.isalpha, page)) >= _MIN_LETTERS_PER_PAGE for page in pages)
+    has_text = any(_letters(page) >= _MIN_LETTERS_PER_PAGE for page in pages)
     if not has_text and any(page.images for page in reader.pages):
         raise UnreadableDocument(ReadFailure.SCANNED)
     return Document("\n\n".join(pages))
@@ -60,31 +66,49 @@ def _word(content: bytes) -> Document:
     converted = mammoth.convert_to_html(
         io.BytesIO(content), convert_image=lambda image: [], include_embedded_style_map=False
     )
-    root = html.fragment_fromstring(converted.value, create_parent=True)
+    return Document(_plain_text(html.fragment_fromstring(converted.value, create_parent=True)))
+
+
+def _plain_text(root: Any) -> str:
+    """Convert an HTML tree, in place, to lines: one for each block and table row."""
+    for element in root.iter():  # line breaks in the source are only spaces
+        element.text = element.text and element.text.replace("\n", " ")
+        element.tail = element.tail and element.tail.replace("\n", " ")
     for row in reversed(root.xpath(".//tr")):
-        cells = [" ".join(_text_of(cell).split()) for cell in row]
+        cells = [" ".join(_text_of(cell).split()) for cell in row.xpath("td | th")]
         row.clear()
         row.text = " | ".join(cells)
-    return Document(_text_of(root))
+    return _text_of(root)
 
 
 def _text_of(element: Any) -> str:
     for block in element.iter(*_BLOCKS):
-        block.text = f"\n{'# ' if block.tag.startswith('h') else ''}{block.text or ''}"
+        block.text = f"\n{'# ' if block.tag in _HEADINGS else ''}{block.text or ''}"
+        block.tail = ("" if block.tag == "br" else "\n") + (block.tail or "")
     return str(element.text_content())
 
 
 def _html(content: bytes) -> Document:
     import trafilatura
 
-    tree = trafilatura.load_html(content)
+    is_fragment = b"<html" not in content.lower()
+    tree = trafilatura.load_html(b"<html><body>" + content if is_fragment else content)
     if tree is None:
         return Document("")
     title = tree.findtext(".//title") or ""
-    text = trafilatura.extract(
+    for element in tree.xpath(_NOT_CONTENT):
+        element.drop_tree()
+    everything = _plain_text(deepcopy(tree))
+    main = trafilatura.extract(
         tree, output_format="markdown", favor_recall=True, include_comments=False
     )
-    return Document(text or "", title)
+    # trafilatura looks for an article, and drops collapsed panels such as those of most FAQs
+    is_whole = _letters(main or "") >= _MIN_CONTENT_SHARE * _letters(everything)
+    return Document(main if main and is_whole else everything, title)
+
+
+def _letters(text: str) -> int:
+    return sum(map(str.isalpha, text))
 
 
 def _text(content: bytes) -> Document:

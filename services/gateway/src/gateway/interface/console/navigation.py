@@ -31,7 +31,7 @@ SECTIONS: Final = (
     Link("tickets", N_("Tickets"), Scope.TICKETS_READ),
     Link("reports", N_("Reports"), Scope.REPORTS_READ),
     Link("ai", N_("AI assistant"), Scope.TENANT_WRITE),
-    Link("knowledge", N_("Knowledge"), Scope.TENANT_WRITE),
+    Link("knowledge", N_("Knowledge"), Scope.KNOWLEDGE_READ),
     Link("jobs", N_("Jobs"), Scope.JOBS_READ),
     Link("settings", N_("Settings"), Scope.TENANT_READ),
 )

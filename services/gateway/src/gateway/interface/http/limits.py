@@ -7,6 +7,7 @@ from datetime import timedelta
 from starlette.exceptions import HTTPException
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from commerce_agent.domain.value_objects.read_failure import MAX_FILE_BYTES
 from gateway.interface import errors
 
 MAX_BODY_BYTES = 1_000_000
@@ -100,6 +101,8 @@ def _limit(scope: Scope) -> int:
         return MAX_SHEET_BYTES
     if scope["path"].startswith("/v1/crm/tenants/") and scope["path"].endswith("/images"):
         return MAX_PRODUCT_IMAGE_BYTES
+    if scope["path"].startswith("/v1/crm/tenants/") and scope["path"].endswith("/knowledge/files"):
+        return MAX_FILE_BYTES
     return MAX_BODY_BYTES
 
 

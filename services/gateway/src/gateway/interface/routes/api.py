@@ -17,6 +17,7 @@ from gateway.interface.console import (
     tickets,
 )
 from gateway.interface.console import jobs as console_jobs
+from gateway.interface.console import knowledge as console_knowledge
 from gateway.interface.console import stream as console_stream
 from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.settings import (
@@ -85,6 +86,7 @@ def include_routes(app: FastAPI) -> None:
         api_keys.router,
         webhooks.router,
         shell.router,
+        console_knowledge.router,
         *SETUP_ROUTERS,
         home.router,
         reports.router,

@@ -14,6 +14,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.ids import CustomerId, LabelId, NoteId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from gateway.interface.schemas.knowledge import SourceResponse
 from shared.kernel.ids import ChannelId, ConversationId
 
 
@@ -205,3 +206,4 @@ class ReplyTraceResponse(ResponseBody):
     started_at: datetime
     ended_at: datetime | None
     steps: list[TraceStepResponse]
+    sources: list[SourceResponse] = []

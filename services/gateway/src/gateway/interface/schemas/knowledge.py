@@ -100,3 +100,12 @@ class QuestionResponse(ResponseBody):
     asked_at: datetime
     times_asked: int = Field(description="The number of conversations in which it was asked.")
     staff_answer: str | None = Field(description="What staff have since written in that chat.")
+
+
+class SourceResponse(ResponseBody):
+    """A passage that the model was shown for a reply, as it read at the time."""
+
+    entry_id: UUID
+    title: str
+    text: str
+    relevant: bool

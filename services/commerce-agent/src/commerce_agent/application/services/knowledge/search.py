@@ -50,16 +50,17 @@ class KnowledgeSearch:
             similar = await self.semantic.similarities(
                 tenant_id, Corpus.KNOWLEDGE, query, also=list(lexical.scores)
             )
-        scores = ranking.fuse(lexical.scores, similar)
+        weights = ranking.topic_weights(words, lexical.frequencies, lexical.passages)
+        known = ranking.coverage(weights, {words[index].text for index in lexical.frequencies})
+        scores = ranking.fuse(lexical.scores, similar, ranking.semantic_weight(known))
         best = list(scores)[:limit]
         passages = await self.index.passages(tenant_id, best)
-        weights = ranking.topic_weights(words, lexical.frequencies, lexical.passages)
         nearest = ranking.clearly_nearest(similar)
         hits = []
         for key in filter(passages.__contains__, best):
             passage = passages[key]
             in_title = ranking.words_in(passage.title, words)
-            matched = in_title | ranking.words_in(passage.text, words)
+            matched = in_title | lexical.matched.get(key, frozenset())
             hits.append(
                 KnowledgeHit(
                     entry_id=KnowledgeId(key[0]),

@@ -32,7 +32,7 @@ _ALWAYS: Final = _pattern(
     rf"{_ALLERGY}|efek samping\w*|side effects?|(?:over)?dosis\w*|dosage|\w*racun\w*"
     r"|toxic|poison\w*"
     rf"|(?:mengandung|kandungan|bebas|contains?|free (?:of|from))\W+(?:\w+\W+){{0,2}}{_ALLERGEN}"
-    rf"|{_ALLERGEN}[ -]free"
+    rf"|{_ALLERGEN}[ -]free|(?:ada|pakai|pake) {_ALLERGEN}nya|any {_ALLERGEN} in"
     rf"|{_SAFE}\W+(?:\w+\W+){{0,3}}(?:{_CONSUME}|anak|kulit|kids?|child\w*|skin)"
 )
 _ASKS_IF_SAFE: Final = _pattern(

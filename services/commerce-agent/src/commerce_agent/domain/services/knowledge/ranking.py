@@ -8,7 +8,8 @@ from commerce_agent.domain.services.knowledge.terms import QueryWord, content_wo
 
 K = TypeVar("K", bound=Hashable)
 
-SEMANTIC_WEIGHT: Final = 0.3
+SEMANTIC_WEIGHT: Final = 0.2
+_MAX_SEMANTIC_WEIGHT: Final = 0.8
 _MIN_SIMILARITY: Final = 0.2
 _CLEAR_SIMILARITY: Final = 0.5
 _CLEAR_LEAD: Final = 0.2
@@ -16,9 +17,7 @@ _MIN_COVERAGE: Final = 0.6
 _MIN_COVERAGE_WITH_TITLE: Final = 0.3
 
 
-def fuse(
-    lexical: Mapping[K, float], semantic: Mapping[K, float], weight: float = SEMANTIC_WEIGHT
-) -> dict[K, float]:
+def fuse(lexical: Mapping[K, float], semantic: Mapping[K, float], weight: float) -> dict[K, float]:
     """Combine two sets of scores into one between 0 and 1, best first.
 
     Scores are scaled and added. Unlike rank fusion, this lets a clear lexical match stay on top.
@@ -32,6 +31,14 @@ def fuse(
         by_meaning = max(semantic[key], 0.0) / best_semantic if key in semantic else by_words
         scores[key] = (1 - weight) * by_words + weight * by_meaning
     return dict(sorted(scores.items(), key=lambda each: -each[1]))
+
+
+def semantic_weight(known: float) -> float:
+    """Weigh meaning by the share of the query, 0 to 1, whose words occur in any passage.
+
+    Words rank better than embeddings, unless the customer uses other words than the shop.
+    """
+    return SEMANTIC_WEIGHT + (_MAX_SEMANTIC_WEIGHT - SEMANTIC_WEIGHT) * (1 - known)
 
 
 def clearly_nearest(similarities: Mapping[K, float]) -> K | None:

@@ -15,6 +15,7 @@ from typing import Final
 from commerce_agent.domain.services.search.vocabulary import phonetic_key
 
 MAX_QUERY_WORDS: Final = 30
+"""The index reports matched words as the bits of a 32-bit integer."""
 _MAX_WORD_LENGTH: Final = 40
 _MIN_STEM_LENGTH: Final = 4
 _STEM_WEIGHT: Final = 0.8

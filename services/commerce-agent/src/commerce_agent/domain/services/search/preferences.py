@@ -61,8 +61,10 @@ _AT_LEAST: Final = re.compile(rf"(?:\b(?:minimal|minimum|mulai|at least|from)|>=
 _AROUND: Final = re.compile(rf"\b(?:sekitar|kisaran|around|about){_SIGN}")
 _DOWNWARDS: Final = re.compile(r"\s*(?:rupiah )?(?:ke ?bawah|or less|and under)\b")
 _UPWARDS: Final = re.compile(r"\s*(?:rupiah )?(?:ke ?atas|or more|and up)\b")
+_BETWEEN: Final = re.compile(r"(\b(?:between|antara) .+?) (?:and|dan) ")
+"""Its "and" is replaced, or both prices would be read as one number."""
 _RANGE_START: Final = re.compile(rf"(?:\b(?:antara|between|dari|from|kisaran))?{_SIGN}")
-_RANGE_GAP: Final = re.compile(rf"\s*(?:-|–|sampai|sampe|hingga|s/?d|to|dan|and){_SIGN}")
+_RANGE_GAP: Final = re.compile(rf"\s*(?:-|–|sampai|sampe|hingga|s/?d|to){_SIGN}")
 _CURRENCY_BEFORE: Final = re.compile(r"(?:\brp\.?|\bidr|\busd|\brm|\$)\s*$")
 _CURRENCY_AFTER: Final = re.compile(r"\s*(?:rupiah|perak|dollars?|ringgit)\b")
 _UNIT: Final = re.compile(
@@ -74,7 +76,7 @@ _AROUND_SHARE: Final = Decimal("0.25")
 
 def parse_preferences(query: str, currency: str) -> Preferences:
     """Take the price range and the order out of a product query."""
-    words, low, high = _take_prices(query.lower(), currency)
+    words, low, high = _take_prices(_BETWEEN.sub(r"\1 to ", query.lower()), currency)
     for order, pattern in _ORDERS.items():
         if pattern.search(words):
             return Preferences(

@@ -103,7 +103,9 @@ class SqlCatalogueSearch:
             lacks_sales = wanted.order is ProductOrder.BEST_SELLING and not any(
                 product.id in values["best_sellers"] for product in found.products
             )
-            return replace(found, sorted_by=wanted.order, lacks_sales=lacks_sales)
+            return replace(
+                found, sorted_by=None if lacks_sales else wanted.order, lacks_sales=lacks_sales
+            )
         if terms and (found.near or not found.products):
             return await self._with_similar(tenant_id, wanted.words, found, values)
         return found
@@ -121,7 +123,7 @@ class SqlCatalogueSearch:
         close = {k: v for k, v in similar.items() if v >= _MIN_SIMILARITY or k in lexical}
         if not close:
             return found
-        ids = [product_id for product_id, _ in fuse(lexical, close)]
+        ids = [product_id for product_id, _ in fuse(lexical, close, weight=0.5)]
         async with Transaction(self._database, tenant_id) as tx:
             statement = listed_statement("categories" in values)
             fused = await _page(tx.connection, statement, {**values, "ids": ids})

@@ -42,7 +42,8 @@ category, description), products in stock, and finally the shorter name.
 _PREFERRED: Final = {
     ProductOrder.CHEAPEST: f"(SELECT min(v.price) FROM variants v WHERE {_OFFERED}),",
     ProductOrder.PRICIEST: f"(SELECT max(v.price) FROM variants v WHERE {_OFFERED}) DESC,",
-    ProductOrder.BEST_SELLING: "array_position(CAST(:best_sellers AS uuid[]), p.id),",
+    ProductOrder.BEST_SELLING: """array_position(CAST(:best_sellers AS uuid[]), p.id),
+        p.description ~* 'paling lak|paling laris|terlaris|best.?sell' DESC,""",
 }
 BEST_SELLERS: Final = Prepared(
     """

@@ -17,7 +17,10 @@ from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus, Kno
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from commerce_agent.infrastructure.persistence.knowledge.questions import STAFF_REPLIES
 from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
-from commerce_agent.infrastructure.persistence.knowledge.tables import knowledge_entries
+from commerce_agent.infrastructure.persistence.knowledge.tables import (
+    knowledge_entries,
+    knowledge_questions,
+)
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -76,6 +79,12 @@ class SqlKnowledgeQueries:
             found = await tx.connection.execute(_QUESTIONS, values)
         rows = [QuestionRow(**row) for row in found.mappings()]
         return page_of(rows, limit, lambda row: encode_cursor(question=row.id))
+
+    async def count_questions(self, tenant_id: TenantId) -> int:
+        asked = knowledge_questions.c
+        query = select(func.count(asked.topic.distinct())).where(asked.tenant_id == tenant_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            return (await tx.connection.execute(query)).scalar_one()
 
 
 def _entry_row(row: RowMapping) -> EntryRow:

@@ -7,6 +7,7 @@ A search has two stages, as in pgvector's binary quantization: the Hamming dista
 picks candidates from the index alone, and the exact cosine distance ranks them.
 """
 
+import math
 import time
 from collections.abc import Mapping, Sequence
 from typing import Final
@@ -20,7 +21,7 @@ from shared.persistence.driver.prepared import Prepared
 from shared.persistence.provisioning import HAS_PGVECTOR
 from shared.persistence.unit_of_work import Transaction
 
-CANDIDATES: Final = 150
+CANDIDATES: Final = 100
 _RECHECK_SECONDS: Final = 60.0
 
 _HAS_PGVECTOR: Final = Prepared(HAS_PGVECTOR)
@@ -76,7 +77,6 @@ _NEAREST: Final = Prepared(
         WHERE tenant_id = :tenant AND corpus = :corpus AND source_id = c.source_id
           AND position = c.position AND model = :model AND length(signs) = :dimensions OFFSET 0
     ) AS e
-    WHERE e.distance <> 'NaN'
     """
 )
 
@@ -147,7 +147,8 @@ class SqlVectorStore:
         }
         async with Transaction(self._database, tenant_id) as tx:
             rows = await _NEAREST.fetch(tx.connection, values | _vector_values(query))
-        return {(source, position): similarity for source, position, similarity in rows}
+        # a zero vector has no direction, and its distance is NaN
+        return {(source, at): score for source, at, score in rows if not math.isnan(score)}
 
 
 def _vector_values(vector: Vector) -> dict[str, object]:

@@ -1,0 +1,172 @@
+"""The console's knowledge pages: entries, a search to try them, and unanswered questions."""
+
+from typing import Annotated, Final
+
+from fastapi import Form, Query, Response, UploadFile
+
+from commerce_agent.domain.entities.knowledge import EntryKind
+from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
+from commerce_agent.domain.value_objects.read_failure import (
+    MAX_FILE_BYTES,
+    ReadFailure,
+    UnreadableDocument,
+)
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, FormModel, done
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import N_, _
+
+router = console_router("/console/knowledge", Scope.KNOWLEDGE_READ)
+
+_QUESTIONS_PER_PAGE: Final = 20
+_FAILURES: Final = {
+    ReadFailure.UNSUPPORTED: N_("Only PDF, Word (.docx), HTML and text files can be read."),
+    ReadFailure.OLD_WORD: N_("This is an old Office format. Save it as .docx or PDF."),
+    ReadFailure.BROKEN: N_("The file is damaged. Save or export it again."),
+    ReadFailure.ENCRYPTED: N_("The file has a password. Save a copy without one."),
+    ReadFailure.SCANNED: N_("The PDF has only pictures, such as scans. Paste its text instead."),
+    ReadFailure.EMPTY: N_("The file has no text."),
+    ReadFailure.TOO_LARGE: N_("It is larger than 10 MB. Split it."),
+    ReadFailure.TOO_LONG: N_("It has more than 300 pages or 300,000 characters. Split it."),
+    ReadFailure.TOO_COMPLEX: N_("It is too complex to read. Split it, or paste its text."),
+    ReadFailure.ADDRESS_REFUSED: N_(
+        "The address must be a public web page that starts with https://."
+    ),
+    ReadFailure.UNREACHABLE: N_(
+        "The website did not answer. Check the address, or try again later."
+    ),
+    ReadFailure.PAGE_MISSING: N_("The website has no page at this address."),
+    ReadFailure.PAGE_FORBIDDEN: N_("The website needs a login or blocks robots. Paste the text."),
+    ReadFailure.PAGE_EMPTY: N_("The page has no text without JavaScript. Paste its text instead."),
+}
+
+
+class EntryForm(FormModel):
+    title: str
+    text: str
+    kind: EntryKind = EntryKind.TEXT
+    version: int | None = None
+
+
+class PageForm(FormModel):
+    url: str
+
+
+class AnswerForm(FormModel):
+    title: str
+    text: str
+    send: bool = False
+
+
+@router.get("")
+async def entries_page(
+    view: CurrentView, q: Annotated[str, Query(max_length=100)] = "", cursor: str | None = None
+) -> Response:
+    knowledge, tenant = view.container.knowledge, view.tenant_id
+    return await view.page(
+        "console/knowledge/entries.html",
+        q=q,
+        hits=await knowledge.search.search(tenant, q, limit=10) if q.strip() else None,
+        entries=await knowledge.queries.entries(tenant, cursor=cursor),
+        unanswered=await knowledge.queries.count_questions(tenant),
+        failures=_FAILURES,
+    )
+
+
+@router.post("")
+async def add_entry(view: CurrentView, form: Annotated[EntryForm, Form()]) -> Response:
+    view.require(Scope.KNOWLEDGE_WRITE)
+    kind = EntryKind.QA if form.kind is EntryKind.QA else EntryKind.TEXT
+    await view.container.knowledge.entries.add(
+        view.tenant_id, title=form.title, text=form.text, kind=kind
+    )
+    return done(_("Saved. The AI can use it now."))
+
+
+@router.post("/upload")
+async def upload_file(view: CurrentView, file: UploadFile) -> Response:
+    view.require(Scope.KNOWLEDGE_WRITE)
+    content = await file.read(MAX_FILE_BYTES + 1)
+    try:
+        await view.container.knowledge.documents.add_file(
+            view.tenant_id, content, name=file.filename or ""
+        )
+    except UnreadableDocument as error:
+        raise FieldError("file", _(_FAILURES[error.reason])) from error
+    return done(_("The file is being read."))
+
+
+@router.post("/pages")
+async def add_page(view: CurrentView, form: Annotated[PageForm, Form()]) -> Response:
+    view.require(Scope.KNOWLEDGE_WRITE)
+    try:
+        await view.container.knowledge.documents.add_page(view.tenant_id, form.url)
+    except UnreadableDocument as error:
+        raise FieldError("url", _(_FAILURES[error.reason])) from error
+    return done(_("The page is being read."))
+
+
+@router.get("/questions")
+async def questions_page(view: CurrentView, cursor: str | None = None) -> Response:
+    view.require(Scope.KNOWLEDGE_WRITE)
+    queries = view.container.knowledge.queries
+    return await view.page(
+        "console/knowledge/questions.html",
+        questions=await queries.questions(view.tenant_id, limit=_QUESTIONS_PER_PAGE, cursor=cursor),
+        unanswered=await queries.count_questions(view.tenant_id),
+    )
+
+
+@router.post("/questions/{question_id}/answer")
+async def answer_question(
+    view: CurrentView, question_id: QuestionId, form: Annotated[AnswerForm, Form()]
+) -> Response:
+    view.require(Scope.KNOWLEDGE_WRITE)
+    await view.container.knowledge.questions.answer(
+        view.tenant_id,
+        question_id,
+        title=form.title,
+        text=form.text,
+        send=form.send,
+        actor=view.caller.name,
+    )
+    return done(_("Saved. The AI can use it now."), reload=True)
+
+
+@router.post("/questions/{question_id}/dismiss")
+async def dismiss_question(view: CurrentView, question_id: QuestionId) -> Response:
+    view.require(Scope.KNOWLEDGE_WRITE)
+    await view.container.knowledge.questions.dismiss(view.tenant_id, question_id)
+    return done(_("Question dismissed"), reload=True)
+
+
+@router.get("/{entry_id}")
+async def entry_page(view: CurrentView, entry_id: KnowledgeId) -> Response:
+    entry = await view.container.knowledge.queries.entry(view.tenant_id, entry_id)
+    return await view.page("console/knowledge/entry.html", entry=entry, failures=_FAILURES)
+
+
+@router.post("/{entry_id}")
+async def change_entry(
+    view: CurrentView, entry_id: KnowledgeId, form: Annotated[EntryForm, Form()]
+) -> Response:
+    view.require(Scope.KNOWLEDGE_WRITE)
+    await view.container.knowledge.entries.change(
+        view.tenant_id, entry_id, title=form.title, text=form.text, expected_version=form.version
+    )
+    return done(_("Saved. The AI can use it now."), go_to=router.prefix)
+
+
+@router.post("/{entry_id}/refresh")
+async def refresh_page(view: CurrentView, entry_id: KnowledgeId) -> Response:
+    view.require(Scope.KNOWLEDGE_WRITE)
+    await view.container.knowledge.documents.refresh(view.tenant_id, entry_id)
+    return done(_("The page is being read."), go_to=router.prefix)
+
+
+@router.post("/{entry_id}/delete")
+async def delete_entry(view: CurrentView, entry_id: KnowledgeId) -> Response:
+    view.require(Scope.KNOWLEDGE_WRITE)
+    await view.container.knowledge.entries.remove(view.tenant_id, entry_id)
+    return done(_("Deleted. The AI no longer uses it."), go_to=router.prefix)

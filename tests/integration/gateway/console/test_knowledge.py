@@ -1,0 +1,60 @@
+"""The console's knowledge pages."""
+
+from commerce_agent.domain.value_objects.read_failure import ReadFailure
+from gateway.interface.console.knowledge import _FAILURES
+from shared.kernel.ids import new_id
+from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
+from tests.support import rows
+from tests.support.documents import a_picture
+
+URL = "/console/knowledge"
+
+
+async def test_an_owner_adds_tries_edits_and_deletes_an_entry(http, owner, agent, gateway_db, shop):
+    assert "Teach the AI" in (await http.get(URL, headers=owner)).text
+    form = {"title": "Ada <b>wifi</b>?", "text": "Ada.\r\nGratis.", "kind": "qa"}
+    assert (await http.post(URL, data=form, headers=agent)).status_code == 403
+    assert (await http.post(URL, data=form, headers=owner)).status_code == 204
+
+    tried = (await http.get(URL, params={"q": "wifinya"}, headers=agent)).text
+    assert "Ada &lt;b&gt;wifi" in tried
+    assert "Answers it" in tried
+
+    query = "SELECT id FROM knowledge_entries WHERE tenant_id = $1"
+    entry = f"{URL}/{await gateway_db.fetchval(query, shop.id)}"
+    await http.post(entry, data=form | {"text": "Sedang rusak.", "version": 1}, headers=owner)
+    assert "Sedang rusak." in (await http.get(entry, headers=owner)).text
+    await http.post(f"{entry}/delete", headers=owner)
+    assert (await http.get(entry, headers=owner)).status_code == 404
+
+
+async def test_a_photo_is_refused_beside_its_field(http, owner):
+    files = {"file": ("menu.pdf", a_picture("PNG"))}
+    response = await http.post(f"{URL}/upload", files=files, headers=owner | INDONESIAN)
+    assert field_errors(response)["file"].startswith("Hanya file PDF")
+
+
+def test_the_console_and_the_api_give_the_same_reasons():
+    assert {each: each.message for each in ReadFailure} == _FAILURES
+
+
+async def test_a_staff_answer_becomes_an_entry_in_one_click(http, owner, gateway_db, shop):
+    chat, question = await rows.a_conversation(gateway_db, shop.id, shop.channel_id), new_id()
+    await gateway_db.execute(
+        "INSERT INTO knowledge_questions (tenant_id, id, conversation_id, question, topic)"
+        " VALUES ($1, $2, $3, 'Ada kursi bayi?', 'bayi kursi')",
+        *(shop.id, question, chat.id),
+    )
+    for body in ("Halo kak", "Ada dua kursi bayi."):
+        await rows.a_send(gateway_db, chat, kind="staff", body=body)
+
+    assert (
+        ">Ada dua kursi bayi.</textarea>"
+        in (await http.get(f"{URL}/questions", headers=owner)).text
+    )
+    form = {"title": "Ada kursi bayi?", "text": "Ada dua kursi bayi.", "send": "true"}
+    await http.post(f"{URL}/questions/{question}/answer", data=form, headers=owner)
+
+    assert "No unanswered questions" in (await http.get(f"{URL}/questions", headers=owner)).text
+    assert "Answers it" in (await http.get(URL, params={"q": "kursi bayi"}, headers=owner)).text
+    assert await gateway_db.fetchval("SELECT count(*) FROM sends WHERE kind = 'notice'") == 0

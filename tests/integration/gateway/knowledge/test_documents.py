@@ -1,0 +1,104 @@
+"""Files and web pages are accepted at once and read by a worker."""
+
+from datetime import timedelta
+from functools import partial
+
+import pytest
+from aiohttp import web
+
+from commerce_agent.application.services.knowledge.documents import DocumentImport
+from commerce_agent.application.tasks.knowledge import READ_TASK
+from commerce_agent.domain.value_objects.read_failure import UnreadableDocument
+from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.messaging.platform import open_queue_runtime
+from shared.messaging.port import Queue
+from tests.integration.gateway.conftest import settings_for
+from tests.support.documents import a_pdf, a_picture, local_site
+
+
+async def read_all(database, *allow_hosts):
+    async with open_queue_runtime(settings_for(database)) as work:
+        uow = partial(SqlUnitOfWork, work.database)
+        worker = DocumentImport(uow, IsolatedDocumentReader(allow_hosts))
+        for claim in await work.queue.claim(Queue.CRM_TASKS, 50, wait=timedelta(0)):
+            if claim.kind == READ_TASK:
+                await worker.handle(claim)
+
+
+async def current(knowledge, response):
+    assert response.status_code == 202, response.text
+    return (await knowledge.call("GET", f"/{response.json()['id']}")).json()
+
+
+async def test_a_file_becomes_searchable_and_a_broken_one_says_so(knowledge, gateway_db):
+    pdf = a_pdf("Garansi penggiling berlaku dua tahun.")
+    good = await knowledge.call("POST", "/files", params={"name": "syarat.pdf"}, content=pdf)
+    broken = await knowledge.call("POST", "/files", content=pdf[:200])
+    assert good.json()["status"] == "reading"
+
+    await read_all(gateway_db)
+
+    [hit] = await knowledge.search("garansinya berapa lama?")
+    assert (hit["entry_id"], hit["source"]) == (good.json()["id"], "syarat.pdf")
+    failed = await current(knowledge, broken)
+    assert (failed["status"], failed["error"]) == ("failed", "broken")
+    assert failed["error_message"] == "The file is damaged. Save or export it again."
+    assert await gateway_db.fetchval("SELECT count(*) FROM knowledge_uploads") == 0
+
+
+async def test_wrong_files_and_addresses_are_refused_at_once(knowledge):
+    photo = await knowledge.call("POST", "/files", content=a_picture("PNG"))
+    huge = await knowledge.call("POST", "/files", content=b"a" * 10_000_001)
+    address = await knowledge.call("POST", "/pages", json={"url": "bukan alamat"})
+
+    assert (photo.status_code, huge.status_code, address.status_code) == (422, 413, 422)
+    assert (await knowledge.call("GET")).json()["data"] == []
+
+
+async def test_a_page_is_followed_through_redirects_and_survives_an_outage(knowledge, gateway_db):
+    pages = {
+        "/faq": "<html><title>FAQ</title><body><p>Kami menerima kartu debit.</p></body></html>"
+    }
+
+    async def site(request):
+        if request.path == "/":
+            return web.Response(status=301, headers={"location": "/faq"})
+        if request.path not in pages:
+            return web.Response(status=404)
+        return web.Response(text=pages[request.path], content_type="text/html")
+
+    async with local_site(site) as host:
+        added = await knowledge.call("POST", "/pages", json={"url": f"http://{host}/"})
+        await read_all(gateway_db, host)
+        assert (await current(knowledge, added))["title"] == "FAQ"
+
+        pages.clear()
+        await knowledge.call("POST", f"/{added.json()['id']}/refresh")
+        await read_all(gateway_db, host)
+
+    assert (await current(knowledge, added))["error"] == "page_missing"
+    assert (await knowledge.search("kartu debit"))[0]["text"] == "Kami menerima kartu debit."
+
+
+async def test_a_redirect_to_a_private_address_is_not_followed():
+    reached = []
+
+    async def private(request):
+        reached.append(request.path)
+        return web.Response(text="rahasia")
+
+    async def public(request):
+        return web.Response(status=302, headers={"location": f"https://{private_host}/"})
+
+    async with local_site(private) as private_host, local_site(public) as host:
+        with pytest.raises(UnreadableDocument) as raised:
+            await IsolatedDocumentReader([host]).read_page(f"http://{host}/")
+
+    assert (raised.value.reason, reached) == ("address_refused", [])
+
+
+async def test_a_file_that_takes_too_long_is_given_up():
+    with pytest.raises(UnreadableDocument) as raised:
+        await IsolatedDocumentReader(timeout=0.01).read_file(a_pdf("Halo"))
+    assert raised.value.reason == "too_complex"
