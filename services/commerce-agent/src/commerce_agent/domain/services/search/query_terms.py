@@ -23,7 +23,7 @@ _INDONESIAN = """
     buat bt sama sm atau ato juga jg lagi lg dulu dl saya sy aku ak gue gw kita kami kamu anda nya
     semua smua daftar menu produk katalog jenis macam pilihan varian rekomendasi rekomen saran
     favorit terlaris populer enak enaknya paling terbaik apapun lain lainnya sekarang skrg hari ni
-    satu dua tiga empat lima buah pcs pc porsi bungkus
+    satu dua tiga empat lima buah pcs pc porsi bungkus kalian sini disini
 """
 _ENGLISH = """
     hi hello hey do does you have any some is are was there the a an of in on at to for me my i we
@@ -31,7 +31,7 @@ _ENGLISH = """
     wanna need like get buy sell selling show tell give see look looking find got it its this that
     these those and or with price prices cost costs available availability stock left cheap
     cheapest best popular favourite favorite recommend recommendation recommendations items product
-    products list catalog catalogue thanks thank im d s m t ve
+    products list catalog catalogue thanks thank im d s m t ve your here
 """
 STOP_WORDS = frozenset(f"{_INDONESIAN} {_ENGLISH}".split())
 """Indonesian and English chat words that do not name a product."""
