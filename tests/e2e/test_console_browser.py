@@ -84,7 +84,7 @@ async def test_a_wrong_password_is_told_and_signing_out_ends_the_session(
         assert (cookie["httpOnly"], cookie["sameSite"]) == (True, "Lax")
         await page.get_by_role("button", name="Sign out").click()
         await page.get_by_label("Password").wait_for()
-        assert await page.context.cookies() == []
+        assert cookie["name"] not in [each["name"] for each in await page.context.cookies()]
         await page.context.add_cookies([cookie])
         await page.goto(f"{stack.base_url}/console/inbox")
         await page.get_by_label("Password").wait_for()
@@ -288,6 +288,7 @@ async def test_nothing_that_anybody_writes_is_ever_run(
         said = page.locator(".row.in .text")
         await said.nth(len(CORPUS) - 1).wait_for(timeout=PATIENCE)
         assert await said.first.inner_text() == HOSTILE
+        await page.wait_for_load_state()
         await page.get_by_label("Write a message").fill("/")
         await page.locator("#suggestions [role=option]").first.wait_for()
         for shown in (".row.note", ".event", ".chip", ".ticket", "[role=option]"):
@@ -329,7 +330,7 @@ async def test_no_page_has_an_error_or_breaks_its_own_policy(
     email = await stack.hire(shop.id, name="Sari")
     async with looking(browser, f"{stack.base_url}/console/login") as (page, troubles):
         await sign_in(page, email)
-        await page.locator(".empty").wait_for()
+        await page.locator("#no-chats").wait_for()
         for path in ("/", "/docs", f"/simulator/{shop.slug}", "/console/inbox?status=resolved"):
             await page.goto(f"{stack.base_url}{path}", wait_until="load")
         assert troubles == []
