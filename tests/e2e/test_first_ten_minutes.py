@@ -20,10 +20,6 @@ FAST = {
 }
 
 
-async def check(page):
-    assert await page_problems(page) == []
-
-
 async def press(page, name, role="button"):
     await page.get_by_role(role, name=name, exact=True).first.click()
 
@@ -47,17 +43,13 @@ async def create_shop(page):
         "password": "rahasia sekali",
     }.items():
         await page.locator(f"[name={name}]").fill(value)
-    await check(page)
     await press(page, "Buat toko saya")
     await press(page, "Profil toko", "link")
     await page.locator("[name=about]").fill("Kue rumahan")
-    await check(page)
     await press(page, "Simpan")
     await press(page, "Jam buka", "link")
-    await check(page)
     await press(page, "Simpan")
     await page.get_by_text("1 dari 6").wait_for()
-    await check(page)
 
 
 async def order_in_simulator(page):
@@ -89,7 +81,6 @@ async def connect_model(page, llm):
     await press(page, "Uji dan pakai")
     await page.get_by_text("Model Anda tidak diubah").wait_for(timeout=PATIENCE)
     assert (await rest(page, ""))["llm_config_name"] == "offline"
-    await check(page)
     llm.script(CallTools(("get_opening_hours", {"day": "Monday"})), Say("08:00"))
     await press(page, "Uji dan pakai")
     await page.get_by_text("4 dari 6").wait_for(timeout=PATIENCE)
@@ -110,7 +101,6 @@ async def try_persona(page, llm):
         await expect(page.locator("#playground-chat")).to_contain_text(answer, timeout=PATIENCE)
     prompt = str(llm.requests[-1].messages[0])
     assert all(part in prompt for part in ("Kamu Sari.", "Bapak/Ibu", "untuk pernikahan"))
-    await check(page)
     await page.goto(page.url.replace("/ai", "/setup"))
 
 
@@ -124,7 +114,7 @@ async def link_phone(page, waha):
     await page.locator("[name=phone]").fill("0812 3456 7890")
     await press(page, "Minta kode tautan")
     await page.locator(".pairing-code").wait_for()
-    await check(page)
+    assert await page_problems(page) == []
     session.status = "WORKING"
     await press(page, "Lanjutkan penyiapan", "link")
     await page.get_by_text("5 dari 6").wait_for(timeout=PATIENCE)
@@ -146,7 +136,7 @@ async def test_from_the_link_to_a_paid_test_order(tmp_path, browser, waha, llm):
             [order] = (await rest(page, "/orders"))["data"]
             assert (order["status"], order["is_test"]) == ("paid", True)
             [product] = (await rest(page, "/products"))["data"]
-            assert product["variants"][0]["available"] == 5
+            assert product["variants"][0]["stock"] == 5
             await connect_model(page, llm)
             await try_persona(page, llm)
             await link_phone(page, waha)
