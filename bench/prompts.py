@@ -9,7 +9,10 @@ from bisect import bisect
 from collections import Counter
 from collections.abc import Sequence
 from itertools import takewhile
+from math import inf
 from pathlib import Path
+from random import Random
+from time import monotonic
 from typing import Any
 from unittest.mock import patch
 
@@ -26,7 +29,7 @@ from shared.config.settings import ObservabilitySettings
 from shared.observability import logging
 
 _SCENARIOS = Path(__file__).parents[1] / "tests" / "scenarios"
-_QUICK_SAMPLE = 30
+_QUICK_SECONDS = 25
 _ONE_ITEM_ORDERS = """
     SELECT count(*) FILTER (WHERE kind = 'model' AND body ->> 'model' <> '') AS calls
     FROM turn_steps GROUP BY tenant_id, turn_id
@@ -44,7 +47,8 @@ class Prompts:
     async def run(self, options: Options) -> list[Row]:
         logging.configure("bench", ObservabilitySettings(log_level="ERROR"))
         filed = read_folder(_SCENARIOS)
-        chosen = filed[:: max(1, len(filed) // _QUICK_SAMPLE)] if options.quick else filed
+        Random(0).shuffle(filed)  # so that a quick run is a fair sample
+        played = 0
         cache, call = _PrefixCache(), ModelCaller.call_recorded
 
         async def measured(caller: ModelCaller, chain: Any, messages: Any, **more: Any) -> Any:
@@ -53,14 +57,16 @@ class Prompts:
 
         with patch.object(ModelCaller, "call_recorded", measured):
             async with open_scratch_environment() as stage:
-                for number, each in enumerate(chosen):
-                    await run_scenario(stage, each, config="offline", slug=f"bench-{number}")
+                end = monotonic() + (_QUICK_SECONDS if options.quick else inf)
+                for each in takewhile(lambda _: monotonic() < end, filed):
+                    await run_scenario(stage, each, config="offline", slug=f"bench-{played}")
+                    played += 1
                 calls = [each["calls"] for each in await stage.owner.fetch(_ONE_ITEM_ORDERS)]
         spread = ", ".join(f"{n} × {count}" for count, n in sorted(Counter(calls).items()))
         total = sum(cache.sizes)
         return [
             row("turn.repeated_prefix", [cache.repeated / total], goal=0.80,
-                note=f"of the prompt tokens of {len(chosen)} scenarios"),
+                note=f"of the prompt tokens of {played} scenarios"),
             row("turn.repeated_prefix.static", [cache.static / total],
                 note="tool schemas and system text alone"),
             row("turn.one_item_order.calls", calls, goal=2, better="lower",

@@ -164,7 +164,7 @@ ends:
 title: Numbers answer numbered choices
 chat:
 - customer: mau croissant 3
-- customer: '2'
+- customer: yang almond
 - customer: sama cappuccino 1
 - customer: '2'
 - customer: ambil sendiri
