@@ -21,7 +21,11 @@ FAST = {
 
 
 async def press(page, name, role="button"):
-    await page.get_by_role(role, name=name, exact=True).first.click()
+    control = page.get_by_role(role, name=name, exact=True).first
+    await control.wait_for()
+    await page.wait_for_load_state()  # until then, htmx has not taken over the forms
+    await control.click()
+    await page.wait_for_load_state()
 
 
 async def rest(page, path, data=None):
