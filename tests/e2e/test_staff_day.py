@@ -1,4 +1,4 @@
-"""A staff member's day in a browser: a waiting chat, an order paid in cash, and the ticket board."""
+"""A staff member's day in a browser: an order paid in cash, a waiting chat, the ticket board."""
 
 import re
 
