@@ -82,6 +82,7 @@ async def test_a_wrong_password_is_told_and_signing_out_ends_the_session(
         await page.get_by_text("No open chats").wait_for()
         (cookie,) = await page.context.cookies()
         assert (cookie["httpOnly"], cookie["sameSite"]) == (True, "Lax")
+        await page.wait_for_load_state()
         await page.get_by_role("button", name="Sign out").click()
         await page.get_by_label("Password").wait_for()
         assert cookie["name"] not in [each["name"] for each in await page.context.cookies()]

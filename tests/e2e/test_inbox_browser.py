@@ -105,10 +105,10 @@ async def test_neither_a_note_nor_half_a_shortcut_reaches_the_customer(stack, br
         assert await page.locator(".row.by-staff .text").all_inner_texts() == ["BCA 123"]
 
         await page.get_by_label("Send a product").click()
-        await page.get_by_label("Search products").fill("kopi")
-        await page.get_by_label("Send Teh").wait_for(state="detached")
-        await page.get_by_label("Send Kopi").click()
-        await page.locator(".row.by-staff", has_text="Rp9").wait_for()
+        await page.get_by_label("Search products").fill("teh")
+        await page.get_by_label("Send Kopi").wait_for(state="detached")
+        await page.get_by_label("Send Teh").click()
+        await page.locator(".row.by-staff", has_text="Rp5").wait_for()
 
         await page.get_by_label("Assigned to").press("e")
         await page.get_by_text("Sari assigned the chat to Eka").wait_for(timeout=PATIENCE)
