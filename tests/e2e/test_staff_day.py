@@ -1,5 +1,6 @@
 """A staff member's day in a browser: an order paid in cash, a waiting chat, the ticket board."""
 
+import asyncio
 import re
 
 import pytest
@@ -120,3 +121,24 @@ async def test_tickets_move_on_the_board_by_mouse_and_keyboard(stack, browser):
         await has_status("closed")
         assert (await stack.call("GET", path, key=shop.key))["checklist"][0]["done"]
         assert errors == []
+
+
+async def test_a_form_sent_before_the_scripts_have_loaded_is_not_lost(stack, browser):
+    shop = await stack.a_shop("lambat")
+    email = await stack.hire(shop.id, name="Sari")
+    async with looking(browser, f"{stack.base_url}/console/tickets") as (page, _):
+        await sign_in(page, email)
+        await page.wait_for_url("**/console/tickets")
+        arrives = asyncio.Event()
+
+        async def slowly(route):
+            await arrives.wait()
+            await route.continue_()
+
+        await page.route("**/shell/main.js", slowly)
+        await page.goto(f"{stack.base_url}/console/account", wait_until="commit")
+        for name in ("current_password", "new_password", "repeated_password"):
+            await page.locator(f"[name={name}]").fill("not the password")
+        await press(page, "Change password")
+        arrives.set()
+        await expect(page.locator(".field-error")).to_contain_text("is wrong", timeout=PATIENCE)
