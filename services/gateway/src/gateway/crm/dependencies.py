@@ -95,6 +95,8 @@ async def current_caller(request: Request) -> Caller:
 
 
 CurrentCaller = Annotated[Caller, Depends(current_caller)]
+AddedCaller = Annotated[Caller | None, Depends(current_caller)]
+"""For a released controller, whose new parameter needs a default. A request always sets it."""
 
 
 async def helpdesk_for(request: Request) -> HelpdeskServices:

@@ -14,7 +14,7 @@ from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.orders import DeliveryBody, ItemAdd
 
 
-async def _order_filter(
+async def order_filter(
     status: OrderStatus | None = None,
     customer_id: CustomerId | None = None,
     first_day: Annotated[
@@ -38,7 +38,7 @@ async def _order_filter(
     )
 
 
-OrderFilterQuery = Annotated[OrderFilter, Depends(_order_filter)]
+OrderFilterQuery = Annotated[OrderFilter, Depends(order_filter)]
 
 
 class OrderPlacement(RequestBody):

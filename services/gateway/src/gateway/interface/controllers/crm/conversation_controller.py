@@ -16,6 +16,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.ids import LabelId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.crm.dependencies import (
+    AddedCaller,
     ChatFilesDep,
     ConversationList,
     Conversations,
@@ -58,10 +59,8 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 async def list_conversations(
     tenant: Reader,
     rows: ConversationList,
-    caller: CurrentCaller,
     limit: Limit = 50,
     cursor: Cursor = None,
-    view: InboxView = InboxView.ALL,
     owner: Owner | None = None,
     status: ConversationStatus | None = None,
     priority: TicketPriority | None = None,
@@ -76,13 +75,16 @@ async def list_conversations(
             description="Searches message texts, customer names, phone numbers and order numbers.",
         ),
     ] = None,
+    view: InboxView = InboxView.ALL,
+    caller: AddedCaller = None,
 ) -> PageOf[ConversationResponse]:
     """List conversations, most recent message first.
 
     The view `mine` holds those that the signed-in member is assigned to, participates in or was
     mentioned in. It is not available to API keys.
     """
-    if view is InboxView.MINE and caller.member_id is None:
+    member_id = caller.member_id if caller else None
+    if view is InboxView.MINE and member_id is None:
         raise MembersOnly
     filters = ConversationFilter(
         owner=owner,
@@ -94,9 +96,7 @@ async def list_conversations(
         unread=unread,
         text=search,
     )
-    page = await rows.list(
-        tenant, view.narrow(filters, caller.member_id), limit=limit, cursor=cursor
-    )
+    page = await rows.list(tenant, view.narrow(filters, member_id), limit=limit, cursor=cursor)
     return page_of(page, ConversationResponse.model_validate)
 
 

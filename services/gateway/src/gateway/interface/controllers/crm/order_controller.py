@@ -6,8 +6,10 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.responses import StreamingResponse
 
 from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.queries.order_overview import OrderFilter
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.value_objects.ids import OrderId, VariantId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.role import Right
 from gateway.crm.dependencies import (
     CurrentCaller,
@@ -42,6 +44,7 @@ from gateway.interface.schemas.staff_orders import (
     OrderFilterQuery,
     OrderPlacement,
     TimelineEntryResponse,
+    order_filter,
 )
 from shared.kernel.ids import TenantId
 
@@ -72,12 +75,15 @@ async def create_order(
 async def list_orders(
     tenant: Reader,
     orders: OrderList,
-    which: OrderFilterQuery,
     limit: Limit = 50,
     cursor: Cursor = None,
+    status: OrderStatus | None = None,
+    customer_id: CustomerId | None = None,
     number: Annotated[str | None, Query(max_length=30)] = None,
+    which: Annotated[OrderFilter | None, Depends(order_filter)] = None,
 ) -> PageOf[OrderResponse]:
     """List orders, newest first."""
+    which = which or OrderFilter(statuses=[status] if status else [], customer_id=customer_id)
     page = await orders.list(tenant, limit=limit, cursor=cursor, number=number, matching=which)
     return page_of(page, OrderResponse.model_validate)
 

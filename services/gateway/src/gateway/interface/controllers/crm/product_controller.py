@@ -10,8 +10,8 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.application.services.product_images import IMAGE_TYPES
 from gateway.crm.dependencies import (
+    AddedCaller,
     Catalogue,
-    CurrentCaller,
     PathTenant,
     ProductImages,
     Products,
@@ -198,10 +198,10 @@ async def update_variant(
     variant_id: VariantId,
     body: VariantUpdate,
     tenant: StockWriter,
-    caller: CurrentCaller,
     products: Products,
     expected: ExpectedVersion,
     response: Response,
+    caller: AddedCaller = None,
 ) -> Product:
     """Update a variant's price, stock on hand, name, attributes or active state.
 
@@ -210,7 +210,7 @@ async def update_variant(
     422 `currency_mismatch` if the price is not in the shop's currency.
     """
     changes = body.changes()
-    if changes.keys() - {"on_hand"}:
+    if caller is not None and changes.keys() - {"on_hand"}:
         caller.require(Scope.PRODUCTS_WRITE)
     if body.price is not None:
         current = (await products.get(tenant, product_id)).variant(variant_id).price
