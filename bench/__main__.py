@@ -18,6 +18,7 @@ SCENARIOS = {
     "turn": "bench.turn:Turn",
     "prompts": "bench.prompts:Prompts",
     "inbox": "bench.inbox:Inbox",
+    "console": "bench.console:Console",
     "catalogue": "bench.catalogue:Catalogue",
     "knowledge": "bench.knowledge:Knowledge",
     "in-flight": "bench.in_flight:InFlight",
@@ -82,7 +83,9 @@ def _parser() -> argparse.ArgumentParser:
     )
     parser.add_argument("--rounds", type=int, default=3, help="repetitions of each pair (3)")
     parser.add_argument("--quick", action="store_true", help="short runs: does it work at all")
-    parser.add_argument("--scale", type=float, default=1.0, help="size of the end-to-end runs (1)")
+    parser.add_argument(
+        "--scale", type=float, default=1.0, help="size of end-to-end and console (1)"
+    )
     parser.add_argument("--facqa", type=Path, metavar="FOLDER", help="questions for `knowledge`")
     parser.add_argument("--results", type=Path, default=report.RESULTS, metavar="FOLDER")
     parser.add_argument("--date", help="name of the result file (today)")

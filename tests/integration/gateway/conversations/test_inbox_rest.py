@@ -29,6 +29,21 @@ async def test_a_started_chat_is_mine_comes_first_and_is_found_by_its_local_numb
         assert await listed(http, shop, ani, search=typed) == [first]
 
 
+async def test_a_chat_is_found_by_all_or_part_of_an_order_number(http, shop, gateway_db):
+    _, ani = await a_member(gateway_db, shop)
+    chat = (await start(http, shop, ani)).json()["conversation_id"]
+    await start(http, shop, ani, "0857 1111 2222")
+    await gateway_db.execute(
+        "INSERT INTO orders (tenant_id, id, customer_id, currency, number)"
+        " SELECT tenant_id, gen_random_uuid(), customer_id, 'IDR', 'KB-2612-0043'"
+        " FROM conversations WHERE id = $1",
+        chat,
+    )
+    for typed in ("KB-2612-0043", "#kb-2612-0043", "kb-26", "2612-0043", "0043"):
+        assert await listed(http, shop, ani, search=typed) == [chat]
+    assert await listed(http, shop, ani, search="KB-2612-0044") == []
+
+
 async def test_a_refused_start_creates_nothing(http, shop, gateway_db):
     _, ani = await a_member(gateway_db, shop)
     _, eka = await a_member(gateway_db, shop, name="Eka", sees="own")

@@ -7,6 +7,7 @@ from commerce_agent.application.queries.conversation_queries import Conversation
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.phone import phone_search_digits
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
+from commerce_agent.infrastructure.persistence.orders.filters import ORDER_NUMBER, ORDER_NUMBER_PART
 from commerce_agent.infrastructure.persistence.tables import NEEDS_PERSON_SQL
 
 _LABELLED = """
@@ -21,10 +22,14 @@ _PARTICIPATES = """id = ANY (ARRAY(
 _INVOLVED = f"(assignee = :member OR {_PARTICIPATES.format('')})"
 _OPEN_OR_MENTIONED = f"(status = 'open' OR {_PARTICIPATES.format('AND has_unread_mention')})"
 _SEARCH = "SELECT conversations_found(:text, :words)"
-_SEARCH_BY_PHONE = """ || ARRAY(
-    SELECT c.id FROM customers k JOIN conversations c ON c.customer_id = k.id
-    WHERE k.tenant_id = :tenant AND c.tenant_id = :tenant AND strpos(k.phone, :phone) > 0)
+_OR_CUSTOMERS = """ || ARRAY(
+    SELECT id FROM conversations WHERE tenant_id = :tenant AND customer_id = ANY (ARRAY({})))
 """
+_BY_PHONE = "SELECT id FROM customers WHERE tenant_id = :tenant AND strpos(phone, :phone) > 0"
+_BY_ORDER = "SELECT customer_id FROM orders WHERE tenant_id = :tenant AND number = :number"
+_BY_PART_OF_ORDER = (
+    "SELECT customer_id FROM orders WHERE tenant_id = :tenant AND strpos(number, :number) > 0"
+)
 
 
 def filter_sql(
@@ -66,9 +71,16 @@ def filter_sql(
 def search_sql(text: str) -> tuple[str, dict[str, Any]]:
     """Build a query for the array of the ids of the conversations that match a search."""
     values = {"text": f"%{_escape_like(text)}%", "words": _prefix_query(text)}
+    query = _SEARCH
     if digits := phone_search_digits(text):
-        return _SEARCH + _SEARCH_BY_PHONE, values | {"phone": digits}
-    return _SEARCH, values
+        query += _OR_CUSTOMERS.format(_BY_PHONE)
+        values["phone"] = digits
+    number = text.strip().removeprefix("#").upper()
+    is_whole = ORDER_NUMBER.fullmatch(number)
+    if is_whole or ORDER_NUMBER_PART.fullmatch(number):
+        query += _OR_CUSTOMERS.format(_BY_ORDER if is_whole else _BY_PART_OF_ORDER)
+        values["number"] = number
+    return query, values
 
 
 def _prefix_query(text: str) -> str | None:

@@ -14,8 +14,8 @@ from commerce_agent.infrastructure.persistence.tables import customers
 from shared.kernel.ids import TenantId
 from shared.persistence.tables import tenants
 
-_ORDER_NUMBER = re.compile(r"[A-Z0-9]*[A-Z][A-Z0-9]*-\d{4}-\d{4,}")
-_NUMBER_PART = re.compile(r"(?!.*\d{7})[A-Z0-9-]*[\d-][A-Z0-9-]*")
+ORDER_NUMBER = re.compile(r"[A-Z0-9]*[A-Z][A-Z0-9]*-\d{4}-\d{4,}")
+ORDER_NUMBER_PART = re.compile(r"(?!.*\d{7})[A-Z0-9-]*[\d-][A-Z0-9-]*")
 """Looking for a part reads all of the shop's orders, so names and phone numbers skip it."""
 _MAX_LISTED_CUSTOMERS = 200
 _FIRST_DAY, _LAST_DAY = date(2000, 1, 1), date(9000, 1, 1)
@@ -52,10 +52,10 @@ async def _matches(
     connection: AsyncConnection, tenant_id: TenantId, search: str
 ) -> ColumnElement[bool]:
     number = search.upper()
-    if _ORDER_NUMBER.fullmatch(number):
+    if ORDER_NUMBER.fullmatch(number):
         return orders.c.number == number
     by_customer = await _of_customers(connection, tenant_id, search)
-    if _NUMBER_PART.fullmatch(number):
+    if ORDER_NUMBER_PART.fullmatch(number):
         return by_customer | orders.c.number.contains(number)
     return by_customer
 
