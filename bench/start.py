@@ -118,7 +118,7 @@ async def _clone_to_answer(options: Options) -> list[Row]:
     began = time.monotonic()
     _git_clone(clone)
     cloned = time.monotonic() - began
-    with Up(options.folder / "first", env=_from(clone)) as up:
+    with Up(options.folder / "first", "--demo-history", env=_from(clone)) as up:
         up.ready()
         await _first_answer(up.base_url)
         seconds = time.monotonic() - began

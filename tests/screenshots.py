@@ -71,7 +71,7 @@ def main():
         folder = options.data_dir
         if folder is None:
             folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="screenshots-")))
-        url = options.url or stack.enter_context(Up(folder)).ready().base_url
+        url = options.url or stack.enter_context(Up(folder, "--demo-history")).ready().base_url
         problems = asyncio.run(_render(url, credentials.load_demo(DataDir(folder)), options))
     sys.exit("\n".join(problems) or None)
 

@@ -30,7 +30,8 @@ def clean_environment(extra: Mapping[str, str] | None = None) -> dict[str, str]:
         "WAHA_SERVER_URL",
     )
     kept = {name: value for name, value in os.environ.items() if name not in ours}
-    return {**kept, **(extra or {})}
+    # tests count orders and chats, so the demo shop starts empty unless they ask for its history
+    return {**kept, "AI_PLATFORM_DEMO_HISTORY": "false", **(extra or {})}
 
 
 def ai_platform(

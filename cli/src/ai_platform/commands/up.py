@@ -35,6 +35,13 @@ def up(
             help="Daily backups to keep in the data directory; 0 takes no automatic backups.",
         ),
     ] = DEFAULT_KEEP_BACKUPS,
+    demo_history: Annotated[
+        bool,
+        typer.Option(
+            envvar="AI_PLATFORM_DEMO_HISTORY",
+            help="Give a new demo shop four weeks of generated chats and orders.",
+        ),
+    ] = True,
 ) -> None:
     """Start PostgreSQL, Valkey and every service here, with a demo shop and a simulator."""
     if sys.platform == "win32":
@@ -60,6 +67,7 @@ def up(
         verbose=verbose,
         public_base_url=os.environ.get("PUBLIC_BASE_URL"),
         keep_backups=keep_backups,
+        demo_history=demo_history,
     )
     screen = Screen()
     if env_file := load_env_file():

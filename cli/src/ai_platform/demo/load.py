@@ -131,6 +131,14 @@ class DemoLoader:
             catalogue=shop.fingerprint,
         )
 
+    async def exists(self, shop: DemoShop) -> bool:
+        """Check whether the shop was created before."""
+        try:
+            await self.tenant_queries.named(shop.slug)
+        except TenantNotFound:
+            return False
+        return True
+
     async def _tenant(self, shop: DemoShop) -> TenantId:
         try:
             return (await self.tenant_queries.named(shop.slug)).id

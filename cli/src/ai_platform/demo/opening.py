@@ -15,7 +15,7 @@ from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.data_dir import DataDir
 from shared.kernel.errors import NotFound
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
@@ -26,11 +26,18 @@ _IS_REVOKED = text("SELECT revoked_at IS NOT NULL FROM api_keys WHERE prefix = :
 
 
 async def ensure_demo_shop(
-    data_dir: DataDir, database: Database, keys: KeyRing, pepper: SecretStr, *, login: bool
+    data_dir: DataDir,
+    database: Database,
+    keys: KeyRing,
+    pepper: SecretStr,
+    *,
+    login: bool,
+    history: bool = False,
 ) -> DemoCredentials:
     """Create the demo shop if it is missing, and store its credentials in the data directory.
 
-    With ``login`` it has a working API key and console login; without it, neither works.
+    With ``login`` it has a working API key and console login; without it, neither works. With
+    ``history``, a shop that this call creates gets generated customers, chats and orders.
 
     Raises:
         DecryptionFailed: the shop was created under another MASTER_KEY.
@@ -39,11 +46,16 @@ async def ensure_demo_shop(
     if known is not None and await _is_complete(known, database, data_dir.media, login=login):
         return known
     # imported late, so that a warm start skips these slow imports
+    from ai_platform.demo.history.write import write_history
     from ai_platform.demo.load import DemoLoader
 
     loader = DemoLoader.over(database, keys, pepper, data_dir.media)
+    is_new = not await loader.exists(kopi_braga())
     demo = await loader.load(kopi_braga(), known=known, login=login)
     stored.save_demo(data_dir, demo)
+    if history and is_new:
+        tenant_id, channel_id = TenantId(UUID(demo.tenant_id)), ChannelId(UUID(demo.channel_id))
+        await write_history(database, tenant_id, channel_id)
     return demo
 
 

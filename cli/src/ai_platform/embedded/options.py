@@ -23,6 +23,8 @@ class UpOptions:
     public_base_url: str | None = None
     keep_backups: int = DEFAULT_KEEP_BACKUPS
     """Daily backups to keep; 0 switches automatic backups off."""
+    demo_history: bool = True
+    """Whether a new demo shop starts with generated customers, chats and orders."""
 
     @property
     def is_private(self) -> bool:

@@ -171,6 +171,7 @@ class Supervisor:
                 KeyRing(SecretStr(environment["MASTER_KEY"])),
                 SecretStr(environment["API_KEY_PEPPER"]),
                 login=self._options.is_private,
+                history=self._options.demo_history,
             )
 
     async def _setup_link(self, environment: Mapping[str, str]) -> str | None:

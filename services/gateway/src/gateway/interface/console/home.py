@@ -42,7 +42,7 @@ async def home_page(view: CurrentView) -> Response:
         values["attention"] = await _attention(view)
     if shows("today", Scope.REPORTS_READ):
         values["today"] = await _today(view)
-    if shows("setup", Scope.TENANT_WRITE):
+    if shows("setup", Scope.TENANT_WRITE) and not view.is_demo:
         values["setup"] = await view.container.setup.queries.progress(view.tenant_id)
     return await view.page("console/home.html", max_count=MAX_COUNT, **values)
 

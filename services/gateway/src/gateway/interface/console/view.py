@@ -20,6 +20,7 @@ from shared.kernel.clock import utc_now
 from shared.kernel.ids import TenantId
 
 _REGION_HEADER: Final = "x-region"
+_DEMO_SLUG: Final = "kopi-braga"
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +46,12 @@ class View:
     @property
     def container(self) -> Container:
         return get_container(self.request)
+
+    @property
+    def is_demo(self) -> bool:
+        """True in the demo shop of a server that only this machine can reach."""
+        http = self.container.settings.http
+        return http.demo_enabled and not http.is_public and self.shop.slug == _DEMO_SLUG
 
     @property
     def region(self) -> str | None:
@@ -82,6 +89,7 @@ class View:
             "member": self.caller,
             "may": lambda scope: self.caller.may(Scope(scope)),
             "shop": self.shop,
+            "is_demo": self.is_demo,
             "zone": self.zone,
             "now": utc_now(),
             "url_with": self.url_with,

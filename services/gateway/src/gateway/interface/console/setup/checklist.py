@@ -1,6 +1,7 @@
 """``/console/setup``: the form behind the one-time link, and then the checklist."""
 
 from typing import Annotated, Final
+from urllib.parse import urlsplit
 
 from fastapi import APIRouter, Form, Request, Response
 from pydantic import BaseModel, Field
@@ -26,6 +27,7 @@ from gateway.interface.console.setup.numbers import waha_state
 from gateway.interface.console.setup.steps import LANGUAGES, errors_by_field, time_zones
 from gateway.interface.console.view import CurrentView, get_view
 from gateway.interface.http.route_access import PUBLIC
+from gateway.interface.i18n.translations import _
 from gateway.interface.pages import page
 from gateway.interface.simulator.access import console_session, has_simulator
 from shared.kernel.clock import utc_now
@@ -92,6 +94,16 @@ async def create_shop(request: Request, form: Annotated[NewShopForm, Form()]) ->
     seconds = (signed_in.session.ends_at - utc_now()).total_seconds()
     set_session_cookie(request, response, signed_in.token, int(seconds))
     return response
+
+
+@router.post("/own-shop")
+async def leave_demo(view: CurrentView) -> Response:
+    """Lead the demo's owner to the form for the installation's first real shop."""
+    links = view.container.setup.links
+    link = await links.issue_first(demo_slug=view.shop.slug) if view.is_demo else None
+    if link is None:
+        return done(_("There is a shop already. Sign out, then sign in to it."))
+    return done(go_to=f"{SETUP_PATH}?{urlsplit(link).query}")
 
 
 @router.get("/address")

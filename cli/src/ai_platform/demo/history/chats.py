@@ -1,0 +1,279 @@
+"""The history's conversations. Messages and turns are stored as finished, so no worker acts."""
+
+import random
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+from typing import Any, Final
+from uuid import UUID
+
+from sqlalchemy import Table
+
+from ai_platform.demo.history.plan import STAFF, Visit
+from ai_platform.demo.history.sales import MINUTES_UNTIL
+from commerce_agent.application.ports.shop_agent import (
+    CustomerMessageStep,
+    JournalStep,
+    ModelResponseStep,
+    ToolRequest,
+    ToolResultStep,
+)
+from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.label import Label
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.events.label_events import ConversationLabelled
+from commerce_agent.domain.services.knowledge.terms import topic_of
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.conversation_state import (
+    ConversationState,
+    ConversationStatus,
+    Owner,
+)
+from commerce_agent.domain.value_objects.delivery import PICK_UP
+from commerce_agent.domain.value_objects.ids import MessageId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.infrastructure.persistence.helpdesk.tables import conversation_labels
+from commerce_agent.infrastructure.persistence.knowledge.tables import knowledge_questions
+from commerce_agent.infrastructure.persistence.tables import messages, turn_steps, turns
+from commerce_agent.infrastructure.persistence.turns.journal_codec import kind_of, to_json
+from shared.kernel.events import DomainEvent
+from shared.kernel.ids import new_id
+from shared.persistence.tables import sends
+
+_MODEL: Final = "demo-data"
+_NANOS_PER_TOKEN: Final = 250
+_READ: Final = 3
+"""WhatsApp's acknowledgement of a message that was read."""
+_REGULAR_FROM_ORDERS: Final = 3
+_NOTICES: Final = {
+    OrderStatus.PAID: "Pembayaran {total} untuk pesanan {number} sudah kami terima. Terima kasih!",
+    OrderStatus.EXPIRED: "Pesanan {number} kedaluwarsa karena belum dibayar.",
+    OrderStatus.CANCELLED: "Pesanan {number} sudah dibatalkan.",
+    OrderStatus.REFUNDED: "Dana {total} untuk pesanan {number} sudah kami kembalikan.",
+}
+_STATES: Final = {
+    OrderStatus.DRAFT: ConversationState.CHECKOUT,
+    OrderStatus.CONFIRMED: ConversationState.PAYMENT,
+}
+
+
+class Chats:
+    """Plays the visits' scripts on their conversations, and collects the rows and events."""
+
+    def __init__(self, labels: Mapping[str, Label], now: datetime, rng: random.Random) -> None:
+        self._labels, self._now, self._rng = labels, now, rng
+        self._labelled: set[tuple[UUID, str]] = set()
+        self._paid_orders: defaultdict[UUID, int] = defaultdict(int)
+        self.events: list[DomainEvent] = []
+        self.rows: dict[Table, list[dict[str, Any]]] = {
+            table: []
+            for table in (
+                messages, turns, turn_steps, sends, conversation_labels, knowledge_questions
+            )
+        }  # fmt: skip
+
+    def play(self, visit: Visit, chat: Conversation) -> None:
+        """Add a visit to its customer's conversation."""
+        self._chat, self._at = chat, visit.at
+        values = {"name": (visit.customer.name or "").split()[0], **_order_texts(visit.order)}
+        script = visit.script[:-2] if visit.outcome is OrderStatus.DRAFT else visit.script
+        search: tuple[str, bool] | None = None
+        for kind, text, *more in script:
+            filled = text.format(**values)
+            match kind:
+                case "customer":
+                    self._receive(filled)
+                case "search" | "missed":
+                    search = (filled, kind == "search")
+                case "ai":
+                    self._answer(filled, search)
+                    search = None
+                case "staff":
+                    self._wait(60, 900)
+                    self._settle("person", self._send("staff", filled))
+                case "hand_over":
+                    chat.hand_over(HandOver(reason=filled, summary=more[0]), at=self._wait(1, 1))
+                case "label":
+                    self._label(filled)
+                case "question":
+                    self._add(
+                        knowledge_questions,
+                        question=filled,
+                        topic=topic_of(filled),
+                        asked_at=self._at,
+                    )
+        if visit.order is not None:
+            self._follow_order(visit, visit.order, values)
+        self._finish()
+
+    def _receive(self, text: str) -> None:
+        chat, at = self._chat, self._wait(30, 40)
+        self._message = self._add(
+            messages,
+            channel_id=chat.channel_id,
+            direction="in",
+            native_id=new_id().hex.upper(),
+            sender=chat.address,
+            seq=chat.record_inbound(sent_at=at, now=at),
+            content_type="text",
+            body=text,
+            answered_how=None,
+            answered_by=None,
+            sent_at=at,
+            received_at=at,
+        )
+
+    def _answer(self, text: str, search: tuple[str, bool] | None) -> None:
+        message, started = self._message, self._at
+        steps: list[JournalStep] = [
+            CustomerMessageStep(
+                message_id=MessageId(message["id"]), text=message["body"], at=started
+            )
+        ]
+        if search is not None:
+            query, is_found = search
+            request = ToolRequest(id="demo", name="search_products", args={"query": query})
+            found = f'{{"name":"{query}"}}' if is_found else ""
+            result = ToolResultStep(request=request, result=f'{{"products":[{found}]}}')
+            steps += [self._response("", request), result]
+        steps.append(self._response(text))
+        responses = [step for step in steps if isinstance(step, ModelResponseStep)]
+        turn_id, ended = new_id(), self._wait(3, 12)
+        reply_id = self._send("ai", text, turn_id)
+        self._settle("ai", reply_id)
+        self._add(
+            turns,
+            id=turn_id,
+            state="ended",
+            outcome="replied",
+            reply_id=reply_id,
+            model=_MODEL,
+            tokens_in=sum(each.tokens_in for each in responses),
+            tokens_out=sum(each.tokens_out for each in responses),
+            started_at=started,
+            ended_at=ended,
+        )
+        self.rows[turn_steps] += [
+            {
+                "tenant_id": self._chat.tenant_id,
+                "turn_id": turn_id,
+                "step": position,
+                "kind": kind_of(step),
+                "name": step.request.name if isinstance(step, ToolResultStep) else None,
+                "result": step.result if isinstance(step, ToolResultStep) else None,
+                "body": to_json(step),
+                "lease_epoch": self._chat.lease_epoch,
+                "created_at": started,
+            }
+            for position, step in enumerate(steps)
+        ]
+
+    def _response(self, text: str, *calls: ToolRequest) -> ModelResponseStep:
+        read, written = self._rng.randint(2200, 3400), 20 + len(text) // 3
+        return ModelResponseStep(
+            text=text,
+            tool_calls=calls,
+            model=_MODEL,
+            tokens_in=read,
+            tokens_out=written,
+            cost_nanos=(read + written) * _NANOS_PER_TOKEN,
+        )
+
+    def _send(self, kind: str, text: str, turn_id: UUID | None = None) -> UUID:
+        chat, reply_id = self._chat, new_id()
+        chat.see(self._at)
+        self._add(
+            sends,
+            channel_id=chat.channel_id,
+            seq=chat.next_send(),
+            kind=kind,
+            reply_id=reply_id,
+            turn_id=turn_id,
+            author=STAFF if kind == "staff" else None,
+            body=text,
+            owner_epoch=chat.owner_epoch,
+            state="sent",
+            claim_no=1,
+            native_id=new_id().hex.upper(),
+            ack=_READ,
+            **dict.fromkeys(("created_at", "claimed_at", "ended_at"), self._at),
+        )
+        return reply_id
+
+    def _settle(self, how: str, reply_id: UUID) -> None:
+        if self._message["answered_how"] is None:
+            self._message.update(answered_how=how, answered_by=reply_id)
+        self._chat.settle(oldest_waiting=None)
+        self._chat.unread = 0
+
+    def _label(self, name: str) -> None:
+        chat, label = self._chat, self._labels[name]
+        if (chat.id, name) in self._labelled:
+            return
+        self._labelled.add((chat.id, name))
+        by: dict[str, Any] = {"label_id": label.id, "applied_by": "ai", "actor": "ai"}
+        self._add(conversation_labels, batch_id=new_id(), applied_at=self._at, **by)
+        self.events.append(
+            ConversationLabelled(
+                tenant_id=chat.tenant_id, conversation_id=chat.id, occurred_at=self._at, **by
+            )
+        )
+
+    def _follow_order(self, visit: Visit, order: Order, values: Mapping[str, str]) -> None:
+        was_paid = order.status.is_paid or order.status is OrderStatus.REFUNDED
+        for status, notice in _NOTICES.items():
+            if status is order.status or (status is OrderStatus.PAID and was_paid):
+                self._at = visit.at + timedelta(minutes=MINUTES_UNTIL[status])
+                self._send("notice", notice.format(**values))
+        ended = ConversationState.COMPLETED if was_paid else ConversationState.BROWSING
+        self._chat.state = _STATES.get(order.status, ended)
+        self._paid_orders[order.customer_id] += was_paid
+        if self._paid_orders[order.customer_id] >= _REGULAR_FROM_ORDERS:
+            self._label("Langganan")
+
+    def _finish(self) -> None:
+        """Return an answered chat to the AI, and resolve it unless it is recent."""
+        chat = self._chat
+        if chat.waiting_since is not None:
+            return
+        if chat.owner is not Owner.AI:
+            chat.return_to_ai(actor=STAFF, at=self._wait(30, 120))
+            chat.state = ConversationState.BROWSING
+        if self._now - self._at > timedelta(days=2):
+            chat.move(ConversationStatus.RESOLVED, actor=STAFF, at=self._at + timedelta(hours=1))
+
+    def _wait(self, shortest: int, longest: int) -> datetime:
+        self._at += timedelta(seconds=self._rng.randint(shortest, longest))
+        return self._at
+
+    def _add(self, table: Table, **values: Any) -> dict[str, Any]:
+        chat = self._chat
+        row = {"tenant_id": chat.tenant_id, "id": new_id(), "conversation_id": chat.id} | values
+        self.rows[table].append(row)
+        return row
+
+
+def _order_texts(order: Order | None) -> dict[str, str]:
+    """Return the values for the placeholders of a sale's script."""
+    if order is None or order.delivery is None:
+        return {}
+    first, total, address = order.lines[0], format_money(order.total, "id"), order.delivery.address
+    is_picked_up = order.delivery == PICK_UP
+    recap: Sequence[str] = (
+        "*Ringkasan pesanan*",
+        *(f"{x.quantity} × {x.name}: {format_money(x.amount, 'id')}" for x in order.lines),
+        "Diambil di kedai" if is_picked_up else f"Diantar ke {address}",
+        f"*Total {total}*",
+        "Sudah sesuai, Kak?",
+    )
+    return {
+        "product": first.name,
+        "price": format_money(first.unit_price, "id"),
+        "items": " sama ".join(f"{line.quantity} {line.name.lower()}" for line in order.lines),
+        "how": "ambil sendiri" if is_picked_up else f"kirim ke {address}",
+        "recap": "\n".join(recap),
+        "placed": f"Pesanan *{order.number}* sudah dibuat. Silakan bayar {total} lewat QRIS atau"
+        " transfer ya, Kak.",
+        "number": order.number or "",
+        "total": total,
+    }

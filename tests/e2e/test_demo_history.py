@@ -1,0 +1,35 @@
+"""The generated history of a new demo shop."""
+
+import signal
+
+import httpx
+
+from ai_platform.embedded import credentials
+from ai_platform.embedded.data_dir import DataDir
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from tests.support.up import Up, ai_platform
+
+
+def _listed(up, name):
+    demo = credentials.load_demo(DataDir(up.data_dir))
+    response = httpx.get(
+        f"{up.base_url}/v1/crm/tenants/{demo.tenant_slug}/{name}",
+        params={"limit": 100},
+        headers={"Authorization": f"Bearer {demo.api_key}"},
+    )
+    return response.raise_for_status().json()["data"]
+
+
+def test_a_new_demo_shop_gets_a_sound_history_once(tmp_path):
+    with Up(tmp_path, "--demo-history") as up:
+        orders, customers = _listed(up.ready(), "orders"), _listed(up, "customers")
+        audit = ai_platform("audit", "--data-dir", str(tmp_path))
+        up.stop(signal.SIGTERM)
+    assert {order["status"] for order in orders} == set(OrderStatus)
+    assert all(customer["phone"].startswith("+999") for customer in customers)
+    assert audit.returncode == 0, audit.stdout + audit.stderr
+
+    (tmp_path / "demo.json").unlink()  # makes the next start load the shop again
+    with Up(tmp_path, "--demo-history") as up:
+        assert _listed(up.ready(), "orders") == orders
+        assert _listed(up, "customers") == customers
