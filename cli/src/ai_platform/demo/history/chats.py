@@ -93,6 +93,8 @@ class Chats:
                     self._settle("person", self._send("staff", filled))
                 case "hand_over":
                     chat.hand_over(HandOver(reason=filled, summary=more[0]), at=self._wait(1, 1))
+                case "take_over":
+                    chat.take_over(actor=filled, at=self._at)
                 case "label":
                     self._label(filled)
                 case "question":

@@ -16,7 +16,7 @@ from commerce_agent.domain.value_objects.phone import Phone
 from shared.kernel.ids import TenantId
 
 STAFF: Final = "Rina"
-DAYS: Final = 28
+DAYS: Final = 29
 _COUNTRY_CODE: Final = "999"
 """Assigned to no country, so these numbers reach nobody."""
 _LATEST: Final = (
@@ -34,7 +34,7 @@ _LATEST: Final = (
     (6, "waiting_catering", None),
 )
 """The visits of the last hours: minutes ago, kind of script, and the order's status."""
-_KINDS: Final = ("sale",) * 6 + ("question",) * 3 + ("handed_over",)
+_KINDS: Final = ("sale",) * 8 + ("question",) * 7 + ("handed_over",) * 3 + ("staff_first",)
 _LOST_SALES: Final = {
     **dict.fromkeys((4, 15, 26, 37, 52), OrderStatus.EXPIRED),
     **dict.fromkeys((9, 44), OrderStatus.CANCELLED),
@@ -67,7 +67,7 @@ def plan_visits(tenant_id: TenantId, now: datetime, rng: random.Random) -> list[
     """Return the visits up to ``now``, which is in the shop's time zone, oldest first."""
     customers: dict[int, Customer] = {}
     visits = []
-    for at, person, kind, outcome in _schedule(now, rng):
+    for at, person, kind, outcome in sorted(_schedule(now, rng), key=lambda each: each[0]):
         if person not in customers:
             customers[person] = _customer(tenant_id, person, at)
         script = rng.choice(texts()["scripts"][kind])
@@ -89,11 +89,15 @@ def _schedule(
         free = people if days_ago > 1 else people[len(_LATEST) :]
         for minute, person in zip(minutes, rng.sample(free, count), strict=True):
             at, kind = day + timedelta(minutes=minute), rng.choice(_KINDS)
+            if minute == minutes[0]:  # no day without a sale
+                kind = "sale"
             if at < now - timedelta(minutes=_LATEST[0][0]):
                 sales += kind == "sale"
                 outcome = _LOST_SALES.get(sales, OrderStatus.DELIVERED)
                 yield at, person, kind, outcome if kind == "sale" else None
     for person, (minutes_ago, kind, status) in enumerate(_LATEST):
+        if kind == "waiting_complaint":  # the order that the complaint is about
+            yield opening - timedelta(hours=17), person, "sale", OrderStatus.DELIVERED
         yield now - timedelta(minutes=minutes_ago), person, kind, status
 
 
