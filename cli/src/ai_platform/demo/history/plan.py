@@ -20,7 +20,6 @@ DAYS: Final = 29
 _COUNTRY_CODE: Final = "999"
 """Assigned to no country, so these numbers reach nobody."""
 _LATEST: Final = (
-    (290, "sale", OrderStatus.DELIVERED),
     (230, "unknown", None),
     (170, "sale", OrderStatus.CANCELLED),
     (110, "sale", OrderStatus.DELIVERED),
@@ -81,9 +80,9 @@ def _schedule(
     people = range(len(texts()["names"]))
     opening = now.replace(hour=8, minute=0, second=0, microsecond=0)
     sales = 0
-    for days_ago in range(DAYS, -1, -1):
+    for days_ago in range(DAYS, 0, -1):
         day = opening - timedelta(days=days_ago)
-        count = rng.randint(2, 4) + (days_ago < DAYS / 2) + 2 * (day.weekday() >= 5)
+        count = rng.randint(2, 4) + (DAYS - days_ago) // 10 + 2 * (day.weekday() >= 5)
         minutes = sorted(rng.sample(range(12 * 60), count))
         # the first people are busy with the latest visits
         free = people if days_ago > 1 else people[len(_LATEST) :]

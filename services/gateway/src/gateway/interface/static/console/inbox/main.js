@@ -38,7 +38,7 @@ function opened() {
   if (!chatUrl()) return;
   document.dispatchEvent(new Event("chat:opened"));
   // The list is hidden on a phone, and the focus with it.
-  if (!$("conversations").checkVisibility({ visibilityProperty: true })) $("thread").focus();
+  if (!$("conversations").checkVisibility({ visibilityProperty: true })) $("thread").focus({ focusVisible: false });
   markRead();
 }
 
