@@ -154,7 +154,8 @@ class Customer(Aggregate):
         """
         wanted = {
             "name": None if name is None else optional_line(name, field="name"),
-            "phone": phone and parse_phone(phone),
+            # forms send the stored number back, and a test customer's would not parse
+            "phone": phone if phone == self.phone else phone and parse_phone(phone),
             "address": None if address is None else _address(address),
             "language": language and Language.of(language),
             "note": None if note is None else _note(note),
