@@ -166,3 +166,9 @@ def test_opting_out_and_in_twice_is_told_once() -> None:
 
     assert not customer.opted_out
     assert [type(event) for event in customer.pull_events()] == [CustomerOptedOut, CustomerOptedIn]
+
+
+def test_a_customer_with_a_test_number_can_be_edited() -> None:
+    customer = a_customer()
+    customer.phone = Phone("+99981200002001")
+    assert customer.change_profile(name="Dewi", phone=customer.phone, at=AT) == ("name",)
