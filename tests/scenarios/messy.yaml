@@ -460,3 +460,64 @@ never: /belum ada di (menu|toko)|don.t have|keranjang belum ada/
 ends:
   orders: []
   owner: person
+---
+title: Ground beans, although the category is called beans
+chat:
+- customer: Pak, biji gayo yg 200gr udah digiling ready?
+- customer: ambil 2 bungkus
+- customer: kirim ke Komplek Antapani Indah blok C2 no 7, Bandung
+- customer: sudah itu saja
+- customer: Ya betul
+ends:
+  orders:
+  - status: confirmed
+    lines:
+      BJ-GAY-200G: 2
+    delivery: shipping
+    address:
+    - Antapani
+  owner: ai
+---
+title: A bare "udah" after the recap does not cost the yes
+chat:
+- customer: sore, saya Melati
+- customer: pesan roti bakar srikaya 3 porsi
+- customer: atas nama Melati ya, nanti suami saya yg ambil
+- customer: udah
+- customer: iya
+ends:
+  orders:
+  - status: confirmed
+    lines:
+      RP-BKR: 3
+    delivery: pick_up
+  owner: ai
+---
+title: The cheapest of many, and a way to pay that only the FAQ mentions
+chat:
+- customer: kopi paling murah apa ya
+- customer: bs cod?
+- customer: hmm oke nanti aja deh
+says:
+- '15.000'
+- COD
+ends:
+  orders: []
+  owner: ai
+---
+title: A pick-up time without am or pm
+chat:
+- customer: hi there! could I get two large iced americanos and a butter croissant
+    pls
+- customer: that's all, I'll pick it up around 10
+- customer: 'yes'
+ends:
+  orders:
+  - status: confirmed
+    lines:
+      KD-AME-L: 2
+      RP-CRO: 1
+    delivery: pick_up
+    note:
+    - around 10
+  owner: ai

@@ -241,6 +241,7 @@ def assemble(
                 announcements=announcements,
             ),
             turns=turns,
+            turn_deadline=chat.turn_deadline_seconds,
             repair=repair,
             callbacks=callbacks,
             news=SqlEventFanOut(work.database),

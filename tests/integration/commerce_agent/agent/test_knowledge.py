@@ -38,7 +38,7 @@ async def test_a_reply_repeats_its_source_which_stays_data_and_is_stored(open_sh
 
 
 async def test_an_unknown_question_goes_to_staff_once_while_the_ai_keeps_the_chat(open_shop):
-    unknown = says("Saya belum tahu, Kak. Sudah saya tanyakan ke tim kami.")
+    unknown = says("Saya belum tahu, Kak. Sudah saya teruskan ke tim kami.")
     model = ScriptedModel(search("Ada kursi bayi?"), unknown, search("kursi bayinya ada"), unknown)
     async with open_shop(model) as desk:
         await desk.db.execute(
@@ -77,3 +77,10 @@ async def test_code_gives_an_allergy_question_without_a_source_to_a_person(open_
         assert (await desk.conversation())["owner"] == "person"
         assert len(model.calls) == 1
         assert await desk.db.fetchval("SELECT count(*) FROM knowledge_questions") == 1
+
+
+async def test_a_question_given_to_staff_may_be_called_forwarded(open_shop):
+    reply = "Pertanyaannya sudah saya teruskan ke tim ya."
+    model = ScriptedModel(asks(("ask_staff", {"question": "Ada live music?"})), says(reply))
+    async with open_shop(model) as desk:
+        assert await ask(desk, "ada live music?") == [reply]

@@ -162,3 +162,14 @@ async def test_without_a_payment_account_the_customer_is_answered_and_staff_get_
         [ticket] = await desk.db.fetch("SELECT subject, conversation_id FROM tickets")
         assert ticket["subject"].endswith("tell the customer how to pay")
         assert ticket["conversation_id"] == (await desk.conversation())["id"]
+
+
+async def test_without_a_payment_account_the_model_may_say_that_staff_were_told(
+    open_shop: OpenShop, gateways: MemoryGateways
+) -> None:
+    reply = "Soal cara bayar sudah saya teruskan ke tim ya."
+    async with open_shop(a_sale(says(reply))) as desk:
+        gateways.accounts.clear()
+        await recap_sent(desk)
+
+        assert reply in "\n".join(await ask(desk, "ya"))

@@ -69,6 +69,7 @@ _TIME: Final = re.compile(
     rf"(?:(?:{_DAY}\s+)?(?:{_HOUR}\s+)?(?:(?:sebelum|setelah|sekitar|before|after|around|at|by)\s+)?"
     r"(?:(?:jam|jm|pukul)\s*(?:setengah )?(?:\d\d?(?:[.:]\d\d)?(?:\s?an)?|satu|dua|tiga|empat|lima"
     r"|enam|tujuh|delapan|sembilan|sepuluh)|\d\d?(?:[.:]\d\d)?\s?[ap]m|\d\d?:\d\d"
+    r"|(?:(?<=up at )|(?<=up around ))\d\d?(?![.:]\d)"
     rf"|\d+ (?:menit|mnt|jam) lagi|in \d+ min\w*)(?:\s+{_HOUR})?(?:\s+{_DAY})?"
     rf"|(?(verb)(?:{_DAY}(?:\s+{_HOUR})?)|(?!)))\b",
     re.IGNORECASE,

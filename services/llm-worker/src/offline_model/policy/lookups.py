@@ -131,6 +131,22 @@ def search_result(dialogue: Dialogue, query: str) -> Result | None:
     return dialogue.result(SEARCH, {"query": query})
 
 
+def by_price(dialogue: Dialogue, request: Request, query: str) -> Call | None:
+    """Return a search sorted by price if price matters and the first result was cut short."""
+    result = search_result(dialogue, query)
+    is_partial = result is not None and result.data.get("total", 0) > len(products_of(result))
+    if is_partial and (request.cheapest or request.budget is not None):
+        return Call(SEARCH, {"query": f"{query} termurah".strip()})
+    return None
+
+
+def candidates(dialogue: Dialogue, request: Request, query: str) -> list[Product]:
+    """Return the products found for a request: the cheapest ones if it is about price."""
+    call = by_price(dialogue, request, query)
+    cheapest = products_of(dialogue.result(call.name, call.args)) if call else []
+    return cheapest or products_of(search_result(dialogue, query))
+
+
 def single_match(result: Result | None, query: str) -> Product | None:
     """Return the product that ``query`` names; ``None`` if there is no unique match."""
     products = products_of(result)
@@ -178,6 +194,7 @@ def _needed_calls(dialogue: Dialogue, taken: Collection[int]) -> Iterator[Call]:
 def _lookups(dialogue: Dialogue, request: Request, position: int) -> Iterator[Call]:
     mentioned = mentioned_item(dialogue, position)
     queries = resolve(dialogue, request, position)
+    yield from filter(None, (by_price(dialogue, request, each) for each in queries or ("",)))
     if not queries:
         if request.ordinal is None:
             yield Call(SEARCH, {"query": ""})

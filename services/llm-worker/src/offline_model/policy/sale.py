@@ -285,6 +285,7 @@ class Sale:
             bool({OrderAction.CHECK_OUT, OrderAction.PAY} & actions)
             or agrees
             or self._collector.relents
+            or read(self._dialogue.texts[-1]).text == "sudah"
         )
         wanted = place or (None if basket.delivery else places.earlier_destination(self._dialogue))
         if not is_settled or self._order.closes:

@@ -33,10 +33,14 @@ def find_variants(
     own = naming.words_of(naming.name_of(product))
     candidates = list(among or naming.variants_of(product))
     fitting, matched = candidates, False
-    for term in (*item.sizes, *item.words):
+    category = naming.words_of(str(product.get("category") or ""))
+    # A word of the category yields to the others: "biji gayo giling" is not "biji utuh".
+    for term in sorted((*item.sizes, *item.words), key=category.__contains__):
         narrower = [each for each in fitting if _matches_variant(each, term)] or _extreme(
             fitting, term
         )
+        if matched and not narrower and term in category:
+            continue
         if matched and loosely and not narrower and _are_alternatives(candidates):
             # the last mention wins
             narrower = [each for each in candidates if _matches_variant(each, term)]

@@ -380,6 +380,10 @@ class _Answer:
         is_other = policy is None and policy_score >= STRONG_MATCH and intent is not Intent.PROMO
         if closest in policies or is_other:
             policy = closest
+        methods = pattern.findall(self._dialogue.texts[position].lower())
+        is_unanswered = policy is not None and any(each not in policy.lower() for each in methods)
+        if intent is Intent.PAYMENT and is_unanswered and self._say_knowledge(position):
+            return  # "bisa COD?" is not answered by a policy that does not mention it
         if policy is not None:
             self._say_rule(policy)
         elif not self._say_knowledge(position):

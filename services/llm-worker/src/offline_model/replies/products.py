@@ -40,7 +40,7 @@ class ProductAnswers:
 
     def _found(self, request: Request, position: int, query: str) -> None:
         result = lookups.search_result(self._dialogue, query)
-        products: Sequence[naming.Product] = naming.products_of(result)
+        products: Sequence[naming.Product] = lookups.candidates(self._dialogue, request, query)
         products = _direct_matches(products, query) if _is_sorted(request) else products
         if result is None or result.failed:
             self._reply.say("tool_failed")
@@ -83,7 +83,7 @@ class ProductAnswers:
 
     def _overview(self, request: Request) -> None:
         result = lookups.search_result(self._dialogue, "")
-        products = naming.products_of(result)
+        products = lookups.candidates(self._dialogue, request, "")
         if not products:
             self._reply.say("tool_failed")
             return

@@ -46,7 +46,7 @@ class HelpdeskTools:
         result = await self.tickets.status_for_chat(context.tenant_id, context.conversation_id)
         numbers = [str(each["ticket"]) for each in orjson.loads(result)["tickets"]]
         facts = tuple(Fact(FactKind.ORDER_NUMBER, number) for number in numbers)
-        return ToolOutcome(result=result, facts=facts)
+        return ToolOutcome(result=result, facts=(*facts, STAFF_NOTIFIED) if facts else ())
 
     async def create_ticket(
         self, context: AgentContext, *, subject: str, description: str

@@ -1,7 +1,7 @@
 """Agent tools that search the shop's knowledge and pass questions on to staff."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
@@ -9,7 +9,7 @@ from commerce_agent.application.services.knowledge.questions import QuestionServ
 from commerce_agent.application.services.knowledge.search import KnowledgeHit, KnowledgeSearch
 from commerce_agent.domain.services.intents import safety
 from commerce_agent.domain.services.knowledge.terms import topic_of
-from commerce_agent.domain.value_objects.facts import Fact, FactKind, TurnFacts
+from commerce_agent.domain.value_objects.facts import STAFF_NOTIFIED, Fact, FactKind, TurnFacts
 
 MAX_PASSAGES: Final = 3
 NEEDS_PERSON: Final = "needs_person"
@@ -75,12 +75,13 @@ class KnowledgeTools:
     ) -> ToolOutcome | None:
         if self.questions is None:
             return outcome
+        asked = replace(outcome, facts=(*outcome.facts, STAFF_NOTIFIED))
         await self.questions.ask(
             context.tenant_id,
             context.conversation_id,
             question,
             with_note=with_note,
-            effect=context.change(lambda _: outcome),
+            effect=context.change(lambda _: asked),
         )
         return None
 

@@ -1,10 +1,15 @@
 """Agent tools that create a payment link and check a payment's status."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
-from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
+from commerce_agent.application.agent_tools.context import (
+    AgentContext,
+    ToolOutcome,
+    as_result,
+    error_result,
+)
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.order_facts import order_fact
 from commerce_agent.application.ports.payment_gateway import ProviderUnavailable
@@ -25,7 +30,12 @@ from commerce_agent.domain.services.guardrails.reply_check import link_fact
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.block import Block
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.facts import AmountFact, AmountRole, TurnFacts
+from commerce_agent.domain.value_objects.facts import (
+    STAFF_NOTIFIED,
+    AmountFact,
+    AmountRole,
+    TurnFacts,
+)
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.money import Money
 
@@ -53,11 +63,11 @@ class PaymentTools:
     async def initiate_payment(
         self, context: AgentContext, *, order: str | None = None
     ) -> ToolOutcome:
-        """Return the live payment link of a placed order.
+        """Return the live payment link of a placed order. Without an account, notify staff.
 
         Raises:
             NoOrder, UnknownOrder, NothingToPay, PaymentTooLate: there is nothing to pay.
-            NoPaymentAccount, ProviderRefused, AccountRefused: staff have to help.
+            ProviderRefused, AccountRefused: staff have to help.
             AgentUnavailable: the provider is unavailable, so the turn waits for the link.
         """
         target = await self.orders.find(
@@ -71,7 +81,8 @@ class PaymentTools:
             await self.payments.ask_staff_to_collect(
                 context.tenant_id, target.id, context.conversation_id, effect=context.effect()
             )
-            raise NoPaymentAccount(_NO_LINK_NOTE) from error
+            result = error_result(error.code, _NO_LINK_NOTE)
+            return ToolOutcome(result=result, facts=(STAFF_NOTIFIED,))
         except ProviderUnavailable as error:
             wait = error.retry_after
             raise AgentUnavailable(error.detail, cause=error.code, retry_after=wait) from error
@@ -94,7 +105,7 @@ class PaymentTools:
         is_unconfirmed = is_being_confirmed(current, status.payments)
         if payment is not None and is_open and not is_paid and not is_unconfirmed:
             text = f"{text}\n\n{_pay_text(context, current, payment)}"
-        return _outcome(
+        outcome = _outcome(
             context,
             current,
             {
@@ -108,6 +119,7 @@ class PaymentTools:
             state=ConversationState.COMPLETED if is_paid else None,
             more=tuple(_money_facts(status.payments)),
         )
+        return replace(outcome, facts=(STAFF_NOTIFIED,)) if is_unconfirmed else outcome
 
 
 def _link(context: AgentContext, order: Order, payment: Payment) -> ToolOutcome:

@@ -39,8 +39,8 @@ from shared.messaging.port import Claim, GiveUp, Handle, Route
 from shared.persistence.unit_of_work import Transaction
 
 INBOX_TASK: Final = "inbox.waha"
-_TURN_DEADLINE: Final = timedelta(minutes=3)
-"""Longer than any turn. The turn's own deadline fires first, so this one only ends a hang."""
+_TURN_MARGIN: Final = timedelta(seconds=90)
+"""Added to the turn's own deadline, which fires first, so the task's deadline only ends a hang."""
 _FILE_DEADLINE: Final = timedelta(minutes=2)
 """Enough for three slow WAHA requests."""
 
@@ -68,6 +68,7 @@ def task_routes(
     follow_up: OrderFollowUp | None = None,
     documents: DocumentImport | None = None,
     embeddings: EmbeddingUpdate | None = None,
+    turn_deadline: timedelta = timedelta(seconds=90),
 ) -> dict[str, Route]:
     """Build the commerce agent's routes, by task kind."""
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
@@ -78,7 +79,9 @@ def task_routes(
         ),
         REMOVAL_TASK: Route(handle=files.remove),
         TURN_TASK: Route(
-            handle=turns.handle, give_up=_joined(join, turns.give_up), deadline=_TURN_DEADLINE
+            handle=turns.handle,
+            give_up=_joined(join, turns.give_up),
+            deadline=turn_deadline + _TURN_MARGIN,
         ),
         REPAIR_TASK: Route(handle=repair.handle),
         EXPIRE_TASK: Route(handle=holds.handle),

@@ -15,7 +15,8 @@ class SearchProducts(ToolArguments):
         str,
         Field(
             max_length=200,
-            description="What they look for, in their words; empty to see what there is",
+            description="What they look for, in their words, with any budget, 'cheapest' or"
+            " 'best-selling'; empty to see what there is",
         ),
     ]
     category: Annotated[str | None, Field(max_length=100, description="One that the shop has")] = (
