@@ -167,15 +167,11 @@ class Dialogue:
         """Check whether a question was asked twice since the basket was last shown."""
         shown = [at for at, each in enumerate(self.replies) if _LINE.search(each)]
         text = question.replace("*", "")
-        return (
-            sum(text in each.replace("*", "") for each in self.replies[max(shown, default=0) :]) > 1
-        )
+        since = self.replies[max(shown, default=0) :]
+        return sum(text in each.replace("*", "") for each in since) > 1
 
     def result(self, name: str, args: Mapping[str, Any]) -> Result | None:
-        for result in self.results:
-            if result.name == name and dict(result.args) == dict(args):
-                return result
-        return None
+        return next((each for each in self.results if (each.name, each.args) == (name, args)), None)
 
 
 @dataclass(slots=True)
@@ -265,6 +261,7 @@ def read_dialogue(messages: Sequence[BaseMessage], offer_marks: Sequence[str]) -
     earlier = tuple(parse_message(text) for text in recent)
     past = [_exchange(texts, answer) for texts, answer in history.past[-_MAX_HISTORY:]]
     replies = [answer for _, answer in history.past]
+    lists = (_numbered(answer) or _bold(answer) for answer in reversed(history.answers))
     # a choice stays open until a reply names a product or shows the basket
     latest = next((each for each in reversed(replies) if _SUBSTANCE.search(each)), "")
     return Dialogue(
@@ -277,7 +274,7 @@ def read_dialogue(messages: Sequence[BaseMessage], offer_marks: Sequence[str]) -
         earlier_texts=recent,
         past=tuple(each for each in past if not each.is_aside),
         replies=tuple(replies),
-        listed=_newest_list(history.answers),
+        listed=next(filter(None, lists), ()),
         numbered=tuple(filter(None, map(_numbered, reversed(history.answers)))),
         asked=replace(parse_questions(history.last), which=parse_questions(latest).which),
         recap_code=["", *_RECAP_CODE.findall("\n".join(answer for _, answer in history.past))][-1],
@@ -351,13 +348,6 @@ def _language(
     newest_first = (*reversed(incoming), *reversed(earlier))
     detected = [each.language for each in newest_first if each.language]
     return (*filter(None, [shop.language]), *detected, "id")[0]
-
-
-def _newest_list(answers: Sequence[str]) -> tuple[str, ...]:
-    for answer in reversed(answers):
-        if named := _numbered(answer) or _bold(answer):
-            return named
-    return ()
 
 
 def _bold(answer: str) -> tuple[str, ...]:

@@ -116,7 +116,7 @@ def _is_about_catalogue(request: Request) -> bool:
     """Check whether a request is about the whole catalogue: "menu", "anything under 20k"."""
     if request.intent in (Intent.BROWSE, Intent.RECOMMEND):
         return True
-    return (request.cheapest or request.budget is not None) and not request.narrows
+    return is_by_price(request) and not request.narrows
 
 
 def needs_topic(request: Request) -> bool:
@@ -131,20 +131,15 @@ def search_result(dialogue: Dialogue, query: str) -> Result | None:
     return dialogue.result(SEARCH, {"query": query})
 
 
-def by_price(dialogue: Dialogue, request: Request, query: str) -> Call | None:
-    """Return a search sorted by price if price matters and the first result was cut short."""
+def sorted_query(dialogue: Dialogue, request: Request, query: str) -> str:
+    """Return the query, made to sort by price if price matters and its result was cut short."""
     result = search_result(dialogue, query)
     is_partial = result is not None and result.data.get("total", 0) > len(products_of(result))
-    if is_partial and (request.cheapest or request.budget is not None):
-        return Call(SEARCH, {"query": f"{query} termurah".strip()})
-    return None
+    return f"{query} termurah".strip() if is_partial and is_by_price(request) else query
 
 
-def candidates(dialogue: Dialogue, request: Request, query: str) -> list[Product]:
-    """Return the products found for a request: the cheapest ones if it is about price."""
-    call = by_price(dialogue, request, query)
-    cheapest = products_of(dialogue.result(call.name, call.args)) if call else []
-    return cheapest or products_of(search_result(dialogue, query))
+def is_by_price(request: Request) -> bool:
+    return request.cheapest or request.budget is not None
 
 
 def single_match(result: Result | None, query: str) -> Product | None:
@@ -194,16 +189,15 @@ def _needed_calls(dialogue: Dialogue, taken: Collection[int]) -> Iterator[Call]:
 def _lookups(dialogue: Dialogue, request: Request, position: int) -> Iterator[Call]:
     mentioned = mentioned_item(dialogue, position)
     queries = resolve(dialogue, request, position)
-    yield from filter(None, (by_price(dialogue, request, each) for each in queries or ("",)))
     if not queries:
         if request.ordinal is None:
-            yield Call(SEARCH, {"query": ""})
+            yield Call(SEARCH, {"query": sorted_query(dialogue, request, "")})
         return
     topic = topic_of(dialogue, request, position) if request.queries else ""
     if topic and len(mentioned.words) <= _MAX_VARIANT_WORDS:
         yield Call(SEARCH, {"query": topic})  # the words may name a variant of the topic
     for query in queries:
-        yield Call(SEARCH, {"query": query})
+        yield Call(SEARCH, {"query": sorted_query(dialogue, request, query)})
         result = search_result(dialogue, query)
         if result is None or result.failed:
             continue

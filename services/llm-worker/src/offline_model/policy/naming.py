@@ -29,14 +29,21 @@ def name_of(product: Product) -> str:
     return str(product.get("name") or "")
 
 
+def category_of(product: Product) -> tuple[str, ...]:
+    return words_of(str(product.get("category") or ""))
+
+
 def is_available(product: Product) -> bool:
     return any(each.get("available") is not False for each in variants_of(product))
 
 
 def lowest_price(product: Product) -> int:
     """Return the lowest price, for comparison only. Replies show the tool's formatted price."""
-    prices = [amount_of(str(each.get("price", ""))) for each in variants_of(product)]
-    return min((price for price in prices if price is not None), default=0)
+    return min(map(price_of, variants_of(product)), default=0)
+
+
+def price_of(variant: Variant) -> int:
+    return amount_of(str(variant.get("price", ""))) or 0
 
 
 def amount_of(price: str) -> int | None:

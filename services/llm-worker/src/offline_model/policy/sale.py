@@ -277,10 +277,8 @@ class Sale:
         While items are unresolved (not ``is_settled``), only the basket is shown. ``is_same`` means
         that the customer restated its contents, which also shows it.
         """
-        actions, agrees = (
-            self._collector.actions,
-            self._collector.agrees and not self._collector.only_thanks,
-        )
+        actions = self._collector.actions
+        agrees = self._collector.agrees and not self._collector.only_thanks
         wants_checkout = (
             bool({OrderAction.CHECK_OUT, OrderAction.PAY} & actions)
             or agrees

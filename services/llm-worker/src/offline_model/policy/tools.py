@@ -49,15 +49,11 @@ class Tools:
             for call, result in zip(calls, results, strict=True)
             if result is None and call.name in self._offered
         ]
-        if missing:
-            raise MissingCalls(
-                [call for at, call in enumerate(missing) if call not in missing[:at]]
-            )
+        if distinct := [call for at, call in enumerate(missing) if call not in missing[:at]]:
+            raise MissingCalls(distinct)
         return [None if each and each.error == "unknown_tool" else each for each in results]
 
     def known(self, call: Call, *, since: int = 0) -> Result | None:
         """Find the newest result of this call, from index ``since`` on."""
-        for result in reversed(self.results[since:]):
-            if result.name == call.name and dict(result.args) == dict(call.args):
-                return result
-        return None
+        newest_first = reversed(self.results[since:])
+        return next((each for each in newest_first if Call(each.name, each.args) == call), None)

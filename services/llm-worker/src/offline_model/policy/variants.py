@@ -33,7 +33,7 @@ def find_variants(
     own = naming.words_of(naming.name_of(product))
     candidates = list(among or naming.variants_of(product))
     fitting, matched = candidates, False
-    category = naming.words_of(str(product.get("category") or ""))
+    category = naming.category_of(product)
     # A word of the category yields to the others: "biji gayo giling" is not "biji utuh".
     for term in sorted((*item.sizes, *item.words), key=category.__contains__):
         narrower = [each for each in fitting if _matches_variant(each, term)] or _extreme(
@@ -144,9 +144,9 @@ def _extreme(variants: Sequence[naming.Variant], term: str) -> list[naming.Varia
     is_measured = len({units for _, units in measured}) == 1 and measured[0][1] != ()
     sized = sorted(
         zip(variants, measured, strict=True),
-        key=lambda pair: pair[1][0] if is_measured else _price(pair[0]),
+        key=lambda pair: pair[1][0] if is_measured else naming.price_of(pair[0]),
     )
-    if not is_measured and _price(sized[0][0]) == _price(sized[-1][0]):
+    if not is_measured and naming.price_of(sized[0][0]) == naming.price_of(sized[-1][0]):
         return []
     return [sized[0][0] if term in SMALL_WORDS else sized[-1][0]]
 
@@ -155,10 +155,6 @@ def _measured(variant: naming.Variant) -> tuple[float, tuple[str, ...]]:
     """Return the variant's measure and its units. "90 x 200" counts as an area."""
     found = [match for size in sizes_in(_words(variant)) for match in _MEASURE.finditer(size)]
     return prod(float(match[1]) for match in found), tuple(sorted(match[2] for match in found))
-
-
-def _price(variant: naming.Variant) -> float:
-    return naming.lowest_price({"variants": [variant]})
 
 
 def _are_alternatives(variants: Sequence[naming.Variant]) -> bool:

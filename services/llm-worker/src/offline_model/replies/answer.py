@@ -163,12 +163,8 @@ class _Answer:
         if self._reply.is_empty:
             self._fallback(greeting, order)
         question = self._reply.question
-        if (
-            question
-            and self._reply.parts
-            and not order.reply.parts
-            and self._dialogue.has_repeated(question)
-        ):
+        is_aside = self._reply.parts and not order.reply.parts
+        if question and is_aside and self._dialogue.has_repeated(question):
             self._reply.question = None
         return self._reply.text(greeting)
 
@@ -331,9 +327,8 @@ class _Answer:
         is_described = any(description_score(each, text) >= max(score, 1) for each in near)
         is_found, is_search = len(found) == len(results), request.intent is Intent.SEARCH
         may = is_search and _POLICY_QUESTION.search(read(text).text)
-        is_of_shop = not is_found or (
-            is_question(text) and (may or request.intent is Intent.DETAILS)
-        )
+        wants_fact = is_question(text) and (may or request.intent is Intent.DETAILS)
+        is_of_shop, is_product = not is_found or wants_fact, is_described and not may
         if is_search and _PRAISE.search(read(text).text) and not is_question(text):
             self._reply.say("praise")
         elif near and (request.intent in _OF_PRODUCTS or (score and is_described)):
@@ -344,12 +339,7 @@ class _Answer:
             return
         elif score >= STRONG_MATCH or (score and (may or not (found and is_found))):
             self._say_rule(rule)
-        elif (
-            found
-            or is_found
-            or (is_described and not may)
-            or _asks_for_product(request, text, near)
-        ):
+        elif found or is_found or is_product or _asks_for_product(request, text, near):
             self._products.answer(request, position)
 
     def _shop_fact(self, name: str, position: int) -> None:
@@ -366,22 +356,20 @@ class _Answer:
             self._reply.say("sale_no_bargain")
             return
         pattern = _POLICY_WORDS[intent]
-        shop = self._dialogue.shop
-        if intent is Intent.DELIVERY and _HOW_LONG.search(
-            read(self._dialogue.texts[position]).text
-        ):
+        shop, text = self._dialogue.shop, self._dialogue.texts[position]
+        if intent is Intent.DELIVERY and _HOW_LONG.search(read(text).text):
             self._how_long(position)
             return
         policies = [each for each in shop.policies if pattern.search(each)]
-        if _HOW_MUCH.search(read(self._dialogue.texts[position]).text):
+        if _HOW_MUCH.search(read(text).text):
             policies = [each for each in policies if _AMOUNT.search(each)] or policies
         policy = next(iter(policies), None)
-        closest, policy_score = find_policy(shop, self._dialogue.texts[position])
+        closest, policy_score = find_policy(shop, text)
         is_other = policy is None and policy_score >= STRONG_MATCH and intent is not Intent.PROMO
         if closest in policies or is_other:
             policy = closest
-        methods = pattern.findall(self._dialogue.texts[position].lower())
-        is_unanswered = policy is not None and any(each not in policy.lower() for each in methods)
+        methods = pattern.findall(text.lower())
+        is_unanswered = policy and any(each not in policy.lower() for each in methods)
         if intent is Intent.PAYMENT and is_unanswered and self._say_knowledge(position):
             return  # "bisa COD?" is not answered by a policy that does not mention it
         if policy is not None:

@@ -8,6 +8,7 @@ from offline_model.parsing.intents import Intent
 from offline_model.parsing.lexicon import SYNONYMS
 from offline_model.parsing.messages import Request
 from offline_model.policy import lookups, naming
+from offline_model.policy.lookups import is_by_price
 from offline_model.policy.variants import find_variants, hinted_variant
 from offline_model.replies import formatting
 from offline_model.replies.formatting import Reply
@@ -40,18 +41,22 @@ class ProductAnswers:
 
     def _found(self, request: Request, position: int, query: str) -> None:
         result = lookups.search_result(self._dialogue, query)
-        products: Sequence[naming.Product] = lookups.candidates(self._dialogue, request, query)
-        products = _direct_matches(products, query) if _is_sorted(request) else products
+        products = self._candidates(request, query)
         if result is None or result.failed:
             self._reply.say("tool_failed")
         elif not products:
             self._nothing_found(request, position, query, result)
         elif request.wants_cheapest and request.budget is None:
             self._cheapest(products)
-        elif not _is_sorted(request) and (one := self._single_match(result, query, position)):
+        elif not is_by_price(request) and (one := self._single_match(result, query, position)):
             self._one(request, self._with_asked_variants(one, position), products)
         else:
             self._several(request, query, products, result)
+
+    def _candidates(self, request: Request, query: str) -> Sequence[naming.Product]:
+        searched = lookups.sorted_query(self._dialogue, request, query)
+        products = naming.products_of(lookups.search_result(self._dialogue, searched))
+        return _direct_matches(products, query) if is_by_price(request) else products
 
     def _single_match(self, result: Result, query: str, position: int) -> naming.Product | None:
         return lookups.single_match(result, query) or lookups.best_match(
@@ -83,7 +88,7 @@ class ProductAnswers:
 
     def _overview(self, request: Request) -> None:
         result = lookups.search_result(self._dialogue, "")
-        products = lookups.candidates(self._dialogue, request, "")
+        products = self._candidates(request, "")
         if not products:
             self._reply.say("tool_failed")
             return
@@ -115,7 +120,7 @@ class ProductAnswers:
         head, chosen = self._words.get(head, head), list(products)
         if request.intent is Intent.RECOMMEND:
             chosen = [each for each in chosen if naming.is_available(each)][:5] or chosen
-        if _is_sorted(request):
+        if is_by_price(request):
             chosen.sort(key=naming.lowest_price)
             head = self._words["cheapest"]
         if request.budget is not None:
@@ -161,10 +166,7 @@ class ProductAnswers:
         if naming.is_available(product):
             self._reply.say(key, product=shown)
             if compares:
-                cheapest = min(
-                    naming.variants_of(product),
-                    key=lambda kind: naming.lowest_price({"variants": [kind]}),
-                )
+                cheapest = min(naming.variants_of(product), key=naming.price_of)
                 self._reply.say("compare", name=cheapest.get("name"))
             self._reply.ask("anything_else")
         else:
@@ -262,22 +264,12 @@ def _lists_in(dialogue: Dialogue) -> int:
 
 def _direct_matches(products: Sequence[naming.Product], query: str) -> Sequence[naming.Product]:
     """Prefer matches by category or first word: the cheapest coffee is not a coffee cup."""
-    itself = [
-        each
-        for each in products
-        for names in [
-            (
-                *naming.words_of(str(each.get("category") or "")),
-                *naming.words_of(naming.name_of(each))[:1],
-            )
-        ]
-        if any(naming.contains_word(names, word) for word in query.split())
-    ]
-    return itself or products
-
-
-def _is_sorted(request: Request) -> bool:
-    return request.cheapest or request.budget is not None
+    direct = []
+    for each in products:
+        names = (*naming.category_of(each), *naming.words_of(naming.name_of(each))[:1])
+        if any(naming.contains_word(names, word) for word in query.split()):
+            direct.append(each)
+    return direct or products
 
 
 def _is_named(query: str, products: Sequence[naming.Product]) -> bool:
