@@ -282,6 +282,26 @@ class EmbeddingSettings(Group):
         return _hosts(self.server)
 
 
+class TranscriptionSettings(Group):
+    transcription_model: str = ""
+    """Empty means that customers who send a voice note are asked to type."""
+    transcription_base_url: ServerAddress = None
+    transcription_api_key: Secret = None
+    transcription_language: str = Field(default="", pattern="^([a-z]{2})?$")
+    """An ISO 639-1 code. Empty lets the model detect the language."""
+
+    @property
+    def server(self) -> str | None:
+        """The OpenAI-compatible server, or ``None`` for a model that runs in the process."""
+        default = "https://api.openai.com/v1" if self.transcription_api_key else None
+        return self.transcription_base_url or default
+
+    @property
+    def hosts(self) -> tuple[str, ...]:
+        """The server as an allowed host: the operator chose it, so it may be private."""
+        return _hosts(self.server)
+
+
 class PlatformSettings(Group):
     """All settings groups. Each service reads the ones it needs."""
 
@@ -297,6 +317,7 @@ class PlatformSettings(Group):
     observability: ObservabilitySettings = Field(default_factory=ObservabilitySettings)
     email: EmailSettings = Field(default_factory=EmailSettings)
     embeddings: EmbeddingSettings = Field(default_factory=EmbeddingSettings)
+    transcription: TranscriptionSettings = Field(default_factory=TranscriptionSettings)
 
     @property
     def outbound_hosts(self) -> tuple[str, ...]:

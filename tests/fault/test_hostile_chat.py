@@ -234,7 +234,7 @@ def carriers(house: House, number: str, order: str) -> dict[str, Webhook]:
             None, chat=number, media={**file, "mimetype": "application/pdf", "filename": order}
         ),
         "voice": hooks.message(
-            None, chat=number, media={**file, "mimetype": "audio/ogg", "filename": order}
+            "ini", chat=number, media={**file, "mimetype": "audio/ogg", "filename": order}
         ),
         "sticker": hooks.message(
             None, chat=number, media={**file, "mimetype": "image/webp", "filename": order}

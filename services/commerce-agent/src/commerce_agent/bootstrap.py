@@ -21,6 +21,7 @@ from commerce_agent.application.ports.channel_server import ChannelServers
 from commerce_agent.application.ports.embeddings import Embedder
 from commerce_agent.application.ports.payment_accounts import PaymentGateways
 from commerce_agent.application.ports.shop_agent import ShopAgent
+from commerce_agent.application.ports.transcriber import Transcriber
 from commerce_agent.application.services.chatbot_orchestrator import (
     AgentRunner,
     ChatbotOrchestrator,
@@ -36,6 +37,7 @@ from commerce_agent.application.services.inbound.customer_messages import Custom
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
+from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTranscription
 from commerce_agent.application.services.knowledge.documents import DocumentImport
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
@@ -80,6 +82,7 @@ from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDeliveryRepository
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlEventFanOut
+from commerce_agent.infrastructure.transcription.open import open_transcriber
 from commerce_agent.infrastructure.waha.channel_files import StoredChannelFiles
 from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
 from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
@@ -138,6 +141,7 @@ async def build(
         aclosing(HttpCallbackSender(settings.security.outbound_allow_hosts)) as sender,
         open_payment_gateways(settings, work.database, keys) as gateways,
         open_embedder(settings.embeddings) as embedder,
+        open_transcriber(settings.transcription) as transcriber,
     ):
         conversations = ConversationService(
             partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
@@ -153,6 +157,7 @@ async def build(
                 gateways,
                 sender=sender,
                 embedder=embedder,
+                transcriber=transcriber,
             )
             return
         async with _open_agent(
@@ -168,6 +173,7 @@ async def build(
                 gateways,
                 sender=sender,
                 embedder=embedder,
+                transcriber=transcriber,
             )
 
 
@@ -183,6 +189,7 @@ def assemble(
     sender: CallbackSender | None = None,
     files: ChannelFiles | None = None,
     embedder: Embedder | None = None,
+    transcriber: Transcriber | None = None,
 ) -> Container:
     """Wire the services and task routes from already opened resources."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, work.database)
@@ -213,7 +220,9 @@ def assemble(
             deadline=chat.turn_deadline_seconds,
             turns_per_hour=chat.turns_per_customer_hour,
         ),
+        awaits_transcripts=transcriber is not None,
     )
+    media = MediaFolder(settings.http.media_dir)
     repair = HistoryBackfillService(uow=uow, servers=servers)
     rng = random.Random()
     checks = PaymentStatusSync(uow, gateways)
@@ -237,8 +246,12 @@ def assemble(
             files=AttachmentDownloader(
                 uow=uow,
                 files=files or StoredChannelFiles(waha, work.database),
-                store=MediaFolder(settings.http.media_dir),
+                store=media,
                 announcements=announcements,
+                transcribes=transcriber is not None,
+            ),
+            voice=VoiceNoteTranscription(
+                uow=uow, transcriber=transcriber, store=media, announcements=announcements
             ),
             turns=turns,
             turn_deadline=chat.turn_deadline_seconds,

@@ -1,8 +1,9 @@
 """A coffee shop with the real agent over the real database; a test chooses only the model."""
 
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from functools import partial
+from pathlib import Path
 from typing import Any, TypeAlias
 
 import pytest
@@ -20,7 +21,7 @@ from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.cache.memory import MemoryCache
-from shared.config.settings import LlmSettings, PlatformSettings, SecuritySettings
+from shared.config.settings import HttpSettings, LlmSettings, PlatformSettings, SecuritySettings
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.messaging.platform import open_queue_runtime
@@ -57,16 +58,23 @@ def open_shop(
     test_database: TestDatabase, provider: MemoryProvider, gateways: MemoryGateways
 ) -> OpenShop:
     """``open_shop()`` answers with the offline model, ``open_shop(ScriptedModel(…))`` with that
-    one. ``open_shop(model, desk)`` is another worker of the same shop."""
+    one. ``open_shop(model, desk)`` is another worker of the same shop. ``resources`` go to
+    ``assemble``."""
 
     @asynccontextmanager
     async def opened(
-        model: ScriptedModel | None = None, before: Desk | None = None, **tenant: Any
+        model: ScriptedModel | None = None,
+        before: Desk | None = None,
+        *,
+        media_dir: Path | None = None,
+        resources: Mapping[str, Any] | None = None,
+        **tenant: Any,
     ) -> AsyncIterator[Desk]:
         settings = PlatformSettings(
             database=test_database.settings,
             security=SecuritySettings(master_key=rows.MASTER_KEY),
             conversation=chat_settings(),
+            http=HttpSettings(media_dir=media_dir),
         )
         async with open_queue_runtime(settings) as work:
             keys, cache = KeyRing(rows.MASTER_KEY), MemoryCache()
@@ -98,7 +106,15 @@ def open_shop(
                 db=test_database,
                 work=work,
                 container=assemble(
-                    settings, work, keys, cache, conversations, agent, gateways, servers
+                    settings,
+                    work,
+                    keys,
+                    cache,
+                    conversations,
+                    agent,
+                    gateways,
+                    servers,
+                    **(resources or {}),
                 ),
                 agent=ScriptedAgent(),
                 server=servers.server,

@@ -92,6 +92,18 @@ class PendingAttachment:
     conversation_id: ConversationId
     wanted: FileReference
     filename: str | None
+    is_customer_voice_note: bool = False
+    """False if the customer is blocked."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PendingVoiceNote:
+    """A downloaded voice note that has not been transcribed yet."""
+
+    conversation_id: ConversationId
+    native_id: str
+    path: str
+    mimetype: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -197,4 +209,12 @@ class MessageStore(Protocol):
 
     async def keep_file(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
         """Save the download's result on the message: the file's path, or a ``problem``."""
+        ...
+
+    async def pending_voice_note(self, message_id: MessageId) -> PendingVoiceNote | None:
+        """Return the voice note if it awaits its transcript and is not revoked."""
+        ...
+
+    async def save_transcript(self, message_id: MessageId, transcript: Mapping[str, Any]) -> None:
+        """Save a voice note's ``text``, its ``problem``, or that it is ``pending``."""
         ...

@@ -157,6 +157,11 @@ class CustomerMessageStep:
     picture: str | None = None
     """The storage path of the attached image, for vision models."""
 
+    @property
+    def is_unheard(self) -> bool:
+        """True for a voice note with neither a transcript nor a caption."""
+        return self.content_type == "voice" and self.text.endswith("]")
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ToolRequest:

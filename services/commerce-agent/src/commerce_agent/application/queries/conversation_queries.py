@@ -9,7 +9,11 @@ from uuid import UUID
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.reply_sources import SourceRow, sources_of
 from commerce_agent.domain.entities.note import Note
-from commerce_agent.domain.services.text.message_text import describe, describe_attachment
+from commerce_agent.domain.services.text.message_text import (
+    describe,
+    describe_attachment,
+    transcript_of,
+)
 from commerce_agent.domain.value_objects.conversation_state import (
     ConversationState,
     ConversationStatus,
@@ -151,6 +155,11 @@ class MessageRow:
     def description(self) -> str:
         """The text, preceded by a bracketed description of anything that is not text."""
         return describe(self.content_type, self.text, self.content)
+
+    @property
+    def transcript(self) -> str | None:
+        """The words of a transcribed voice note."""
+        return transcript_of(self.content) or None
 
     @property
     def attachment(self) -> str:

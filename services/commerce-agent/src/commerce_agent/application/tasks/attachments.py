@@ -1,4 +1,4 @@
-"""Queue tasks that download and remove attachments."""
+"""Queue tasks that download, transcribe and remove attachments."""
 
 from collections.abc import Mapping
 from typing import Any, Final
@@ -9,6 +9,7 @@ from shared.messaging.port import Queue, Task
 
 MEDIA_TASK: Final = "message.file"
 REMOVAL_TASK: Final = "file.remove"
+TRANSCRIPTION_TASK: Final = "message.transcribe"
 
 
 async def schedule_download(
@@ -21,6 +22,13 @@ async def schedule_download(
     if "media" in content:
         task = Task(queue=Queue.CRM_TASKS, kind=MEDIA_TASK, key=str(message_id), priority=5)
         await uow.tx.enqueue(task)
+
+
+async def schedule_transcription(uow: UnitOfWork, message_id: MessageId) -> None:
+    """Mark a downloaded voice note as being transcribed, and enqueue the task that does it."""
+    await uow.messages.save_transcript(message_id, {"pending": True})
+    task = Task(queue=Queue.CRM_TASKS, kind=TRANSCRIPTION_TASK, key=str(message_id), priority=5)
+    await uow.tx.enqueue(task)
 
 
 def removal_task(path: str) -> Task:

@@ -23,6 +23,7 @@ from commerce_agent.infrastructure.llm.journal_view import Exchange, exchanges, 
 from commerce_agent.infrastructure.llm.prompts import (
     IMAGE_NOTE,
     SHOP_WROTE_FIRST,
+    VOICE_NOTE,
     earlier_note,
     instructions,
     repair_note,
@@ -122,7 +123,7 @@ def _turn(
 def _customer_message(step: CustomerMessageStep, pictures: ImageDataUrls) -> HumanMessage:
     text, image_url = wrap_customer_text(step.text), pictures.get(step.picture or "")
     if image_url is None:
-        return HumanMessage(text)
+        return HumanMessage(f"{text}\n{VOICE_NOTE}" if step.is_unheard else text)
     image_block = {"type": "image_url", "image_url": {"url": image_url}}
     return HumanMessage([{"type": "text", "text": f"{text}\n{IMAGE_NOTE}"}, image_block])
 

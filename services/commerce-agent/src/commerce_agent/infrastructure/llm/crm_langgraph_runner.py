@@ -28,6 +28,7 @@ from commerce_agent.application.ports.shop_agent import (
     ToolRequest,
     Turn,
 )
+from commerce_agent.domain.services.customer_texts.system import please_type_line
 from commerce_agent.domain.services.guardrails.fallback_replies import (
     FallbackReason,
     fallback_reply,
@@ -218,6 +219,8 @@ class _TurnLoop:
             elif last is not None and (reply := view.prepared_reply(last)):
                 if (draft := await self._validate_draft(ModelResponseStep(text=reply))) is not None:
                     return draft
+            elif last is None and self._has_only_unheard_messages():
+                return Draft(text=please_type_line(self._language), prompt_version=PROMPT_VERSION)
             elif self._is_over_limit():
                 return self._fallback_draft(FallbackReason.CAPS)
             else:
@@ -256,6 +259,10 @@ class _TurnLoop:
             await self._calls.execute_call(call, request)
         else:  # still needs a result: a turn with pending calls cannot take a new message
             await self._calls.refuse(call, request)
+
+    def _has_only_unheard_messages(self) -> bool:
+        messages = view.customer_messages(self._journal.steps)
+        return bool(messages) and all(each.is_unheard for each in messages)
 
     def _is_over_limit(self) -> bool:
         """Check whether the turn has used up its model or tool calls."""
@@ -441,7 +448,7 @@ def _response_step(reply: ModelReply, attempts: Sequence[Attempt]) -> ModelRespo
 
 
 def _language(turn: Turn, journal: Journal) -> str:
-    current = [each.text for each in view.customer_messages(journal.steps)]
+    current = [each.text for each in view.customer_messages(journal.steps) if not each.is_unheard]
     earlier = [text.text for text in turn.history if text.by == "customer"]
     recent = reversed([*earlier[-5:], *current])
     return choose_language(turn.customer.language, recent, turn.shop.language)

@@ -10,6 +10,7 @@ from commerce_agent.application.services.conversations.inbox_service import Inbo
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
+from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTranscription
 from commerce_agent.application.services.knowledge.documents import DocumentImport
 from commerce_agent.application.services.knowledge.semantic import EmbeddingUpdate
 from commerce_agent.application.services.notifications.orders import OrderNotifier
@@ -23,7 +24,11 @@ from commerce_agent.application.services.tickets.ticket_service import TicketSer
 from commerce_agent.application.services.turns.turn_service import TurnService
 from commerce_agent.application.services.webhooks.callback_service import CallbackService
 from commerce_agent.application.tasks.alerts import DISPATCH_ALERTS_TASK, SEND_ALERT_TASK
-from commerce_agent.application.tasks.attachments import MEDIA_TASK, REMOVAL_TASK
+from commerce_agent.application.tasks.attachments import (
+    MEDIA_TASK,
+    REMOVAL_TASK,
+    TRANSCRIPTION_TASK,
+)
 from commerce_agent.application.tasks.backfill import REPAIR_TASK
 from commerce_agent.application.tasks.conversations import CLOCK_TASK
 from commerce_agent.application.tasks.email import EMAIL_TASK
@@ -42,7 +47,7 @@ INBOX_TASK: Final = "inbox.waha"
 _TURN_MARGIN: Final = timedelta(seconds=90)
 """Added to the turn's own deadline, which fires first, so the task's deadline only ends a hang."""
 _FILE_DEADLINE: Final = timedelta(minutes=2)
-"""Enough for three slow WAHA requests."""
+"""Enough for three slow WAHA requests, or for one transcription."""
 
 Join: TypeAlias = Callable[[Transaction], UnitOfWork]
 """Opens a unit of work inside a transaction that the caller commits."""
@@ -69,6 +74,7 @@ def task_routes(
     documents: DocumentImport | None = None,
     embeddings: EmbeddingUpdate | None = None,
     turn_deadline: timedelta = timedelta(seconds=90),
+    voice: VoiceNoteTranscription | None = None,
 ) -> dict[str, Route]:
     """Build the commerce agent's routes, by task kind."""
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
@@ -105,6 +111,17 @@ def task_routes(
             else {}
         ),
         **({EMBED_TASK: Route(handle=embeddings.handle)} if embeddings else {}),
+        **(
+            {
+                TRANSCRIPTION_TASK: Route(
+                    handle=voice.handle,
+                    give_up=_joined(join, voice.give_up),
+                    deadline=_FILE_DEADLINE,
+                )
+            }
+            if voice
+            else {}
+        ),
     }
 
 

@@ -174,6 +174,7 @@ class MessageResponse(ResponseBody):
         default="",
         description="The text, preceded by a bracketed description of any non-text content.",
     )
+    transcript: str | None = Field(default=None, description="The words of a voice note.")
     recovered: bool
     at: datetime
     edited_at: datetime | None

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from commerce_agent.application.ports.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.channel_files import ChannelFiles, FileGone
-from commerce_agent.application.tasks.attachments import removal_task
+from commerce_agent.application.tasks.attachments import removal_task, schedule_transcription
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.value_objects.ids import MessageId
@@ -65,6 +65,8 @@ class AttachmentDownloader:
     files: ChannelFiles
     store: MediaStore
     announcements: ChangeNotifier
+    transcribes: bool = False
+    """Whether customers' voice notes are transcribed after their download."""
 
     async def handle(self, claim: Claim) -> None:
         """Download a message's attachment. A permanent failure is recorded on the message.
@@ -94,8 +96,11 @@ class AttachmentDownloader:
                 raise
             metadata = {"problem": away.code}
         async with self.uow(claim.tenant_id) as uow:
-            if not await _record_download(uow, message_id, metadata) and "path" in metadata:
-                await uow.tx.enqueue(removal_task(metadata["path"]))
+            if not await _record_download(uow, message_id, metadata):
+                if "path" in metadata:
+                    await uow.tx.enqueue(removal_task(metadata["path"]))
+            elif self.transcribes and found.is_customer_voice_note and _has_sound(metadata):
+                await schedule_transcription(uow, message_id)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         await self.announcements.conversation_changed(claim.tenant_id, found.conversation_id)
@@ -114,6 +119,11 @@ class AttachmentDownloader:
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Mark the download as failed, so that staff see it. The caller commits."""
         await _record_download(uow, MessageId(UUID(claim.key)), {"problem": code})
+
+
+def _has_sound(metadata: dict[str, Any]) -> bool:
+    """Check for audio, or for MP4, whose first bytes may not tell audio from video."""
+    return metadata.get("type") in ("voice", "video")
 
 
 async def _record_download(

@@ -24,7 +24,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.services.customer_texts.shipping import delivery_terms
-from commerce_agent.domain.services.text.message_text import text_for_agent
+from commerce_agent.domain.services.text.message_text import text_for_agent, transcript_of
 from commerce_agent.domain.services.turn_rules import MAX_DISCARDS
 from commerce_agent.domain.value_objects.ids import MessageId, TurnId
 
@@ -147,7 +147,7 @@ def _message_step(message: PendingMessage) -> CustomerMessageStep:
         message_id=message.id,
         text=text_for_agent(message.content_type, message.body, message.content),
         at=message.sent_at,
-        content_type=message.content_type,
+        content_type="text" if transcript_of(message.content) else message.content_type,
         reply_to=message.reply_to,
         picture=message.content.get("file", {}).get("path")
         if message.content_type == "image"

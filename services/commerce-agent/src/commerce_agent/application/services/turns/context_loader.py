@@ -21,6 +21,7 @@ from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease, LeaseTaken
+from commerce_agent.domain.services.text.message_text import TRANSCRIPT
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from shared.kernel.ids import ConversationId
 from shared.messaging.port import Claim, Postpone
@@ -29,6 +30,9 @@ _SUSPENDED_RETRY_DELAY: Final = timedelta(minutes=5)
 """Delay before the turn of a suspended shop is tried again."""
 _RECHECK_DELAY: Final = timedelta(seconds=1)
 _IMAGE_DOWNLOAD_WAIT: Final = timedelta(seconds=20)
+_VOICE_DOWNLOAD_WAIT: Final = timedelta(minutes=1)
+_TRANSCRIPT_WAIT: Final = timedelta(minutes=10)
+"""The task ends much sooner by itself. This only keeps a lost one from silencing the chat."""
 
 
 class ConversationTaken(Exception):
@@ -43,6 +47,7 @@ class TurnContextLoader:
     prompts: PromptCache
     limits: TurnLimits
     claim: Claim
+    awaits_transcripts: bool = False
 
     async def take(self, worker: UUID) -> tuple[Lease, TurnContext] | None:
         """Take the lease and load the turn in one transaction.
@@ -137,6 +142,8 @@ class TurnContextLoader:
             snapshot.tenant.llm_config_name
         ):
             raise Postpone(_RECHECK_DELAY)
+        if self.awaits_transcripts and _is_transcript_pending(conversation, snapshot):
+            raise Postpone(_RECHECK_DELAY)
         handover = self.limits.refusal(conversation, snapshot)
         if handover is not None:
             await hand_over_to_staff(uow, conversation, handover)
@@ -167,3 +174,17 @@ def _is_image_pending(snapshot: TurnSnapshot) -> bool:
         and snapshot.now - message.sent_at < _IMAGE_DOWNLOAD_WAIT
         for message in snapshot.waiting
     )
+
+
+def _is_transcript_pending(conversation: Conversation, snapshot: TurnSnapshot) -> bool:
+    """Check whether a pending voice note is still being downloaded or transcribed."""
+    for message in snapshot.waiting:
+        if message.content_type != "voice" or "media" not in message.content:
+            continue
+        since = max(message.sent_at, conversation.first_unanswered_at or message.sent_at)
+        waited = snapshot.now - since
+        if "file" not in message.content and waited < _VOICE_DOWNLOAD_WAIT:
+            return True
+        if "pending" in message.content.get(TRANSCRIPT, ()) and waited < _TRANSCRIPT_WAIT:
+            return True
+    return False

@@ -47,6 +47,8 @@ class TurnService:
     limits: TurnLimits = field(default_factory=TurnLimits)
     rng: random.Random = field(default_factory=random.Random)
     new_worker: Callable[[], UUID] = new_id
+    awaits_transcripts: bool = False
+    """Whether a turn waits until its voice notes are transcribed."""
 
     async def handle(self, claim: Claim) -> None:
         """Answer one conversation.
@@ -56,7 +58,11 @@ class TurnService:
             Postpone: another worker holds the conversation, or no model can answer now.
         """
         reader = TurnContextLoader(
-            uow=self.uow, prompts=self.prompts, limits=self.limits, claim=claim
+            uow=self.uow,
+            prompts=self.prompts,
+            limits=self.limits,
+            claim=claim,
+            awaits_transcripts=self.awaits_transcripts,
         )
         try:
             taken = await reader.take(self.new_worker())

@@ -1,4 +1,4 @@
-"""Localized system messages: outage, hand-over, out-of-hours and ticket resolved."""
+"""Localized system messages: outage, hand-over, out-of-hours, voice note and ticket resolved."""
 
 from datetime import datetime
 from typing import Final
@@ -36,6 +36,10 @@ _RESOLVED: Final = {
     "en": "We have resolved ticket #{number}{about}. If something is still wrong, just reply"
     " to this message.",
 }
+_PLEASE_TYPE: Final = {
+    "id": "Maaf, Kak, pesan suaranya tidak bisa saya dengarkan. Boleh diketik saja? 🙏",
+    "en": "Sorry, I couldn't listen to your voice message. Could you type it instead? 🙏",
+}
 DEFAULT_LANGUAGE: Final = "id"
 
 
@@ -51,6 +55,11 @@ def language_of(customer: str | None, shop: str | None) -> str:
 def please_wait_line(language: str) -> str:
     """Return the "please wait" message, sent once per model outage."""
     return _HOLDING[language]
+
+
+def please_type_line(language: str) -> str:
+    """Return the answer to a voice note that has no transcript."""
+    return _PLEASE_TYPE[language_of(language, None)]
 
 
 def hand_over_line(language: str, hours: str = "") -> str:

@@ -4,6 +4,9 @@ import re
 from collections.abc import Mapping
 from typing import Any, Final
 
+TRANSCRIPT: Final = "transcript"
+"""The content key that holds the result of transcribing a voice note."""
+
 _NAMES: Final = {
     "image": "picture",
     "voice": "voice message",
@@ -33,7 +36,7 @@ def describe(content_type: str, body: str | None, content: Mapping[str, Any]) ->
     Names in the description come from the sender, so they are truncated and their brackets replaced
     to keep them from closing it.
     """
-    text = (body or "").strip()
+    text = f"{body or ''} {transcript_of(content)}".strip()
     if content_type == "text" or (content_type == "unknown" and text):
         return text
     if content_type == "list_reply":
@@ -47,9 +50,19 @@ def describe_attachment(content_type: str, content: Mapping[str, Any]) -> str:
     return ": ".join(filter(None, (_NAMES.get(content_type, content_type), detail)))
 
 
+def transcript_of(content: Mapping[str, Any]) -> str:
+    """Return the words of a transcribed voice note, or an empty string."""
+    return str(content.get(TRANSCRIPT, {}).get("text", ""))
+
+
+def as_typed(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
+    """Render a message like `describe`, but a transcribed voice note as if it had been typed."""
+    return describe("text" if transcript_of(content) else content_type, body, content)
+
+
 def text_for_agent(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
     """Render a message for the agent, preceded by the text that it quotes, if any."""
-    text = describe(content_type, body, content)
+    text = as_typed(content_type, body, content)
     quoted = content.get("quoted")
     quote = _clean(quoted.get("text")) if isinstance(quoted, dict) else ""
     return f"[in reply to: {quote}]\n{text}" if quote else text

@@ -16,10 +16,12 @@ from commerce_agent.application.ports.message_store import (
     NewMessage,
     PendingAttachment,
     PendingMessage,
+    PendingVoiceNote,
     ReplyRecord,
     StoredMessage,
 )
 from commerce_agent.domain.services.auto_replies import AutoReply, ChatLine, TextUse
+from commerce_agent.domain.services.text.message_text import TRANSCRIPT
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from commerce_agent.infrastructure.persistence.tables import (
     conversations,
@@ -314,10 +316,32 @@ class SqlMessageStore:
                 path=media.get("path"),
             ),
             filename=media.get("filename"),
+            is_customer_voice_note=(row.direction, row.content_type) == ("in", "voice")
+            and row.answered_how != MessageResolution.REFUSED,
         )
 
     async def keep_file(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
         noted = messages.c.content.op("||")(literal({_FILE: dict(kept)}, JSONB))
+        await self._update(message_id, content=noted)
+
+    async def pending_voice_note(self, message_id: MessageId) -> PendingVoiceNote | None:
+        query = select(messages).where(
+            messages.c.tenant_id == self._tenant_id,
+            messages.c.id == message_id,
+            messages.c.revoked_at.is_(None),
+        )
+        row = (await self._connection.execute(query)).one_or_none()
+        if row is None or "pending" not in row.content.get(TRANSCRIPT, ()):
+            return None
+        return PendingVoiceNote(
+            conversation_id=row.conversation_id,
+            native_id=row.native_id,
+            path=row.content[_FILE]["path"],
+            mimetype=row.content[_FILE]["mimetype"],
+        )
+
+    async def save_transcript(self, message_id: MessageId, transcript: Mapping[str, Any]) -> None:
+        noted = messages.c.content.op("||")(literal({TRANSCRIPT: dict(transcript)}, JSONB))
         await self._update(message_id, content=noted)
 
     async def _update(self, message_id: MessageId, **values: Any) -> None:

@@ -23,7 +23,7 @@ from commerce_agent.domain.services.intents.shop_questions import (
     after_recap,
     asks_something_else,
 )
-from commerce_agent.domain.services.text.message_text import describe
+from commerce_agent.domain.services.text.message_text import as_typed
 from commerce_agent.domain.services.turn_rules import REPLY_LIMIT_WINDOW
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId, TurnId
 from commerce_agent.domain.value_objects.recap import Recap
@@ -264,5 +264,5 @@ def _waiting(
 
 
 def _history(rows: Any) -> tuple[HistoryMessage, ...]:
-    messages = ((by, describe(*what), datetime.fromisoformat(at)) for by, *what, at in rows)
+    messages = ((by, as_typed(*what), datetime.fromisoformat(at)) for by, *what, at in rows)
     return tuple(HistoryMessage(by=by, text=text, at=at) for by, text, at in messages if text)

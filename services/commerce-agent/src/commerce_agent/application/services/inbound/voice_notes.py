@@ -1,0 +1,115 @@
+"""Transcription of customers' voice notes.
+
+The message's ``content["transcript"]`` is ``{"pending": True}`` while its task exists, and then
+holds the ``text`` or a ``problem``.
+"""
+
+import asyncio
+from dataclasses import dataclass
+from datetime import timedelta
+from pathlib import PurePosixPath
+from typing import Final
+from uuid import UUID
+
+import structlog
+
+from commerce_agent.application.ports.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.message_store import PendingVoiceNote
+from commerce_agent.application.ports.transcriber import (
+    TRANSCRIPTION_TIMEOUT,
+    Transcriber,
+    TranscriberUnavailable,
+    TranscriptionRefused,
+)
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.events.conversation_events import MessageChanged
+from commerce_agent.domain.value_objects.ids import MessageId
+from shared.media.folder import MediaStore
+from shared.messaging.port import Claim
+
+log = structlog.get_logger()
+
+MAX_AUDIO_BYTES: Final = 5_000_000
+_MAX_TRANSCRIPT_LENGTH: Final = 4096
+_RETRY_WINDOW: Final = timedelta(seconds=15)
+"""Short, because the customer is waiting for an answer."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoiceNoteTranscription:
+    """Transcribes downloaded voice notes (``message.transcribe``)."""
+
+    uow: UnitOfWorkFactory
+    transcriber: Transcriber | None
+    store: MediaStore
+    announcements: ChangeNotifier
+    timeout: timedelta = TRANSCRIPTION_TIMEOUT
+
+    async def handle(self, claim: Claim) -> None:
+        """Save a voice note's transcript, or the reason why it has none.
+
+        Raises:
+            ClaimLost: another worker took over the task.
+            TranscriberUnavailable: the task is retried.
+        """
+        message_id = MessageId(UUID(claim.key))
+        async with self.uow(claim.tenant_id) as uow:
+            note = await uow.messages.pending_voice_note(message_id)
+            if note is None:
+                uow.tx.finish_with_commit(claim)
+                await uow.commit()
+                return
+        try:
+            transcript = await self._transcribe(note)
+        except (TranscriberUnavailable, TranscriptionRefused) as error:
+            log.warning("transcription_failed", message_id=claim.key, cause=str(error))
+            if isinstance(error, TranscriberUnavailable) and claim.age < _RETRY_WINDOW:
+                raise
+            transcript = {"problem": error.code}
+        async with self.uow(claim.tenant_id) as uow:
+            await _save(uow, message_id, transcript)
+            uow.tx.finish_with_commit(claim)
+            await uow.commit()
+        await self.announcements.conversation_changed(claim.tenant_id, note.conversation_id)
+
+    async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
+        """Mark the transcription as failed, so that the turn stops waiting. The caller commits."""
+        await _save(uow, MessageId(UUID(claim.key)), {"problem": code})
+
+    async def _transcribe(self, note: PendingVoiceNote) -> dict[str, str]:
+        if self.transcriber is None:
+            raise TranscriptionRefused("TRANSCRIPTION_MODEL is no longer set")
+        audio = await self.store.find(note.path)
+        if audio is None:
+            return {"problem": "file_gone"}
+        if len(audio) > MAX_AUDIO_BYTES:
+            return {"problem": "too_long"}
+        filename = f"voice{PurePosixPath(note.path).suffix}"  # servers tell the format by it
+        try:
+            async with asyncio.timeout(self.timeout.total_seconds()):
+                heard = await self.transcriber.transcribe(
+                    audio, filename=filename, mimetype=note.mimetype
+                )
+        except TimeoutError as error:
+            raise TranscriberUnavailable("the transcription timed out") from error
+        text = " ".join("".join(c if c.isprintable() else " " for c in heard).split())
+        if not any(c.isalnum() for c in text):
+            return {"problem": "no_speech"}
+        return {"text": text[:_MAX_TRANSCRIPT_LENGTH]}
+
+
+async def _save(uow: UnitOfWork, message_id: MessageId, transcript: dict[str, str]) -> None:
+    """Save the result, unless the message was erased or revoked meanwhile."""
+    note = await uow.messages.pending_voice_note(message_id)
+    if note is None:
+        return
+    await uow.messages.save_transcript(message_id, transcript)
+    uow.tx.record(
+        MessageChanged(
+            tenant_id=uow.tx.tenant_id,
+            conversation_id=note.conversation_id,
+            occurred_at=await uow.now(),
+            change="transcript",
+            native_id=note.native_id,
+        )
+    )

@@ -1,0 +1,1 @@
+"""Speech to text: an OpenAI-compatible server, or a local Whisper model."""

@@ -1,0 +1,149 @@
+"""Voice notes, from the webhook to the reply, with the offline model and a fake transcriber."""
+
+import json
+from contextlib import asynccontextmanager
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from commerce_agent.application.ports.transcriber import TranscriberUnavailable
+from commerce_agent.application.services.inbound.voice_notes import MAX_AUDIO_BYTES
+from commerce_agent.domain.services.customer_texts.system import please_type_line
+from commerce_agent.infrastructure.transcription.open import open_transcriber
+from tests.support.documents import local_site
+from tests.support.fake_transcription import FakeTranscription, voice_note
+from tests.support.waha_webhooks import file
+
+PLEASE_TYPE = please_type_line("id")
+
+
+class Customer:
+    """Sends voice notes, and serves their files as the channel does."""
+
+    async def fetch(self, tenant, channel, wanted):
+        return self.audio
+
+    async def sends(self, audio):
+        self.audio = audio
+        media = file("audio/ogg; codecs=opus", name="note.oga")
+        await self.desk.deliver(self.desk.hooks.message(None, media=media))
+        assert await self.run("inbox.waha") == "done"
+
+    async def run(self, kind):
+        await self.desk.db.execute("UPDATE queue_messages SET available_at = platform_now()")
+        return await self.desk.do(await self.desk.claim(kind))
+
+    async def says(self, audio):
+        await self.sends(audio)
+        for kind in ("message.file", "message.transcribe", "conversation.turn"):
+            assert await self.run(kind) == "done"
+        await self.desk.all_sent()
+        return (await self.desk.bubbles())[-1]
+
+    async def transcript(self):
+        content = await self.desk.db.fetchval(
+            "SELECT content FROM messages WHERE content_type = 'voice' ORDER BY seq DESC"
+        )
+        return json.loads(content).get("transcript")
+
+
+@pytest.fixture
+async def server():
+    server = FakeTranscription()
+    async with local_site(server.handle) as server.host:
+        yield server
+
+
+@pytest.fixture
+def open_chat(open_shop, server, tmp_path):
+    @asynccontextmanager
+    async def opened(**settings):
+        customer = Customer()
+        async with open_transcriber(server.settings(**settings)) as transcriber:
+            resources = {"files": customer, "transcriber": transcriber}
+            async with open_shop(media_dir=tmp_path, resources=resources) as customer.desk:
+                yield customer
+
+    return opened
+
+
+async def test_the_turn_waits_and_reads_spoken_and_typed_words_in_order(open_chat, server):
+    async with open_chat(language="id") as customer:
+        desk = customer.desk
+        await desk.hears("halo")
+        await customer.sends(voice_note(" Ada kopi\0susu?\n"))
+        await desk.hears("makasih")
+        for kind in ("message.file", "message.transcribe"):
+            assert await customer.run("conversation.turn") == "postponed"
+            assert await customer.run(kind) == "done"
+        assert await customer.run("conversation.turn") == "done"
+        read = await desk.db.fetch("SELECT body FROM turn_steps WHERE kind = 'read' ORDER BY step")
+        texts = [json.loads(row["body"])["text"] for row in read]
+        assert texts == ["halo", "Ada kopi susu?", "makasih"]
+        assert "Kopi Susu" in "\n".join(await desk.bubbles())
+
+        message_id = await desk.db.fetchval("SELECT id FROM messages WHERE content_type = 'voice'")
+        await desk.enqueue("message.transcribe", str(message_id))
+        assert await customer.run("message.transcribe") == "done"
+        assert [form["language"] for form in server.forms] == ["id"]
+
+
+async def test_a_transcript_is_saved_once_when_a_worker_is_replaced(open_chat):
+    async with open_chat() as customer:
+        desk = customer.desk
+        await customer.sends(voice_note("halo"))
+        await customer.run("message.file")
+        stale = await desk.claim("message.transcribe")
+        await desk.work.queue.release(stale)
+        current = await desk.claim("message.transcribe")
+        assert await desk.do(stale) == "lost"
+        assert await customer.transcript() == {"pending": True}
+        assert await desk.do(current) == "done"
+        assert await customer.transcript() == {"text": "halo"}
+        assert await desk.count("domain_events", "body->>'change' = 'transcript'") == 1
+
+
+async def test_a_spoken_request_for_staff_hands_over(open_chat):
+    async with open_chat() as customer:
+        await customer.says(voice_note("Minta staf."))
+        assert (await customer.desk.conversation())["owner"] != "ai"
+
+
+async def test_the_customer_is_asked_to_type_when_there_are_no_words(open_chat):
+    async with open_chat() as customer:
+        for audio, problem in (
+            (voice_note(" ... "), "no_speech"),
+            (b"#!AMR\n halo", "transcription_refused"),
+            (voice_note("a" * MAX_AUDIO_BYTES), "too_long"),
+        ):
+            assert await customer.says(audio) == PLEASE_TYPE
+            assert await customer.transcript() == {"problem": problem}
+
+
+async def test_a_failing_server_is_retried_briefly(open_chat, server):
+    server.status = 503
+    async with open_chat() as customer:
+        await customer.sends(voice_note("halo"))
+        await customer.run("message.file")
+        claim = await customer.desk.claim("message.transcribe")
+        with pytest.raises(TranscriberUnavailable):
+            await customer.desk.do(claim)
+        assert await customer.desk.do(replace(claim, age=timedelta(seconds=20))) == "done"
+        assert await customer.run("conversation.turn") == "done"
+        assert await customer.desk.bubbles() == [PLEASE_TYPE]
+
+
+async def test_without_a_transcriber_the_turn_does_not_wait(open_chat):
+    async with open_chat(model="") as customer:
+        await customer.sends(voice_note("halo"))
+        assert await customer.run("conversation.turn") == "done"
+        assert await customer.desk.bubbles() == [PLEASE_TYPE]
+        await customer.run("message.file")
+        assert await customer.transcript() is None
+
+        await customer.desk.all_sent()
+        await customer.sends(voice_note("halo"))
+        await customer.desk.hears("ada kopi susu?")
+        assert await customer.run("conversation.turn") == "done"
+        assert "Kopi Susu" in "\n".join(await customer.desk.bubbles())
