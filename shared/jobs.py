@@ -10,6 +10,11 @@ import orjson
 from shared.kernel.ids import TenantId
 from shared.kernel.tasks import Queue, Task
 
+STAFF_ASSISTANT_TEMPLATE = "staff-assistant"
+"""The template of jobs that hold a chat, named by ``conversation_id`` in their metadata."""
+ERASED_TEXT = "(erased)"
+"""Replaces an erased prompt or result."""
+
 RUN: Final = "job.run"
 """Task kind on ``ai_tasks`` that runs a job. Its key is the job id."""
 CALLBACK: Final = "webhook.deliver"

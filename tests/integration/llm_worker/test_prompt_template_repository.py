@@ -33,6 +33,7 @@ SEEDED = [
     "followup-agent",
     "main-agent",
     "moderation-agent",
+    "staff-assistant",
 ]
 
 

@@ -438,7 +438,7 @@ async def test_the_platforms_templates_are_read_and_not_changed(
     ]
     assert names == [
         "code-assistant", "creative-writer", "default-assistant", "fallback-agent",
-        "followup-agent", "main-agent", "moderation-agent",
+        "followup-agent", "main-agent", "moderation-agent", "staff-assistant",
     ]  # fmt: skip
 
 

@@ -132,6 +132,10 @@ class JobService:
         await self._cache_client.publish(status)
         return status
 
+    async def erase_texts(self, job_id: JobId) -> None:
+        """Erase a finished job's prompt and result. Its status and usage remain."""
+        await self._job_repository.erase_texts(job_id)
+
     async def get_prompt(self, job_id: JobId) -> str:
         """Raises `JobNotFound`."""
         return (await self._job_repository.get(job_id)).prompt.content

@@ -126,6 +126,10 @@ class JobRepository(Protocol):
         """
         ...
 
+    async def erase_texts(self, job_id: JobId) -> None:
+        """Replace the job's prompt, and its result if it has one, with `ERASED_TEXT`."""
+        ...
+
     async def get_batch(self, batch_id: UUID) -> JobBatch:
         """Raises `BatchNotFound`."""
         ...

@@ -10,6 +10,7 @@ from sqlalchemy import (
     ColumnElement,
     any_,
     bindparam,
+    case,
     func,
     insert,
     literal,
@@ -32,7 +33,7 @@ from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import Prompt
 from llm_worker.infrastructure.persistence.llm_budget_repository import BLOCKING_BUDGET_SQL
-from shared.jobs import run_task
+from shared.jobs import ERASED_TEXT, run_task
 from shared.kernel.ids import TenantId
 from shared.messaging.fair_pick import CLOCK
 from shared.messaging.port import Queue
@@ -171,6 +172,13 @@ class SqlJobRepository:
         job.updated_at, job.finished_at = timestamps
         self._track(job)
         self._tx.record(*job.pull_events())
+
+    async def erase_texts(self, job_id: JobId) -> None:
+        await self._tx.connection.execute(
+            update(jobs)
+            .where(jobs.c.tenant_id == self.tenant_id, jobs.c.id == job_id)
+            .values(prompt=ERASED_TEXT, result=case((jobs.c.result.is_not(None), ERASED_TEXT)))
+        )
 
     async def get_batch(self, batch_id: UUID) -> JobBatch:
         mine = (job_batches.c.tenant_id == self.tenant_id) & (job_batches.c.id == batch_id)

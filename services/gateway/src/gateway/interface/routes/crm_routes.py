@@ -3,6 +3,7 @@
 from gateway.interface.controllers.crm import (
     alert_controller,
     api_key_controller,
+    assistant_controller,
     breaker_controller,
     channel_controller,
     conversation_controller,
@@ -47,6 +48,7 @@ CRM_ROUTERS = tuple(
         customer_controller,
         conversation_controller,
         inbox_controller,
+        assistant_controller,
         participant_controller,
         label_controller,
         quick_reply_controller,

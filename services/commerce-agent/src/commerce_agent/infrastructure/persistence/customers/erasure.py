@@ -7,6 +7,7 @@ from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.value_objects.ids import CustomerId
+from shared.jobs import ERASED_TEXT, STAFF_ASSISTANT_TEMPLATE
 from shared.kernel.ids import ConversationId, TenantId
 from shared.media.kinds import is_private
 
@@ -57,6 +58,14 @@ _CLEAR_FREE_TEXT: Final = """
     )
     SELECT forget_words(ARRAY(SELECT id FROM theirs), ARRAY(SELECT id FROM bought))
 """
+# The gateway erases these jobs' texts unless it crashes. An old one may name a merged conversation.
+_CLEAR_ASSISTANT_JOBS: Final = f"""
+    UPDATE jobs SET prompt = '{ERASED_TEXT}',
+                    result = CASE WHEN result IS NOT NULL THEN '{ERASED_TEXT}' END
+    WHERE tenant_id = :tenant AND template_name = '{STAFF_ASSISTANT_TEMPLATE}'
+      AND '{ERASED_TEXT}' <> ANY(ARRAY[prompt, result])
+      AND (metadata->>'conversation_id' = ANY(:keys) OR deadline_at < platform_now())
+"""  # noqa: S608 - constants
 _IN_CONVERSATIONS: Final = "conversation_id = ANY(:conversations)"
 _DELETE_ROWS: Final = tuple(
     f"DELETE FROM {table} WHERE tenant_id = :tenant AND {which}"  # noqa: S608 - our own names
@@ -96,6 +105,7 @@ _ERASE_STATEMENTS: Final = [
     for each in (
         _CLEAR_WEBHOOK_BODIES,
         _CLEAR_FREE_TEXT,
+        _CLEAR_ASSISTANT_JOBS,
         *_DELETE_ROWS,
         _ANONYMISE_CUSTOMER,
         _DELETE_CUSTOMER,

@@ -4,6 +4,7 @@ from fastapi import APIRouter
 
 from gateway.interface.console.inbox import (
     actions,
+    assistant,
     composer,
     outreach,
     panel,
@@ -13,5 +14,5 @@ from gateway.interface.console.inbox import (
 
 router = APIRouter()
 # `outreach` first: its fixed paths would otherwise be read as conversation ids.
-for _module in (outreach, reading, actions, composer, panel, participants):
+for _module in (outreach, reading, actions, composer, panel, participants, assistant):
     router.include_router(_module.router)

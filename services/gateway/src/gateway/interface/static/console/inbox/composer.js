@@ -36,12 +36,12 @@ function fitHeight() {
   style.height = `${Math.min(textField().scrollHeight, MAX_HEIGHT_PX)}px`;
 }
 
-function setText(text) {
+export function setText(text) {
   textField().value = text;
   textField().dispatchEvent(new Event("input", { bubbles: true }));
 }
 
-function showError(form, message) {
+export function showError(form, message) {
   Object.assign(form.querySelector(".form-error"), { textContent: message, hidden: !message });
 }
 

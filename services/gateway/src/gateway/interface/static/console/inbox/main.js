@@ -2,6 +2,7 @@
 
 import { refresh } from "../shell/regions.js";
 import { toast } from "../shell/toast.js";
+import "./assistant.js";
 import "./composer.js";
 import "./keys.js";
 import { markOpenRow } from "./list.js";

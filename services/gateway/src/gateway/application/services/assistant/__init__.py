@@ -1,0 +1,1 @@
+"""Writing help for staff: suggested replies, summaries, improved and translated text."""
