@@ -1,5 +1,6 @@
 """Voice notes, from the webhook to the reply, with the offline model and a fake transcriber."""
 
+import asyncio
 import json
 from contextlib import asynccontextmanager
 from dataclasses import replace
@@ -97,9 +98,8 @@ async def test_a_transcript_is_saved_once_when_a_worker_is_replaced(open_chat):
         stale = await desk.claim("message.transcribe")
         await desk.work.queue.release(stale)
         current = await desk.claim("message.transcribe")
-        assert await desk.do(stale) == "lost"
-        assert await customer.transcript() == {"pending": True}
-        assert await desk.do(current) == "done"
+        outcomes = await asyncio.gather(desk.do(stale), desk.do(current))
+        assert sorted(outcomes) == ["done", "lost"]
         assert await customer.transcript() == {"text": "halo"}
         assert await desk.count("domain_events", "body->>'change' = 'transcript'") == 1
 

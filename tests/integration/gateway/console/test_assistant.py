@@ -71,8 +71,12 @@ class Chat:
 async def chat(http, jobs, shop, gateway_db):
     jobs.llm.begin_anew()
     jobs.tenant = shop.id
-    query = "UPDATE tenants SET llm_config_name = $1 WHERE id = $2"
-    await gateway_db.execute(query, await jobs.a_model(), shop.id)
+    await gateway_db.execute(
+        "INSERT INTO llm_configs (id, tenant_id, name, provider, model, base_url, temperature,"
+        " max_tokens) VALUES ($1, $2, 'fake', 'openai_compatible', 'fake', $3, 0, 1024)",
+        *(new_id(), shop.id, jobs.llm.openai_url),
+    )
+    await gateway_db.execute("UPDATE tenants SET llm_config_name = 'fake' WHERE id = $1", shop.id)
     chat = Chat(http, jobs, shop, await a_key(gateway_db, shop))
     started = await chat.rest("POST", "/conversations", {"phone": "081200001002", "text": "Halo"})
     chat.id = started.json()["conversation_id"]
