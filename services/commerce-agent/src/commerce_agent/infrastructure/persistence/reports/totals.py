@@ -75,6 +75,7 @@ _ADD_NEW_FACTS = text(
     """  # noqa: S608 - constants
 )
 _DELETE_EMPTY_TOTALS = text("DELETE FROM report_totals WHERE tenant_id = :tenant AND value = 0")
+# The keys are a subquery, which is hashed. A cached plan would search an array anew for each row.
 _BY_KEY = text(
     """
     SELECT key, sum(value)::bigint AS value
@@ -84,7 +85,7 @@ _BY_KEY = text(
         SELECT key, value FROM report_totals
         WHERE tenant_id = :tenant AND metric = :metric AND span = part.span
           AND day >= part.first_day AND day < part.until OFFSET 0) t
-    WHERE CAST(:keys AS text[]) IS NULL OR key = ANY(:keys)
+    WHERE CAST(:keys AS text[]) IS NULL OR key IN (SELECT unnest(CAST(:keys AS text[])))
     GROUP BY key ORDER BY value DESC, key LIMIT :limit
     """
 )
