@@ -17,6 +17,7 @@ from typing import Final
 import httpx2
 
 from bench.console_history import MESSAGES_PER_ORDER, compute_reports, load_history
+from bench.machine import CpuMeter
 from bench.platform import Platform
 from bench.report import Row, percentile, ratios, row
 from bench.runner import Options
@@ -106,6 +107,8 @@ class Browser:
 
     client: httpx2.AsyncClient
     sample: Mapping[str, object]
+    pids: tuple[int, ...] = ()
+    """The gateway and PostgreSQL."""
 
     async def get(self, page: str, headers: Mapping[str, str] | None = None) -> httpx2.Response:
         response = await self.client.get(page.format(**self.sample), headers=headers)
@@ -124,16 +127,14 @@ class Console:
     async def run(self, options: Options) -> list[Row]:
         orders = max(2000, options.count(round(ORDERS * options.scale)))
         async with (
-            open_shop(options.folder / "small", orders // 10, options) as (_, small),
-            open_shop(options.folder / "large", orders, options) as (_, large),
+            open_shop(options.folder / "small", orders // 10, options) as small,
+            open_shop(options.folder / "large", orders, options) as large,
         ):
             return await measure(small, large, options)
 
 
 @asynccontextmanager
-async def open_shop(
-    folder: Path, orders: int, options: Options
-) -> AsyncIterator[tuple[Platform, Browser]]:
+async def open_shop(folder: Path, orders: int, options: Options) -> AsyncIterator[Browser]:
     """Start a gateway on a shop with that many orders, and sign its owner in."""
     folder.mkdir()
     async with (
@@ -154,7 +155,8 @@ async def open_shop(
             f"{orders:,} orders: loaded in {loaded - began:.0f} s,"
             f" reports computed in {time.monotonic() - loaded:.0f} s"
         )
-        yield platform, Browser(client, await _sample(platform.database))
+        pids = (platform.processes["gateway"].pid, platform.postgres.pid)
+        yield Browser(client, await _sample(platform.database), pids)
 
 
 async def _create_owner(platform: Platform) -> str:
@@ -184,7 +186,7 @@ async def _sample(db: TestDatabase) -> dict[str, object]:
 async def measure(
     small: Browser, large: Browser, options: Options, pages: Mapping[str, str] = PAGES
 ) -> list[Row]:
-    """Return each page's p95 and ratio, and the size of each live update."""
+    """Return each page's p95, ratio and CPU time, and the size of each live update."""
     rows: list[Row] = []
     for name, page in pages.items():
         rows += await _time_page(name, page, small, large, options)
@@ -204,10 +206,12 @@ async def _time_page(
 ) -> list[Row]:
     for browser in (small, large):  # compiles the templates
         await browser.get(page)
+    meter = CpuMeter(small=small.pids, large=large.pids)
     pairs = [
         (await small.milliseconds(page), await large.milliseconds(page))
         for _ in range(options.rounds * options.count(REQUESTS_PER_ROUND))
     ]
+    cpu = {shop: seconds * 1000 / len(pairs) for shop, seconds in meter.read().items()}
     in_small, in_large = zip(*pairs, strict=True)
     note = f"p50 {median(in_large):.0f} ms; in the small shop {median(in_small):.0f} ms"
     p95 = percentile(sorted(in_large), 0.95)
@@ -215,6 +219,7 @@ async def _time_page(
     return [
         row(f"console.{name}.p95", [p95], unit="ms", goal=MAX_P95_MS, better="lower", note=note),
         row(f"console.{name}.ratio", ratios(in_large, in_small), goal=MAX_RATIO, better="lower"),
+        row(f"console.{name}.cpu", [cpu["large"]], unit="ms", note=f"small: {cpu['small']:.0f} ms"),
     ]
 
 
