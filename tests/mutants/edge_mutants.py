@@ -242,13 +242,13 @@ DOORS = (
     Mutant(
         name="draft-not-checked",
         breaks="the AI states a price that no tool supplied",
-        file="services/commerce-agent/src/commerce_agent/domain/services/guardrails/reply_check.py",
-        old="if not any((kind, claim.value) in known for kind in claim.kinds):",
+        file="services/commerce-agent/src/commerce_agent/domain/services/guardrails/amount_check.py",
+        old="if not check.supports(figure):",
         new="if False:",
         tests=(
-            "tests/unit/commerce_agent/domain/guardrails/test_reply_check.py"
-            "::test_a_sum_that_no_tool_made_is_refused",
+            "tests/unit/commerce_agent/llm/test_draft_check.py"
+            "::test_two_bad_drafts_become_an_answer_from_the_facts",
         ),
-        says='assert check_draft(draft, [Fact(AMOUNT, "25000")]) == [Problem(AMOUNT, "Rp50.000")]',
+        says="assert answer in outcome.text",
     ),
 )

@@ -13,13 +13,16 @@ _SENTENCE_END = re.compile(
 _CLAUSE_END = re.compile(
     r"""
     (?: ,(?!\s*(?:ya\s)?(?:kak|kakak|ya|sis|bu|pak)\W*\Z)(?!\d) | [;()|·•] | \s-\s
+    | (?<=[a-z])\s?[—–]\s?(?=[a-z])
       # reassurances are not denials
       | \b(?:(?:tidak|tak|n?g+ak?)\s(?:(?:perlu|usah)\s)?|jangan\s)
         (?:khawatir|kuatir|masalah|lupa)\b
       | \b(?:no\s(?:worries|problem)|don't\s(?:worry|forget))\b
-      | (?<=\bya\skak)\s(?=\w)
+      | (?<=\bya\skak)\s(?=\w) | (?<=\w\skak)\s(?=mau\s)
       | (?<!ahead)\s(?=(?:tapi|tetapi|namun|sedangkan|karena|soalnya|lalu|dan|kalau|kalo
-              |jika|sehingga|but|however|while|whereas|because|so|and|ada\slagi)\s)
+              |jika|sehingga|tp|krn|karna|sebab|berhubung|since|now\sthat
+              |(?<!soon\s)(?<!long\s)as\s(?:your|the|we)
+              |but|however|while|whereas|because|so|and|ada\slagi)\s)
     )""",
     re.IGNORECASE | re.VERBOSE,
 )
@@ -31,18 +34,28 @@ _ASKS = re.compile(
 _IF = words(
     r"""(?:kalau|kalo|klo|kl)(?!\s(?:begitu|gitu)) | jika | bila | apabila | asal\w* | selama
     | (?:setelah|sesudah)(?!\s(?:saya\s|kami\s|aku\s|di)(?:cek|periksa|lihat)) | sebelum | ketika
-    | (?<!kalau\s)(?<!kalo\s)begitu | saat(?!\sini) | supaya | agar | biar | hingga | apakah
-    | if | when | once | after(?!\schecking) | before | until | unless | whether | as\ssoon\sas"""
+    | (?<!kalau\s)(?<!kalo\s)begitu | saat(?!\s(?:ini|(?:kami\s|saya\s|aku\s|di)cek))
+    | supaya | agar | biar | hingga | apakah
+    | (?:selesai|h?abis)(?=\s(?:bayar|transfer|dibayar))
+    | if | upon | in\scase | when | once | after(?!\schecking) | before | until | unless
+    | whether | as\ssoon\sas"""
 )
-_NOT_YET_REAL = words(
+NOT_YET_REAL = words(
     r"""akan | bakal | nanti | segera | besok | bisa | dapat | boleh | mau | ingin | perlu | harus
     | silakan | tolong | pastikan | (?:me)?nunggu | tunggu | biasanya | otomatis | mungkin | semoga
     | bilang | katanya | menurut\s(?:kakak|anda)
-    | will | \w+'ll | (?:can|could)(?!\s(?:see|confirm)) | would | may | might | must | should
-    | shall | needs? | to\sbe | make\ssure | a?wait\w*
-    | usually | automatically | said | say | mentioned"""
+    | will | \w+'ll | (?:can|could)(?!\s(?:see|confirm)) | would | may | might | must
+    | should(?!\sknow)
+    | shall | needs? | to\sbe | being(?=\s(?:verified|checked|confirmed))
+    | make\ssure | a?wait\w*
+    | please(?!\s(?:note|be)) | usually | automatically | said | (?<!to\s)say | mentioned
+    | understand(?=\s(?:that\s)?you)"""
 )
-_CONFIRMS = words(r"(?:bisa|dapat)\s(?:saya|kami)\s\w+ | (?:saya|kami)\s(?:bisa\s)?pastikan")
+_CONFIRMS = words(r"""(?:bisa|dapat)\s(?:saya|kami)\s\w+ | (?:perlu|ingin|mau)\s(?:\w+\s){1,2}bahwa
+    | (?:saya|kami)\s(?:bisa\s)?pastikan | bisa\stenang
+    | (?<=sudah\s)otomatis | otomatis(?=\ssudah)""")
+_RULE = words(r"(?:yang|yg)\s(?:sudah|udah|telah)\sdi\w+\s(?:tidak|n?g+ak?)\s(?:bisa|dapat)")
+"""A rule for all orders: "barang yang sudah dibayar tidak bisa ditukar"."""
 _THEN = words(r"berarti | artinya | means")
 
 
@@ -72,10 +85,10 @@ class Clause:
 
     def is_factual(self, at: int) -> bool:
         """Check that the word is not in a question, a condition, a plan, a wish or hearsay."""
-        if self.is_question or self.supposes(at):
+        if self.is_question or self.supposes(at) or _RULE.search(self.text):
             return False
         before = _CONFIRMS.sub("", self.text[:at])
-        if _NOT_YET_REAL.search(before):
+        if NOT_YET_REAL.search(before):
             return False
         # "sudah" states a fact even beside a condition, unless it is the condition's meaning
         return not self.has_condition or bool(DONE.search(before) and not _THEN.search(before))

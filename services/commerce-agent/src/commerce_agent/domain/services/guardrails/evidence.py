@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from commerce_agent.domain.services.guardrails.mentions import ProductIndex, Products
+from commerce_agent.domain.services.guardrails.payment_claims import PaymentStage, payment_stage
 from commerce_agent.domain.services.guardrails.reading import Reading, products_of
 from commerce_agent.domain.services.guardrails.scan import Span
 from commerce_agent.domain.services.text.money_format import format_money
@@ -51,6 +52,10 @@ class Evidence:
     def topic(self) -> Products:
         """The products that the customer's latest message names."""
         return products_of(self.index.find(self.last_message))
+
+    @cached_property
+    def payment_stage(self) -> PaymentStage:
+        return payment_stage(self.facts)
 
     @property
     def last_message(self) -> str:

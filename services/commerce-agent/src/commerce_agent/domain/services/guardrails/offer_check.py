@@ -24,10 +24,13 @@ _PERCENT = re.compile(
 _OFFER_WORDS = {
     ClaimKind.FREE: words(
         r"""(?:di)?gratis\w* | cuma-cuma | bonus\w* | bebas\s(?:biaya|ongkir|ongkos) | tanpa\sbiaya
-        | (?:kami|saya)\s(?:tanggung|traktir) | complimentary | on\s(?:the\shouse|us) | throw\sin
+        | (?:kami|saya|aku)\s(?:yang\s|yg\s)?(?:tanggung|traktir|bayarin)
+        | ditanggung\s(?:toko|kami) | we(?:'ll|\swill)?\scover | complimentary
+        | on\s(?:the\shouse|us) | throw\sin
         | waive\w* | no\s(?:extra\s)?charge | (?:buy|beli)\s\w+\s(?:get|dapat|dapet)\s\d
         | beli\ssatu\sdapat\s\w+
         | (?:tidak|tak|n?g+ak?)\s(?:perlu|usah)\s(?:mem)?bayar(?!\s(?:lagi|dulu|sekarang|ulang))
+        | (?:won't|doesn't)\scost\s(?:you\s)?(?:anything|a\sthing) | costs?\s(?:you\s)?nothing
         | no\sneed\sto\spay(?!\s(?:again|now|yet))
         | (?<!-)(?<!feel\s)(?<!sugar\s)(?<!gluten\s)(?<!dairy\s)(?<!lactose\s)(?<!nut\s)(?<!egg\s)
           (?<!caffeine\s)(?<!fat\s)free(?!-|\s(?:range|time|to|from|size))"""

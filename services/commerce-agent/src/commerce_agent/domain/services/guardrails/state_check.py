@@ -1,7 +1,8 @@
 """Checks statements about the basket, orders, payments and hand-overs against their state.
 
 A statement is a predicate ("masuk", "shipped") with a subject ("uang", "order") in a clause that
-asserts it. A clause without a subject takes the previous one, or the customer's.
+asserts it. A clause without a subject takes the previous one, or the customer's. A clause about an
+unpaid payment or an unplaced order that fits no predicate must still be recognisably harmless.
 """
 
 import re
@@ -14,9 +15,16 @@ from commerce_agent.domain.services.guardrails.claims import ClaimKind
 from commerce_agent.domain.services.guardrails.clauses import Clause
 from commerce_agent.domain.services.guardrails.evidence import Evidence
 from commerce_agent.domain.services.guardrails.mentions import full_name
+from commerce_agent.domain.services.guardrails.payment_claims import (
+    awaits_confirmation,
+    denies_debt,
+    denies_payment,
+    may_confirm_payment,
+    only_agrees,
+)
 from commerce_agent.domain.services.guardrails.reading import Range, Reading, within
 from commerce_agent.domain.services.guardrails.reply_check import Problem, Topic
-from commerce_agent.domain.services.guardrails.vocabulary import DONE, NOT, STAFF, words
+from commerce_agent.domain.services.guardrails.vocabulary import DONE, MONEY, NOT, STAFF, words
 from commerce_agent.domain.value_objects.facts import (
     STAFF_NOTIFIED,
     AmountFact,
@@ -27,6 +35,9 @@ from commerce_agent.domain.value_objects.facts import (
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 
 _NOT_HANDED_OVER = "nobody was called; call hand_over_to_human, or only offer it"
+_READS_AS_PAID = (
+    "This could be read as a confirmed payment; say plainly that it has not arrived, or how to pay"
+)
 
 
 class _Subject(Enum):
@@ -44,17 +55,13 @@ _NOUNS = {
         | (?:payment|transfer|order)\s(?:link|page|methods?|proof|receipt|summary|details)
         | proof\sof\s\w+ | (?:alamat|catatan|nama|foto|gambar|lokasi|ringkasan|pesan|tiket)(?:nya)?
         | (?:keluhan|komplain|permintaan|laporan|masukan|data|nomor)(?:nya)? | complaint | request
+        | bud?get\w* | bujet\w* | anggaran\w*
         | screenshot | address | message | note | link | photo | picture | location | ticket"""
     ),
-    _Subject.MONEY: words(
-        r"""pembayaran\w* | bayaran\w* | (?:ku|di)?transfer\w* | tf\w* | trf | uang\w* | dana\w*
-        | duit\w* | tagihan\w* | transaksi\w* | pelunasan\w* | dp | nominal\w* | saldo\w* | bayar\w*
-        | byr | qris | gopay | ovo | shopeepay | va | kiriman\suang
-        | payments? | money | funds? | paid | pay | transaction | deposit | invoice | bill | ¤+"""
-    ),
+    _Subject.MONEY: words(rf"{MONEY.pattern} | ¤+"),
     _Subject.ORDER: words(
         r"""pesanan\w* | order\w* | paket\w* | barang\w* | kiriman\w* | kurir\w* | driver\w*
-        | parcel | package | courier | purchase"""
+        | parcel | package | courier | purchase | checkout\w*"""
     ),
 }
 _HAPPENED = words(
@@ -63,7 +70,8 @@ _HAPPENED = words(
 )
 _IN_GENERAL = words(
     r"""lewat | via | melalui | pakai | setiap | tiap | hanya | tunai | dalam\s\d+ | cash
-    | by | within | every | daily | only | usually | upfront | in\sadvance
+    | otomatis | automatically | by | within | every | daily | only | usually | upfront
+    | in\sadvance
     | on\sdelivery | at\spick\w*"""
 )
 _PAST = words(rf"{DONE.pattern} | ha(?:s|ve) | \w+'ve | was | were | already | got | went | came")
@@ -88,9 +96,14 @@ _PREDICATES = (
         words(r"(?:di|ter)-?refund | refund(?:ed)? | (?:di)?kembalikan | (?:di)?balik(?:in)?"),
     ),
     _Predicate(
+        ClaimKind.REFUND,
+        words(r"kembali | back(?!\sto\syou\b) | returned | reversed | reimbursed | (?:di)?ganti"),
+        _Subject.MONEY,
+    ),
+    _Predicate(
         ClaimKind.PAID,
         words(
-            rf"""lunas | terbayar\w* | (?<!be\s)paid | settled
+            rf"""lunas | terbayar\w* | (?<!be\s)paid(?!\sorders) | settled
             | (?:have|got)\syour\s(?:payment|money|transfer)(?!\s(?:link|proof|receipt))
             | {_THANKS}
             (?:(?:(?:atas|untuk|buat)\s)?(?<!bukti\s)(?:pembayaran|transfer)\w*
@@ -100,7 +113,8 @@ _PREDICATES = (
     ),
     _Predicate(
         ClaimKind.PAID,
-        words(rf"{DONE.pattern}(?:\s\w+)?\s(?:(?:di|me[m]?)?(?:bayar|lunasi)\w* | transfer | tf)"),
+        words(rf"""{DONE.pattern}(?:\s\w+)?\s(?:(?:di|me[m]?)?(?:bayar|lunasi)\w* | tf
+            | transfer(?!-proof|\s(?:data|file)))"""),
     ),
     _Predicate(
         ClaimKind.PAID,
@@ -108,7 +122,8 @@ _PREDICATES = (
             r"""masuk | (?:di|ke)terima | (?:kami|saya|aku)\sterima | sukses | berhasil | beres
             | ter(?:konfirmasi|verifikasi|deteksi) | di(?:konfirmasi|verifikasi) | valid | clear
             | (?:ke|di|ter)-?(?:confirm|verif|acc) | received | arrived | landed | confirmed
-            | verified | success\w* | succeeded | cleared | completed? | credited | approved
+            | verified | success\w* | succeeded | cleared | completed?(?!\s(?:your|the))
+            | credited | approved
             | (?:went|gone|came|come|made\sit)\s(?:through|in) | got(?=\s(?:it|your|the))
             | (?:I|we)\s(?:can\s)?see(?=\s(?:it|your|the|a)\b)"""
         ),
@@ -126,20 +141,14 @@ _PREDICATES = (
         ),
         _Subject.MONEY,
     ),
-    # A false "paid" costs most, so whatever money has "already" done counts, unless it is harmless.
-    _Predicate(
-        ClaimKind.PAID,
-        words(
-            rf"""(?<!bukti\s)(?<!link\s)(?<!tautan\s)(?<!metode\s)
-            (?:pembayaran|transfer|dana|uang|duit)\w*(?:\s(?!{DONE.pattern})[\w¤■]+){{0,3}}
-            \s{DONE.pattern}(?!.*(?:cek|periksa|termasuk|kembali|refund|batal|kedaluwarsa
-                |kadaluarsa|expired|lewat|habis|tutup|potong|bisa|dibuat|kirim|siap|teruskan))"""
-        ),
-        _Subject.MONEY,
-    ),
     _Predicate(
         ClaimKind.CANCELLED,
         words(r"(?:di)?batal(?:kan|in)? | (?:di-?\s?)?cancel | cancell?ed | called\soff"),
+    ),
+    _Predicate(
+        ClaimKind.CANCELLED,
+        words(r"hangus\w* | (?:di)?(?:stop|hentikan) | void\w* | withdrawn | stopped | scrapped"),
+        _Subject.ORDER,
     ),
     _Predicate(
         ClaimKind.DELIVERED,
@@ -165,9 +174,12 @@ _PREDICATES = (
     _Predicate(
         ClaimKind.PREPARED,
         words(
-            r"""(?:di)?proses | (?:di)?siap(?:kan|in) | (?<=ah\s)siap | (?:di)?kemas
+            r"""(?:di)?proses | (?:di)?siap(?:kan|in)
+            | (?<=ah\s)siap(?!\s(?:di-?)?(?:checkout|konfirmasi|bayar))
+            | (?:di)?kemas
             | (?:di-?)?packing
             | (?:sedang|lagi)\s(?:kami\s|di)buat\w* | processed | prepar(?:ed|ing) | packed
+            | wrapped | baked | dibungkus
             | ready(?!\sto\s(?:be|confirm|order|place))"""
         ),
         _Subject.ORDER,
@@ -188,7 +200,10 @@ _PREDICATES = (
         ),
         _Subject.ORDER,
     ),
-    _Predicate(ClaimKind.ORDERED, words(r"pesankan | orderkan | pesenin")),
+    _Predicate(
+        ClaimKind.ORDERED,
+        words(r"pesankan | orderkan | pesenin | (?<=ah\s)dipesan | (?:di-?)?booking | booked"),
+    ),
 )
 """Tried in order; the first that fits a clause is its statement."""
 
@@ -205,6 +220,18 @@ _TRUE_IN: Mapping[ClaimKind, frozenset[OrderStatus]] = {
 }
 _STATUS_TEXTS = {_S.DRAFT: "only a basket, not placed or paid", _S.CONFIRMED: "placed and NOT paid"}
 
+_ORDER_IS = words(
+    rf"""(?:pesanan|pesenan|order|checkout)\w*(?:\s(?!yang|yg)\w+)?\s{DONE.pattern}
+    | (?:your|the)\sorder(?:\s(?:is|has\sbeen|was)|'s)\s(?:now\s|all\s)?(?:\w+ed|in(?=\W*\Z)|set)
+    | (?:I|we)(?:'ve|\shave)\s(?:\w+ed|got|sent|put)\s(?:your|the)\sorder"""
+)
+_EDITED = words(
+    rf"""\w*(?:ubah|ganti|perbarui|update|tambah|hapus|kurang|sesuai|rangkum|rekap|hitung)\w*
+    | lengkap | benar | betul | pas | termasuk | memenuhi | mencapai | dapat | bisa | siap
+    | changed | adjusted | noted | checked | edited | saved | cleared | emptied | {NOT.pattern}
+    | ¤+"""
+)
+
 _BASKET = words(r"keranjang\w* | troli | cart | basket")
 _ADDS = words(r"(?:di)?(?:masuk|tambah)(?:kan|in)? | (?:di|ter)?catat | added | put | popped")
 _INCREASES = words(r"(?:di)?tambah\w* | added")
@@ -217,7 +244,13 @@ _CONNECTS = words(
 )
 _FORWARDS = words(
     r"""(?:di)?(?:terus|sampai|lapor|info|eskalasi)(?:kan|in) | (?:di)?panggil\w*
-    | forwarded | notified | passed | escalated | informed"""
+    | (?:di|ku)?kabari\w* | (?:di)?beri\s?tahu | forwarded | notified | passed | escalated
+    | informed
+    | alerted | told | flagged | contacted"""
+)
+_WILL_CONTACT = words(
+    r"""(?:akan|segera)\s(?:menghubungi|menelepon)
+    | will\s(?:contact|call|reach\sout|be\sin\stouch)"""
 )
 _OFFERS = words(r"bisa | dapat | boleh | mau | can | could | would | happy\sto | like")
 _ASKS_TO_REPLY = words(r"balas | ketik | tulis | reply | type | write")
@@ -234,7 +267,12 @@ def check_state(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
         elif _is_about_basket(reply, clause):
             topic, reason = Topic.BASKET, _basket(reply, clause, evidence)
         else:
-            topic, reason = Topic.ORDER, _order_state(reply, clause, subject, evidence)
+            topic = Topic.ORDER
+            reason = (
+                _order_state(reply, clause, subject, evidence)
+                or _unclear_payment(reply, clause, subject, evidence)
+                or _unclear_order(clause, evidence)
+            )
         if reason:
             yield Problem(FactKind.PROMISE, reply.quote(clause), reason, topic)
         if (named := _subject(clause.text)) is not None:
@@ -274,6 +312,40 @@ def _order_state(
     return None
 
 
+def _unclear_payment(
+    reply: Reading, clause: Clause, earlier: _Subject | None, evidence: Evidence
+) -> str | None:
+    """While nothing is paid, refuse whatever could be read as a confirmation."""
+    orders = _with_stated_total(reply, clause, evidence.orders_at(reply, clause))
+    state = _contradiction(ClaimKind.PAID, orders, evidence)
+    if state is None:
+        return None
+    is_owed = any(each.status is _S.CONFIRMED for each in orders)
+    is_asked = _Subject.MONEY in map(_asked_about, evidence.facts.customer[-2:])
+    is_implied = is_asked and (_subject(clause.text) or earlier) is _Subject.MONEY
+    if (
+        (is_owed and denies_debt(clause))
+        or may_confirm_payment(reply, clause, evidence.payment_stage, is_implied=is_implied)
+        or (
+            clause is reply.clauses[0]
+            and awaits_confirmation(evidence.facts.customer)
+            and only_agrees(reply)
+        )
+    ):
+        return f"{state}. {_READS_AS_PAID}"
+    return None
+
+
+def _unclear_order(clause: Clause, evidence: Evidence) -> str | None:
+    """While nothing is placed, all that can have happened to "the order" is an edit."""
+    match = _ORDER_IS.search(clause.text)
+    if not match or not clause.asserts(match.end()) or _EDITED.search(clause.text):
+        return None
+    if any(each.status is not _S.DRAFT for each in evidence.facts.orders):
+        return None
+    return _contradiction(ClaimKind.ORDERED, evidence.facts.orders, evidence)
+
+
 def _with_stated_total(reply: Reading, clause: Clause, orders: list[OrderFact]) -> list[OrderFact]:
     """Narrow the orders to those whose total the clause names, if it names one."""
     said = {each.value for each in within(reply.amounts, clause)}
@@ -291,6 +363,8 @@ def _is_stated(
     text = clause.text
     if not clause.is_factual(match.start() + len(match[0].split()[0])):
         return False
+    if re.search(_THANKS, text, re.IGNORECASE) and denies_payment(reply):
+        return False  # "terima kasih sudah transfer, tapi dananya belum masuk"
     if _IN_GENERAL.search(text, match.end()) and not _PAST.search(text):
         return False  # "pembayaran diterima lewat QRIS"
     has_aspect = _HAPPENED.search(text, 0, match.end()) is not None
@@ -356,7 +430,7 @@ def _basket(reply: Reading, clause: Clause, evidence: Evidence) -> str | None:
         return _removal(reply, clause, evidence) if clause.asserts(removes.start()) else None
     adds = _ADDS.search(clause.text)
     names_basket = _BASKET.search(clause.text)
-    match = adds or (names_basket and _HOLDS.search(clause.text))
+    match = adds or (names_basket and (_HOLDS.search(clause.text) or DONE.search(clause.text)))
     if not match or not clause.asserts(match.start()):
         return None
     if adds and not (_HAPPENED.search(clause.text) or _NOT_IMPERATIVE.search(clause.text)):
@@ -420,6 +494,7 @@ def _hand_over(reply: Reading, clause: Clause, evidence: Evidence) -> str | None
         is_offer = _OFFERS.search(text, 0, match.start()) or _ASKS_TO_REPLY.search(sentence)
         return None if is_offer or clause.denies(match.start()) else _NOT_HANDED_OVER
     match = _FORWARDS.search(text)
-    if match and _PAST.search(text) and clause.asserts(match.start()):
+    is_forwarded = match and _PAST.search(text) and clause.asserts(match.start())
+    if is_forwarded or _WILL_CONTACT.search(text):
         return None if STAFF_NOTIFIED in evidence.facts.values else _NOT_HANDED_OVER
     return None

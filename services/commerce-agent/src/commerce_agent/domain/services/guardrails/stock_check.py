@@ -30,7 +30,8 @@ _STOCK_AFTER = words(r"left | in\sstock | remaining | available | tersisa | ters
 _PIECES = re.compile(rf"\s?(?:{UNIT}\b|more\b)?(?:\sof\b)?", _FLAGS)
 _IN_STOCK = words(
     r"""ready | redi | tersedia | available | in\sstock | masih\s(?:ada|banyak) | still\shave
-    | sto[c]?k\w*\s(?:masih\s)?(?:ada|aman|banyak) | ada\sstok\w* | plenty"""
+    | sto[c]?k\w*\s(?:masih\s)?(?:ada|aman|banyak) | ada\sstok\w* | plenty
+    | (?<=■\s)ada(?=(?:\s(?:kok|dong|nih|ya|kak|bang|gan|sis|bu|pak))*\W*\Z)"""
 )
 _SOLD_OUT = words(
     r"habis | abis | kehabisan | kosong | sold\s?out | out\sof(?:\sstock)? | unavailable"
@@ -90,6 +91,9 @@ def _counted(reply: Reading, count: Count, since: int) -> Products:
         after := within(reply.mentions, Range(count.end, clause.end))
     ):
         return after[0].products
+    own = within(reply.mentions, Range(max(clause.start, since), count.start))
+    if own and own[-1].is_variant:
+        return own[-1].products
     prices = [each.end for each in reply.amounts if each.end <= count.start]
     return products_of(find_subjects(reply, count, max([since, *prices[-1:]]))[0])
 

@@ -19,9 +19,16 @@ NOT = words(
 )
 DONE = words(r"sudah | udah | udh | sdh | dah | telah | berhasil | resmi | barusan | baru\ssaja")
 """The Indonesian perfective."""
+MONEY = words(
+    r"""pembayaran\w* | bayaran\w* | (?:ku|di)?transfer\w*(?!-proof|\s(?:data|file))
+    | tf\w* | trf | uang\w* | dana(?!u)\w*
+    | duit\w* | tagihan\w* | transaksi\w* | pelunasan\w* | dp | nominal\w* | saldo\w* | bayar\w*
+    | byr | qris | gopay | ovo | shopeepay | va | kiriman\suang
+    | payments? | money | funds? | paid | pay | transaction | deposit | invoice | bill"""
+)
 SHIPPING = words(
     r"""ongkir\w* | ongkos\w* | (?:biaya|tarif)\s(?:kirim|antar|peng(?:iriman|antaran)|kurir)\w*
-    | pengiriman\w* | pengantaran\w* | shipping | delivery | postage"""
+    | pengiriman\w* | pengantaran\w* | antar(?=\sgratis) | shipping | delivery | postage"""
 )
 DISCOUNT = words(
     r"""diskon\w* | disc | discount\w* | potongan\w* | korting | cash\s?back | promo\w* | voucher\w*
@@ -35,6 +42,7 @@ UNIT = r"""(?:pcs?|buah|biji|porsi|cups?|gelas|packs?|pak|bungkus|botol|loyang|p
     |boxes|kotak|units?|pieces?|items?|bags?|bottles?|pasang|pairs?|lembar|toples|sets?|ekor)"""
 
 _FILLER_TEXT = """
+    bang abang gan bos om ibu bapak bun bunda sist yaaa
     kak kakak ka kk sis bro bu pak mas mbak min ya yaa yah iya nih sih kok lho loh deh dong aja saja
     doang kan oke ok okay baik siap sip maaf mohon wah tenang hehe alhamdulillah yes sure sorry well
     great good done please unfortunately sayangnya sayang yang yg itu ini tersebut untuk utk buat di
@@ -70,6 +78,8 @@ def stem(word: str) -> str:
     if len(word) > 4:
         word = word.removesuffix("nya")
     word = _SYNONYMS.get(word, word)
+    if word.endswith(("xes", "ches", "shes", "sses")):
+        return word.removesuffix("es")
     return word.removesuffix("s") if len(word) > 3 else word
 
 
