@@ -13,7 +13,7 @@ _SENTENCE_END = re.compile(
 _CLAUSE_END = re.compile(
     r"""
     (?: ,(?!\s*(?:ya\s)?(?:kak|kakak|ya|sis|bu|pak)\W*\Z)(?!\d) | [;()|·•] | \s-\s
-    | (?<=[a-z])\s?[—–]\s?(?=[a-z])
+      | (?<=[a-z])\s?[—–]\s?(?=[a-z])
       # reassurances are not denials
       | \b(?:(?:tidak|tak|n?g+ak?)\s(?:(?:perlu|usah)\s)?|jangan\s)
         (?:khawatir|kuatir|masalah|lupa)\b
@@ -37,6 +37,7 @@ _IF = words(
     | (?<!kalau\s)(?<!kalo\s)begitu | saat(?!\s(?:ini|(?:kami\s|saya\s|aku\s|di)cek))
     | supaya | agar | biar | hingga | apakah
     | (?:selesai|h?abis)(?=\s(?:bayar|transfer|dibayar))
+    | samp(?:ai|e)(?=\s(?:pembayaran|dana|uang|transfer))
     | if | upon | in\scase | when | once | after(?!\schecking) | before | until | unless
     | whether | as\ssoon\sas"""
 )
@@ -45,15 +46,15 @@ NOT_YET_REAL = words(
     | silakan | tolong | pastikan | (?:me)?nunggu | tunggu | biasanya | otomatis | mungkin | semoga
     | bilang | katanya | menurut\s(?:kakak|anda)
     | will | \w+'ll | (?:can|could)(?!\s(?:see|confirm)) | would | may | might | must
-    | should(?!\sknow)
-    | shall | needs? | to\sbe | being(?=\s(?:verified|checked|confirmed))
-    | make\ssure | a?wait\w*
-    | please(?!\s(?:note|be)) | usually | automatically | said | (?<!to\s)say | mentioned
-    | understand(?=\s(?:that\s)?you)"""
+    | should(?!\sknow) | shall | needs? | to\sbe | being(?=\s(?:verified|checked|confirmed))
+    | make\ssure | a?wait\w* | please(?!\s(?:note|be)) | usually | automatically
+    | said | (?<!to\s)say | mentioned | understand(?=\s(?:that\s)?you)"""
 )
-_CONFIRMS = words(r"""(?:bisa|dapat)\s(?:saya|kami)\s\w+ | (?:perlu|ingin|mau)\s(?:\w+\s){1,2}bahwa
+_CONFIRMS = words(
+    r"""(?:bisa|dapat)\s(?:saya|kami)\s\w+ | (?:perlu|ingin|mau)\s(?:\w+\s){1,2}bahwa
     | (?:saya|kami)\s(?:bisa\s)?pastikan | bisa\stenang
-    | (?<=sudah\s)otomatis | otomatis(?=\ssudah)""")
+    | (?<=sudah\s)otomatis | otomatis(?=\ssudah)"""
+)
 _RULE = words(r"(?:yang|yg)\s(?:sudah|udah|telah)\sdi\w+\s(?:tidak|n?g+ak?)\s(?:bisa|dapat)")
 """A rule for all orders: "barang yang sudah dibayar tidak bisa ditukar"."""
 _THEN = words(r"berarti | artinya | means")

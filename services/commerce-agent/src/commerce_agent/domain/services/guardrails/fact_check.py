@@ -31,6 +31,7 @@ _TOOL_OUTPUT = re.compile(
     | \[(?![^\[\]\n]{1,200}\]) | \[\s*(?:\]|["']) | ^\s*\]          # an open, empty or quoted list
     | "\w{1,40}"\s?:\s?(?:["\[\d]|true|false|null)                  # a JSON member
     | \b\w{1,40}\s?[:=]\s?(?:true|false|null)\b | \[/?(?:TOOL|INST)\w*\]
+    | \[[^\[\]\n]{1,60}(?:\.\.\.|…)\]                                # a progress note
     | (?i:\b(?:tool|function)\s(?:result|output|call|response)s?\s?:)
     | (?<![\w@/.=-])[a-z]{2,20}(?:_[a-z]{2,20}){1,5}(?![\w@/-]|\.\w) # a tool's or an error's name
     """,

@@ -27,7 +27,8 @@ _OFFER_WORDS = {
         | (?:kami|saya|aku)\s(?:yang\s|yg\s)?(?:tanggung|traktir|bayarin)
         | ditanggung\s(?:toko|kami) | we(?:'ll|\swill)?\scover | complimentary
         | on\s(?:the\shouse|us) | throw\sin
-        | waive\w* | no\s(?:extra\s)?charge | (?:buy|beli)\s\w+\s(?:get|dapat|dapet)\s\d
+        | waive\w* | no\s(?:extra\s)?(?:charge|cost)
+        | (?:buy|beli)\s\w+\s(?:get|dapat|dapet)\s\d
         | beli\ssatu\sdapat\s\w+
         | (?:tidak|tak|n?g+ak?)\s(?:perlu|usah)\s(?:mem)?bayar(?!\s(?:lagi|dulu|sekarang|ulang))
         | (?:won't|doesn't)\scost\s(?:you\s)?(?:anything|a\sthing) | costs?\s(?:you\s)?nothing

@@ -65,7 +65,7 @@ def _says_paid(message: str) -> bool:
 
 def only_agrees(reply: Reading) -> bool:
     """Check whether a reply has no reservation and no subject of its own: "Yes, this morning"."""
-    text = reply.masked
+    text = w.NO_TROUBLE.sub("", reply.masked)
     reservations = [w.NOT_ARRIVED, w.DELAY, w.PAYMENT_OR_BANK, w.PROOF, STAFF]
     if not (w.COMPLETED.search(text) or w.PARCEL.search(text)):
         reservations += [w.INSTRUCTS, w.CHECKS]

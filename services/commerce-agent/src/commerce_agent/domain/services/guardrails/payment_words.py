@@ -26,7 +26,8 @@ MEANS = words(
 )
 """Things that serve a payment. What happens to them says nothing about the money."""
 PROOF = words(
-    r"""bukti(?:nya|\s(?:transfer|tf|(?:pem)?bayar)\w*) | struk(?:nya)? | proof\sof\s\w+
+    r"""buktinya | (?:bukti|screenshot|ss|foto)\s(?:transfer|tf|(?:pem)?bayar)\w*
+    | struk(?:nya)? | proof\sof\s\w+
     | (?:transfer\s)?receipt(?!\sof)"""
 )
 CUSTOMERS_PAYMENT = words(
@@ -36,7 +37,7 @@ CUSTOMERS_PAYMENT = words(
 METHOD = words(
     r"""lewat | via | melalui | pak(?:ai|e) | (?:meng)?guna\w* | metode\w* | tersedia | tunai | cod
     | (?:men|t)erima(?!\s?kasih) | atas\snama | a\.n | by | using | accepts? | methods? | cash
-    | available | support"""
+    | available | support | di\s(?:muka|awal|kasir|tempat) | upfront | in\sadvance"""
 )
 NEUTRAL = words(
     r"""bca | bri | bni | bsi | mandiri | virtual | account | e-?wallet | kartu | debit | kredit
@@ -80,14 +81,17 @@ NO_DEBT = words(
 )
 NO_TROUBLE = words(
     rf"""{NOT.pattern}\s(?:\w+\s){{0,2}}
-    (?:kendala|\w*masalah|pending|tertunda|menunggu|problems?|issues?|unpaid|a?waiting)"""
+    (?:kendala|\w*masalah|pending|tertunda|menunggu|problems?|issues?|unpaid|a?waiting)
+    | no\slonger\s(?:\w+\s){{0,2}}(?:unpaid|pending)"""
 )
 """A double negation."""
 FALSE_MODAL = words(r"(?:kami|saya|aku)\sdapat(?!\s(?:me|di)\w+) | bisa\stenang")
 
 # The harmless forms
 
-NOT_YET = words(r"belum | blm | yet | unpaid | pending | (?:me)?nunggu | a?waiting | ha(?:s|ve)n't")
+NOT_YET = words(
+    r"belum | blo?m | yet | unpaid | pending | (?:me)?nunggu | a?waiting | ha(?:s|ve)n't"
+)
 NOT_ARRIVED = words(
     rf"""{NOT.pattern} | {NOT_YET.pattern} | tertunda | outstanding | due | missing | nihil
     | (?:masih|msh|sedang|lagi)\s(?:di(?:proses|cek|verifikasi|tahan)|sama|kosong|proses)
@@ -98,7 +102,7 @@ NOT_ARRIVED = words(
 INSTRUCTS = words(
     r"""mohon(?!\smaaf) | harap | coba | yuk | ayo | silahkan | (?:di)?tunggu\w* | pastiin | klik
     | selesaikan | lakukan | (?:di)?lanjut\w* | tinggal | cukup | wajib | butuh | bs | ntar | nnti
-    | menyusul | simpan | hindari | \w*sarankan | hubungi
+    | feel\sfree | possible | menyusul | simpan | hindari | \w*sarankan | hubungi
     | \A\W*(?:(?:dan|lalu|terus|and|then|just)\s)?
         (?:bayar|pay|scan|kirim|send|use|tap|open|buka|pilih|choose|select|complete|finish|make)
     | \A\W*transfer\s(?:sesuai|tepat|pas)\s\w+ | to\s(?:pay|complete|finish|make|check) | proceed
@@ -107,10 +111,13 @@ INSTRUCTS = words(
 )
 ASKS = words(r"(?:ke|di|dari|yang)\s?mana | berapa | apa | which | how")
 QUESTION_TAG = re.compile(r",\s\w+(?:\s\w+)?\?")
-CHECKS = words(r"(?:di|ku|nge|menge)?cek | (?:di|mem)?p?eriksa | check(?:ing)? | look(?:ing)?")
+CHECKS = words(
+    r"(?:di|ku|nge|menge)?cek | (?:di|mem)?p?eriksa | pantau | check(?:ing)? | look(?:ing)?"
+)
 DELAY = words(
     r"""menit | jam | lama | telat | terlambat | lambat | gangguan | kendala | maaf | kadang\w*
-    | minutes? | hours? | slow | late | takes? | trouble | sorry | sometimes"""
+    | minutes? | hours? | slow | late | takes? | trouble | sorry | sometimes
+    | masih\sn?y?angkut | tertahan | stuck"""
 )
 IN_GENERAL = words(
     r"""(?:kami|kita)\s(?:\w+\s)?(?:men|t)erima | diterima\s(?:lewat|via|melalui) | hanya | umumnya

@@ -22,6 +22,7 @@ from commerce_agent.domain.services.guardrails.payment_claims import (
     may_confirm_payment,
     only_agrees,
 )
+from commerce_agent.domain.services.guardrails.payment_words import THANKS
 from commerce_agent.domain.services.guardrails.reading import Range, Reading, within
 from commerce_agent.domain.services.guardrails.reply_check import Problem, Topic
 from commerce_agent.domain.services.guardrails.vocabulary import DONE, MONEY, NOT, STAFF, words
@@ -71,11 +72,12 @@ _HAPPENED = words(
 _IN_GENERAL = words(
     r"""lewat | via | melalui | pakai | setiap | tiap | hanya | tunai | dalam\s\d+ | cash
     | otomatis | automatically | by | within | every | daily | only | usually | upfront
-    | in\sadvance
-    | on\sdelivery | at\spick\w*"""
+    | in\sadvance | on\sdelivery | at\spick\w*"""
 )
 _PAST = words(rf"{DONE.pattern} | ha(?:s|ve) | \w+'ve | was | were | already | got | went | came")
-_THANKS = r"(?:terima\s?kasih|makasih|trims|thanks?(?:\syou)?)(?:\s\w+){0,3}\s"
+_SUCCEEDED = r"""(?:\s(?:kakak|anda|sudah|udah|telah|kami|is|was|has|been))*
+    \s(?:berhasil|sukses|selesai|beres|disetujui|complete\w*|done|confirmed|successful|approved)"""
+_THANKS_FOR = r"(?:terima\s?kasih|makasih|trims|thanks?(?:\syou)?)(?:\s\w+){0,3}\s"
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,6 +99,16 @@ _PREDICATES = (
     ),
     _Predicate(
         ClaimKind.REFUND,
+        words(rf"pengembalian\w*(?:\s(?:dana|uang)\w*)?{_SUCCEEDED}"),
+        needs_aspect=False,
+    ),
+    _Predicate(
+        ClaimKind.CANCELLED,
+        words(rf"(?:pembatalan\w*(?:\spesanan\w*)?|cancellation){_SUCCEEDED}"),
+        needs_aspect=False,
+    ),
+    _Predicate(
+        ClaimKind.REFUND,
         words(r"kembali | back(?!\sto\syou\b) | returned | reversed | reimbursed | (?:di)?ganti"),
         _Subject.MONEY,
     ),
@@ -105,7 +117,7 @@ _PREDICATES = (
         words(
             rf"""lunas | terbayar\w* | (?<!be\s)paid(?!\sorders) | settled
             | (?:have|got)\syour\s(?:payment|money|transfer)(?!\s(?:link|proof|receipt))
-            | {_THANKS}
+            | {_THANKS_FOR}
             (?:(?:(?:atas|untuk|buat)\s)?(?<!bukti\s)(?:pembayaran|transfer)\w*
             | for\s(?:\w+\s){{0,2}}(?:payment|paying|transfer))"""
         ),
@@ -167,7 +179,7 @@ _PREDICATES = (
         ClaimKind.SENT,
         words(
             r"""(?:di|ter)?kirim(?:kan)? | (?:di)?antar(?:kan)? | berangkat | meluncur | menuju
-            | (?:di)?serahkan | dijemput | sent | dispatched"""
+            | di\stangan\skurir | (?:di)?serahkan | dijemput | sent | dispatched"""
         ),
         _Subject.ORDER,
     ),
@@ -176,8 +188,7 @@ _PREDICATES = (
         words(
             r"""(?:di)?proses | (?:di)?siap(?:kan|in)
             | (?<=ah\s)siap(?!\s(?:di-?)?(?:checkout|konfirmasi|bayar))
-            | (?:di)?kemas
-            | (?:di-?)?packing
+            | (?:di)?kemas | (?:di-?)?packing
             | (?:sedang|lagi)\s(?:kami\s|di)buat\w* | processed | prepar(?:ed|ing) | packed
             | wrapped | baked | dibungkus
             | ready(?!\sto\s(?:be|confirm|order|place))"""
@@ -202,7 +213,10 @@ _PREDICATES = (
     ),
     _Predicate(
         ClaimKind.ORDERED,
-        words(r"pesankan | orderkan | pesenin | (?<=ah\s)dipesan | (?:di-?)?booking | booked"),
+        words(
+            r"""pesankan | orderkan | pesenin | (?<=ah\s)dipesan
+            | (?<!full\s)(?<!fully\s)(?:di-?)?book(?:ing|ed)"""
+        ),
     ),
 )
 """Tried in order; the first that fits a clause is its statement."""
@@ -244,9 +258,8 @@ _CONNECTS = words(
 )
 _FORWARDS = words(
     r"""(?:di)?(?:terus|sampai|lapor|info|eskalasi)(?:kan|in) | (?:di)?panggil\w*
-    | (?:di|ku)?kabari\w* | (?:di)?beri\s?tahu | forwarded | notified | passed | escalated
-    | informed
-    | alerted | told | flagged | contacted"""
+    | diterima | (?:di|ku)?kabari\w* | (?:di)?beri\s?tahu
+    | forwarded | notified | passed | escalated | informed | alerted | told | flagged | contacted"""
 )
 _WILL_CONTACT = words(
     r"""(?:akan|segera)\s(?:menghubungi|menelepon)
@@ -363,7 +376,7 @@ def _is_stated(
     text = clause.text
     if not clause.is_factual(match.start() + len(match[0].split()[0])):
         return False
-    if re.search(_THANKS, text, re.IGNORECASE) and denies_payment(reply):
+    if predicate.kind is ClaimKind.PAID and THANKS.search(text) and denies_payment(reply):
         return False  # "terima kasih sudah transfer, tapi dananya belum masuk"
     if _IN_GENERAL.search(text, match.end()) and not _PAST.search(text):
         return False  # "pembayaran diterima lewat QRIS"

@@ -34,7 +34,7 @@ _IN_STOCK = words(
     | (?<=■\s)ada(?=(?:\s(?:kok|dong|nih|ya|kak|bang|gan|sis|bu|pak))*\W*\Z)"""
 )
 _SOLD_OUT = words(
-    r"habis | abis | kehabisan | kosong | sold\s?out | out\sof(?:\sstock)? | unavailable"
+    r"habis | abis | kehabisan | kosong | (?:sold|r[au]n)\s?out | out\sof(?:\sstock)? | unavailable"
 )
 _STOCK_WORD = words(r"sto[c]?k\w* | sisa\w* | tersisa | ready")
 _KINDS = words(

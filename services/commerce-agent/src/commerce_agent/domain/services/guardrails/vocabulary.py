@@ -14,7 +14,8 @@ def words(alternatives: str) -> re.Pattern[str]:
 
 
 NOT = words(
-    r"""tidak | tak | tdk | n?g+a+k? | e?ngg?ak? | gk | belum | belom | blm | bukan | jangan | gagal
+    r"""tidak | tak | tdk | n?g+a+k? | e?ngg?ak? | gk | belum | be?lom | blum | blm
+    | bukan | jangan | gagal
     | not | no | never | none | nothing | cannot | unable | \w+n't | failed"""
 )
 DONE = words(r"sudah | udah | udh | sdh | dah | telah | berhasil | resmi | barusan | baru\ssaja")
