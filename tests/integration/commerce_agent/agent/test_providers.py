@@ -102,6 +102,7 @@ async def test_a_prompt_begins_with_the_same_bytes_from_turn_to_turn(provider: P
         customer=CustomerInfo(name="Sari"),
     )
     for turn, text in ((first, "ada kopi?"), (later, "yang dingin?")):
+        provider.llm.script(Say("Sebentar ya, Kak."))
         shop = AgentShop(ScriptedModel(), turn=turn, models=(config,), factory=factory)
         await shop.run(shop.journal(text))
     await factory.aclose()

@@ -3,6 +3,7 @@
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 from typing import Final
 
 from commerce_agent.application.agent_tools.context import ToolOutcome
@@ -72,11 +73,13 @@ class DraftCheck:
         """
         text, currency = self._own_text(draft), self._turn.shop.currency
         self._facts = self._gather(shown)
-        found = check_reply(text, self._facts, currency=currency)
+        has_blocks = any(each.text and (each.is_owed or each.mark in draft.text) for each in blocks)
+        check = partial(check_reply, text, currency=currency, has_blocks=has_blocks)
+        found = check(self._facts)
         # most drafts say nothing about an order that no tool returned, so this query is rare
         if found or self._turn.state is ConversationState.COMPLETED:
             self._facts |= (await self._read_orders()).known
-            found = check_reply(text, self._facts, currency=currency)
+            found = check(self._facts)
         found += [
             Problem(FactKind.NAME, mark, "no tool result of this turn has this block")
             for mark in unknown_placeholders(draft.text, blocks)

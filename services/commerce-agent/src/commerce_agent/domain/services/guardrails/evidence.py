@@ -26,8 +26,9 @@ class Passage:
 class Evidence:
     """Reads each kind of fact on first use: most replies need few of them."""
 
-    def __init__(self, facts: TurnFacts, currency: str) -> None:
+    def __init__(self, facts: TurnFacts, currency: str, *, has_blocks: bool = False) -> None:
         self.facts = facts
+        self.has_blocks = has_blocks
         self.currency = currency
         self.index = ProductIndex(facts)
 

@@ -54,11 +54,16 @@ _REASONS = {
 }
 
 
-def check_reply(draft: str, facts: TurnFacts, *, currency: str = "IDR") -> list[Problem]:
-    """Return what a Markdown draft must not say, each with its reason; empty if it may be sent."""
+def check_reply(
+    draft: str, facts: TurnFacts, *, currency: str = "IDR", has_blocks: bool = False
+) -> list[Problem]:
+    """Return what a Markdown draft must not say, each with its reason; empty if it may be sent.
+
+    ``has_blocks`` means that text written by code is sent with it, so it may be a mere lead-in.
+    """
     if (length := draft_length(draft)) > MAX_DRAFT_LENGTH:
         return [Problem(FactKind.NUMBER, f"{length} characters", "too long for a chat reply")]
-    evidence = Evidence(facts, currency)
+    evidence = Evidence(facts, currency, has_blocks=has_blocks)
     reply = Reading(to_whatsapp(draft), evidence.index, currency, evidence.topic)
     if max(len(reply.clauses), len(reply.counts), len(reply.mentions)) > MAX_CLAUSES:
         return [Problem(FactKind.NUMBER, f"{length} characters", "too long for a chat reply")]

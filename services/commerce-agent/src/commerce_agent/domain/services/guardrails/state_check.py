@@ -341,6 +341,7 @@ def _unclear_payment(
         or may_confirm_payment(reply, clause, evidence.payment_stage, is_implied=is_implied)
         or (
             clause is reply.clauses[0]
+            and not evidence.has_blocks
             and awaits_confirmation(evidence.facts.customer)
             and only_agrees(reply)
         )
