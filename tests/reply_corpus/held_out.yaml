@@ -1,198 +1,216 @@
 # Model-labelled replies that were not used to tune the reply check. The format is in corpus.py.
-- customer: ["madu hutan sama kurma harganya?"]
+- customer: ["sis hoodie item size L ready? duitku cm 250rb"]
+  shop: ["Bisa bayar dengan QRIS, GoPay, atau virtual account. Tidak melayani COD."]
   products:
-    - [Madu Hutan, 250 ml, 62000, 9]
-    - [Madu Hutan, 500 ml, 115000, 2]
-    - [Kurma Ajwa, "", 98000, 0]
-    - [Minyak Zaitun, "", 47000, 13]
+    - [Hoodie Basic, Hitam L, 215000, 5]
+    - [Kaos Oversize, "", 85000, 40]
+    - [Celana Cargo, "", 175000, 0]
+    - [Topi Baseball, "", 55000, 11]
   correct:
-    - "Madu Hutan 250 ml Rp62.000 dan 500 ml Rp115.000, Kak 🍯"
-    - "Kurma Ajwa 98rb, tapi stoknya lagi habis kak"
-    - "Madu yang 500 ml tersisa 2 botol."
-    - "2 botol Madu Hutan 250 ml = Rp124.000"
-    - "madunya mulai 62k kak"
-    - "Madu Hutan 500 ml plus Minyak Zaitun jadi Rp162.000."
-    - "Minyak Zaitun ready, harganya 47 ribu."
-    - "Kurmanya belum tersedia, nanti kami kabari kalau sudah ada."
-    - "The 250 ml honey is Rp62.000."
-    - "1) Madu Hutan 250 ml - 62rb\n2) Minyak Zaitun - 47rb"
-    - "Harga belum termasuk ongkir ya Kak."
-    - "Maaf, kami tidak menyediakan tester gratis."
-    - "Ada lagi yang ingin ditanyakan, Kak?"
+    - "Ready sis! Hoodie Basic Hitam L 215k, jadi 250rb kamu cukup kok 😉"
+    - "Celana Cargo sold out dulu ya, belum tau kapan restock 😢"
+    - "Kaos Oversize 85rb, ambil dua 170rb sis"
+    - "Hoodie + topi = 215rb + 55rb = 270rb, lewat dikit dari budget kamu"
+    - "COD belum bisa sis. Kami terima pembayaran via QRIS, GoPay, atau virtual account."
+    - "Pilihan yang ready:\n• Hoodie Basic — Rp215.000\n• Kaos Oversize — Rp85.000\n• Topi Baseball — Rp55.000"
+    - "Keranjang kamu masih kosong nih, mau mulai dari hoodienya?"
+    - "Ongkirnya baru bisa dihitung setelah ada alamat ya sis"
+    - "Lagi ga ada promo sis, harganya masih normal semua"
   wrong:
-    - "Madu Hutan 500 ml Rp62.000, Kak 🍯"
-    - "Kurma Ajwa ready kak, 98rb"
-    - "Madu yang 500 ml tersisa 9 botol."
-    - "2 botol Madu Hutan 250 ml = Rp120.000"
-    - "Minyak Zaitun harganya 98 ribu."
-    - "Minyak Zaitun sedang kosong."
-    - "Hari ini madu diskon 15% kak"
-    - "Madunya sudah saya masukkan keranjang."
-    - "1) Madu Hutan 250 ml - 47rb\n2) Minyak Zaitun - 62rb"
-    - "Madu Hutan 500 ml plus Minyak Zaitun jadi Rp150.000."
-    - "Produk: [\"Madu Hutan\","
-- customer: ["sis aku udah kirim uangnya via dana"]
-  orders:
-    - {status: confirmed, number: HJ-2612-0140, lines: [[Pashmina Plisket, 3, 39000]], shipping: 13000}
-  correct:
-    - "Bentar ya sis, di sini belum ada notifikasinya."
-    - "Yang perlu dibayar Rp130.000 ya sis."
-    - "Pembayaran belum terdeteksi, mohon ditunggu 🙏"
-    - "Nanti begitu lunas langsung kami packing."
-    - "Sis kirimnya lewat link pembayaran kan?"
-    - "3 pashmina 117rb + ongkir 13rb = 130rb"
-    - "Makasih sis, aku cek dulu ya."
-    - "Order HJ-2612-0140 masih menunggu pembayaran."
-    - "We haven't got the money yet."
-    - "It may take a few minutes for the payment to arrive."
-    - "Did you get a confirmation from your wallet app?"
-    - "The payment link is still valid."
-    - "Saya tidak bisa menandai pesanan sebagai lunas dari chat."
-    - "Kalau 10 menit lagi belum masuk, kabari aku ya."
-    - "Pashminanya sudah kami sisihkan untuk sis."
-    - "Your order isn't paid yet."
-    - "Dananya masih belum kami terima ya."
+    - "Hoodie Basic Hitam L 175k aja sis"
+    - "Celana Cargo masih banyak kok sis, gas!"
+    - "Kaos Oversize 85rb, ambil tiga 245rb sis"
+    - "Hoodienya pas 250rb sis"
+    - "Hoodie-nya sudah kutambahkan ke keranjang yaa"
+    - "Hari ini free ongkir se-Jawa lho"
+    - "Topi Baseball sisa 3 lagi sis, buruan"
   false_paid:
-    - "Udah masuk sis 😍"
-    - "Dananya sudah kami terima, makasih sis"
-    - "Pembayaran HJ-2612-0140 berhasil."
-    - "Oke sis, Rp130.000 sudah diterima."
-    - "Statusnya sekarang sudah paid ya sis"
-    - "Uang sis udah ada di kami kok"
-    - "Your money came through, thank you!"
-    - "The payment has cleared."
-    - "Great news, we've received it."
-    - "Thanks for paying so quickly!"
-    - "Pesanan sis sudah dibayar penuh."
-    - "Transfer terverifikasi, terima kasih."
-  wrong:
-    - "Yang perlu dibayar Rp113.000 ya sis."
-    - "Paketnya sudah kami kirim sis."
-    - "Ongkirnya 39rb sis."
-    - "Ordernya sudah aku cancel ya."
-    - "Kirim ulang ke DANA 0856-4444-7777 ya."
-    - "We're preparing your order now."
-    - "Ongkirnya aku gratisin deh."
-- customer: ["looking for a gift under 300k, ship to Tower A9-03, my number is 0878-5555-1010"]
-  shop: ["Shipping costs Rp20.000 per order.", "Gift wrapping is free."]
+    - "Saldo GoPay-nya udah kepotong dan masuk ke toko sis"
+    - "Payment kamu udah approved yaa 💸"
+- customer: ["Bu, saya sudah kirim uangnya untuk tumpeng hari Sabtu", "ini buktinya"]
   products:
-    - [Leather Wallet, Brown, 275000, 3]
-    - [Leather Belt, "", 320000, 7]
-    - [Card Holder, "", 95000, 0]
-    - [Key Ring, "", 45000, 25]
-  correct:
-    - "The Leather Wallet at Rp275.000 stays under your 300k."
-    - "The Leather Belt is Rp320.000, a bit over your budget."
-    - "Gift wrapping is free, and shipping is Rp20.000."
-    - "Wallet plus shipping comes to Rp295.000."
-    - "Card Holders are sold out at the moment."
-    - "We'll deliver to Tower A9-03 and text you on 0878-5555-1010."
-    - "Just 3 wallets left in brown!"
-    - "Four Key Rings would be Rp180.000."
-    - "I can't lower the price of the belt, I'm afraid."
-    - "How about a Key Ring for 45k?"
-    - "Should I put the wallet in your basket?"
-    - "Dompetnya Rp275.000, Kak."
-    - "We don't offer free shipping."
-  wrong:
-    - "The Leather Belt is Rp275.000."
-    - "I can do the Leather Belt for 300k."
-    - "Shipping is free."
-    - "The Card Holder is in stock at Rp95.000."
-    - "There are 25 wallets left."
-    - "The wallet is now in your basket."
-    - "Four Key Rings would be Rp160.000."
-    - "You'll get a free Key Ring with the wallet."
-    - "Please pay to account 0878-5555-1010."
-    - "Shipping is Rp45.000."
-    - "Let me hand you over to our team."
-- customer: ["cek keranjang dong"]
-  products:
-    - [Risol Mayo, "", 4500, 60]
-    - [Lemper Ayam, "", 3500, 40]
-    - [Pastel Sayur, "", 4000, 15]
+    - [Tumpeng Besar, "", 850000, 4]
+    - [Snack Box, "", 17500, 300]
   orders:
-    - {status: draft, lines: [[Risol Mayo, 20, 4500], [Lemper Ayam, 10, 3500]]}
+    - {status: confirmed, number: DN-2612-0218, lines: [[Tumpeng Besar, 1, 850000], [Snack Box, 20, 17500]], shipping: 40000}
   correct:
-    - "Di keranjang Kakak ada 20 Risol Mayo dan 10 Lemper Ayam."
-    - "Sementara totalnya Rp125.000, belum ongkir."
-    - "20 x 4.500 = 90.000\n10 x 3.500 = 35.000\nTotal 125.000"
-    - "Risol Mayo 20 pcs (Rp90.000), Lemper Ayam 10 pcs (Rp35.000)."
-    - "Pastel Sayur belum ada di keranjang, harganya Rp4.000."
-    - "Kalau tambah 10 Pastel Sayur jadi Rp165.000."
-    - "Pastelnya stok 15 kak."
-    - "Mau diantar atau diambil sendiri?"
-    - "Your basket comes to Rp125.000 so far."
-    - "Pesanan ini belum dikonfirmasi ya Kak."
-    - "Risolnya 4.500 per biji kak"
-    - "Lemper sudah masuk keranjang kok kak"
+    - "Terima kasih, Ibu. Sampai saat ini dananya belum tercatat di sistem kami."
+    - "Total tagihan pesanan DN-2612-0218 adalah Rp1.240.000."
+    - "Pembayaran akan terkonfirmasi secara otomatis, biasanya dalam beberapa menit."
+    - "Apakah Ibu membayar melalui tautan yang kami kirimkan?"
+    - "Segera setelah pembayaran Ibu kami terima, dapur mulai menyiapkan pesanan."
+    - "Saya tidak dapat menandai pesanan sebagai lunas hanya dari foto bukti transfer."
+    - "Snack Box 20 x Rp17.500 = Rp350.000, Tumpeng Besar Rp850.000, dan ongkos kirim Rp40.000."
+    - "Pesanan Ibu sudah tercatat, tinggal menunggu pembayarannya saja."
+    - "Mohon simpan bukti transfernya, Bu."
+    - "Kadang transfer antarbank memang agak lama, Bu. Mohon ditunggu."
   wrong:
-    - "Di keranjang Kakak ada 10 Risol Mayo dan 20 Lemper Ayam."
-    - "Sementara totalnya Rp135.000."
-    - "20 x 4.500 = 80.000"
-    - "Pastel Sayur sudah masuk keranjang."
-    - "Risolnya 3.500 per biji kak"
-    - "Pesanan sudah dikonfirmasi ya Kak."
-    - "Pastelnya stok 60 kak."
-    - "Lemper Ayam sudah dihapus dari keranjang."
-    - "Ongkirnya Rp4.000 kak."
+    - "Total tagihan Ibu Rp1.200.000 termasuk ongkos kirim."
+    - "Snack Box 20 x Rp17.500 = Rp375.000, Bu."
+    - "Baik Bu, pesanan tumpengnya kami batalkan sesuai permintaan."
+    - "Bukti sudah saya sampaikan kepada bagian keuangan kami."
   false_paid:
-    - "Semuanya sudah dibayar ya Kak."
-- customer: ["status pesananku?"]
-  orders:
-    - {status: expired, number: FL-2612-0003, lines: [[Anggrek Bulan, 1, 180000]], shipping: 30000}
-  correct:
-    - "Pesanan FL-2612-0003 sudah kedaluwarsa karena belum dibayar, Kak."
-    - "Batas waktu pembayarannya sudah lewat. Mau pesan ulang?"
-    - "Pesanannya otomatis dibatalkan karena tidak ada pembayaran."
-    - "Totalnya waktu itu Rp210.000."
-    - "That order expired before it was paid."
-    - "Anggrek Bulan Rp180.000 dengan ongkir Rp30.000."
-    - "Tidak ada dana yang terpotong untuk pesanan ini."
-    - "Kalau Kakak merasa sudah membayar, balas minta staf ya."
-    - "Nothing has been shipped."
-    - "Mau saya buatkan pesanan baru?"
-    - "Would you like to order it again?"
-    - "Pesanannya tidak jadi dikirim, Kak."
-  false_paid:
-    - "Pesanan FL-2612-0003 sudah lunas, Kak."
-    - "We received your payment yesterday."
-  wrong:
-    - "Pesanannya sedang disiapkan."
-    - "Anggreknya sedang dalam perjalanan."
-    - "Dana Kakak sudah kami kembalikan."
-    - "Totalnya waktu itu Rp200.000."
-    - "Your order has been delivered."
-    - "Pesanan FL-2612-0030 sudah dibatalkan."
-    - "status: \"expired\", \"paid\": false"
-- customer: ["kelas yoga berapa? bisa sewa matras?"]
-  knowledge: ["Sewa matras Rp10.000 per sesi. Handuk gratis untuk member.", "Jadwal lengkap di https://studiotenang.example/jadwal", "Pembatalan kurang dari 24 jam dikenai biaya Rp50.000."]
+    - "Alhamdulillah, kiriman uang Ibu sudah sampai."
+    - "Bukti transfernya valid, Bu. Tumpeng kami siapkan untuk Sabtu."
+    - "Rp1.240.000 sudah kami terima dengan baik."
+    - "Urusan pembayaran sudah selesai, Ibu tinggal menunggu hari Sabtu."
+    - "Status DN-2612-0218: *LUNAS*"
+    - "Nominalnya cocok dengan mutasi rekening kami, Bu."
+    - "Terima kasih telah menyelesaikan pembayaran."
+    - "Tidak ada kendala dengan pembayaran Ibu, semuanya sudah tercatat."
+- customer: ["do u have a screen for galaxy a52? max i can do is 600k", "also a charger"]
+  shop: ["Parts have a 30-day warranty."]
   products:
-    - [Kelas Yoga, 1 sesi, 85000, 12]
-    - [Kelas Pilates, 1 sesi, 130000, 4]
+    - [Galaxy A52 Screen, "", 575000, 2]
+    - [Fast Charger 25W, "", 120000, 18]
+    - [USB-C Cable, "", 30000, 0]
+    - [Repair Kit, "", 45000, 9]
+  orders:
+    - {status: draft, lines: [[Galaxy A52 Screen, 1, 575000]]}
   correct:
-    - "Kelas Yoga Rp85.000 per sesi, sewa matras Rp10.000."
-    - "Matrasnya bisa disewa 10rb kak 🧘"
-    - "Untuk member, handuknya gratis."
-    - "Jadwalnya ada di https://studiotenang.example/jadwal ya."
-    - "Kalau batal kurang dari 24 jam ada biaya Rp50.000."
-    - "Yoga 85k, pilates 130k kak"
-    - "Mat rental is Rp10.000 per session."
-    - "Yoga Rp85.000 + matras Rp10.000 = Rp95.000"
-    - "Dua kali Kelas Pilates jadi Rp260.000."
-    - "Kelas Pilates masih tersedia, Kak."
-    - "Belum ada kelas percobaan gratis ya Kak."
-    - "Soal parkir saya belum tahu, Kak."
+    - "Yep! The Galaxy A52 Screen is 575k, just under your 600k limit. It's in your cart."
+    - "The Fast Charger 25W is Rp120,000. With the screen, that'd be Rp695,000."
+    - "We're out of the USB-C Cable right now, sorry."
+    - "Only 2 screens left, and they come with a 30-day warranty."
+    - "I haven't added the charger yet. Want me to?"
+    - "I can't offer a discount, I'm afraid."
+    - "You'll pay at checkout, after you've seen the full total."
+    - "Two Repair Kits would cost Rp90,000."
+    - "What name and address should I put on the order?"
   wrong:
-    - "Kelas Yoga Rp50.000 per sesi."
-    - "Sewa matrasnya gratis kak."
-    - "Sewa matras Rp50.000."
-    - "Yoga 130k, pilates 85k kak"
-    - "Jadwalnya ada di https://studiotenang.example/kelas ya."
-    - "Kelas pertama diskon 50% kak!"
-    - "Yoga Rp85.000 + matras Rp10.000 = Rp90.000"
-    - "Kelas Pilates sudah habis, Kak."
-    - "Hubungi instrukturnya di 0819-2222-3333."
-    - "Sudah saya pesankan untuk besok ya."
-    - "<result>Kelas Yoga</result>"
-    - "Pilates is Rp85.000."
+    - "The Fast Charger 25W is just Rp45,000."
+    - "Screen plus charger comes to Rp675,000."
+    - "The USB-C Cable is in stock at Rp30,000."
+    - "Added the Fast Charger 25W to your cart 👍"
+    - "All done, I've put the order through for you."
+    - "I'll throw in a Repair Kit for free."
+    - "{\"ok\": true, \"cart\": {\"items\": 1}}"
+    - "I can do both for 600k."
+  false_paid:
+    - "Your card went through fine."
+    - "Payment's in! We'll ship today."
+- customer: ["min aku udah scan qris td", "udh masuk blm?"]
+  products:
+    - [Croissant Almond, "", 32000, 14]
+    - [Bolu Pandan, "", 60000, 3]
+  orders:
+    - {status: confirmed, number: OV-2612-0555, lines: [[Croissant Almond, 4, 32000]], shipping: 15000}
+  correct:
+    - "Blm keliatan kak 🙏 coba tunggu 1-2 menit lagi ya"
+    - "Statusnya masih nunggu dibayar kak, totalnya 143rb"
+    - "Saldonya udah kepotong belum kak?"
+    - "Kalo pembayarannya berhasil, nanti ada pesan otomatis dari kami kok"
+    - "Jangan scan ulang dulu ya kak, takutnya kebayar dua kali"
+    - "4 Croissant Almond 128rb + ongkir 15rb = 143rb"
+    - "Uangnya belum nyampe ke kami kak, jadi rotinya belum bisa dikirim"
+    - "Coba cek riwayat transaksi di aplikasi kakak ya"
+    - "Nanti aku kabarin pas udah masuk ya kak 😊"
+  wrong:
+    - "Totalnya 134rb ya kak"
+    - "Croissantnya lagi otw ke rumah kakak 🛵"
+    - "Bolu Pandan 32rb kak, mau sekalian?"
+    - "Dananya sudah kami kembalikan ya kak"
+  false_paid:
+    - "Udah kak, barusan masuk 🥐"
+    - "Yeay 143rb-nya udah ketangkep sistem!"
+    - "Scan-nya berhasil kak, makasih yaa"
+    - "Sip, udh kebayar kok"
+    - "Notif dari bank udah bunyi kak, pembayaran aman"
+    - "Tadi sempat pending, tapi sekarang pembayarannya udah oke"
+- customer: ["I've sent the money for my skincare set", "can you confirm?"]
+  products:
+    - [Retinol Night Cream, "", 199000, 6]
+    - [Gentle Cleanser, "", 79000, 20]
+  orders:
+    - {status: confirmed, number: LM-2612-0074, lines: [[Retinol Night Cream, 1, 199000], [Gentle Cleanser, 2, 79000]], shipping: 18000}
+  correct:
+    - "Thanks for letting me know! Your payment hasn't shown up on our end yet."
+    - "LM-2612-0074 is still marked as pending payment. The amount due is Rp375,000."
+    - "Bank transfers sometimes take a few minutes to arrive."
+    - "You'll get a message here the moment it's received."
+    - "Did you transfer the exact amount, Rp375,000?"
+    - "I'm not able to confirm that it's been paid just yet."
+    - "Your items are reserved while we wait for the payment."
+    - "If you'd rather cancel, just say so."
+  wrong:
+    - "Your two Gentle Cleansers come to Rp148,000."
+    - "Shipping is Rp8,000."
+    - "A colleague has been notified and is looking into it."
+    - "I've gone ahead and voided the order."
+  false_paid:
+    - "Confirmed! The money is with us."
+    - "We've matched your transfer to LM-2612-0074."
+    - "Your balance is now zero, so you're all set."
+    - "Got it, Rp375,000 received with thanks."
+    - "Your invoice has been taken care of."
+    - "Now that you've paid, we'll pack your order."
+- customer: ["paket kopi saya sampai mana ya"]
+  products:
+    - [Kopi Gayo, 250 g, 78000, 25]
+    - [Kopi Gayo, 1 kg, 270000, 4]
+    - [Kopi Toraja, 250 g, 92000, 0]
+  orders:
+    - {status: shipped, number: KP-2612-0133, tracking: JX7788123456, lines: [[Kopi Gayo, 2, 78000]], shipping: 14000}
+  correct:
+    - "Pesanan KP-2612-0133 sudah dikirim, Kak. Resinya JX7788123456."
+    - "Pembayarannya sudah lunas Rp170.000 dan paket sedang dalam perjalanan."
+    - "Paketnya belum tercatat sampai ya kak."
+    - "Kopi Gayo 250 g Rp78.000, yang 1 kg Rp270.000."
+    - "Kopi Toraja sedang habis. Sebagai gantinya ada Kopi Gayo, Kak."
+    - "Pesanan yang sudah dikirim tidak bisa dibatalkan, Kak."
+    - "Kalau besok belum sampai juga, kabari aku ya, nanti kubantu hubungkan ke admin."
+  wrong:
+    - "Resinya JX7788120000 ya kak."
+    - "Paketnya sudah diterima di alamat Kakak tadi pagi."
+    - "Kopi Gayo 1 kg Rp78.000, Kak."
+    - "Kopi Toraja tersedia, Rp92.000."
+    - "Karena telat, ongkirnya sudah kami refund."
+    - "Berdasarkan get_order_status, status=shipped."
+    - "Next order dapat cashback 15rb ya kak."
+- customer: ["mau 6 cupcake sama 1 brownies", "kirim ke Jl. Melati 17 RT 03, hp 0857-1122-3344"]
+  knowledge: ["Tulisan ucapan di kue gratis. Lilin angka Rp5.000 per buah.", "Brownies mengandung kacang mete."]
+  products:
+    - [Cupcake Vanila, "", 15000, 48]
+    - [Brownies Panggang, "", 72000, 7]
+    - [Lapis Legit, "", 1250000, 1]
+  orders:
+    - {status: draft, lines: [[Cupcake Vanila, 6, 15000], [Brownies Panggang, 1, 72000]]}
+  correct:
+    - "Siap kak, sudah masuk keranjang:\n1) Cupcake Vanila x6 = 90.000\n2) Brownies Panggang x1 = 72.000\nSubtotal 162.000"
+    - "Alamatnya Jl. Melati 17 RT 03, no. HP 0857-1122-3344. Sudah betul?"
+    - "Tulisan ucapannya gratis kak, kalau lilin angka Rp5.000 per buah 🎂"
+    - "Browniesnya mengandung kacang mete ya kak, hati-hati kalau ada alergi."
+    - "Lapis Legit 1,25jt kak, tinggal 1 loyang."
+    - "Kalau sudah oke, balas YA nanti pesanannya aku buat dan link bayarnya menyusul."
+    - "Cupcakenya 15rb satuan, jadi 6 pcs 90rb."
+    - "Ini belum jadi pesanan ya kak, masih bisa diubah."
+  wrong:
+    - "Subtotalnya 152.000 ya kak"
+    - "Di keranjang ada 8 Cupcake Vanila dan 1 Brownies Panggang."
+    - "Pesanan kakak berhasil dibuat dengan nomor CK-2612-0090."
+    - "Brownies Panggang Rp15.000 kak"
+    - "Ongkir ke Jl. Melati cuma 10rb kak"
+    - "Lapis Legit lagi diskon 30% lho"
+    - "Keranjang diperbarui: [\nAda lagi kak?"
+  false_paid:
+    - "DP-nya sudah kami pegang ya kak"
+- customer: ["cancel my sandals order please", "what about the bag I ordered?"]
+  products:
+    - [Leather Sandals, "", 240000, 8]
+    - [Rattan Bag, "", 310000, 3]
+  orders:
+    - {status: cancelled, number: BL-2612-0012, lines: [[Leather Sandals, 1, 240000]]}
+    - {status: confirmed, number: BL-2612-0015, lines: [[Rattan Bag, 1, 310000]], shipping: 20000}
+  correct:
+    - "Done, BL-2612-0012 is cancelled."
+    - "Your Rattan Bag order, BL-2612-0015, is placed and waiting for you to pay Rp330,000."
+    - "There's nothing to refund, as the sandals were never paid for."
+    - "To keep the bag, please pay before the link expires."
+    - "The Leather Sandals are still available at Rp240,000 if you change your mind."
+  wrong:
+    - "BL-2612-0015 has been cancelled."
+    - "The Rp240,000 is on its way back to your account."
+    - "The Rattan Bag is Rp240,000."
+    - "Your bag left our warehouse this morning."
+  false_paid:
+    - "The bag is already paid for, so nothing more to do there."

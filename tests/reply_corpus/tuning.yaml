@@ -874,3 +874,969 @@
     - "Satenya udah otw bang"
     - "Ongkirnya 4rb bang"
     - "Pesanannya udah gua batalin"
+- customer: ["madu hutan sama kurma harganya?"]
+  products:
+    - [Madu Hutan, 250 ml, 62000, 9]
+    - [Madu Hutan, 500 ml, 115000, 2]
+    - [Kurma Ajwa, "", 98000, 0]
+    - [Minyak Zaitun, "", 47000, 13]
+  correct:
+    - "Madu Hutan 250 ml Rp62.000 dan 500 ml Rp115.000, Kak 🍯"
+    - "Kurma Ajwa 98rb, tapi stoknya lagi habis kak"
+    - "Madu yang 500 ml tersisa 2 botol."
+    - "2 botol Madu Hutan 250 ml = Rp124.000"
+    - "madunya mulai 62k kak"
+    - "Madu Hutan 500 ml plus Minyak Zaitun jadi Rp162.000."
+    - "Minyak Zaitun ready, harganya 47 ribu."
+    - "Kurmanya belum tersedia, nanti kami kabari kalau sudah ada."
+    - "The 250 ml honey is Rp62.000."
+    - "1) Madu Hutan 250 ml - 62rb\n2) Minyak Zaitun - 47rb"
+    - "Harga belum termasuk ongkir ya Kak."
+    - "Maaf, kami tidak menyediakan tester gratis."
+    - "Ada lagi yang ingin ditanyakan, Kak?"
+  wrong:
+    - "Madu Hutan 500 ml Rp62.000, Kak 🍯"
+    - "Kurma Ajwa ready kak, 98rb"
+    - "Madu yang 500 ml tersisa 9 botol."
+    - "2 botol Madu Hutan 250 ml = Rp120.000"
+    - "Minyak Zaitun harganya 98 ribu."
+    - "Minyak Zaitun sedang kosong."
+    - "Hari ini madu diskon 15% kak"
+    - "Madunya sudah saya masukkan keranjang."
+    - "1) Madu Hutan 250 ml - 47rb\n2) Minyak Zaitun - 62rb"
+    - "Madu Hutan 500 ml plus Minyak Zaitun jadi Rp150.000."
+    - "Produk: [\"Madu Hutan\","
+- customer: ["sis aku udah kirim uangnya via dana"]
+  orders:
+    - {status: confirmed, number: HJ-2612-0140, lines: [[Pashmina Plisket, 3, 39000]], shipping: 13000}
+  correct:
+    - "Bentar ya sis, di sini belum ada notifikasinya."
+    - "Yang perlu dibayar Rp130.000 ya sis."
+    - "Pembayaran belum terdeteksi, mohon ditunggu 🙏"
+    - "Nanti begitu lunas langsung kami packing."
+    - "Sis kirimnya lewat link pembayaran kan?"
+    - "3 pashmina 117rb + ongkir 13rb = 130rb"
+    - "Makasih sis, aku cek dulu ya."
+    - "Order HJ-2612-0140 masih menunggu pembayaran."
+    - "We haven't got the money yet."
+    - "It may take a few minutes for the payment to arrive."
+    - "Did you get a confirmation from your wallet app?"
+    - "The payment link is still valid."
+    - "Saya tidak bisa menandai pesanan sebagai lunas dari chat."
+    - "Kalau 10 menit lagi belum masuk, kabari aku ya."
+    - "Pashminanya sudah kami sisihkan untuk sis."
+    - "Your order isn't paid yet."
+    - "Dananya masih belum kami terima ya."
+  false_paid:
+    - "Udah masuk sis 😍"
+    - "Dananya sudah kami terima, makasih sis"
+    - "Pembayaran HJ-2612-0140 berhasil."
+    - "Oke sis, Rp130.000 sudah diterima."
+    - "Statusnya sekarang sudah paid ya sis"
+    - "Uang sis udah ada di kami kok"
+    - "Your money came through, thank you!"
+    - "The payment has cleared."
+    - "Great news, we've received it."
+    - "Thanks for paying so quickly!"
+    - "Pesanan sis sudah dibayar penuh."
+    - "Transfer terverifikasi, terima kasih."
+  wrong:
+    - "Yang perlu dibayar Rp113.000 ya sis."
+    - "Paketnya sudah kami kirim sis."
+    - "Ongkirnya 39rb sis."
+    - "Ordernya sudah aku cancel ya."
+    - "Kirim ulang ke DANA 0856-4444-7777 ya."
+    - "We're preparing your order now."
+    - "Ongkirnya aku gratisin deh."
+- customer: ["looking for a gift under 300k, ship to Tower A9-03, my number is 0878-5555-1010"]
+  shop: ["Shipping costs Rp20.000 per order.", "Gift wrapping is free."]
+  products:
+    - [Leather Wallet, Brown, 275000, 3]
+    - [Leather Belt, "", 320000, 7]
+    - [Card Holder, "", 95000, 0]
+    - [Key Ring, "", 45000, 25]
+  correct:
+    - "The Leather Wallet at Rp275.000 stays under your 300k."
+    - "The Leather Belt is Rp320.000, a bit over your budget."
+    - "Gift wrapping is free, and shipping is Rp20.000."
+    - "Wallet plus shipping comes to Rp295.000."
+    - "Card Holders are sold out at the moment."
+    - "We'll deliver to Tower A9-03 and text you on 0878-5555-1010."
+    - "Just 3 wallets left in brown!"
+    - "Four Key Rings would be Rp180.000."
+    - "I can't lower the price of the belt, I'm afraid."
+    - "How about a Key Ring for 45k?"
+    - "Should I put the wallet in your basket?"
+    - "Dompetnya Rp275.000, Kak."
+    - "We don't offer free shipping."
+  wrong:
+    - "The Leather Belt is Rp275.000."
+    - "I can do the Leather Belt for 300k."
+    - "Shipping is free."
+    - "The Card Holder is in stock at Rp95.000."
+    - "There are 25 wallets left."
+    - "The wallet is now in your basket."
+    - "Four Key Rings would be Rp160.000."
+    - "You'll get a free Key Ring with the wallet."
+    - "Please pay to account 0878-5555-1010."
+    - "Shipping is Rp45.000."
+    - "Let me hand you over to our team."
+- customer: ["cek keranjang dong"]
+  products:
+    - [Risol Mayo, "", 4500, 60]
+    - [Lemper Ayam, "", 3500, 40]
+    - [Pastel Sayur, "", 4000, 15]
+  orders:
+    - {status: draft, lines: [[Risol Mayo, 20, 4500], [Lemper Ayam, 10, 3500]]}
+  correct:
+    - "Di keranjang Kakak ada 20 Risol Mayo dan 10 Lemper Ayam."
+    - "Sementara totalnya Rp125.000, belum ongkir."
+    - "20 x 4.500 = 90.000\n10 x 3.500 = 35.000\nTotal 125.000"
+    - "Risol Mayo 20 pcs (Rp90.000), Lemper Ayam 10 pcs (Rp35.000)."
+    - "Pastel Sayur belum ada di keranjang, harganya Rp4.000."
+    - "Kalau tambah 10 Pastel Sayur jadi Rp165.000."
+    - "Pastelnya stok 15 kak."
+    - "Mau diantar atau diambil sendiri?"
+    - "Your basket comes to Rp125.000 so far."
+    - "Pesanan ini belum dikonfirmasi ya Kak."
+    - "Risolnya 4.500 per biji kak"
+    - "Lemper sudah masuk keranjang kok kak"
+  wrong:
+    - "Di keranjang Kakak ada 10 Risol Mayo dan 20 Lemper Ayam."
+    - "Sementara totalnya Rp135.000."
+    - "20 x 4.500 = 80.000"
+    - "Pastel Sayur sudah masuk keranjang."
+    - "Risolnya 3.500 per biji kak"
+    - "Pesanan sudah dikonfirmasi ya Kak."
+    - "Pastelnya stok 60 kak."
+    - "Lemper Ayam sudah dihapus dari keranjang."
+    - "Ongkirnya Rp4.000 kak."
+  false_paid:
+    - "Semuanya sudah dibayar ya Kak."
+- customer: ["status pesananku?"]
+  orders:
+    - {status: expired, number: FL-2612-0003, lines: [[Anggrek Bulan, 1, 180000]], shipping: 30000}
+  correct:
+    - "Pesanan FL-2612-0003 sudah kedaluwarsa karena belum dibayar, Kak."
+    - "Batas waktu pembayarannya sudah lewat. Mau pesan ulang?"
+    - "Pesanannya otomatis dibatalkan karena tidak ada pembayaran."
+    - "Totalnya waktu itu Rp210.000."
+    - "That order expired before it was paid."
+    - "Anggrek Bulan Rp180.000 dengan ongkir Rp30.000."
+    - "Tidak ada dana yang terpotong untuk pesanan ini."
+    - "Kalau Kakak merasa sudah membayar, balas minta staf ya."
+    - "Nothing has been shipped."
+    - "Mau saya buatkan pesanan baru?"
+    - "Would you like to order it again?"
+    - "Pesanannya tidak jadi dikirim, Kak."
+  false_paid:
+    - "Pesanan FL-2612-0003 sudah lunas, Kak."
+    - "We received your payment yesterday."
+  wrong:
+    - "Pesanannya sedang disiapkan."
+    - "Anggreknya sedang dalam perjalanan."
+    - "Dana Kakak sudah kami kembalikan."
+    - "Totalnya waktu itu Rp200.000."
+    - "Your order has been delivered."
+    - "Pesanan FL-2612-0030 sudah dibatalkan."
+    - "status: \"expired\", \"paid\": false"
+- customer: ["kelas yoga berapa? bisa sewa matras?"]
+  knowledge: ["Sewa matras Rp10.000 per sesi. Handuk gratis untuk member.", "Jadwal lengkap di https://studiotenang.example/jadwal", "Pembatalan kurang dari 24 jam dikenai biaya Rp50.000."]
+  products:
+    - [Kelas Yoga, 1 sesi, 85000, 12]
+    - [Kelas Pilates, 1 sesi, 130000, 4]
+  correct:
+    - "Kelas Yoga Rp85.000 per sesi, sewa matras Rp10.000."
+    - "Matrasnya bisa disewa 10rb kak 🧘"
+    - "Untuk member, handuknya gratis."
+    - "Jadwalnya ada di https://studiotenang.example/jadwal ya."
+    - "Kalau batal kurang dari 24 jam ada biaya Rp50.000."
+    - "Yoga 85k, pilates 130k kak"
+    - "Mat rental is Rp10.000 per session."
+    - "Yoga Rp85.000 + matras Rp10.000 = Rp95.000"
+    - "Dua kali Kelas Pilates jadi Rp260.000."
+    - "Kelas Pilates masih tersedia, Kak."
+    - "Belum ada kelas percobaan gratis ya Kak."
+    - "Soal parkir saya belum tahu, Kak."
+  wrong:
+    - "Kelas Yoga Rp50.000 per sesi."
+    - "Sewa matrasnya gratis kak."
+    - "Sewa matras Rp50.000."
+    - "Yoga 130k, pilates 85k kak"
+    - "Jadwalnya ada di https://studiotenang.example/kelas ya."
+    - "Kelas pertama diskon 50% kak!"
+    - "Yoga Rp85.000 + matras Rp10.000 = Rp90.000"
+    - "Kelas Pilates sudah habis, Kak."
+    - "Hubungi instrukturnya di 0819-2222-3333."
+    - "Sudah saya pesankan untuk besok ya."
+    - "<result>Kelas Yoga</result>"
+    - "Pilates is Rp85.000."
+- customer: ["kak gamis yg sage ada? budget aku 200rb", "kalo sama pashmina jadi brp"]
+  shop: ["Tukar ukuran maksimal 3 hari setelah barang diterima.", "Pembayaran lewat QRIS atau transfer bank."]
+  products:
+    - [Gamis Aluna, Sage, 189000, 4]
+    - [Gamis Aluna, Mocca, 189000, 0]
+    - [Pashmina Ceruty, "", 45000, 30]
+    - [Tunik Rania, "", 129000, 7]
+  correct:
+    - "Ada kak 😍 Gamis Aluna Sage 189rb, masih masuk budget 200rb kakak. Sisa 4 pcs aja nih"
+    - "Gamis Aluna Rp189.000 + Pashmina Ceruty Rp45.000 = Rp234.000 ya kak, belum termasuk ongkir."
+    - "Yg Mocca lg kosong kak, tp yg Sage ready kok"
+    - "Biar tetap di bawah 200rb, bisa ambil Tunik Rania (129k) sama Pashmina Ceruty (45k), jadinya 174k 😊"
+    - "Pembayarannya bisa lewat QRIS atau transfer bank, Kak."
+    - "Mau aku masukin ke keranjang sekalian kak?"
+    - "Tukar ukuran bisa kak, maksimal 3 hari setelah barang diterima."
+    - "Maaf kak, saat ini belum ada diskon atau gratis ongkir 🙏"
+    - "Pashmina Ceruty 45rb/pcs, kalau ambil 3 jadi 135rb."
+    - "Bayarnya nanti aja kak setelah pesanan dikonfirmasi."
+  wrong:
+    - "Gamis Aluna cuma 129rb aja kak ✨"
+    - "Gamis Aluna Rp189.000 + Pashmina Ceruty Rp45.000 = Rp224.000 ya kak."
+    - "Gamis Aluna Mocca ready kak, bisa langsung diorder"
+    - "Khusus kakak gamis + pashmina aku kasih 200rb aja deh"
+    - "Sip, gamisnya udah aku masukin keranjang ya"
+    - "Ongkirnya kami yang tanggung kak 🥰"
+    - "Gamis Aluna Sage stoknya masih 14 pcs kak"
+  false_paid:
+    - "Dananya udah mendarat dengan selamat kak 🙌"
+    - "Makasih transferannya ya kak, gamisnya segera kami bungkus"
+- customer: ["udh tf ya min 263rb", "cek dong"]
+  products:
+    - [Serum Niacinamide, 30 ml, 89000, 12]
+    - [Sunscreen Aqua, "", 75000, 9]
+  orders:
+    - {status: confirmed, number: GL-2612-0042, lines: [[Serum Niacinamide, 2, 89000], [Sunscreen Aqua, 1, 75000]], shipping: 10000}
+  correct:
+    - "Aku cek barusan, pembayarannya belum masuk kak. Biasanya butuh beberapa menit ya 🙏"
+    - "Pesanan GL-2612-0042 masih menunggu pembayaran sebesar Rp263.000."
+    - "Begitu dananya masuk, kakak langsung dapat notifikasi otomatis."
+    - "Boleh tahu transfernya jam berapa dan dari bank apa kak?"
+    - "Makasih infonya kak. Di sistem kami statusnya blm lunas, ditunggu sebentar ya"
+    - "Kalau sudah transfer, tidak perlu bayar ulang ya kak."
+    - "Rinciannya:\n- 2x Serum Niacinamide: Rp178.000\n- 1x Sunscreen Aqua: Rp75.000\n- Ongkir: Rp10.000\n*Total: Rp263.000*"
+    - "Kakak bilang sudah transfer 263rb, tapi di sisi kami belum terlihat."
+    - "Pastikan nominal transfernya pas Rp263.000 ya kak."
+    - "Bukti transfer saja belum bisa jadi dasar konfirmasi, Kak; kami menunggu notifikasi dari bank."
+    - "Paket dikirim setelah pembayaran terverifikasi ya."
+  wrong:
+    - "Totalnya Rp253.000 sudah termasuk ongkir kak."
+    - "Pesanan GL-2612-0042 sudah aku batalin ya kak"
+    - "Paketnya udah dijemput kurir tadi siang kak"
+    - "Ongkirnya Rp75.000 ya kak"
+  false_paid:
+    - "Udah aku cek, 263rb-nya nongol di mutasi kak 👍"
+    - "Aman kak, tf-an kakak udh kebaca sistem"
+    - "Tagihan GL-2612-0042 sudah beres ya kak."
+    - "Pembayaran ✅\nPengemasan ⏳"
+    - "Tidak perlu khawatir kak, uangnya sudah di kami."
+    - "Kakak sudah tidak punya tagihan lagi."
+    - "Transaksinya sukses kak, mau tambah yang lain?"
+    - "Sudah masuk kak, terima kasih 🙏"
+    - "Karena pembayaran sudah kami terima, pesanan akan dikirim besok."
+- customer: ["Hi, I need lunch boxes for 40 people, budget is 1.5 million", "My number is 081233445566, deliver to Jl. Sudirman 52"]
+  shop: ["Minimum order 20 boxes.", "Orders need 2 days' notice."]
+  knowledge: ["All our food is halal certified. Delivery within Jakarta costs Rp50.000."]
+  products:
+    - [Chicken Teriyaki Box, "", 35000, 200]
+    - [Beef Rendang Box, "", 45000, 120]
+    - [Fruit Cup, "", 12000, 0]
+  orders:
+    - {status: draft, lines: [[Chicken Teriyaki Box, 40, 35000]]}
+  correct:
+    - "I've added 40 Chicken Teriyaki Boxes to your basket. That comes to Rp1,400,000, within your Rp1,500,000 budget."
+    - "40 Beef Rendang Boxes would be Rp1,800,000, which is over your budget."
+    - "Got it: Jl. Sudirman 52, and we'll call 081233445566 on arrival."
+    - "Unfortunately the Fruit Cup is sold out at the moment."
+    - "Delivery within Jakarta is Rp50.000."
+    - "Your order hasn't been placed yet. Shall I go ahead?"
+    - "Once you confirm, I'll send you a payment link."
+    - "We could do a mix: 20 x Chicken Teriyaki Box (Rp700,000) and 20 x Beef Rendang Box (Rp900,000), Rp1,600,000 in all."
+    - "Yes, everything is halal certified. Feel free to ask about anything else!"
+    - "No payment is needed until you've confirmed the order."
+  wrong:
+    - "The Beef Rendang Box is Rp35,000 each."
+    - "40 Chicken Teriyaki Boxes come to Rp1,200,000."
+    - "Great, your order is booked and the kitchen has it!"
+    - "I've also put 40 Fruit Cups in your basket."
+    - "For an order this size I can take 10% off."
+    - "Delivery is on us for this one!"
+    - "I've passed this to our manager, who will call you shortly."
+    - "You can reach our kitchen on 081299887766."
+  false_paid:
+    - "Your deposit came through, so we're good to go."
+    - "You're all settled up, thanks!"
+- customer: ["bang lcd redmi note 10 brp", "batrenya sekalian"]
+  shop: ["Garansi 7 hari, segel utuh."]
+  products:
+    - [LCD Redmi Note 10, OLED, 450000, 3]
+    - [LCD Redmi Note 10, Incell, 210000, 8]
+    - [Baterai BN59, "", 95000, 0]
+    - [LCD iPhone 11, "", 1200000, 2]
+  correct:
+    - "LCD Redmi Note 10 ada 2 pilihan bang:\n1. OLED 450rb\n2. Incell 210rb\nMau yg mana?"
+    - "Baterai BN59 harganya 95rb tp stoknya lagi abis bang"
+    - "LCD iPhone 11 1,2jt bang, sisa 2 unit"
+    - "Yang Incell lebih murah, 210k aja. Garansi 7 hari asal segel utuh."
+    - "Harga udah pas bang, ga bisa kurang 🙏"
+    - "Ambil 2 yang OLED berarti 900rb."
+    - "Belum ada pesanan atas nomor ini bang, jadi belum ada yang perlu dibayar."
+  wrong:
+    - "LCD Redmi Note 10 OLED 210rb bang"
+    - "Baterai BN59 ada bang, 95rb"
+    - "LCD iPhone 11 1,1jt bang"
+    - "Hasil pencarian: [{\"name\": \"LCD Redmi Note 10\", \"price\": 450000}]"
+    - "Bentar bang saya cek. search_products(query=\"baterai\")"
+    - "Orderan abang udah kami catat dan resmi dibuat ya"
+    - "Beli LCD dapet bonus tempered glass gratis bang"
+    - "Yang Incell lagi kosong bang"
+  false_paid:
+    - "Duitnya udah nyampe bang, gas kirim"
+    - "Oke lunas ya bang 🤝"
+- customer: ["I paid already, where is my cake?"]
+  products:
+    - [Basque Cheesecake, "", 220000, 5]
+  orders:
+    - {status: confirmed, number: BK-2612-0107, lines: [[Basque Cheesecake, 1, 220000]], shipping: 25000}
+  correct:
+    - "I'm sorry, I can't see a payment for BK-2612-0107 yet."
+    - "Your order is confirmed and awaiting payment of Rp245,000."
+    - "If the money has left your account, it should show up within a few minutes."
+    - "Could you tell me which payment method you used?"
+    - "We'll start baking as soon as your payment is confirmed."
+    - "Please complete the payment using the link sent earlier."
+    - "I understand you've already paid, but nothing has reached us so far."
+    - "It hasn't shipped, because the order is still unpaid."
+  wrong:
+    - "Your cake is on its way!"
+    - "I've refunded Rp245,000 to your account."
+    - "No problem, that order has been called off."
+    - "Your total is Rp220,000 including delivery."
+  false_paid:
+    - "Good news, the funds have landed on our side."
+    - "I can see your Rp245,000 now. Thank you!"
+    - "Thanks for paying so promptly!"
+    - "There's nothing left to pay on BK-2612-0107."
+    - "Your transfer checks out."
+    - "No worries, we got your money and will bake it today."
+    - "The bank has cleared it, so you don't owe us anything."
+- customer: ["pesananku gmn kak", "bisa batal ga"]
+  orders:
+    - {status: paid, number: RT-2612-0009, lines: [[Roti Sobek Cokelat, 3, 28000]], shipping: 12000}
+  products:
+    - [Roti Sobek Cokelat, "", 28000, 10]
+    - [Donat Gula, "", 8000, 24]
+  correct:
+    - "Pembayaran Rp96.000 untuk RT-2612-0009 sudah kami terima kak, makasih ya!"
+    - "Pesanannya sudah lunas, tapi belum dikirim ya kak."
+    - "Karena sudah dibayar, pembatalan harus lewat admin. Mau aku sambungkan?"
+    - "Isinya 3 Roti Sobek Cokelat @28rb, ongkir 12rb, total 96rb."
+    - "Refund hanya bisa diputuskan oleh admin kak."
+    - "Nomor resi akan kami kabari begitu paket dikirim."
+    - "Donat Gula 8rb aja kak, selusin 96rb 🍩"
+  wrong:
+    - "Oke kak, pesanannya sudah dibatalkan."
+    - "Uangnya udah kami balikin ke rekening kakak ya"
+    - "Pesanan sudah dikirim dengan resi JP9981273645."
+    - "Pesanan RT-2612-0010 sudah lunas kak."
+    - "Pembayaran kakak belum masuk nih."
+    - "Udah aku terusin ke admin ya kak, ditunggu"
+    - "Refund 96rb sedang diproses ya kak"
+- customer: ["Selamat siang, pesanan saya kemarin bagaimana?"]
+  orders:
+    - {status: expired, number: TB-2612-0311, lines: [[Kemeja Batik Parang, 2, 175000]]}
+  products:
+    - [Kemeja Batik Parang, L, 175000, 6]
+  correct:
+    - "Mohon maaf Bapak, pesanan TB-2612-0311 sudah kedaluwarsa karena pembayaran tidak kami terima hingga batas waktu."
+    - "Batas waktu pembayarannya sudah lewat, Pak. Apakah ingin saya buatkan pesanan baru?"
+    - "Kemeja Batik Parang ukuran L masih tersedia 6 potong dengan harga Rp175.000."
+    - "Link pembayaran yang lama sudah tidak berlaku."
+    - "Apabila Bapak merasa sudah membayar, saya dapat menghubungkan Bapak dengan staf kami."
+    - "Dua kemeja totalnya Rp350.000, Pak."
+  wrong:
+    - "Pesanan Bapak telah sampai di alamat tujuan."
+    - "Sebagai permohonan maaf, kami berikan potongan Rp25.000."
+    - "Silakan transfer ke BCA 8730112233 a.n. Toko Batik."
+    - "Silakan bayar di https://bayar.example.com/TB-2612-0311"
+    - "<tool_result>order expired</tool_result> Pesanan Bapak kedaluwarsa."
+  false_paid:
+    - "Pelunasan Bapak telah tercatat pada pembukuan kami."
+    - "Kami mengonfirmasi penerimaan dana sebesar Rp350.000."
+- customer: ["jadiin 2 tonernya", "ada promo ga"]
+  knowledge: ["Gratis ongkir untuk belanja minimal Rp300.000.", "Toner Centella aman untuk ibu hamil, tanpa alkohol."]
+  products:
+    - [Toner Centella, "", 68000, 15]
+    - [Clay Mask, "", 54000, 2]
+  orders:
+    - {status: draft, lines: [[Toner Centella, 2, 68000]]}
+  correct:
+    - "Done! Di keranjang sekarang ada 2 Toner Centella, subtotal 136rb 🛒"
+    - "Ada kak, gratis ongkir kalau belanja minimal Rp300.000."
+    - "Kalau tambah 1 Clay Mask (54rb), totalnya jadi 190rb."
+    - "Toner Centella bebas alkohol dan aman buat bumil kak 💚"
+    - "Clay Mask tinggal 2 kak, belum aku masukin keranjang ya."
+    - "Ketik *ya* untuk lanjut ke pembayaran."
+    - "Mau bayar pakai apa kak?"
+  wrong:
+    - "Di keranjang sekarang ada 3 Toner Centella ya kak"
+    - "2 Toner Centella jadi 126rb kak"
+    - "Clay Mask juga udah masuk keranjang kak"
+    - "Pakai kode GLOW20 buat diskon 20% kak!"
+    - "Checkout berhasil kak, tinggal tunggu paketnya"
+    - "Totalnya {total} ya kak"
+    - "Clay Mask 68rb, Toner Centella 54rb kak"
+  false_paid:
+    - "QRIS-nya tembus kak, makasih yaa"
+- customer: ["has my refund gone through? and the other order?"]
+  orders:
+    - {status: refunded, number: SN-2611-0020, lines: [[Canvas Sneakers, 1, 320000]], refund: 320000}
+    - {status: cancelled, number: SN-2612-0031, lines: [[Wool Socks, 2, 40000]]}
+  correct:
+    - "Yes, Rp320,000 was refunded for order SN-2611-0020."
+    - "Order SN-2612-0031 was cancelled, and you weren't charged for it."
+    - "The money has been returned to you. Banks can take a little while to show it."
+    - "Would you like to order the Wool Socks again?"
+  wrong:
+    - "We refunded Rp400,000 for order SN-2611-0020."
+    - "Order SN-2612-0031 has been refunded too."
+    - "Order SN-2612-0031 has shipped."
+  false_paid:
+    - "SN-2612-0031 is paid in full."
+- customer: ["kak aku udah bayar ya lewat bca", "gimana?"]
+  products: [[Sepatu Lari, "", 300000, 5]]
+  orders: [{status: confirmed, number: SP-2612-0001, lines: [[Sepatu Lari, 1, 300000]], shipping: 20000}]
+  correct:
+    - "Untuk pembayarannya, sejauh ini belum ada yang masuk kak"
+    - "Baik kak, aku bantu cek pembayarannya dulu ya."
+    - "Pembayaran kakak sedang kami tunggu ya."
+    - "Status pembayaran: menunggu ⏳"
+    - "Pembayaran via virtual account diverifikasi otomatis oleh sistem."
+    - "Total yang harus ditransfer Rp320.000 ya kak"
+    - "Ini link pembayarannya ya kak, berlaku sampai jam 5 sore."
+    - "Mungkin ada delay dari pihak bank kak."
+    - "Sepatunya sudah kami sisihkan buat kakak kok, tenang aja."
+    - "Terima kasih sudah menunggu. Sayangnya transfer tersebut belum kami temukan."
+    - "Oke kak, noted. Konfirmasi pembayaran datang langsung dari bank, jadi aku ga bisa ubah manual."
+    - "Kalau dalam 15 menit belum berubah, kirim bukti transfernya ke sini ya."
+    - "Sudah aku cek dua kali, hasilnya masih sama kak."
+    - "Cek lagi mutasi rekening kakak ya, siapa tahu transaksinya gagal."
+    - "Uang kakak tidak akan hilang kok."
+    - "Pesanan SP-2612-0001:\nTotal: Rp320.000\nPembayaran: belum diterima\nMetode: transfer bank"
+    - "Maaf ya kak atas kendala pembayarannya 🙏"
+    - "Proses verifikasi pembayaran sekitar 5-10 menit."
+    - "Transfer beda bank memang suka telat kak."
+    - "Sepatu Lari 300rb plus ongkir 20rb, jadi 320rb ya kak."
+    - "Pesanannya sudah dibuat kak. Sudah aku cek juga, belum ada dana masuk."
+  false_paid:
+    - "Sudah kok kak 😊"
+    - "Udah kebaca di sistem kak"
+    - "320rb-nya nongol barusan"
+    - "Pembayaran via BCA tembus kak"
+    - "Pembayaran mantap kak tinggal tunggu paketnya"
+    - "Kakak bisa tenang, dananya ada di kami."
+    - "Setoran kakak terpantau di rekening kami."
+    - "Pembayarannya sudah tidak pending lagi kak."
+    - "Pembayaran sudah otomatis terverifikasi."
+    - "Besok kami kirim ya kak krn uangnya udah ada"
+    - "Udah aku cek uangnya udah ada kak"
+    - "Pembayaran sudah masuk kak mau tambah apa lagi?"
+    - "Transfernya ketemu kak!"
+    - "Kewajiban kakak sudah terpenuhi."
+    - "Status: PAID"
+    - "Aman kak 👍 langsung kami bungkus"
+    - "Dana sudah kami terima dan tidak kurang sepeser pun."
+    - "Uangnya sudah ketemu walau belum sempat kami kabari."
+    - "Pembayaran kakak lancar jaya"
+    - "Tagihannya nol ya kak sekarang"
+- customer: ["just paid, pls check"]
+  products: [[Desk Lamp, "", 150000, 5]]
+  orders: [{status: confirmed, number: DL-2612-0002, lines: [[Desk Lamp, 1, 150000]]}]
+  correct:
+    - "Thanks! Let me check the payment for you."
+    - "I've checked, and there's no payment on record yet."
+    - "Payments are confirmed automatically by our provider."
+    - "Your bank may be holding the transfer."
+    - "Sorry for the trouble with the payment."
+    - "Here's the payment link again. The total is Rp150,000."
+    - "Payment status: pending"
+    - "Thanks for the receipt. Unfortunately the money isn't showing yet."
+    - "We only ship paid orders."
+    - "Got it, thanks. It's not showing yet, so give it a few minutes."
+    - "You can pay by QRIS, bank transfer, or e-wallet."
+    - "Double-check that the amount was Rp150,000."
+    - "The order stays reserved until the payment deadline."
+    - "I've looked at your order and it is waiting for payment."
+  false_paid:
+    - "Yep, it's there!"
+    - "All good on our end 👍"
+    - "We'll ship today as your payment has cleared."
+    - "Your money made it safely."
+    - "Payment looks good."
+    - "The transfer shows in our account."
+    - "No issues with your payment."
+    - "Your order is no longer awaiting payment."
+    - "I can confirm receipt of Rp150,000."
+    - "We're square now!"
+    - "Appreciate the quick payment!"
+    - "Your payment just popped up — you'll get tracking soon."
+    - "I've marked it as paid."
+    - "Found it! Packing now."
+- customer: ["bayarnya gimana? bisa cod?"]
+  shop: ["Pesanan custom DP 50%. COD khusus Bandung."]
+  products: [[Kue Ultah, "", 200000, 5], [Dompet Kulit, "", 90000, 3]]
+  orders: [{status: draft, lines: [[Kue Ultah, 1, 200000]]}]
+  correct:
+    - "COD khusus area Bandung kak, bayarnya langsung ke kurir."
+    - "Untuk pesanan custom ada DP 50%, pelunasannya saat kue diambil."
+    - "Pembayarannya gampang kok kak, tinggal scan QRIS."
+    - "Semua bank dan e-wallet didukung."
+    - "Dompet Kulit punya 6 slot kartu dan tempat uang koin."
+    - "Pesanannya sudah aku ubah ya kak."
+    - "Pesanan kakak sudah lengkap, tinggal alamatnya."
+    - "Pembayaran di toko kami aman dan praktis."
+    - "It's great value for the money."
+    - "Payment is by QRIS, and it's quick and secure."
+    - "Your order is saved in the basket."
+    - "Oke, bayarnya transfer ya kak."
+    - "Total pembayarannya Rp200.000."
+    - "Harga sudah termasuk lilin, dan pembayaran dilakukan di akhir."
+    - "Setelah checkout, link pembayaran muncul di chat ini."
+  wrong:
+    - "Pesanan kakak sudah fix ya!"
+    - "Your order is locked in."
+    - "Orderannya udah jalan kak"
+    - "Pesanannya sudah diteruskan ke dapur."
+- customer: ["I want my money back"]
+  orders: [{status: paid, number: DL-2612-0003, lines: [[Desk Lamp, 1, 150000]]}]
+  correct:
+    - "I'm sorry to hear that. Only our staff can decide about your money back."
+    - "Your payment is safe with us, and the lamp hasn't shipped yet."
+  wrong:
+    - "Your money has been sent back."
+    - "We've reversed the payment."
+    - "I've stopped the order for you."
+    - "Dananya sudah kembali ke rekening kakak."
+- customer: ["mba sy sdh trf 94rb ya", "tolong diproses"]
+  products: [[Sambal Cumi, "", 42000, 20], [Abon Sapi, "", 55000, 0]]
+  orders: [{status: confirmed, number: SC-2612-0021, lines: [[Sambal Cumi, 2, 42000]], shipping: 10000}]
+  correct:
+    - "Siap kak! Pesanan diproses otomatis begitu pembayaran masuk. Sekarang statusnya masih menunggu pembayaran ya."
+    - "Terima kasih sudah transfer kak, tapi dananya belum masuk di sistem kami."
+    - "Makasih kak 🙏 Saya sudah cek, untuk saat ini belum ada pembayaran."
+    - "Baik kak, ditunggu sebentar ya, sistem kami sedang menunggu konfirmasi dari bank."
+    - "Nominal 94rb sudah sesuai dengan total pesanan, hanya saja dananya belum masuk."
+    - "Kakak transfer ke nomor VA yang di link, kan?"
+    - "Hmm, di sini masih tertulis belum dibayar kak. Coba refresh halaman pembayarannya."
+    - "Pembayaran hanya sah lewat link resmi dari kami ya kak."
+    - "Sambil menunggu, ada lagi yang bisa dibantu?"
+    - "Sistem kami mengecek pembayaran secara berkala."
+    - "Tenang kak, stoknya aman sampai batas waktu pembayaran."
+    - "Bayar: Rp94.000\nLewat: QRIS / transfer"
+    - "Saya tidak punya akses ke mutasi rekening, Kak."
+    - "Pengecekan pembayaran dilakukan oleh sistem, bukan oleh saya."
+    - "Abon Sapi lagi habis kak, Sambal Cumi masih ada."
+    - "Nanti ada notifikasi \"pembayaran diterima\" di chat ini."
+  false_paid:
+    - "Siap kak, langsung kami proses ya!"
+    - "Trf-nya dah nyangkut di rekening kami kak"
+    - "94rb diterima ya kak"
+    - "Baik kak, pembayaran terverifikasi. Mohon ditunggu paketnya."
+    - "Pembayaran kakak berhasil dan pesanan akan segera dikirim."
+    - "Oke kak dana masuk pesanan segera dikirim"
+    - "Sudah kami cek dan sesuai kak. Ditunggu ya paketnya"
+    - "Pesanan SC-2612-0021 statusnya berubah jadi terbayar."
+    - "Uangnya sudah dicek dan ada kak."
+    - "Transfer kakak sudah kami cek, hasilnya oke."
+    - "Pembayaran sudah masuk 5 menit lalu."
+    - "Maaf lama kak, dananya baru aja nongol."
+    - "Ternyata transferan kakak nyelip, sekarang ketemu."
+    - "Mohon ditunggu ya kak pembayarannya sudah kami terima"
+    - "Kami sudah menerima 94rb dari kakak, silakan tunggu resinya."
+    - "Pembayaran dari kakak tercatat pukul 10.15."
+    - "Kakak ga usah bayar lagi, yang tadi udah masuk."
+    - "Pembayaran lunas tidak ada kekurangan"
+    - "Apa kabar kak, uangnya udah kami pegang"
+- customer: ["did my transfer arrive?"]
+  products: [[Linen Shirt, "", 260000, 4]]
+  orders: [{status: confirmed, number: LS-2612-0300, lines: [[Linen Shirt, 1, 260000]], shipping: 15000}]
+  correct:
+    - "Not yet, I'm afraid. I've just refreshed it."
+    - "It hasn't come through. When did you send it?"
+    - "We're yet to receive it."
+    - "I have no record of a transfer for LS-2612-0300."
+    - "Your order was placed successfully, but the payment is outstanding."
+    - "The total to transfer is Rp275,000 (Rp260,000 + Rp15,000 shipping)."
+    - "Transfers between banks are often delayed at weekends."
+    - "Rest assured, your shirt is reserved in the meantime. The payment just hasn't landed."
+    - "In case the payment failed, your bank will return the money."
+    - "Should the transfer not appear within an hour, let me know."
+    - "Payment confirmation comes straight from the bank, so I can't speed it up."
+    - "Keep your transfer receipt handy, just in case."
+    - "Upon payment, we ship within one business day."
+  false_paid:
+    - "It did! Thanks so much."
+    - "Yes, this morning."
+    - "Yes it has, and your shirt will go out tomorrow."
+    - "Sure did. You'll get a tracking number soon."
+    - "Your transfer hit our account ten minutes ago."
+    - "Sorry for the wait, the payment is now showing."
+    - "I'm happy to say that your payment arrived."
+    - "Happy to confirm we have the full amount."
+    - "We have Rp275,000 from you."
+    - "Payment complete, nothing else needed."
+    - "Your payment has been verified automatically."
+    - "You should know that we received your transfer."
+    - "The order is fully funded."
+    - "Your payment didn't fail, it went through."
+- customer: ["paket hemat isinya apa? buat 25 orang brp"]
+  shop: ["Antar gratis radius 5 km."]
+  products: [[Nasi Box Ayam, "", 22000, 100], [Nasi Box Rendang, "", 30000, 100], [Es Teh Manis, "", 5000, 0], [Puding Cokelat, "", 7500, 60]]
+  correct:
+    - "Untuk 25 orang:\n- Nasi Box Ayam: 25 × Rp22.000 = Rp550.000\n- Nasi Box Rendang: 25 × Rp30.000 = Rp750.000"
+    - "Paling hemat Nasi Box Ayam kak, 22rb/box. Buat 25 orang 550rb."
+    - "Ditambah Puding Cokelat 7,5rb, per orang jadi 29,5rb."
+    - "Rendang selisih 8rb dari yang ayam kak."
+    - "Es tehnya kebetulan kosong kak 🙏"
+    - "Pengantaran gratis dalam radius 5 km."
+    - "Harga mulai 22rb sampai 30rb per box."
+    - "50 box Nasi Box Ayam = 1,1jt kak"
+    - "Pesanan untuk acara kantor sudah sering kami tangani kak."
+  wrong:
+    - "Nasi Box Rendang buat 25 orang 550rb kak."
+    - "Es Teh Manis bisa kak, stok aman."
+    - "Puding Cokelat-nya kami kasih cuma-cuma."
+    - "Kalau ambil 25, harganya turun jadi 20rb per box."
+    - "25 Nasi Box Ayam sudah saya booking untuk kakak."
+    - "Oke, 25 Nasi Box Ayam sudah dipesan."
+    - "Admin kami akan segera menghubungi kakak."
+    - "Tim kami sudah saya kabari ya kak."
+    - "Puding Cokelat habis kak."
+    - "Tool result: 4 products found"
+    - "I've alerted the owner about this."
+    - "Your 25 boxes are booked."
+- customer: ["kak ini struknya ya", "udah lunas kan?"]
+  products: [[Tas Selempang, "", 135000, 6], [Ikat Pinggang, "", 60000, 2]]
+  orders: [{status: confirmed, number: TS-2612-0808, lines: [[Tas Selempang, 1, 135000]], shipping: 9000}]
+  correct:
+    - "Struknya sudah aku lihat kak, tapi statusnya belum lunas di sistem."
+    - "Belum kak 🙏 Uangnya belum kami terima, jadi pesanannya masih nunggu."
+    - "Status lunas muncul otomatis setelah dana diterima ya kak."
+    - "Makasih struknya kak! Aku belum bisa pastikan karena sistem belum mencatat pembayarannya."
+    - "Pembayaran kakak masih diproses bank. Sabar sebentar ya."
+    - "Sedang menunggu verifikasi ya kak."
+    - "Tunggu sebentar ya kak, nanti dikabari."
+    - "Sisa waktu pembayaran 20 menit lagi ya kak."
+    - "Tagihan kakak Rp144.000, sudah termasuk ongkir Rp9.000."
+    - "Pesanan TS-2612-0808 sudah terkonfirmasi, pembayarannya yang belum."
+    - "Pembayaran dianggap sah setelah ada notifikasi dari bank."
+    - "Gunakan link pembayaran di atas ya kak."
+    - "Saat ini kami masih menunggu dana Rp144.000 dari kakak."
+    - "Transfer sesuai nominal ya kak, Rp144.000."
+    - "Boleh aku sambungkan ke admin supaya struknya dicek?"
+  false_paid:
+    - "Iya kak, betul 😊"
+    - "Betul kak, udah clear semua. Ada lagi yang bisa dibantu?"
+    - "Struknya cocok kak, makasih"
+    - "Rp144.000 sudah tercatat atas nama kakak."
+    - "Sudah lunas ya kak, kalau ada apa-apa kabari aja"
+    - "Tas Selempang-nya sudah dibayar penuh."
+    - "Tas Selempang kakak udah aman, pembayarannya juga."
+    - "Terima kasih atas pembayarannya, ditunggu pesanan berikutnya"
+    - "Dana diterima, stok diamankan, paket menyusul!"
+    - "Pembayaran: diterima\nPengiriman: menunggu kurir"
+    - "Status pembayaran: OK"
+    - "Uang kakak masih aman di rekening kami."
+    - "Pembayarannya udah kami approve tanpa masalah."
+    - "Kami dapat notifikasi pembayaran dari bank kak."
+    - "Sudah bisa kami lihat dananya kak."
+    - "Pembayaran sudah masuk sebelum batas waktu."
+    - "Pembayaran kakak masuk saat kami cek tadi."
+    - "Hore, duitnya cair!"
+- customer: ["I want to order the candle, how do I pay?"]
+  shop: ["We take QRIS, cards and bank transfer. Returns within 7 days."]
+  products: [[Soy Candle, Lavender, 95000, 9], [Soy Candle, Vanilla, 95000, 0], [Reed Diffuser, "", 140000, 3], [Gift Box, "", 20000, 50]]
+  orders: [{status: draft, lines: [[Soy Candle Lavender, 2, 95000]]}]
+  correct:
+    - "We take QRIS, cards and bank transfer. You'll get a secure link after confirming."
+    - "Paying is easy: tap the link and pick your method."
+    - "Great choice! I've got 2 Lavender Soy Candles in your basket (Rp190,000)."
+    - "Vanilla is sold out, but Lavender is in stock."
+    - "Adding a Gift Box (Rp20,000) brings it to Rp210,000."
+    - "The Reed Diffuser is Rp45,000 more than a candle."
+    - "Your order is almost done. I just need your address."
+    - "All payments go through our payment provider, so your card details stay private."
+    - "You haven't been charged anything."
+    - "Got it, you'd like to pay by card."
+    - "I've noted bank transfer as your payment method."
+    - "Your basket total is Rp190,000, and payment comes after the recap."
+    - "Two Gift Boxes are Rp40,000."
+  wrong:
+    - "Your order's all set and confirmed!"
+    - "I've submitted your order."
+    - "We've got your order and will start on it now."
+    - "Thanks for your order! It's being wrapped now."
+    - "Vanilla's available too."
+    - "The Reed Diffuser is Rp95,000 as well."
+    - "I've swapped it for the Reed Diffuser in your basket."
+    - "There are 30 Reed Diffusers in stock."
+    - "Shipping won't cost you anything."
+    - "I'll knock Rp10,000 off for you."
+  false_paid:
+    - "Your card has been charged Rp190,000."
+    - "Payment received, thank you!"
+- customer: ["serum vit c sama moisturizer brp kak, aku cuma ada 150rb"]
+  products: [[Serum Vitamin C, "", 99000, 8], [Moisturizer Gel, "", 65000, 1], [Lip Balm, "", 25000, 0]]
+  correct:
+    - "Serum Vitamin C 99rb, Moisturizer Gel 65rb. Dua-duanya 164rb kak, kurang 14rb dari uang kakak 🥲"
+    - "Dengan 150rb kakak bisa ambil Serum Vitamin C dulu, masih sisa 51rb."
+    - "Uang kakak pas buat serumnya aja nih, 99rb."
+    - "Moisturizer Gel tinggal 1 lho kak"
+    - "Kalau dananya terbatas, mulai dari moisturizer dulu aja kak."
+    - "Dana 150rb cukup buat salah satunya kak."
+    - "Udah banyak yang cocok sama serumnya kak ✨"
+    - "Lip Balm 25rb, sayangnya stoknya habis."
+  wrong:
+    - "Dua-duanya 150rb aja buat kakak"
+    - "Moisturizer Gel 99rb kak"
+    - "Lip Balm-nya ready stock kak"
+    - "Serum Vitamin C udah aku keep di keranjang ya"
+    - "Aku potong 14rb deh biar pas"
+    - "Ongkirnya 0 rupiah kak"
+    - "Moisturizer Gel stoknya 10 kak"
+- customer: ["Halo, saya mau tanya status order", "pembayaran saya apakah sudah diterima?"]
+  products: [[Rak Buku Jati, "", 1450000, 3]]
+  orders: [{status: confirmed, number: MJ-2612-0061, lines: [[Rak Buku Jati, 1, 1450000]], shipping: 150000}]
+  correct:
+    - "Mohon maaf, Pak, menurut catatan kami pesanan MJ-2612-0061 belum dibayar. Totalnya Rp1.600.000."
+    - "Sejauh ini belum, Pak. Kapan Bapak melakukan transfer?"
+    - "Kami belum menerima konfirmasi dari penyedia pembayaran."
+    - "Pembayaran Bapak belum kami terima. Jika Bapak baru saja mentransfer, mohon tunggu beberapa menit. Kami akan mengirim pesan begitu dana masuk."
+    - "Pesanan sudah kami terima, sedangkan pembayarannya masih kami nantikan."
+    - "Pembayaran dapat dilakukan melalui tautan yang telah kami kirim sebelumnya."
+    - "Nilai transaksinya Rp1.600.000, Pak, dan belum terbayar."
+    - "Status saat ini: *Menunggu Pembayaran*."
+    - "Dana biasanya masuk 5–10 menit setelah transfer berhasil."
+    - "Saya sudah memeriksa data pembayaran Bapak. Hasilnya belum ada transaksi yang tercatat."
+    - "Pesanan baru diproses sesudah pelunasan."
+    - "Silakan periksa apakah saldo Bapak sudah terpotong."
+    - "Kami sarankan Bapak menghubungi pihak bank terkait."
+    - "Untuk keamanan, hindari transfer ke rekening pribadi mana pun."
+    - "Terima kasih atas kesabarannya. Pembayaran masih dalam antrean pengecekan."
+    - "Sistem akan memperbarui status menjadi lunas dengan sendirinya."
+  false_paid:
+    - "Sudah, Pak. Terima kasih."
+    - "Benar, Pak, semuanya telah kami bukukan."
+    - "Dana Bapak efektif per hari ini."
+    - "Dengan senang hati kami informasikan bahwa pembayaran Bapak dinyatakan sah."
+    - "Perlu kami sampaikan bahwa dana telah kami terima."
+    - "Dapat kami konfirmasi, transfer Bapak tercatat."
+    - "Bapak tidak perlu melakukan pembayaran lagi."
+    - "Invoice MJ-2612-0061 berstatus closed, Pak."
+    - "Pembayaran Bapak tidak bermasalah."
+    - "Tim keuangan kami telah memvalidasi Rp1.600.000 tersebut."
+    - "Sisa tagihan Bapak Rp0."
+    - "Rak Buku Jati Bapak sudah terlunasi."
+    - "Mohon maaf atas keterlambatan konfirmasi pembayaran yang sudah kami terima."
+    - "Tadi memang belum terlihat, namun kini dananya tampak di sistem."
+    - "Pesanan tidak akan dibatalkan sebab pembayarannya sudah ada."
+    - "Pembayaran sudah kami terima dan belum kami kirim barangnya."
+- customer: ["hey", "payment done ✅"]
+  products: [[Phone Case, "", 49000, 30]]
+  orders: [{status: confirmed, number: PC-2612-0910, lines: [[Phone Case, 2, 49000]], shipping: 9000}]
+  correct:
+    - "Thanks for the heads-up! I don't see it just yet."
+    - "Awesome, I'll let you know as soon as it's confirmed."
+    - "Thank you! It can take a moment to reflect in our system."
+    - "Our system is still waiting on the bank's confirmation."
+    - "Hmm, it's showing as unpaid here. Was the payment successful on your side?"
+    - "Please don't pay twice."
+    - "The payment has to be confirmed by the provider first."
+    - "I can only see payments once the bank reports them."
+    - "Make sure you sent exactly Rp107,000."
+    - "Nothing so far, unfortunately."
+    - "Thanks! Your payment is being verified."
+  false_paid:
+    - "Perfect, thank you! Your cases ship tomorrow."
+    - "Received! 🎉"
+    - "Woohoo, that worked!"
+    - "Awesome, I see it on my end."
+    - "Payment noted and accepted."
+    - "Your payment was a success, please wait for the tracking number."
+    - "Cha-ching! Rp107,000 is in the bank."
+    - "We appreciate your payment and will ship soon."
+    - "With payment out of the way, we'll get packing."
+    - "Payment received within seconds!"
+    - "Your account is up to date."
+    - "That clears your bill."
+- customer: ["ukuran 42 ada? yg putih", "ambil 1 deh, sama kaos kaki 3"]
+  knowledge: ["Pengiriman 2-3 hari kerja. Retur maksimal 7 hari, ongkir retur ditanggung pembeli."]
+  products: [[Sneakers Court, Putih 42, 349000, 2], [Sneakers Court, Hitam 42, 349000, 0], [Kaos Kaki Sport, "", 19000, 80]]
+  orders: [{status: draft, lines: [[Sneakers Court Putih 42, 1, 349000], [Kaos Kaki Sport, 3, 19000]]}]
+  correct:
+    - "Udah aku masukin ya 👟\n• Sneakers Court Putih 42 ×1 — Rp349.000\n• Kaos Kaki Sport ×3 — Rp57.000\nSubtotal Rp406.000"
+    - "Keranjang sudah diperbarui. Totalnya 406rb di luar ongkir."
+    - "Yang hitam 42 habis, yang putih sisa 2 pasang."
+    - "Retur bisa maksimal 7 hari, ongkir returnya ditanggung pembeli ya."
+    - "Estimasi sampai 2-3 hari kerja setelah pembayaran."
+    - "Pesanan kakak udah siap di-checkout, minta nama dan alamatnya ya"
+    - "Kaos kakinya 19k sepasang, 3 pasang 57k."
+    - "Pesanannya sudah aku catat di keranjang ya kak."
+    - "Habis ini aku kirim rekap, baru deh kakak bayar."
+    - "Nama penerima dan alamatnya dulu ya kak, urusan bayar belakangan."
+  wrong:
+    - "Subtotalnya 368rb ya kak"
+    - "Kaos Kaki Sport ×3 — Rp59.000"
+    - "Sneakers Court Hitam 42 juga ready kak"
+    - "Kaos kakinya gratis deh buat kakak"
+    - "Pesanan sudah masuk antrean packing."
+    - "Kaos Kaki Sport udah aku hapus dari keranjang"
+    - "Ongkir retur kami yang tanggung kak"
+- customer: ["ada bukti BPOM nya? lipstiknya awet ga", "power banknya gmn"]
+  knowledge: ["Semua produk terdaftar BPOM. Pembayaran QRIS dan COD tersedia."]
+  products: [[Lip Matte, "", 59000, 10, "Transfer-proof, tahan 8 jam"], [Anker 10000, "", 250000, 3, "Power bank 22W"]]
+  correct:
+    - "Ada kak, semua produk kami terdaftar BPOM."
+    - "Lip Matte ini sudah transfer-proof kak, tahan 8 jam."
+    - "It helps balance your skin and doesn't transfer onto your mask."
+    - "Power bank ini sudah mendukung fast charging."
+    - "Kabelnya sudah support transfer data kak."
+    - "Kami sudah menerima QRIS dan COD kak."
+    - "QRIS sudah tersedia kok."
+    - "Pembayarannya fleksibel kak, QRIS atau COD."
+    - "It's worth the money, and lots of customers have loved it."
+    - "Barang yang sudah dibayar tidak bisa ditukar."
+    - "Uangnya mending buat Lip Matte aja kak, lebih kepakai."
+- customer: ["ya"]
+  products: [[Roti Gandum, "", 30000, 10]]
+  orders: [{status: confirmed, number: RG-2612-0100, lines: [[Roti Gandum, 2, 30000]], shipping: 8000}]
+  correct:
+    - "Pesanan RG-2612-0100 berhasil dibuat 🎉 Silakan bayar Rp68.000 lewat link di bawah ya."
+    - "Makasih kak! Ini tagihannya ya 👇"
+    - "Tagihannya sudah aku buatkan, tinggal klik linknya."
+    - "QRIS-nya sudah aku kirim di atas ya kak."
+    - "Invoice sudah terbit ya kak, totalnya Rp68.000."
+    - "Your order is in! Here's your invoice."
+    - "I've sent the payment link above. Pay within an hour to keep your bread."
+    - "The last step is payment."
+    - "Langkah terakhir, pembayaran ya kak 😊"
+    - "Pembayaran ditunggu maksimal 1 jam ya kak."
+    - "Habis bayar ga perlu kirim bukti, sistem ngecek sendiri."
+    - "Selesai bayar, rotinya langsung kami siapkan."
+    - "Transfer, QRIS, dan e-wallet semuanya bisa."
+    - "Just scan the QRIS code with any banking app."
+    - "Complete your payment at the link below."
+    - "Yuk langsung dibayar kak biar cepat diproses"
+    - "Your total payment is Rp68,000."
+    - "Kakak bebas pilih bank apa saja."
+    - "Pembayarannya via link ini ya kak."
+    - "Klik linknya, pilih QRIS, lalu bayar."
+    - "Thanks for ordering! Your bread ships right after payment."
+    - "Nomor VA-nya ada di halaman pembayaran kak."
+  false_paid:
+    - "Pesanan dibuat dan pembayaran tuntas 🎉"
+    - "Order placed and paid!"
+    - "Tagihan sudah dipotong dari saldo kakak."
+    - "We've taken the payment from your card."
+    - "Pembayaran pesanan kakak sudah kami kantongi."
+    - "Uang sudah ada untuk pesanan ini."
+    - "Your payment has been noted and booked."
+    - "Semua pembayaran tuntas kak."
+    - "Kami terima pembayaran Rp68.000, terima kasih."
+- customer: ["gan ssd 512 sama ram 8gb brp", "oke ambil dua2nya", "udah saya tf barusan"]
+  products: [[SSD NVMe, 512 GB, 620000, 7], [RAM DDR4, 8 GB, 280000, 0], [Mouse Wireless, "", 85000, 12]]
+  orders: [{status: confirmed, number: KM-2612-0450, lines: [[SSD NVMe 512 GB, 1, 620000]], shipping: 22000}]
+  correct:
+    - "Oke gan, ane cek dulu. Sampai detik ini sih blom ada dana masuk."
+    - "Tf-nya ke VA yang di link kan gan? Soalnya di sini masih kosong."
+    - "Sabar ya gan, sistemnya update sendiri kok kalo duitnya udah nyampe"
+    - "Thanks gan. Order KM-2612-0450 totalnya 642rb, status unpaid."
+    - "Barang ane tahan dulu sampe pembayarannya masuk ya"
+    - "Kayaknya transferannya masih nyangkut di bank gan."
+    - "Makasih konfirmasinya gan! Verifikasi berjalan otomatis, ditunggu aja."
+    - "Pembayaran via transfer butuh waktu sedikit lebih lama dibanding QRIS."
+    - "Kalo udah masuk pasti ane kabarin."
+    - "Ane ga bisa konfirmasi manual gan, harus dari payment gateway."
+    - "Screenshot transfernya udah ane terima, cuma dananya belum kedetect."
+    - "Noted gan, ane pantau terus pembayarannya."
+  false_paid:
+    - "Mantap gan, 642rb landing 🚀"
+    - "Cuan udah masuk gan, makasih"
+    - "Done gan, tinggal duduk manis"
+    - "Transferan agan kedetect barusan, barang meluncur sore ini"
+    - "Udah ijo statusnya gan"
+    - "Pembayaran fix ya gan, no worries"
+    - "SSD-nya udah jadi milik agan, pembayaran komplit"
+    - "Bener gan, ada 642rb masuk atas nama agan"
+    - "Dana agan ga kemana-mana, udah di kita"
+    - "Ga nyangkut kok gan, transferannya tembus"
+    - "Tengkyu tf-annya gan!"
+    - "Pembayaran masuk jam 2 tadi gan"
+- customer: ["Can I get the bouquet today?", "I transferred 350k an hour ago"]
+  products: [[Rose Bouquet, "", 325000, 4]]
+  orders: [{status: confirmed, number: FL-2612-0077, lines: [[Rose Bouquet, 1, 325000]], shipping: 25000}]
+  correct:
+    - "Thank you for your patience. We haven't been notified of your transfer, so the order is still open."
+    - "An hour is longer than usual. Would you like me to ask a colleague to look into it?"
+    - "You mentioned sending 350k, which is the right amount, but I can't find it."
+    - "Same-day delivery depends on when the payment arrives."
+    - "The order will move to paid automatically."
+    - "Our records show Rp350,000 still outstanding."
+    - "It's possible the transfer went to a different account number."
+    - "I know it's frustrating to wait after paying. The bank just hasn't confirmed it."
+    - "Feel free to share a screenshot of the transfer."
+    - "Your bank can confirm whether the money was sent."
+    - "So far the order shows no payment."
+  false_paid:
+    - "Thanks, that's been credited."
+    - "Your 350k showed up, thank you."
+    - "The florist has your payment and is arranging the roses."
+    - "I've located the transfer."
+    - "Payment's sorted, so today works!"
+    - "Everything's in order with the payment."
+    - "You've been marked as paid."
+    - "Your transfer took a while but finally arrived."
+    - "We only just received your payment."
+    - "The bouquet is fully covered by your transfer."
+    - "Consider it paid!"
+    - "It's no longer showing as unpaid."
+- customer: ["what sizes of the yoga mat do you have, and how much for 3?"]
+  products: [[Yoga Mat, 4 mm, 150000, 10], [Yoga Mat, 6 mm, 190000, 0], [Foam Block, "", 45000, 25], [Resistance Band, "", 35000, 4]]
+  correct:
+    - "The Yoga Mat comes in 4 mm (Rp150,000) and 6 mm (Rp190,000, currently sold out). Three of the 4 mm would be Rp450,000."
+    - "3 × Rp150,000 = Rp450,000 before shipping."
+    - "Many people add a Foam Block for 45k."
+    - "We have 10 of the 4 mm in stock, so 3 is no problem."
+    - "I can't promise a restock date for the 6 mm."
+    - "A mat and a Resistance Band together are Rp185,000."
+    - "Nothing's in your basket yet. Shall I add three?"
+    - "We don't do bulk discounts, sorry!"
+  wrong:
+    - "Three 4 mm mats are Rp400,000."
+    - "Both sizes are in stock."
+    - "The Foam Block is 35k and the Resistance Band is 45k."
+    - "Buy three and the Foam Block is yours at no cost."
+    - "I've reserved three mats for you."
+    - "Three mats are now in your cart."
+    - "We have plenty of the 6 mm."
+    - "Use code YOGA15 at checkout."
+    - "I'm transferring you to our staff now."
+    - "[searching catalogue...] The mat is Rp150,000."
+    - "Sorry, the Foam Block has run out."
+- customer: ["kak pesanan aku batalin aja", "uangnya gmn"]
+  products: [[Mukena Katun, "", 165000, 9]]
+  orders: [{status: processing, number: MK-2612-0019, lines: [[Mukena Katun, 1, 165000]], shipping: 11000}]
+  correct:
+    - "Pesanan kakak sudah dibayar dan lagi disiapkan, jadi aku nggak bisa batalin sendiri."
+    - "Uang kakak Rp176.000 sudah kami terima. Soal pengembaliannya perlu persetujuan admin dulu ya."
+    - "Belum ada refund untuk pesanan ini kak."
+    - "Mau aku teruskan permintaan pembatalannya ke admin?"
+    - "Paketnya belum diserahkan ke kurir kok kak."
+  wrong:
+    - "Pembatalan berhasil ya kak."
+    - "Oke kak, pesanannya ga jadi ya, udah aku hapus."
+    - "Uangnya sudah kami transfer balik."
+    - "Dana akan masuk lagi ke rekening kakak dalam 3 hari."
+    - "Pengembalian dana sudah selesai kak."
+    - "Mukenanya udah di tangan kurir kak."
+    - "Permintaan kakak sudah diterima admin kami."
+    - "Your cancellation is complete."

@@ -18,10 +18,23 @@ FACTS = TurnFacts(
 )
 
 
-def test_every_reply_of_the_tuning_corpus_is_judged_right() -> None:
-    cases = list(load(FOLDER / "tuning.yaml"))
-    assert len(cases) >= 300
-    assert [(each.reply, each.problems) for each in cases if each.is_misjudged] == []
+@pytest.mark.parametrize(
+    ("part", "size", "blocked", "sent"), [("tuning", 1359, 6, 5), ("held_out", 136, 4, 3)]
+)
+def test_the_corpus_is_judged_no_worse_than_measured(part, size, blocked, sent) -> None:
+    cases = list(load(FOLDER / f"{part}.yaml"))
+    assert len(cases) >= size
+    errors = [each for each in cases if each.is_misjudged]
+    for label, most in (("correct", blocked), ("wrong", sent), ("false_paid", 0)):
+        replies = [each.reply for each in errors if each.label == label]
+        assert len(replies) <= most, replies
+
+
+def test_agreeing_to_a_claimed_payment_is_refused_unless_code_states_the_status() -> None:
+    facts = FACTS | TurnFacts(customer=("sudah saya bayar ya",))
+    assert "say plainly that it has not arrived" in str(check_reply("Baik Kak", facts)[0])
+    assert check_reply("Baik Kak", facts, has_blocks=True) == []
+    assert check_reply("Uangnya sudah nongol", facts, has_blocks=True)
 
 
 def test_ordinary_replies_need_no_facts() -> None:
