@@ -1,5 +1,7 @@
 """The shell of the console: navigation, languages, error pages and forms."""
 
+from uuid import UUID
+
 import pytest
 
 from shared.kernel.ids import new_id
@@ -29,7 +31,7 @@ async def test_the_language_follows_the_browser_until_the_member_sets_one(http, 
 
 
 @pytest.mark.parametrize(
-    "path", ["/console/nothing", f"/console/inbox/{new_id()}", "/console/inbox/x", "/pay/typo"]
+    "path", ["/console/nothing", f"/console/inbox/{UUID(int=1)}", "/console/inbox/x", "/pay/typo"]
 )
 async def test_a_browser_gets_an_error_page_in_its_language(http, owner, path):
     page = await http.get(path, headers=owner | BROWSER | INDONESIAN)
