@@ -76,6 +76,7 @@ class Chat:
 async def chat(http, jobs, shop, gateway_db):
     jobs.llm.begin_anew()
     jobs.tenant = shop.id
+    jobs.worker = jobs.a_worker()  # a rejected key leaves the circuit open
     await gateway_db.execute("UPDATE tenants SET llm_config_name = 'fake' WHERE id = $1", shop.id)
     chat = Chat(http, jobs, shop, await a_key(gateway_db, shop))
     started = await chat.rest("POST", "/conversations", {"phone": "081200001002", "text": "Halo"})
