@@ -101,10 +101,15 @@ async def test_every_operation_needs_the_scope_that_the_document_says(
     async def key_of(granted: set[str]) -> dict[str, str]:
         return keys.setdefault(frozenset(granted), await a_key(gateway_db, shop, *granted))
 
+    documented = list(keyed(await operations(http)))
     found = [
         (method, path, {Scope(scope) for each in operation["security"] for scope in each[KEY]})
-        for method, path, operation in keyed(await operations(http))
+        for method, path, operation in documented
     ]
+    also_needs = {
+        (method, path): re.findall(r"Also needs the scope `(.+?)`", each.get("description", ""))
+        for method, path, each in documented
+    }
     for method, path, wanted in found:
         if wanted:
             covering = wanted | {f"{scope.removesuffix(':read')}:write" for scope in wanted}
@@ -115,7 +120,8 @@ async def test_every_operation_needs_the_scope_that_the_document_says(
     for method, path, wanted in found:
         for scope in wanted:
             operator = scope is Scope.PLATFORM
-            key = await a_key(gateway_db, None) if operator else await key_of({scope})
+            granted = {scope, *also_needs[method, path]}
+            key = await a_key(gateway_db, None) if operator else await key_of(granted)
             answer = await _ask(http, method, path, shop, nothing, key)
             assert not _lacks_scope(answer), (method, path, answer.text)
     assert checked > 100

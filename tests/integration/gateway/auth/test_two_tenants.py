@@ -79,7 +79,9 @@ async def test_their_things_cannot_be_named_in_a_body_or_a_query(
             )
             assert answer.status_code < 500, (method, url, sent, answer.text)
             assert str(other.id) not in answer.text, (method, url, sent)
-            if answer.status_code < 300:
+            if answer.headers.get("content-type", "").startswith("text/csv"):
+                assert len(answer.text.splitlines()) == 1, (method, url, sent, answer.text)
+            elif answer.status_code < 300:
                 told = answer.json()
                 found = [each for each in told.values() if isinstance(each, list)]
                 assert not any(found), (method, url, sent, told)

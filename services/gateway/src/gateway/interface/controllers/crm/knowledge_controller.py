@@ -122,7 +122,10 @@ async def list_unanswered_questions(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[QuestionResponse]:
-    """List the questions that the agent could not answer. Also needs `conversations:read`."""
+    """List the questions that the agent could not answer.
+
+    Also needs the scope `conversations:read`.
+    """
     caller.require(Scope.CONVERSATIONS_READ)
     page = await knowledge.queries.questions(tenant, limit=limit, cursor=cursor)
     return page_of(page, QuestionResponse.model_validate)
