@@ -111,5 +111,7 @@ class ProductSearchResponse(ResponseBody):
     total: int = Field(description="The number of matches, including those not returned.")
     near: bool = Field(description="No product matches all the words; these are the closest.")
     sorted_by: ProductOrder | None = Field(
-        default=None, description="The order that the query asked for."
+        default=None,
+        description="The order that the query asked for, if it asked for one.",
+        exclude_if=lambda order: order is None,
     )

@@ -30,6 +30,12 @@ _BY_ORDER = "SELECT customer_id FROM orders WHERE tenant_id = :tenant AND number
 _BY_PART_OF_ORDER = (
     "SELECT customer_id FROM orders WHERE tenant_id = :tenant AND strpos(number, :number) > 0"
 )
+# Most words are names. The newest order shows whether one is part of the shop's order prefix.
+_BY_ORDER_PREFIX = """
+    SELECT customer_id FROM orders WHERE tenant_id = :tenant AND strpos(number, :number) > 0
+    AND (SELECT strpos(number, :number) > 0 FROM orders
+         WHERE tenant_id = :tenant AND number IS NOT NULL ORDER BY id DESC LIMIT 1)
+"""
 
 
 def filter_sql(
@@ -79,6 +85,9 @@ def search_sql(text: str) -> tuple[str, dict[str, Any]]:
     is_whole = ORDER_NUMBER.fullmatch(number)
     if is_whole or ORDER_NUMBER_PART.fullmatch(number):
         query += _OR_CUSTOMERS.format(_BY_ORDER if is_whole else _BY_PART_OF_ORDER)
+        values["number"] = number
+    elif number.isascii() and number.isalnum():
+        query += _OR_CUSTOMERS.format(_BY_ORDER_PREFIX)
         values["number"] = number
     return query, values
 
