@@ -3,12 +3,14 @@
 import asyncio
 import time
 
+from tests.support import fork_server
 from tests.support.stack import until
 from tests.support.up import ai_platform
 from tests.upgrade.release import CHATS, FACTS, FILES, HOOKS, UNPAID, running
 
 
 async def command(*arguments):
+    fork_server.start()  # it must belong to the main thread
     done = await asyncio.to_thread(ai_platform, *map(str, arguments))
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout

@@ -5,7 +5,7 @@ from alembic import op
 revision = "0046"
 down_revision = "0045"
 
-TENANT = "(SELECT nullif(current_setting('app.tenant', true), '')::uuid)"
+TENANT = "nullif(current_setting('app.tenant', true), '')::uuid"
 TABLES = {
     "knowledge_entries": """
         id uuid NOT NULL,
@@ -53,7 +53,7 @@ def upgrade() -> None:
         )
         op.execute(
             f"CREATE POLICY tenant ON {table} TO platform_app"
-            f" USING (tenant_id = {TENANT}) WITH CHECK (tenant_id = {TENANT})"
+            f" USING (tenant_id = (SELECT {TENANT})) WITH CHECK (tenant_id = {TENANT})"
         )
     op.execute("CREATE INDEX ix_knowledge_terms_entry ON knowledge_terms (entry_id)")
 

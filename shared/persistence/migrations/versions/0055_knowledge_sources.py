@@ -5,7 +5,7 @@ from alembic import op
 revision = "0055"
 down_revision = "0054"
 
-TENANT = "(SELECT nullif(current_setting('app.tenant', true), '')::uuid)"
+TENANT = "nullif(current_setting('app.tenant', true), '')::uuid"
 TABLES = {
     "knowledge_uploads": """
         entry_id uuid NOT NULL,
@@ -47,7 +47,7 @@ def upgrade() -> None:
         )
         op.execute(
             f"CREATE POLICY tenant ON {table} TO platform_app"
-            f" USING (tenant_id = {TENANT}) WITH CHECK (tenant_id = {TENANT})"
+            f" USING (tenant_id = (SELECT {TENANT})) WITH CHECK (tenant_id = {TENANT})"
         )
     op.execute(
         "CREATE INDEX ix_knowledge_questions_conversation ON knowledge_questions (conversation_id)"

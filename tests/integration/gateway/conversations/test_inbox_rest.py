@@ -39,7 +39,7 @@ async def test_a_chat_is_found_by_all_or_part_of_an_order_number(http, shop, gat
         " FROM conversations WHERE id = $1",
         chat,
     )
-    for typed in ("KB-2612-0043", "#kb-2612-0043", "kb-26", "2612-0043", "0043"):
+    for typed in ("KB-2612-0043", "#kb-2612-0043", "kb", "kb-26", "2612-0043", "0043"):
         assert await listed(http, shop, ani, search=typed) == [chat]
     assert await listed(http, shop, ani, search="KB-2612-0044") == []
 
