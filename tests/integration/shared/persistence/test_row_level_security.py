@@ -224,6 +224,11 @@ async def test_every_tenants_policy_compares_the_tenant(test_database: TestDatab
     seen = {
         "jobs": asked_once,
         "job_attempts": asked_once,
+        "embeddings": asked_once,
+        **{
+            f"knowledge_{part}": asked_once
+            for part in ("entries", "passages", "terms", "uploads", "questions")
+        },
         "queue_messages": f"({asked_once} IS TRUE)",
     }
     rows = await test_database.fetch(
