@@ -19,7 +19,8 @@ _LINKS = """[...document.querySelectorAll("a[href^='/console/']:not([download])"
 async def sign_in(page: Page, email: str, password: str = PASSWORD) -> None:
     await page.locator("[name=email]").fill(email)
     await page.locator("[name=password]").fill(password)
-    await page.locator("button[type=submit]").click()
+    async with page.expect_event("load"):  # the next page's scripts must have run
+        await page.locator("button[type=submit]").click()
 
 
 async def page_problems(page: Page) -> list[str]:
