@@ -25,6 +25,7 @@ async function show(path) {
     $("talk").innerHTML = html;
     htmx.process($("talk"));
     opened();
+    if (chatUrl()) refresh($("talk-head")); // an event may have come while the chat was loading
     return true;
   } catch (error) {
     toast(error.message, { error: true });
