@@ -120,7 +120,9 @@ async def build(
         BreakerStatusPublisher(cache, models.circuits, "llm-worker").kept(),
         RunningJobs(SqlJobStore(work.database)).watched() as running,
     ):
-        probe = ProbeHandler(work.database, cache, ModelProbe(work.database, keys, models.caller))
+        probe = ProbeHandler(
+            work.database, cache, ModelProbe(work.database, keys, models.caller, models.circuits)
+        )
         jobs = MessageHandler(
             desk=running.desk,
             news=CacheJobNotifier(cache),

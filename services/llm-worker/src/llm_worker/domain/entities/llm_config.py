@@ -123,14 +123,16 @@ class LLMConfig:
 
     @property
     def account_prefix(self) -> str:
-        """A short hash of the address and the key's source, with which breaker names begin.
-
-        It needs no environment, so the gateway can tell which breakers belong to a model.
-        """
+        """A short hash of the address and the key's source, which needs no environment."""
         if not self.provider.is_remote:
             return ""
         key = self.api_key.get_secret_value() if self.api_key else f"${self.api_key_env}"
         return sha256(f"{self.address}\n{key}".encode()).hexdigest()[:8]
+
+    @property
+    def breaker_prefix(self) -> str:
+        """What the names of this model's circuit breakers begin with."""
+        return f"{self.provider}:{self.model}:{self.account_prefix}"
 
     @property
     def needs_key(self) -> bool:

@@ -9,6 +9,7 @@ from langchain_core.messages import BaseMessage, HumanMessage, ToolMessage
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
 from llm_worker.infrastructure.persistence.llm_config_repository import load_llm_config
 from shared.kernel.errors import DomainError, Invalid
@@ -49,10 +50,12 @@ class ModelProbe:
     database: Database
     keys: KeyRing
     caller: ModelCaller
+    circuits: CircuitBreakerRegistry | None = None
 
     async def __call__(self, tenant_id: TenantId, config_name: str) -> ProbeOutcome:
         try:
             config = await self._config(tenant_id, config_name)
+            self._close_own_breakers(config)
             used = RunRecord(attempts=await round_trip(self.caller, config))
         except DatabaseUnavailable:
             raise
@@ -66,6 +69,14 @@ class ModelProbe:
             tokens_in=used.tokens_in,
             tokens_out=used.tokens_out,
         )
+
+    def _close_own_breakers(self, config: LLMConfig) -> None:
+        """Let an owner test again right after fixing her account. Shared keys stay protected."""
+        if self.circuits is None or config.tenant_id is None:
+            return
+        for breaker in self.circuits.statistics():
+            if breaker.name.startswith(config.breaker_prefix):
+                self.circuits.reset(breaker.name)
 
     async def _config(self, tenant_id: TenantId, name: str) -> LLMConfig:
         async with Transaction(self.database, tenant_id) as tx:

@@ -28,8 +28,7 @@ async def breakers_of(cache: Cache, configs: Iterable[LLMConfig]) -> list[ModelB
     snapshots = [each for worker in await read_snapshots(cache) for each in worker.breakers]
     found = []
     for config in configs:
-        prefix = f"{config.provider}:{config.model}:{config.account_prefix}"
-        own = [each for each in snapshots if each.name.startswith(prefix)]
+        own = [each for each in snapshots if each.name.startswith(config.breaker_prefix)]
         worst = max(own, key=lambda each: _STATES.index(each.state), default=None)
         found.append(
             ModelBreaker(
