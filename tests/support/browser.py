@@ -46,7 +46,11 @@ async def looking(
     context.setdefault("locale", "en-GB")
     surroundings = await browser.new_context(timezone_id="Asia/Jakarta", **context)
     page = await surroundings.new_page()
-    page.on("console", lambda said: troubles.append(f"{said.type}: {said.text}"))
+    # "info" is Chromium's own remarks, such as on an autofocus that a test's typing came before
+    page.on(
+        "console",
+        lambda said: troubles.append(f"{said.type}: {said.text}") if said.type != "info" else None,
+    )
     page.on("pageerror", lambda error: troubles.append(str(error)))
     page.on(
         "response",

@@ -41,7 +41,6 @@ def ogg_opus(wav):
 
 
 @pytest.mark.skipif(not MODEL, reason="TEST_WHISPER_MODEL is not set")
-@pytest.mark.timeout(600)
 async def test_whisper_transcribes_a_whatsapp_voice_note():
     note = ogg_opus(speech("Hello, I would like to order two cups of coffee, please."))
     assert note.startswith(b"OggS")
