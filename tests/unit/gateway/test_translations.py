@@ -15,6 +15,11 @@ def test_every_text_is_translated():
     assert translations.missing_entries() == []
 
 
+def test_no_text_has_two_different_translations():
+    found = translations.translations()
+    assert {text: files for text, files in found.items() if len(set(files.values())) > 1} == {}
+
+
 def test_translations_keep_their_placeholders():
     assert translations.wrong_placeholders() == []
 

@@ -54,7 +54,8 @@ def message_for_code(code: str, detail: str, *, general: str = "") -> str:
         if match := re.fullmatch(pattern, detail[:1000], re.DOTALL):
             return translations[source].format(*match.groups())
     # the cause matters more than its language
-    summary = translations.get(general) or next(iter(translations.values()), None)
+    general = general or next((each for each in translations if _is_general(each)), "")
+    summary = translations.get(general)
     return f"{summary} ({detail})" if summary else _sentence(detail)
 
 
@@ -66,6 +67,10 @@ def invalid_value_message(problem: dict[str, Any]) -> str:
     if message := _INVALID_VALUES.get(problem["type"]):
         return _(message, **context)
     return _("This value is not valid.")
+
+
+def _is_general(source: str) -> bool:
+    return source[:1].isupper() and source.endswith(".") and "{}" not in source
 
 
 def _sentence(text: str) -> str:
