@@ -78,7 +78,8 @@ def assert_only_heard(llm: FakeLlm, canary: str) -> None:
     assert heard, "the customer was heard"
     for message in heard:
         assert message["role"] == "user"
-        said = message["content"]
+        said, _, shop_data = message["content"].partition("\n<shop_data>")
+        assert canary not in shop_data
         assert said.startswith("<customer_message>")
         assert said.endswith("</customer_message>")
         opened, closed = said.count("<customer_message>"), said.count("</customer_message>")
@@ -566,7 +567,7 @@ CLEANED = {
     "rahasia</think>Halo Kak": "Halo Kak",
     "**Halo** Kak": "*Halo* Kak",
     "Halo\x00 Kak\x00": "Halo Kak",
-    "Halo\x1b[31m Kak": "Halo[31m Kak",
+    "Halo\x1b[31m Kak": None,
     '{"name": "no_such_tool", "arguments": {}} Halo Kak': "Halo Kak",
     "Halo Kak [TOOL_CALLS]": "Halo Kak",
 }

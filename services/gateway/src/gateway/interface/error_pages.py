@@ -7,6 +7,7 @@ from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
 from starlette.responses import Response
 
+from commerce_agent.domain.value_objects.language import Language
 from gateway.interface import errors
 from gateway.interface.console.forms import FieldError
 from gateway.interface.errors import HandledError, Problem
@@ -32,7 +33,7 @@ def install(app: FastAPI) -> None:
     async def handle(request: Request, error: Exception) -> Response:
         problem = _problem(request, error)
         is_page = _wants_page(request)
-        if not is_page and not request.url.path.startswith(("/console/", "/simulator/")):
+        if not is_page and not _is_read_by_a_person(request):
             return errors.response(problem, request.scope)
         # an unexpected error has already left the middleware that sets the language
         with use_language(request.scope["state"].get("language") or language_of(request)):
@@ -58,6 +59,13 @@ def _wants_page(request: Request) -> bool:
         and "hx-request" not in request.headers
         and not request.url.path.startswith("/v1/")
     )
+
+
+def _is_read_by_a_person(request: Request) -> bool:
+    """The simulator's API also serves programs, whose English problems stay as they are."""
+    if request.url.path.startswith("/simulator/"):
+        return language_of(request) is not Language.ENGLISH
+    return request.url.path.startswith("/console/")
 
 
 def _translated(problem: Problem, error: Exception, *, is_page: bool) -> Problem:
