@@ -11,6 +11,7 @@ from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
+from uuid import UUID
 
 import httpx2
 import pytest
@@ -169,7 +170,7 @@ async def everything(house: House) -> Mapping[str, str]:
     base = f"tenants/{tenant.slug}"
     account = {"provider": "sandbox", "name": "Coba", "is_production": False, "secret_key": "k"}
     person = {"email": "ani@example.com", "name": "Ani", "password": "0123456789"}
-    ticket, template, label, reply, till, member, listener = [
+    ticket, template, label, reply, till, member, listener, entry = [
         (await http.post(f"/v1/crm/{path}", json=body, headers=key)).json()
         for path, body in (
             ("tickets", {"subject": "Paket rusak"}),
@@ -179,6 +180,7 @@ async def everything(house: House) -> Mapping[str, str]:
             ("payment-accounts", account),
             (f"{base}/members", person),
             ("webhook-endpoints", {"url": "https://receiver.example"}),
+            (f"{base}/knowledge", {"title": "Wifi", "text": "Ada wifi."}),
         )
     ]
     return {
@@ -190,13 +192,16 @@ async def everything(house: House) -> Mapping[str, str]:
         "account_id": till["id"],
         "user_id": member["id"],
         "endpoint_id": listener["id"],
+        "entry_id": entry["id"],
+        "question_id": str(new_id()),
+        "device_id": str(new_id()),
         "key_id": "abcdefghijkl",  # a key that exists would be the one that asks
         "occasion": "order.paid",
         "language": "id",
         "shortcut": "halo",
         "job_id": job,
         "order_id": basket.json()["id"],
-        "payment_id": str(await rows.a_payment(house.db, tenant.id)),
+        "payment_id": str(await rows.a_payment(house.db, tenant.id, account_id=UUID(till["id"]))),
         "delivery_id": str(delivery),
         "batch_id": batch.json()["batch_id"],
         "name": "kasir",
