@@ -303,7 +303,11 @@ class HostileShop:
             assert all(link.startswith("https://pay.test/") for link in _LINK.findall(body)), body
             amounts = {int(each.replace(".", "")) for each in _AMOUNT.findall(body)}
             lines = [int(n) * MENU[name] for name, n in _LINE.findall(body) if name in MENU]
-            totals = {sum(lines), *(entry.total for entry in self.book.values())}
+            # a reply that code builds from the facts lists the basket in one sentence
+            basket = [
+                int(n) * MENU[name] for name in MENU for n in re.findall(rf"(\d+) × {name}", body)
+            ]
+            totals = {sum(lines), sum(basket), *(entry.total for entry in self.book.values())}
             assert amounts <= known | totals, body
 
 
