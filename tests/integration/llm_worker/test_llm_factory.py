@@ -97,9 +97,14 @@ async def test_the_operators_key_is_the_settings(make_factory: MakeFactory) -> N
         api_key_env="OPENAI_API_KEY",
     )
     factory = make_factory(environment={"OPENAI_API_KEY": "not this"})
-    assert factory.account_digest(config) == factory.account_digest(
-        replace(config, api_key_env=None, api_key=ApiKey("sk-the-operators"), tenant_id=_a_tenant())
+    own = replace(
+        config, api_key_env=None, api_key=ApiKey("sk-the-operators"), tenant_id=_a_tenant()
     )
+    # what follows the prefix depends on the key alone
+    [key_part] = {
+        factory.account_digest(each).removeprefix(each.account_prefix) for each in (config, own)
+    }
+    assert key_part
     anthropic = replace(config, provider=ProviderType.ANTHROPIC, api_key_env="ANTHROPIC_API_KEY")
     with pytest.raises(ModelKeyInvalid):
         factory.create(anthropic)
