@@ -1,4 +1,4 @@
-"""What a scenario's conversation cost: model calls, tokens and money."""
+"""The model calls, tokens and cost of a scenario's conversation."""
 
 from dataclasses import astuple, dataclass
 from operator import add

@@ -1,4 +1,4 @@
-"""Who wrote to the demo shop, when, and what came of it."""
+"""The plan of the demo history: its customers, and the time and outcome of each chat."""
 
 import json
 import random
@@ -18,7 +18,7 @@ from shared.kernel.ids import TenantId
 STAFF: Final = "Rina"
 DAYS: Final = 29
 _COUNTRY_CODE: Final = "999"
-"""Assigned to no country, so these numbers reach nobody."""
+"""An unassigned country code, so that no generated number belongs to a real person."""
 _LATEST: Final = (
     (230, "unknown", None),
     (170, "sale", OrderStatus.CANCELLED),

@@ -35,7 +35,7 @@ class QuestionRow:
     times_asked: int
     """The number of conversations in which it was asked."""
     staff_answer: str | None
-    """What staff have since written in that conversation."""
+    """The staff's reply in that conversation, written after the question."""
 
 
 class KnowledgeQueries(Protocol):

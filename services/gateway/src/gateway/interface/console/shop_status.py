@@ -1,4 +1,4 @@
-"""What the shell shows on every page: the counts in the navigation, and disconnected numbers."""
+"""The status shown on every page: the counts in the navigation, and disconnected numbers."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

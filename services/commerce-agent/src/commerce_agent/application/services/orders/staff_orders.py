@@ -21,7 +21,7 @@ class OrderItem:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NewOrder:
-    """What a customer wants, as staff entered it."""
+    """An order as staff entered it for a customer."""
 
     customer_id: CustomerId
     items: Sequence[OrderItem]

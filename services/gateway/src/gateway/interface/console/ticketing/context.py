@@ -1,4 +1,4 @@
-"""What every ticket page needs beside its tickets."""
+"""Template values shared by the ticket pages: member, customer and board names."""
 
 from collections.abc import Iterable
 from typing import Any
