@@ -43,9 +43,10 @@ async def test_a_list_of_people_is_taken_in_and_given_out(desk: Desk) -> None:
 
     given = (await desk.ask("GET", "/export")).text.removeprefix("\ufeff").splitlines()
     assert given == [
-        "phone,name,address,language,note,opted_out,total_orders,total_spent,vip,blocked",
-        "'+6281234567891,Ani,,,,no,0,0,no,no",
-        "'+628123456789,Sari,Jl. Melati 5,,,no,0,0,no,no",
+        "phone,name,address,language,note,opted_out,total_orders,total_spent,vip,blocked,"
+        "marketing_consent_source,marketing_consent_at",
+        "'+6281234567891,Ani,,,,no,0,0,no,no,,",
+        "'+628123456789,Sari,Jl. Melati 5,,,no,0,0,no,no,,",
     ]
 
 

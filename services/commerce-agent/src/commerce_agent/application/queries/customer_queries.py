@@ -7,6 +7,7 @@ from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.marketing_consent import MarketingConsent
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
@@ -30,6 +31,7 @@ class CustomerRow:
     """The customer's WhatsApp addresses, oldest first."""
     version: int
     created_at: datetime
+    marketing_consent: MarketingConsent | None = None
 
 
 class CustomerQueries(Protocol):

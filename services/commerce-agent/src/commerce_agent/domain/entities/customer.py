@@ -11,6 +11,7 @@ from commerce_agent.domain.events.customer_events import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.marketing_consent import ConsentSource, MarketingConsent
 from commerce_agent.domain.value_objects.phone import Phone, parse_phone
 from commerce_agent.domain.value_objects.text import optional_line, paragraph, tidy_line
 from shared.kernel.errors import Conflict, Invalid, NotFound
@@ -71,6 +72,9 @@ class Customer(Aggregate):
     addresses: tuple[str, ...] = ()
     """WhatsApp addresses, oldest first: ``628…@c.us`` and ``…@lid``."""
     version: int = 1
+    marketing_consent: MarketingConsent | None = None
+    marketing_withdrawn_at: datetime | None = None
+    """When the customer last refused marketing. Consent from before that time does not count."""
 
     @classmethod
     def create(
@@ -134,6 +138,11 @@ class Customer(Aggregate):
         """True if the customer may receive unsolicited messages."""
         return not (self.opted_out or self.blocked)
 
+    @property
+    def accepts_marketing(self) -> bool:
+        """True if the customer may receive marketing messages."""
+        return self.marketing_consent is not None and self.accepts_notifications
+
     def change_profile(
         self,
         *,
@@ -192,7 +201,9 @@ class Customer(Aggregate):
             self.addresses = (*self.addresses, address)
 
     def opt_out(self, *, at: datetime) -> None:
-        """Opt out of unsolicited messages. Idempotent."""
+        """Opt out of unsolicited messages, which also ends marketing consent. Idempotent."""
+        if self.marketing_consent is not None:
+            self.withdraw_marketing_consent(at=at)
         if not self.opted_out:
             self.opted_out = True
             self._record(
@@ -206,6 +217,38 @@ class Customer(Aggregate):
             self._record(
                 CustomerOptedIn(tenant_id=self.tenant_id, occurred_at=at, customer_id=self.id)
             )
+
+    def give_marketing_consent(self, source: ConsentSource, *, at: datetime) -> None:
+        """Record consent to marketing. Existing consent keeps its source and time.
+
+        Raises:
+            RecipientOptedOut: the customer has opted out of all unsolicited messages.
+        """
+        if self.opted_out:
+            raise RecipientOptedOut
+        if self.marketing_consent is None:
+            self._set_marketing_consent(MarketingConsent(source, at), at)
+
+    def withdraw_marketing_consent(self, *, at: datetime) -> None:
+        """End marketing consent. Order notifications continue."""
+        self.marketing_withdrawn_at = max(at, self.marketing_withdrawn_at or at)
+        if self.marketing_consent is not None:
+            self._set_marketing_consent(None, at)
+
+    def refused_marketing_after(self, moment: datetime) -> bool:
+        """Check whether a withdrawal overrides consent that was given at ``moment``."""
+        return self.marketing_withdrawn_at is not None and self.marketing_withdrawn_at > moment
+
+    def _set_marketing_consent(self, consent: MarketingConsent | None, at: datetime) -> None:
+        self.marketing_consent = consent
+        self._record(
+            CustomerUpdated(
+                tenant_id=self.tenant_id,
+                occurred_at=at,
+                customer_id=self.id,
+                fields=("marketing_consent",),
+            )
+        )
 
     def block(self, *, at: datetime) -> None:
         """Stop answering this customer. Idempotent."""

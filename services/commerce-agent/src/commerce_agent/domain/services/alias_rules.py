@@ -41,3 +41,16 @@ def fill_missing_profile(kept: Customer, gone: Customer) -> None:
     kept.note = kept.note or gone.note
     kept.opted_out = kept.opted_out or gone.opted_out
     kept.blocked = kept.blocked or gone.blocked
+    _merge_marketing_consent(kept, gone)
+
+
+def _merge_marketing_consent(kept: Customer, gone: Customer) -> None:
+    """Keep consent only if neither record has opted out or withdrawn since it was given."""
+    withdrawals = (kept.marketing_withdrawn_at, gone.marketing_withdrawn_at)
+    kept.marketing_withdrawn_at = max(filter(None, withdrawals), default=None)
+    valid = [
+        consent
+        for consent in (kept.marketing_consent, gone.marketing_consent)
+        if consent and not kept.opted_out and not kept.refused_marketing_after(consent.given_at)
+    ]
+    kept.marketing_consent = valid[0] if valid else None

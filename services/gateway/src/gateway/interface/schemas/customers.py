@@ -3,6 +3,7 @@
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.marketing_consent import MarketingConsent
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 
 
@@ -45,3 +46,6 @@ class CustomerResponse(ResponseBody):
     is_vip: bool = Field(description="According to the VIP rule in the shop's selling rules.")
     addresses: list[str]
     version: int
+    marketing_consent: MarketingConsent | None = Field(
+        default=None, description="How and when the customer agreed to receive marketing."
+    )

@@ -9,6 +9,7 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import Customer, SameCustomer
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.marketing_consent import ConsentSource
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 
@@ -85,6 +86,24 @@ class CustomerService:
                 customer.opt_out(at=at) if opted_out else customer.opt_in(at=at)
             if blocked is not None:
                 customer.block(at=at) if blocked else customer.unblock(at=at)
+            await uow.commit()
+        return customer
+
+    async def set_marketing_consent(
+        self, tenant_id: TenantId, customer_id: CustomerId, *, given: bool
+    ) -> Customer:
+        """Record that the customer gave or withdrew marketing consent outside the chat.
+
+        Raises:
+            CustomerNotFound: there is no such customer.
+            RecipientOptedOut: consent is given for a customer who has opted out.
+        """
+        async with self.uow(tenant_id) as uow:
+            customer = await uow.customers.get(customer_id)
+            if given:
+                customer.give_marketing_consent(ConsentSource.STAFF, at=await uow.now())
+            else:
+                customer.withdraw_marketing_consent(at=await uow.now())
             await uow.commit()
         return customer
 

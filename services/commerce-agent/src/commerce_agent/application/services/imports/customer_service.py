@@ -18,7 +18,14 @@ from commerce_agent.domain.services.text.money_format import in_major_units
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 
-_EXPORT_ONLY_COLUMNS: Final = ("total_orders", "total_spent", "vip", "blocked")
+_EXPORT_ONLY_COLUMNS: Final = (
+    "total_orders",
+    "total_spent",
+    "vip",
+    "blocked",
+    "marketing_consent_source",
+    "marketing_consent_at",
+)
 """Columns that are exported but never imported: orders and staff determine them."""
 
 
@@ -79,4 +86,12 @@ class CustomerSheets:
 
 
 def _export_only_values(row: CustomerRow) -> tuple[Value, ...]:
-    return row.total_orders, in_major_units(row.total_spent), row.is_vip, row.blocked
+    consent = row.marketing_consent
+    return (
+        row.total_orders,
+        in_major_units(row.total_spent),
+        row.is_vip,
+        row.blocked,
+        consent.source.value if consent else None,
+        consent.given_at.isoformat(timespec="seconds") if consent else None,
+    )

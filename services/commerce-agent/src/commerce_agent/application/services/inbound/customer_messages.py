@@ -13,6 +13,7 @@ from commerce_agent.application.services.conversations.out_of_hours import send_
 from commerce_agent.application.services.conversations.ticket_replies import reopen_resolved_tickets
 from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import correct_early_auto_replies
+from commerce_agent.application.services.inbound.marketing_consent import apply_marketing_keyword
 from commerce_agent.application.services.inbound.opt_out import apply_opt_out_keyword
 from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
@@ -27,6 +28,7 @@ from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.events.conversation_events import MessageReceived
 from commerce_agent.domain.services.alias_rules import reply_address
 from commerce_agent.domain.services.auto_replies import ChatLine
+from commerce_agent.domain.services.intents.marketing_consent import parse_marketing_keyword
 from commerce_agent.domain.services.intents.opt_out import parse_opt_keyword
 from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
@@ -129,8 +131,10 @@ class CustomerMessageIngestor:
         )
         sent_at = effective_sent_at(event, arrival)
         wanted = parse_opt_keyword(event.text, opted_out=customer.opted_out)
+        wants_marketing = False if wanted is False else parse_marketing_keyword(event.text)
+        is_keyword = wanted is not None or wants_marketing is not None
         resolution = _initial_resolution(
-            event, sent_at, now, conversation, customer, is_opt_keyword=wanted is not None
+            event, sent_at, now, conversation, customer, is_opt_keyword=is_keyword
         )
         if channel.restored_at is not None and sent_at < channel.restored_at:
             resolution = (
@@ -166,8 +170,18 @@ class CustomerMessageIngestor:
         elif not await uow.messages.add(message):
             return False
         await schedule_download(uow, message_id, event.content)
+        answered = resolution is MessageResolution.NOTHING_TO_ANSWER
+        if wants_marketing is not None:
+            await apply_marketing_keyword(
+                uow,
+                conversation,
+                customer,
+                message_id,
+                wanted=wants_marketing,
+                sent_at=sent_at,
+                answered=answered and wanted is None,
+            )
         if wanted is not None:
-            answered = resolution is MessageResolution.NOTHING_TO_ANSWER
             await apply_opt_out_keyword(
                 uow, conversation, customer, message_id, wanted=wanted, answered=answered
             )

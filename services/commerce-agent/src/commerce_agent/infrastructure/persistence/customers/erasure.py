@@ -93,6 +93,8 @@ _DELETE_ROWS: Final = tuple(
 )
 _ANONYMISE_CUSTOMER: Final = """
     UPDATE customers SET name = NULL, phone = NULL, address = NULL, language = NULL, note = NULL,
+                         marketing_consent_source = NULL, marketing_consent_at = NULL,
+                         marketing_withdrawn_at = NULL,
                          version = version + 1
     WHERE tenant_id = :tenant AND id = :customer
 """

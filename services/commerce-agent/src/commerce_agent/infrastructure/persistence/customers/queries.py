@@ -18,7 +18,10 @@ from commerce_agent.application.queries.page import (
 from commerce_agent.domain.entities.customer import CustomerNotFound
 from commerce_agent.domain.value_objects.contact import VipRule
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.infrastructure.persistence.customers.repository import CUSTOMER_COLUMNS
+from commerce_agent.infrastructure.persistence.customers.repository import (
+    CUSTOMER_COLUMNS,
+    to_marketing_consent,
+)
 from commerce_agent.infrastructure.persistence.tables import customers
 from commerce_agent.infrastructure.persistence.tenants.repository import to_selling
 from shared.kernel.ids import TenantId
@@ -106,4 +109,5 @@ def _to_row(row: Mapping[Any, Any], vip: VipRule) -> CustomerRow:
         addresses=tuple(row["addresses"]),
         version=row["version"],
         created_at=row["created_at"],
+        marketing_consent=to_marketing_consent(row),
     )

@@ -12,6 +12,7 @@ from sqlalchemy.types import Text
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.marketing_consent import ConsentSource, MarketingConsent
 from commerce_agent.domain.value_objects.phone import Phone
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
@@ -179,6 +180,7 @@ def _columns(row: Row) -> Row:
 
 
 def _to_row(customer: Customer) -> Row:
+    consent = customer.marketing_consent
     return {
         "name": customer.name,
         "phone": customer.phone,
@@ -188,6 +190,9 @@ def _to_row(customer: Customer) -> Row:
         "opted_out": customer.opted_out,
         "blocked": customer.blocked,
         "addresses": customer.addresses,
+        "marketing_consent_source": consent and consent.source.value,
+        "marketing_consent_at": consent and consent.given_at,
+        "marketing_withdrawn_at": customer.marketing_withdrawn_at,
     }
 
 
@@ -206,4 +211,15 @@ def _to_customer(row: Mapping[Any, Any]) -> Customer:
         total_spent=row["total_spent"],
         addresses=tuple(row["addresses"]),
         version=row["version"],
+        marketing_consent=to_marketing_consent(row),
+        marketing_withdrawn_at=row["marketing_withdrawn_at"],
+    )
+
+
+def to_marketing_consent(row: Mapping[Any, Any]) -> MarketingConsent | None:
+    """Read the consent columns of a customer's row."""
+    if row["marketing_consent_at"] is None:
+        return None
+    return MarketingConsent(
+        ConsentSource(row["marketing_consent_source"]), row["marketing_consent_at"]
     )

@@ -138,6 +138,29 @@ async def update_customer(
     return await listed.get(tenant, customer_id)
 
 
+@router.put(
+    "/{customer_id}/marketing-consent", response_model=CustomerResponse, responses=errors(409)
+)
+async def give_marketing_consent(
+    customer_id: CustomerId, tenant: Writer, customers: Customers, listed: CustomerList
+) -> CustomerRow:
+    """Record that the customer agreed to receive marketing.
+
+    Existing consent keeps its source and time. Returns 409 `customer_opted_out` for a customer who
+    has opted out.
+    """
+    await customers.set_marketing_consent(tenant, customer_id, given=True)
+    return await listed.get(tenant, customer_id)
+
+
+@router.delete("/{customer_id}/marketing-consent", status_code=204)
+async def withdraw_marketing_consent(
+    customer_id: CustomerId, tenant: Writer, customers: Customers
+) -> None:
+    """Withdraw the customer's marketing consent. Order notifications continue."""
+    await customers.set_marketing_consent(tenant, customer_id, given=False)
+
+
 @router.delete("/{customer_id}", status_code=204, responses=errors(409))
 async def erase_customer(customer_id: CustomerId, tenant: Owner, customers: Customers) -> None:
     """Erase a customer and their conversations permanently.

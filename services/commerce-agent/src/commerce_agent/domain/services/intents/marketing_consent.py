@@ -1,0 +1,53 @@
+"""Keywords that give or withdraw marketing consent, and the messages about them."""
+
+import re
+from typing import Final
+
+SUBSCRIBE_KEYWORD: Final = {"id": "LANGGANAN PROMO", "en": "SUBSCRIBE OFFERS"}
+"""Two words, because a plain yes may answer a recap, and "promo" alone is a question."""
+
+_SUBSCRIBE: Final = frozenset(
+    {"langganan promo", "berlangganan promo", "subscribe offers", "subscribe promo"}
+)
+_UNSUBSCRIBE: Final = frozenset(
+    {
+        "stop promo",
+        "stop promosi",
+        "berhenti promo",
+        "hentikan promosi",
+        "stop offers",
+        "stop promotions",
+    }
+)
+
+INVITATION: Final = {
+    "id": "Mau dapat kabar promo dan produk baru dari {shop}? Balas *{keyword}*. "
+    "Kakak bisa berhenti kapan saja.",
+    "en": "Would you like to hear about offers and new products from {shop}? Reply *{keyword}*. "
+    "You can stop at any time.",
+}
+SUBSCRIBED: Final = {
+    "id": "Terima kasih, Kak. Kabar promo akan kami kirim di sini. "
+    "Balas *STOP PROMO* kapan saja untuk berhenti.",
+    "en": "Thank you. We will send you our offers here. Reply *STOP OFFERS* at any time to stop.",
+}
+UNSUBSCRIBED: Final = {
+    "id": "Baik, Kak. Kami tidak akan mengirim promo lagi. Kabar pesanan tetap kami kirim.",
+    "en": "All right. We will send you no more offers. You still get updates about your orders.",
+}
+
+
+def parse_marketing_keyword(text: str | None) -> bool | None:
+    """Return ``True`` to subscribe, ``False`` to unsubscribe, or ``None`` for any other message.
+
+    The keyword must be the whole message, and a question is not consent.
+    """
+    words = re.sub(r"[\W_]+", " ", text or "").strip().lower()
+    if words in _UNSUBSCRIBE:
+        return False
+    return True if words in _SUBSCRIBE and "?" not in (text or "") else None
+
+
+def invitation_text(language: str, *, shop: str) -> str:
+    """Return the message that asks a customer for consent."""
+    return INVITATION[language].format(shop=shop, keyword=SUBSCRIBE_KEYWORD[language])
