@@ -1,6 +1,6 @@
 """Customers give and withdraw marketing consent with keywords."""
 
-from datetime import UTC, datetime, timedelta
+import time
 
 import pytest
 
@@ -37,10 +37,10 @@ async def test_stopping_offers_keeps_notifications_and_needs_no_model(desk):
 
 
 async def test_consent_written_before_a_stop_does_not_count_when_it_arrives_later(desk):
-    now = datetime.now(UTC)
+    now = time.time()
     await desk.deliver(desk.hooks.message("STOP", at=now))
     await desk.drain()
-    await desk.deliver(desk.hooks.message("langganan promo", at=now - timedelta(seconds=20)))
+    await desk.deliver(desk.hooks.message("langganan promo", at=now - 20))
     await desk.drain()
 
     assert await state(desk) == (None, True)
