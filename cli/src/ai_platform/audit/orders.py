@@ -50,6 +50,7 @@ RULES = (
             LEFT JOIN queue_messages q ON q.tenant_id = o.tenant_id AND q.queue = 'crm_tasks'
                  AND q.kind = 'order.expire' AND q.key = o.id::text
             WHERE o.tenant_id = ANY(:tenants) AND o.status = 'confirmed'
+              AND o.expires_at IS NOT NULL
               AND greatest(o.expires_at + CASE WHEN q.id IS NULL THEN interval '30 seconds'
                                                ELSE interval '0' END, :since) + :late
                   < platform_now()
@@ -74,7 +75,7 @@ RULES = (
     ),
     Rule(
         name="stock-held-wrong",
-        promise="An order reserves its units exactly while it is confirmed.",
+        promise="An order reserves its units exactly while it is unpaid and in the shop.",
         query="""
             WITH held AS (
                 SELECT tenant_id, order_id, variant_id, sum(reserved) AS units
@@ -82,8 +83,9 @@ RULES = (
                 WHERE tenant_id = ANY(:tenants) AND order_id IS NOT NULL GROUP BY 1, 2, 3
             ), wanted AS (
                 SELECT l.tenant_id, l.order_id, l.variant_id,
-                       CASE WHEN o.status = 'confirmed' AND NOT o.is_test THEN l.quantity
-                            ELSE 0 END AS units
+                       CASE WHEN o.status = 'confirmed' AND NOT o.is_test
+                                 AND o.fulfilment_status IN ('unfulfilled', 'processing')
+                            THEN l.quantity ELSE 0 END AS units
                 FROM order_lines l
                 JOIN orders o ON o.tenant_id = l.tenant_id AND o.id = l.order_id
                 WHERE l.tenant_id = ANY(:tenants)

@@ -19,12 +19,14 @@ from commerce_agent.domain.events.order_events import (
     OrderRefunded,
     OrderReopened,
     OrderRepriced,
+    OrderReturned,
     OrderReversed,
     OrderShipped,
     OrderStarted,
 )
 from commerce_agent.domain.services.pricing import Charge, ShippingRule, charges, total
 from commerce_agent.domain.value_objects.delivery import Delivery
+from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     OrderId,
@@ -33,6 +35,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel.errors import Conflict, Invalid, NotFound
@@ -139,7 +142,8 @@ class Order(Aggregate):
     """One customer's purchase, in one currency.
 
     Lines, delivery and charges can change only in a draft, and each change invalidates the recap.
-    After confirmation only the status changes, following the `OrderStatus` transitions.
+    After confirmation only the statuses change. A cash or COD order stays ``confirmed`` while its
+    fulfilment advances; its payment then moves ``status`` to where the goods are.
     """
 
     id: OrderId
@@ -168,6 +172,11 @@ class Order(Aggregate):
     is_reversed: bool = False
     """True if a refunded order's payment was reversed by the provider, not refunded by staff."""
     version: int = 1
+    payment_method: PaymentMethod | None = None
+    """``None`` if the shop offers only payment links, or staff placed the order without one."""
+    fulfilment_status: FulfilmentStatus = FulfilmentStatus.UNFULFILLED
+    proof_at: datetime | None = None
+    """Since when a payment proof waits for staff. The reservation does not expire meanwhile."""
 
     @classmethod
     def start(
@@ -197,9 +206,24 @@ class Order(Aggregate):
         """True while the order is a draft and its lines can change."""
         return self.status is OrderStatus.DRAFT
 
+    @property
+    def holds_stock(self) -> bool:
+        """True while the order's units are reserved: it is unpaid and still in the shop."""
+        return self.status.holds_stock and not self.fulfilment_status.is_dispatched
+
+    @property
+    def is_paid_at_hand_over(self) -> bool:
+        """True for a cash or COD order."""
+        return self.payment_method is not None and self.payment_method.is_paid_at_hand_over
+
+    @property
+    def awaits_cash(self) -> bool:
+        """True for a cash or COD order that is placed and not paid yet."""
+        return self.is_paid_at_hand_over and self.status is OrderStatus.CONFIRMED
+
     def is_overdue(self, at: datetime) -> bool:
         """Check whether the stock reservation has expired without payment."""
-        return self.status.holds_stock and self.expires_at is not None and at >= self.expires_at
+        return self.holds_stock and self.expires_at is not None and at >= self.expires_at
 
     @property
     def subtotal(self) -> Money:
@@ -286,6 +310,13 @@ class Order(Aggregate):
         cleaned = optional_line(note, field="note", longest=MAX_NOTE)
         if cleaned != self.note:
             self.note = cleaned
+            self._clear_recap()
+
+    def set_payment_method(self, method: PaymentMethod | None) -> None:
+        """Set how the customer pays. Raises `OrderNotOpen`."""
+        self._require_open()
+        if method is not self.payment_method:
+            self.payment_method = method
             self._clear_recap()
 
     def reprice(self, asked: Mapping[VariantId, Money], *, at: datetime) -> tuple[PriceChange, ...]:
@@ -386,7 +417,7 @@ class Order(Aggregate):
         Raises:
             IllegalOrderTransition: the order has no reserved stock.
         """
-        if not self.status.holds_stock:
+        if not self.holds_stock:
             raise IllegalOrderTransition(
                 f"an order that is {self.status.value} has no reserved stock"
             )
@@ -406,7 +437,7 @@ class Order(Aggregate):
 
         Only the first request counts. Raises `IllegalOrderTransition`, `BadText`.
         """
-        self._require_transition(OrderStatus.CANCELLED)
+        self._require_cancellable()
         if self.called_off is None:
             cleaned_reason = optional_line(reason, field="reason", longest=500)
             self.called_off = CancellationRequest(actor=actor, reason=cleaned_reason, at=at)
@@ -414,15 +445,17 @@ class Order(Aggregate):
 
     def cancel(self, *, actor: str, reason: str, at: datetime) -> None:
         """Cancel an unpaid order. Raises `IllegalOrderTransition`, `BadText`."""
-        self._require_transition(OrderStatus.CANCELLED)
+        self._require_cancellable()
         cleaned_reason = optional_line(reason, field="reason", longest=500)
-        self.status = OrderStatus.CANCELLED
+        self.status, self.proof_at = OrderStatus.CANCELLED, None
         self._record(OrderCancelled(**self._event_fields(at), actor=actor, reason=cleaned_reason))
 
     def pay(self, *, at: datetime) -> None:
         """Mark the order as paid. Raises `IllegalOrderTransition`."""
         self._require_transition(OrderStatus.PAID)
-        self.status, self.expires_at = OrderStatus.PAID, None
+        self.status, self.expires_at, self.proof_at = OrderStatus.PAID, None, None
+        if self.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
+            self.status = OrderStatus(self.fulfilment_status.value)
         self._record(
             OrderPaid(
                 **self._event_fields(at),
@@ -434,24 +467,31 @@ class Order(Aggregate):
 
     def prepare(self, *, at: datetime) -> None:
         """Mark the order as processing. Raises `IllegalOrderTransition`."""
-        self._require_transition(OrderStatus.PROCESSING)
-        self.status = OrderStatus.PROCESSING
+        self._fulfil(FulfilmentStatus.PROCESSING)
         self._record(OrderPrepared(**self._event_fields(at), number=self.number or ""))
 
     def ship(self, *, tracking: str = "", at: datetime) -> None:
         """Mark the order as shipped. Raises `IllegalOrderTransition`, `BadText`."""
-        self._require_transition(OrderStatus.SHIPPED)
-        self.tracking = optional_line(tracking, field="tracking", longest=100)
-        self.status = OrderStatus.SHIPPED
+        cleaned_tracking = optional_line(tracking, field="tracking", longest=100)
+        self._fulfil(FulfilmentStatus.SHIPPED)
+        self.tracking = cleaned_tracking
         self._record(
             OrderShipped(**self._event_fields(at), number=self.number or "", tracking=self.tracking)
         )
 
     def deliver(self, *, at: datetime) -> None:
         """Mark the order as delivered. Raises `IllegalOrderTransition`."""
-        self._require_transition(OrderStatus.DELIVERED)
-        self.status = OrderStatus.DELIVERED
+        self._fulfil(FulfilmentStatus.DELIVERED)
         self._record(OrderDelivered(**self._event_fields(at), number=self.number or ""))
+
+    def take_back(self, *, at: datetime) -> None:
+        """Record that an unpaid parcel came back. Raises `IllegalOrderTransition`."""
+        if not self.awaits_cash or self.called_off is not None:
+            raise IllegalOrderTransition(
+                "only an unpaid cash or COD order can be returned", status=self.status.value
+            )
+        self._fulfil(FulfilmentStatus.RETURNED)
+        self._record(OrderReturned(**self._event_fields(at), number=self.number or ""))
 
     def refund(self, *, at: datetime) -> None:
         """Mark the order as fully refunded. Raises `IllegalOrderTransition`."""
@@ -479,22 +519,54 @@ class Order(Aggregate):
             )
         )
 
+    @property
+    def can_reopen(self) -> bool:
+        """True if the order would wait for payment again after a reversal."""
+        is_in_shop = self.status in (OrderStatus.PAID, OrderStatus.PROCESSING)
+        return is_in_shop or (self.status.is_paid and self.is_paid_at_hand_over)
+
     def reopen(self, *, hold: timedelta, at: datetime) -> None:
         """Wait for payment again, after a payment that was recorded by mistake is reversed.
 
-        This is the one change outside the `OrderStatus` transitions.
+        This change is outside the `OrderStatus` transitions. A cash or COD order keeps its
+        fulfilment.
 
         Raises:
-            IllegalOrderTransition: the order is not paid, or has left the shop.
+            IllegalOrderTransition: the order is not paid, or was prepaid and has left the shop.
         """
-        if self.status not in (OrderStatus.PAID, OrderStatus.PROCESSING):
+        if not self.can_reopen:
             raise IllegalOrderTransition(f"an order that is {self.status.value} cannot be reopened")
-        self.status, self.expires_at = OrderStatus.CONFIRMED, at + hold
+        if not self.is_paid_at_hand_over:
+            self.fulfilment_status = FulfilmentStatus.UNFULFILLED
+        expires = self.fulfilment_status is FulfilmentStatus.UNFULFILLED
+        self.status, self.expires_at = OrderStatus.CONFIRMED, at + hold if expires else None
         self._record(
             OrderReopened(
                 **self._event_fields(at), number=self.number or "", expires_at=self.expires_at
             )
         )
+
+    def _fulfil(self, target: FulfilmentStatus) -> None:
+        """Advance the fulfilment. An unpaid cash order keeps its status and stops expiring."""
+        if not self.awaits_cash or self.called_off is not None:
+            self._require_transition(OrderStatus(target.value))
+            self.status = OrderStatus(target.value)
+        elif not self.fulfilment_status.can_transition_to(target):
+            raise IllegalOrderTransition(
+                f"an order that is {self.fulfilment_status.value} cannot become {target.value}",
+                status=self.fulfilment_status.value,
+                target=target.value,
+            )
+        self.fulfilment_status, self.expires_at = target, None
+
+    def _require_cancellable(self) -> None:
+        self._require_transition(OrderStatus.CANCELLED)
+        if self.fulfilment_status in (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):
+            raise IllegalOrderTransition(
+                "an order that has left the shop cannot be cancelled; record its return instead",
+                status=self.fulfilment_status.value,
+                target=OrderStatus.CANCELLED.value,
+            )
 
     def _require_open(self) -> None:
         if not self.is_open:
@@ -551,6 +623,7 @@ class Order(Aggregate):
                     delivery.location and [delivery.location.latitude, delivery.location.longitude],
                 ],
                 "note": self.note,
+                **({"payment": self.payment_method} if self.payment_method else {}),
             },
             ensure_ascii=False,
             separators=(",", ":"),

@@ -132,4 +132,14 @@ class OrderReopened(OrderEvent):
     name: ClassVar[str] = "order.reopened"
 
     number: str
-    expires_at: datetime
+    expires_at: datetime | None
+    """``None`` for a cash or COD order that is already prepared."""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderReturned(OrderEvent):
+    """An unpaid parcel was refused or not collected, and is back in stock."""
+
+    name: ClassVar[str] = "order.returned"
+
+    number: str

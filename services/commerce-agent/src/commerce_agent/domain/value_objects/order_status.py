@@ -10,7 +10,7 @@ class OrderStatus(StrEnum):
     DRAFT = "draft"
     """The customer is still choosing; no stock is reserved."""
     CONFIRMED = "confirmed"
-    """The customer confirmed the recap; stock is reserved until ``expires_at``."""
+    """Placed and not paid. Stock is reserved until ``expires_at``, or until dispatch."""
     PAID = "paid"
     """The provider confirmed the payment; the stock is deducted."""
     PROCESSING = "processing"
@@ -31,7 +31,7 @@ class OrderStatus(StrEnum):
 
     @property
     def holds_stock(self) -> bool:
-        """True if stock is reserved in this status."""
+        """True if stock can be reserved in this status; see `Order.holds_stock`."""
         return self is OrderStatus.CONFIRMED
 
     @property

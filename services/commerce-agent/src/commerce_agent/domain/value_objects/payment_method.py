@@ -1,4 +1,4 @@
-"""Ways to pay that need no payment provider."""
+"""The ways in which a customer pays."""
 
 import re
 from enum import StrEnum
@@ -23,3 +23,34 @@ _SYNONYMS = {
     ManualMethod.BANK_TRANSFER: {"transfer", "bank", "transfer_bank", "manual_transfer"},
     ManualMethod.QRIS: {"static_qris", "qris_static", "qris_statis", "qr"},
 }
+
+
+class PaymentMethod(StrEnum):
+    """How the customer agreed to pay an order. The recap names it."""
+
+    LINK = "link"
+    """A payment provider's checkout page."""
+    BANK_TRANSFER = "bank_transfer"
+    QRIS = "qris"
+    """The shop's own static QRIS code."""
+    CASH = "cash"
+    """Cash at pick-up."""
+    COD = "cod"
+    """Cash on delivery."""
+
+    @property
+    def needs_proof(self) -> bool:
+        """True if the customer pays the shop directly and staff check that the money arrived."""
+        return self in (PaymentMethod.BANK_TRANSFER, PaymentMethod.QRIS)
+
+    @property
+    def is_paid_at_hand_over(self) -> bool:
+        """True if the order is prepared and shipped before it is paid."""
+        return self in (PaymentMethod.CASH, PaymentMethod.COD)
+
+    @property
+    def manual_method(self) -> ManualMethod | None:
+        """The method under which staff record the money, or ``None`` if a provider collects it."""
+        if self.is_paid_at_hand_over:
+            return ManualMethod.CASH
+        return ManualMethod(self.value) if self.needs_proof else None

@@ -316,7 +316,7 @@ class OrderService:
         """Mark the order shipped. Raises `OrderNotFound`, `IllegalOrderTransition`, `BadText`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            order.ship(tracking=tracking, at=await uow.now())
+            await ship_order(uow, order, tracking=tracking, at=await uow.now())
             await uow.commit()
         return order
 
@@ -386,6 +386,17 @@ async def confirm_order(
         await uow.tx.enqueue(notification_task(NotificationKind.REMINDER, order.id, at=remind_at))
 
 
+async def ship_order(uow: UnitOfWork, order: Order, *, tracking: str = "", at: datetime) -> None:
+    """Mark the order shipped, and deduct its stock unless its payment already has.
+
+    Raises `IllegalOrderTransition`, `BadText`.
+    """
+    held = order.holds_stock
+    order.ship(tracking=tracking, at=at)
+    if held:
+        await uow.stock.consume(order)
+
+
 async def open_payment(uow: UnitOfWork, order: Order) -> Payment | None:
     """Return the order's open payment attempt, if any."""
     attempts = await uow.payments.of_order(order.id)
@@ -400,7 +411,7 @@ async def cancel_order(
     No payment may be open, unless its provider was just checked. Money that arrives later has to be
     refunded. Raises `IllegalOrderTransition`, `BadText`.
     """
-    held = order.status.holds_stock
+    held = order.holds_stock
     order.cancel(actor=wish.actor, reason=wish.reason, at=at)
     if held:
         await uow.stock.release(order)

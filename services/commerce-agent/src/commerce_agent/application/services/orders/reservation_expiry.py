@@ -79,7 +79,7 @@ class ReservationExpiry:
                 else:
                     order.expire(at=at)
                     await uow.stock.release(order)
-            if order is not None and order.status.holds_stock:
+            if order is not None and order.holds_stock and order.expires_at is not None:
                 await uow.tx.enqueue(expiry_task(order))
             uow.tx.finish_with_commit(claim)
             await uow.commit()

@@ -133,8 +133,9 @@ class ManualPaymentService:
     ) -> Payment:
         """Take back a payment that was recorded by mistake.
 
-        An order that has not left the shop waits for payment again, with its stock reserved. One
-        that has left ends as after a provider's reversal.
+        An order that has not left the shop waits for payment again, with its stock reserved. A
+        cash or COD order that has left is unpaid again; any other ends as after a provider's
+        reversal.
 
         Raises:
             OrderNotFound, BadText: nothing is changed.
@@ -151,11 +152,12 @@ class ManualPaymentService:
             await _keep_evidence(uow, payment, TransactionState.CANCELLED, actor=actor, at=at)
             payment.reverse(at=at, actor=actor, reason=reason)
             await uow.flush()  # the database reopens an order only after the reversal
-            if order.status in (OrderStatus.PAID, OrderStatus.PROCESSING):
+            if order.can_reopen:
                 tenant = await uow.tenants.get(tenant_id)
                 order.reopen(hold=tenant.selling.hold, at=at)
-                await uow.stock.put_back(order)
-                await uow.stock.reserve(order)
+                if order.holds_stock:
+                    await uow.stock.put_back(order)
+                    await uow.stock.reserve(order)
                 await uow.tx.enqueue(expiry_task(order))
             else:
                 order.reverse(at=at)

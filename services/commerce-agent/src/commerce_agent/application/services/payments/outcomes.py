@@ -196,7 +196,8 @@ class PaymentOutcome:
 async def complete_sale(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Mark the order paid, deduct its stock, and queue checks that close its open payment pages."""
     order.pay(at=at)
-    await uow.stock.consume(order)
+    if not order.fulfilment_status.is_dispatched:  # a COD order's stock left with the parcel
+        await uow.stock.consume(order)
     for other in await uow.payments.of_order(order.id):
         if other.status.is_open:
             await uow.tx.enqueue(check_task(other.id))

@@ -17,6 +17,7 @@ from commerce_agent.domain.entities.order import (
 )
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
+from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     OrderId,
@@ -25,6 +26,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
@@ -79,6 +81,7 @@ class SqlOrderRepository:
             orders.c.tenant_id == self._tenant_id,
             orders.c.customer_id == customer_id,
             orders.c.status.in_(holding),
+            orders.c.fulfilment_status != FulfilmentStatus.DELIVERED,
         )
         return int((await self._connection.execute(query)).scalar_one())
 
@@ -211,6 +214,9 @@ def _to_row(order: Order) -> Row:
         "called_off": _called_off_row(order.called_off),
         "tracking": order.tracking,
         "is_reversed": order.is_reversed,
+        "payment_method": order.payment_method.value if order.payment_method else None,
+        "fulfilment_status": order.fulfilment_status.value,
+        "proof_at": order.proof_at,
         "lines": order.lines,
     }
 
@@ -266,6 +272,9 @@ def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Ord
         called_off=_to_called_off(row["called_off"]),
         tracking=row["tracking"],
         is_reversed=row["is_reversed"],
+        payment_method=PaymentMethod(row["payment_method"]) if row["payment_method"] else None,
+        fulfilment_status=FulfilmentStatus(row["fulfilment_status"]),
+        proof_at=row["proof_at"],
         version=row["version"],
     )
 

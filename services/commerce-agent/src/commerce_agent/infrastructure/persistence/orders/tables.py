@@ -42,6 +42,9 @@ orders = Table(
     Column("called_off", JSONB(none_as_null=True)),
     Column("tracking", Text, nullable=False, server_default=""),
     Column("is_reversed", Boolean, nullable=False, server_default="false"),
+    Column("payment_method", Text),
+    Column("fulfilment_status", Text, nullable=False, server_default="unfulfilled"),
+    timestamp_column("proof_at"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
@@ -58,7 +61,15 @@ orders = Table(
     CheckConstraint(
         "status in ('draft', 'cancelled') or number is not null", name="confirmed_has_number"
     ),
-    CheckConstraint("status <> 'confirmed' or expires_at is not null", name="hold_ends"),
+    CheckConstraint(
+        "status <> 'confirmed' or expires_at is not null or proof_at is not null"
+        " or fulfilment_status <> 'unfulfilled'",
+        name="hold_ends",
+    ),
+    CheckConstraint(
+        "fulfilment_status in ('unfulfilled', 'processing', 'shipped', 'delivered', 'returned')",
+        name="fulfilment_status",
+    ),
     Index(
         "uq_orders_draft",
         "tenant_id",
@@ -85,10 +96,14 @@ orders = Table(
         "id",
         postgresql_where=text("confirmed_at is not null"),
     ),
+    Index(
+        "ix_orders_proofs", "tenant_id", "proof_at", postgresql_where=text("proof_at is not null")
+    ),
     Index("ix_orders_holds", "expires_at", postgresql_where=text("status = 'confirmed'")),
 )
 """Orders. The trigger ``orders_follow_the_graph`` enforces the `OrderStatus` transitions, and
-``orders_add_up`` checks ``subtotal`` against the lines at commit.
+``orders_add_up`` checks ``subtotal`` against the lines at commit. ``orders_follow_status`` keeps
+``fulfilment_status`` in step for writers that set only ``status``.
 
 ``asked_in`` is the reply that asks the customer to confirm the recap.
 """
