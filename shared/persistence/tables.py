@@ -59,6 +59,7 @@ tenants = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     Column("selling", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("tax", JSONB, nullable=False, server_default=text("'{}'")),
     Column("service", JSONB, nullable=False, server_default=text("'{}'")),
     Column("agent_rights", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     timestamp_column("ai_paused_at"),

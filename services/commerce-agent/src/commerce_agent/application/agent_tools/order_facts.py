@@ -8,6 +8,7 @@ from typing import Final
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.pricing import ChargeKind, sum_of
 from commerce_agent.domain.value_objects.facts import (
     AmountFact,
     AmountRole,
@@ -22,7 +23,9 @@ CURRENT_ORDERS: Final = "current_orders"
 
 _MAX_ORDERS: Final = 5
 _CURRENT_FOR: Final = timedelta(days=2)
-_ROLES: Final = {role.value: role for role in AmountRole}
+_ROLES: Final = {role.value: role for role in AmountRole} | {
+    "shipping_discount": AmountRole.DISCOUNT
+}
 
 
 def order_fact(order: Order) -> OrderFact:
@@ -43,8 +46,11 @@ def _amounts(order: Order) -> Iterator[AmountFact]:
     """Yield an order's computed amounts. A charge has the role of the same name as its kind."""
     yield AmountFact(AmountRole.SUBTOTAL, order.subtotal.amount)
     yield AmountFact(AmountRole.TOTAL, order.total.amount)
-    for charge in order.charges:
+    for charge in (*order.charges, *order.included_charges):
         yield AmountFact(_ROLES.get(charge.kind, AmountRole.OTHER), abs(charge.amount.amount))
+    if sum_of(order.charges, ChargeKind.SHIPPING_DISCOUNT):
+        to_pay = sum_of(order.charges, ChargeKind.SHIPPING, ChargeKind.SHIPPING_DISCOUNT)
+        yield AmountFact(AmountRole.SHIPPING, to_pay)
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,10 +2,22 @@
 
 import json
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import TypedDict
 
+from commerce_agent.domain.entities.order_errors import (
+    BadOrder,
+    BadQuantity,
+    IllegalOrderTransition,
+    LineNotFound,
+    NotForSale,
+    OrderIncomplete,
+    OrderNotFound,
+    OrderNotOpen,
+    RecapOutdated,
+)
+from commerce_agent.domain.entities.order_line import OrderLine, PriceChange
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
@@ -24,13 +36,22 @@ from commerce_agent.domain.events.order_events import (
     OrderShipped,
     OrderStarted,
 )
-from commerce_agent.domain.services.pricing import Charge, ShippingRule, charges, total
+from commerce_agent.domain.services.pricing import (
+    NO_TERMS,
+    Bill,
+    Charge,
+    PriceTerms,
+    ShippingRule,
+    discounts,
+    price,
+    total,
+)
+from commerce_agent.domain.value_objects.adjustments import Adjustments
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     OrderId,
-    ProductId,
     ReplyId,
     VariantId,
 )
@@ -38,10 +59,29 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.domain.value_objects.text import line, optional_line
-from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import CurrencyMismatch, Money
+
+__all__ = [
+    "MAX_LINES",
+    "MAX_NOTE",
+    "MAX_QUANTITY",
+    "RECAP_TTL",
+    "BadOrder",
+    "BadQuantity",
+    "CancellationRequest",
+    "IllegalOrderTransition",
+    "LineNotFound",
+    "NotForSale",
+    "Order",
+    "OrderIncomplete",
+    "OrderLine",
+    "OrderNotFound",
+    "OrderNotOpen",
+    "PriceChange",
+    "RecapOutdated",
+]
 
 MAX_LINES = 50
 MAX_NOTE = 500
@@ -51,81 +91,6 @@ _CANCELLATION_CHECK_TIMEOUT = timedelta(minutes=1)
 """Time a cancelling caller has to check the payment status before a worker takes over."""
 RECAP_TTL = timedelta(minutes=30)
 """Time during which the customer can confirm a recap."""
-
-
-class OrderNotFound(NotFound):
-    code = "order_not_found"
-    message = "There is no such order."
-
-
-class BadOrder(Invalid):
-    code = "bad_order"
-    message = "The order is not valid."
-
-
-class BadQuantity(Invalid):
-    """Quantity out of range; ``data['most']`` is the limit."""
-
-    code = "bad_quantity"
-    message = "The quantity must be at least 1 and within the shop's limit."
-
-
-class LineNotFound(NotFound):
-    code = "order_line_not_found"
-    message = "This item is not in the order."
-
-
-class NotForSale(Conflict):
-    code = "not_for_sale"
-    message = "This product is not for sale."
-
-
-class OrderNotOpen(Conflict):
-    """The order is not a draft; ``data['status']`` is its status."""
-
-    code = "order_not_open"
-    message = "This order can no longer be changed."
-
-
-class OrderIncomplete(Conflict):
-    """``data['missing']`` names the missing part."""
-
-    code = "order_incomplete"
-    message = "The order is incomplete and cannot be confirmed yet."
-
-
-class RecapOutdated(Conflict):
-    code = "recap_outdated"
-    message = "The order has changed since the customer saw the recap, or the recap has expired."
-
-
-class IllegalOrderTransition(Conflict):
-    code = "illegal_order_transition"
-    message = "The order cannot move from its current status to the requested one."
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class OrderLine:
-    """An ordered variant, with the name and price it had when it was added."""
-
-    variant_id: VariantId
-    product_id: ProductId
-    sku: str
-    name: str
-    unit_price: Money
-    quantity: int
-
-    @property
-    def amount(self) -> Money:
-        return self.unit_price * self.quantity
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PriceChange:
-    """A line whose price the shop has changed since it was added."""
-
-    line: OrderLine
-    price: Money
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -177,6 +142,9 @@ class Order(Aggregate):
     fulfilment_status: FulfilmentStatus = FulfilmentStatus.UNFULFILLED
     proof_at: datetime | None = None
     """Since when a payment proof waits for staff. The reservation does not expire meanwhile."""
+    adjustments: Adjustments = field(default_factory=Adjustments)
+    included_charges: tuple[Charge, ...] = ()
+    """Tax and service charge that the prices already contain. They add nothing to the total."""
 
     @classmethod
     def start(
@@ -301,6 +269,8 @@ class Order(Aggregate):
         """Set the delivery method and address. Raises `OrderNotOpen`."""
         self._require_open()
         if delivery != self.delivery:
+            if self.delivery is not None and _place(delivery) != _place(self.delivery):
+                self.adjustments = replace(self.adjustments, shipping_fee=None)
             self.delivery = delivery
             self._clear_recap()
 
@@ -346,20 +316,34 @@ class Order(Aggregate):
             self._record(OrderRepriced(**self._event_fields(at), variant_ids=tuple(new)))
         return changes
 
-    def show(self, rule: ShippingRule, *, at: datetime) -> Recap:
-        """Calculate the charges and record the recap that the customer will be shown.
+    def adjust(self, adjustments: Adjustments) -> None:
+        """Replace the voucher and what staff have set. Raises `OrderNotOpen`."""
+        self._require_open()
+        if adjustments != self.adjustments:
+            self.adjustments = adjustments
+            self._clear_recap()
+
+    def bill(self, rule: ShippingRule, terms: PriceTerms = NO_TERMS) -> Bill:
+        """Calculate the charges without changing the order.
 
         Raises:
-            OrderNotOpen: the order is not a draft.
             OrderIncomplete: it has no lines or no delivery method.
             BadShippingRule, LocationNeeded, TooFar: it cannot be delivered to that address.
         """
-        self._require_open()
         if not self.lines:
             raise OrderIncomplete("the order is empty", missing="lines")
         if self.delivery is None:
             raise OrderIncomplete("the order has no delivery method", missing="delivery")
-        self.charges = charges(self.subtotal, self.delivery, rule)
+        return price(self.lines, self.delivery, rule, self.adjustments, terms)
+
+    def show(self, rule: ShippingRule, *, at: datetime, terms: PriceTerms = NO_TERMS) -> Recap:
+        """Calculate the charges and record the recap that the customer will be shown.
+
+        Raises `OrderNotOpen`, and as `bill` does.
+        """
+        self._require_open()
+        bill = self.bill(rule, terms)
+        self.charges, self.included_charges = bill.charges, bill.included
         self.shown, self.shown_at, self.asked_in = self.recap, at, None
         return self.shown
 
@@ -600,8 +584,8 @@ class Order(Aggregate):
         self._clear_recap()
 
     def _clear_recap(self) -> None:
-        """Clear the recap, and the charges, which depend on the lines and the address."""
-        self.charges = ()
+        """Clear the recap, and all charges but the discounts, which depend only on the lines."""
+        self.charges, self.included_charges = discounts(self.lines, self.adjustments), ()
         self.shown = self.shown_at = self.asked_in = None
 
     def _canonical(self) -> str:
@@ -614,7 +598,10 @@ class Order(Aggregate):
                     [each.sku, each.name, each.unit_price.amount, each.quantity]
                     for each in self.lines
                 ),
-                "charges": [[each.kind, each.label, each.amount.amount] for each in self.charges],
+                "charges": [
+                    [each.kind, each.label, each.amount.amount]
+                    for each in (*self.charges, *self.included_charges)
+                ],
                 "total": self.total.amount,
                 "delivery": delivery
                 and [
@@ -645,6 +632,11 @@ class _EventFields(TypedDict):
     occurred_at: datetime
     order_id: OrderId
     customer_id: CustomerId
+
+
+def _place(delivery: Delivery) -> tuple[object, ...]:
+    """Return what a shipping fee from staff was set for."""
+    return delivery.method, delivery.address, delivery.location
 
 
 def _validate_quantity(quantity: int, most: int) -> None:

@@ -24,6 +24,7 @@ from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules, initials
 from commerce_agent.domain.value_objects.service_rules import ServiceRules
+from commerce_agent.domain.value_objects.tax import TaxRule
 from commerce_agent.domain.value_objects.text import line, lines, paragraph
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
@@ -135,6 +136,7 @@ class Tenant(Aggregate):
     service: ServiceRules = field(default_factory=ServiceRules)
     status: TenantStatus = TenantStatus.ACTIVE
     version: int = 1
+    tax: TaxRule = field(default_factory=TaxRule)
     ai_paused_at: datetime | None = None
     """Set while the AI is paused for the whole shop."""
     ai_paused_by: str | None = None
@@ -215,6 +217,12 @@ class Tenant(Aggregate):
             self.checking_model = name
             fields = ("checking_model",)
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
+
+    def set_tax(self, rule: TaxRule, *, at: datetime) -> None:
+        """Replace the tax and service charge. Confirmed orders keep their totals."""
+        if rule != self.tax:
+            self.tax = rule
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("tax",)))
 
     def set_selling_rules(self, rules: SellingRules, *, at: datetime) -> None:
         """Replace the selling rules. Confirmed orders keep their terms."""

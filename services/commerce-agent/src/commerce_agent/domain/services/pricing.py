@@ -1,10 +1,17 @@
-"""Shipping and service fees. All of an order's charges are calculated here."""
+"""The one formula for an order's total. All of its charges are calculated here.
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+total = subtotal - discounts + shipping - shipping discount + service + added tax
+        + payment fee + unique amount
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
 from enum import StrEnum
 
+from commerce_agent.domain.entities.order_line import OrderLine
+from commerce_agent.domain.value_objects.adjustments import Adjustments
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
+from commerce_agent.domain.value_objects.tax import TaxRule
 from shared.kernel.errors import Invalid
 from shared.kernel.money import Money
 
@@ -34,6 +41,11 @@ class ChargeKind(StrEnum):
     SHIPPING = "shipping"
     SERVICE = "service"
     DISCOUNT = "discount"
+    SHIPPING_DISCOUNT = "shipping_discount"
+    TAX = "tax"
+    PAYMENT_FEE = "payment_fee"
+    UNIQUE_AMOUNT = "unique_amount"
+    """A few rupiah that tell one bank transfer from another."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,18 +103,100 @@ class ShippingRule:
             raise BadShippingRule("distance tiers need an origin")
 
 
-def charges(subtotal: Money, delivery: Delivery, rule: ShippingRule) -> tuple[Charge, ...]:
-    """Calculate an order's non-zero charges.
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PriceTerms:
+    """What an order's price depends on beyond the order and the `ShippingRule`, in minor units."""
+
+    tax: TaxRule = field(default_factory=TaxRule)
+    shipping_fee: int | None = None
+    """A zone's or a courier's fee. It replaces the rule's flat or distance fee."""
+    shipping_label: str = ""
+    payment_fee: int = 0
+    payment_label: str = ""
+    unique_amount: int = 0
+
+
+NO_TERMS = PriceTerms()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Bill:
+    """An order's non-zero charges, in the order in which they are shown."""
+
+    subtotal: Money
+    charges: tuple[Charge, ...]
+    included: tuple[Charge, ...] = ()
+    """Tax and service charge that the prices already contain."""
+
+    @property
+    def total(self) -> Money:
+        return total(self.subtotal, self.charges)
+
+
+def price(
+    lines: Sequence[OrderLine],
+    delivery: Delivery,
+    rule: ShippingRule,
+    adjustments: Adjustments,
+    terms: PriceTerms = NO_TERMS,
+) -> Bill:
+    """Calculate the bill for at least one line.
+
+    An order with nothing to pay gets no payment fee and no unique amount.
 
     Raises:
         BadShippingRule: the shop does not offer pick-up.
         LocationNeeded, TooFar: the fee depends on a distance that is unknown or out of range.
     """
-    found = (
-        Charge(ChargeKind.SHIPPING, Money(_shipping(subtotal, delivery, rule), subtotal.currency)),
+    currency = lines[0].amount.currency
+    subtotal = sum((each.amount for each in lines), Money(0, currency))
+    off = discounts(lines, adjustments)
+    shipping = _shipping_charge(subtotal, delivery, rule, adjustments, terms)
+    taxes = _taxes(total(subtotal, off), terms.tax)
+    found = [
+        *off,
+        shipping,
+        *_shipping_discount(shipping.amount, lines, adjustments),
+        Charge(ChargeKind.SERVICE, Money(rule.service_fee, currency)),
+        *(() if terms.tax.included else taxes),
+    ]
+    if total(subtotal, found).amount:
+        found += [
+            Charge(ChargeKind.PAYMENT_FEE, Money(terms.payment_fee, currency), terms.payment_label),
+            Charge(ChargeKind.UNIQUE_AMOUNT, Money(terms.unique_amount, currency)),
+        ]
+    return Bill(
+        subtotal=subtotal, charges=_non_zero(*found), included=taxes if terms.tax.included else ()
+    )
+
+
+def discounts(lines: Sequence[OrderLine], adjustments: Adjustments) -> tuple[Charge, ...]:
+    """Calculate the discounts on the goods: first the voucher, then staff's on what is left."""
+    if not lines:
+        return ()
+    currency, voucher, given = lines[0].amount.currency, adjustments.voucher, adjustments.discount
+    by_voucher = by_staff = 0
+    if voucher and not voucher.discount.free_shipping and voucher.discount.is_earned_by(lines):
+        by_voucher = voucher.discount.off(voucher.discount.spend(lines))
+    if given and given.discount.is_earned_by(lines):
+        by_staff = given.discount.off(sum(each.amount.amount for each in lines) - by_voucher)
+    return _non_zero(
+        Charge(ChargeKind.DISCOUNT, Money(-by_voucher, currency), voucher.code if voucher else ""),
+        Charge(ChargeKind.DISCOUNT, Money(-by_staff, currency)),
+    )
+
+
+def charges(subtotal: Money, delivery: Delivery, rule: ShippingRule) -> tuple[Charge, ...]:
+    """Calculate the non-zero charges of the rule alone. Raises as `price` does."""
+    return _non_zero(
+        _shipping_charge(subtotal, delivery, rule, Adjustments(), NO_TERMS),
         Charge(ChargeKind.SERVICE, Money(rule.service_fee, subtotal.currency)),
     )
-    return tuple(charge for charge in found if charge.amount.amount)
+
+
+def sum_of(charged: Iterable[Charge], *kinds: ChargeKind) -> int:
+    """Return the signed sum of the charges of some kinds, in minor units."""
+    return sum(each.amount.amount for each in charged if each.kind in kinds)
 
 
 def until_free_shipping(subtotal: Money, rule: ShippingRule) -> Money | None:
@@ -120,14 +214,51 @@ def total(subtotal: Money, charged: Sequence[Charge]) -> Money:
     return sum((charge.amount for charge in charged), subtotal)
 
 
-def _shipping(subtotal: Money, delivery: Delivery, rule: ShippingRule) -> int:
+def _non_zero(*found: Charge) -> tuple[Charge, ...]:
+    return tuple(each for each in found if each.amount.amount)
+
+
+def _shipping_charge(
+    subtotal: Money,
+    delivery: Delivery,
+    rule: ShippingRule,
+    adjustments: Adjustments,
+    terms: PriceTerms,
+) -> Charge:
+    """Take the fee from staff, else from the quote, else from the rule."""
     if delivery.method is DeliveryMethod.PICK_UP:
         if not rule.pick_up:
             raise BadShippingRule("this shop does not offer pick-up")
-        return 0
-    fee = _by_distance(delivery, rule) if rule.tiers else rule.flat_fee
-    is_free = rule.free_from is not None and subtotal.amount >= rule.free_from
-    return 0 if is_free else fee
+        fee = 0
+    elif adjustments.shipping_fee is not None:
+        fee = adjustments.shipping_fee.amount
+    else:
+        fee = _by_rule(delivery, rule) if terms.shipping_fee is None else terms.shipping_fee
+        if rule.free_from is not None and subtotal.amount >= rule.free_from:
+            fee = 0
+    return Charge(ChargeKind.SHIPPING, Money(fee, subtotal.currency), terms.shipping_label)
+
+
+def _shipping_discount(
+    fee: Money, lines: Sequence[OrderLine], adjustments: Adjustments
+) -> tuple[Charge, ...]:
+    voucher = adjustments.voucher
+    if not (voucher and voucher.discount.free_shipping and voucher.discount.is_earned_by(lines)):
+        return ()
+    off = Money(-voucher.discount.off(fee.amount), fee.currency)
+    return (Charge(ChargeKind.SHIPPING_DISCOUNT, off, voucher.code),)
+
+
+def _taxes(goods: Money, rule: TaxRule) -> tuple[Charge, ...]:
+    service, tax = rule.service_and_tax(goods.amount)
+    return _non_zero(
+        Charge(ChargeKind.SERVICE, Money(service, goods.currency), str(rule.service_rate)),
+        Charge(ChargeKind.TAX, Money(tax, goods.currency), rule.label),
+    )
+
+
+def _by_rule(delivery: Delivery, rule: ShippingRule) -> int:
+    return _by_distance(delivery, rule) if rule.tiers else rule.flat_fee
 
 
 def _by_distance(delivery: Delivery, rule: ShippingRule) -> int:

@@ -48,6 +48,8 @@ class AmountRole(StrEnum):
     REFUND = "refund"
     OTHER = "other"
     """May be stated wherever the reply names no role and no product."""
+    PAYMENT_FEE = "payment_fee"
+    UNIQUE_AMOUNT = "unique_amount"
 
 
 @dataclass(frozen=True, slots=True)

@@ -218,7 +218,10 @@ class SignedAmount(ResponseBody):
 
 
 class ChargeResponse(ResponseBody):
-    kind: str
+    kind: str = Field(
+        description="`discount`, `shipping`, `shipping_discount`, `service`, `tax`, `payment_fee`"
+        " or `unique_amount`. More may be added."
+    )
     amount: SignedAmount
     label: str
 
@@ -247,6 +250,9 @@ class OrderResponse(ResponseBody):
     status: OrderStatus
     lines: list[OrderLineResponse]
     charges: list[ChargeResponse]
+    included_charges: list[ChargeResponse] = Field(
+        default=[], description="Tax and service charge that the prices already contain."
+    )
     subtotal: MoneyAmount
     total: MoneyAmount
     delivery: OrderDeliveryResponse | None

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Final
 
 from commerce_agent.application.ports.shop_agent import Effect, EffectKey, journal_step_for
+from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks.orders import expiry_task, follow_up_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -214,11 +215,10 @@ class OrderService:
             BadShippingRule, LocationNeeded, TooFar: the delivery fee cannot be calculated.
         """
         async with self.uow(tenant_id, effect) as uow:
-            tenant = await uow.tenants.get(tenant_id)
             order = await uow.orders.get(order_id)
             at = await uow.now()
             changes = order.reprice(await _current_prices(uow, order), at=at)
-            recap = order.show(tenant.selling.shipping, at=at)
+            recap = await show_order(uow, order, at=at)
             preview = OrderPreview(order=order, recap=recap, repriced=changes)
             await uow.commit(journal_step_for(effect, preview))
         return preview

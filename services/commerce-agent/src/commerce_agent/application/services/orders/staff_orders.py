@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.application.services.orders.order_service import confirm_order
+from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.value_objects.delivery import Delivery
@@ -108,4 +109,4 @@ async def _fill(uow: UnitOfWork, order: Order, new: NewOrder) -> None:
         order.add(product, item.variant_id, item.quantity, most=selling.most_per_line, at=at)
     order.set_delivery(new.delivery)
     order.set_note(new.note)
-    order.show(selling.shipping, at=at)
+    await show_order(uow, order, at=at)

@@ -21,7 +21,7 @@ def payment_page(
     charges = [
         PaymentItem(
             code=charge.kind.value,
-            name=charge.label or charge.kind.value.capitalize(),
+            name=f"{charge.kind.replace('_', ' ').capitalize()} {charge.label}".strip(),
             unit_price=charge.amount,
         )
         for charge in order.charges

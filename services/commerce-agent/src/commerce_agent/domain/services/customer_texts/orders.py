@@ -22,6 +22,7 @@ _TEXTS: Final = {
         "recap": "🧾 *Ringkasan pesanan*",
         "subtotal": "Subtotal: {amount}",
         "total": "*Total: {amount}*",
+        "included": "Sudah termasuk {charge}",
         "shipping": "Dikirim ke: {address}",
         "pick_up": "Diambil di toko",
         "point": "Titik di peta",
@@ -47,6 +48,7 @@ _TEXTS: Final = {
         "recap": "🧾 *Your order*",
         "subtotal": "Subtotal: {amount}",
         "total": "*Total: {amount}*",
+        "included": "Includes {charge}",
         "shipping": "Ship to: {address}",
         "pick_up": "You pick it up at the shop",
         "point": "Point on the map",
@@ -96,22 +98,31 @@ _FEES: Final = {
         ChargeKind.SHIPPING: "Ongkir",
         ChargeKind.SERVICE: "Biaya layanan",
         ChargeKind.DISCOUNT: "Potongan",
+        ChargeKind.SHIPPING_DISCOUNT: "Potongan ongkir",
+        ChargeKind.TAX: "Pajak",
+        ChargeKind.PAYMENT_FEE: "Biaya pembayaran",
+        ChargeKind.UNIQUE_AMOUNT: "Kode unik",
     },
     "en": {
         ChargeKind.SHIPPING: "Shipping",
         ChargeKind.SERVICE: "Service fee",
         ChargeKind.DISCOUNT: "Discount",
+        ChargeKind.SHIPPING_DISCOUNT: "Shipping discount",
+        ChargeKind.TAX: "Tax",
+        ChargeKind.PAYMENT_FEE: "Payment fee",
+        ChargeKind.UNIQUE_AMOUNT: "Unique code",
     },
 }
 
 
 def basket_text(order: Order, language: str) -> str:
-    """Format the basket, without fees, which are not calculated yet."""
+    """Format the basket with its discounts, but without fees, which are not calculated yet."""
     words = _words(language)
     if not order.lines:
         return words["basket_empty"]
     subtotal = words["subtotal"].format(amount=format_money(order.subtotal, language))
-    return "\n".join((words["basket"], *_lines(order.lines, language), subtotal))
+    off = (_charge(each, language) for each in order.charges if each.kind is ChargeKind.DISCOUNT)
+    return "\n".join((words["basket"], *_lines(order.lines, language), subtotal, *off))
 
 
 def recap_text(order: Order, repriced: Sequence[PriceChange], language: str) -> str:
@@ -194,8 +205,9 @@ def point_text(language: str) -> str:
 
 
 def fee_text(charge: Charge, language: str) -> str:
-    """Return a charge's label."""
-    return charge.label or _FEES.get(language, _FEES["id"])[charge.kind]
+    """Return a charge's name with its label: ``Ongkir (JNE REG)``."""
+    name = _FEES.get(language, _FEES["id"])[charge.kind]
+    return f"{name} ({charge.label})" if charge.label else name
 
 
 def clock_text(moment: datetime, *, timezone: str, now: datetime) -> str:
@@ -209,13 +221,18 @@ def _bill(order: Order, language: str) -> Iterator[str]:
     yield from _lines(order.lines, language)
     if order.charges:
         yield words["subtotal"].format(amount=format_money(order.subtotal, language))
-    for charge in order.charges:
-        yield f"{fee_text(charge, language)}: {format_money(charge.amount, language)}"
+    yield from (_charge(each, language) for each in order.charges)
     yield words["total"].format(amount=format_money(order.total, language))
+    for charge in order.included_charges:
+        yield words["included"].format(charge=_charge(charge, language))
     if order.delivery is not None:
         yield _delivery(order.delivery, language)
     if order.note:
         yield words["note"].format(note=order.note)
+
+
+def _charge(charge: Charge, language: str) -> str:
+    return f"{fee_text(charge, language)}: {format_money(charge.amount, language)}"
 
 
 def _lines(lines: Sequence[OrderLine], language: str) -> Iterator[str]:

@@ -39,6 +39,8 @@ ROLE_WORDS: Mapping[Role, re.Pattern[str]] = {
     AmountRole.SHIPPING: SHIPPING,
     AmountRole.SERVICE: words(r"biaya\s(?:layanan|admin|servis)\w* | service\s(?:fee|charge)"),
     AmountRole.TAX: words(r"pajak\w* | ppn | pb1 | tax | vat"),
+    AmountRole.PAYMENT_FEE: words(r"biaya\s(?:cod|penanganan)\w* | (?:cod|handling)\sfee"),
+    AmountRole.UNIQUE_AMOUNT: words(r"(?:kode|angka)\sunik\w* | unique\s(?:code|amount)"),
     AmountRole.DISCOUNT: words(rf"{DISCOUNT.pattern} | off"),
     AmountRole.REFUND: words(r"refund\w* | (?:di)?kembalikan | pengembalian"),
     Use.BUDGET: words(

@@ -15,7 +15,6 @@ from commerce_agent.domain.entities.order import (
     OrderLine,
     OrderNotFound,
 )
-from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
 from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
@@ -32,6 +31,12 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
     write_changes,
+)
+from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
+    adjustments_row,
+    charge_rows,
+    to_adjustments,
+    to_charges,
 )
 from commerce_agent.infrastructure.persistence.orders.tables import (
     order_lines,
@@ -197,10 +202,9 @@ def _to_row(order: Order) -> Row:
         "number": order.number,
         "status": order.status.value,
         "subtotal": order.subtotal.amount,
-        "charges": [
-            {"kind": each.kind.value, "amount": each.amount.amount, "label": each.label}
-            for each in order.charges
-        ],
+        "charges": charge_rows(order.charges),
+        "included_charges": charge_rows(order.included_charges),
+        "adjustments": adjustments_row(order.adjustments),
         "charged": order.total.amount - order.subtotal.amount,
         "total": order.total.amount,
         "delivery": _delivery_row(order.delivery),
@@ -258,10 +262,9 @@ def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Ord
         number=row["number"],
         lines=tuple(_to_line(line, currency) for line in lines),
         delivery=_to_delivery(row["delivery"]),
-        charges=tuple(
-            Charge(ChargeKind(each["kind"]), Money(each["amount"], currency), each["label"])
-            for each in row["charges"]
-        ),
+        charges=to_charges(row["charges"], currency),
+        included_charges=to_charges(row["included_charges"], currency),
+        adjustments=to_adjustments(row["adjustments"]),
         note=row["note"],
         is_test=row["is_test"],
         shown=Recap(row["shown_digest"]) if row["shown_digest"] else None,

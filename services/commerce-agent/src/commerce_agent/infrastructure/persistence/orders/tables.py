@@ -29,6 +29,8 @@ orders = Table(
     Column("currency", Text, nullable=False),
     Column("subtotal", BigInteger, nullable=False, server_default="0"),
     Column("charges", JSONB, nullable=False, server_default=text("'[]'")),
+    Column("included_charges", JSONB, nullable=False, server_default=text("'[]'")),
+    Column("adjustments", JSONB, nullable=False, server_default=text("'{}'")),
     Column("charged", BigInteger, nullable=False, server_default="0"),
     Column("total", BigInteger, nullable=False, server_default="0"),
     Column("delivery", JSONB(none_as_null=True)),

@@ -20,8 +20,10 @@ from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.percent import Percent
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.domain.value_objects.tax import TaxRule
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
@@ -128,6 +130,7 @@ def _to_row(tenant: Tenant) -> Row:
         "llm_config_name": tenant.llm_config_name,
         "checking_model": tenant.checking_model,
         "selling": _selling_row(tenant.selling),
+        "tax": _tax_row(tenant.tax),
         "service": service_row(tenant.service),
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
         "wrapped_key": tenant.wrapped_key,
@@ -192,6 +195,26 @@ def _to_contact(stored: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
+def _tax_row(rule: TaxRule) -> Row:
+    return {
+        "name": rule.name,
+        "basis_points": rule.rate.basis_points,
+        "service_basis_points": rule.service_rate.basis_points,
+        "included": rule.included,
+    }
+
+
+def _to_tax(stored: Mapping[str, Any]) -> TaxRule:
+    if not stored:
+        return TaxRule()
+    return TaxRule(
+        name=stored["name"],
+        rate=Percent(stored["basis_points"]),
+        service_rate=Percent(stored["service_basis_points"]),
+        included=stored["included"],
+    )
+
+
 def _plain(value: object) -> object:
     return list(value) if isinstance(value, tuple) else value
 
@@ -211,6 +234,7 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         llm_config_name=row["llm_config_name"],
         checking_model=row["checking_model"],
         selling=to_selling(row["selling"]),
+        tax=_to_tax(row["tax"]),
         service=to_service(row["service"]),
         ai_paused_at=row["ai_paused_at"],
         ai_paused_by=row["ai_paused_by"],

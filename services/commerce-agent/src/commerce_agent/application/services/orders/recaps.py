@@ -1,0 +1,19 @@
+"""Pricing of a basket for its recap, the same for the chat, the console and the API."""
+
+from datetime import datetime
+
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.pricing import PriceTerms
+from commerce_agent.domain.value_objects.recap import Recap
+
+
+async def show_order(uow: UnitOfWork, order: Order, *, at: datetime) -> Recap:
+    """Collect the order's price terms, calculate its charges and record its recap.
+
+    Raises as `Order.show` does.
+    """
+    tenant = await uow.tenants.get(order.tenant_id)
+    terms = PriceTerms(tax=tenant.tax)
+
+    return order.show(tenant.selling.shipping, at=at, terms=terms)

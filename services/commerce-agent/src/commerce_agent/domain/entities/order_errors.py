@@ -1,0 +1,54 @@
+"""Errors of the order entity."""
+
+from shared.kernel.errors import Conflict, Invalid, NotFound
+
+
+class OrderNotFound(NotFound):
+    code = "order_not_found"
+    message = "There is no such order."
+
+
+class BadOrder(Invalid):
+    code = "bad_order"
+    message = "The order is not valid."
+
+
+class BadQuantity(Invalid):
+    """Quantity out of range; ``data['most']`` is the limit."""
+
+    code = "bad_quantity"
+    message = "The quantity must be at least 1 and within the shop's limit."
+
+
+class LineNotFound(NotFound):
+    code = "order_line_not_found"
+    message = "This item is not in the order."
+
+
+class NotForSale(Conflict):
+    code = "not_for_sale"
+    message = "This product is not for sale."
+
+
+class OrderNotOpen(Conflict):
+    """The order is not a draft; ``data['status']`` is its status."""
+
+    code = "order_not_open"
+    message = "This order can no longer be changed."
+
+
+class OrderIncomplete(Conflict):
+    """``data['missing']`` names the missing part."""
+
+    code = "order_incomplete"
+    message = "The order is incomplete and cannot be confirmed yet."
+
+
+class RecapOutdated(Conflict):
+    code = "recap_outdated"
+    message = "The order has changed since the customer saw the recap, or the recap has expired."
+
+
+class IllegalOrderTransition(Conflict):
+    code = "illegal_order_transition"
+    message = "The order cannot move from its current status to the requested one."

@@ -1,0 +1,83 @@
+"""JSON forms of charges, discounts and an order's adjustments."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict
+from typing import Any
+from uuid import UUID
+
+from commerce_agent.domain.services.pricing import Charge, ChargeKind
+from commerce_agent.domain.value_objects.adjustments import (
+    Adjustments,
+    AppliedVoucher,
+    Discount,
+    StaffDiscount,
+    StaffShippingFee,
+)
+from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
+from commerce_agent.domain.value_objects.percent import Percent
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from shared.kernel.money import Money
+
+
+def charge_rows(charges: Iterable[Charge]) -> list[Row]:
+    return [
+        {"kind": each.kind.value, "amount": each.amount.amount, "label": each.label}
+        for each in charges
+    ]
+
+
+def to_charges(rows: Iterable[Mapping[str, Any]], currency: str) -> tuple[Charge, ...]:
+    return tuple(
+        Charge(ChargeKind(each["kind"]), Money(each["amount"], currency), each["label"])
+        for each in rows
+    )
+
+
+def discount_row(discount: Discount) -> Row:
+    return {
+        "basis_points": discount.percent_off.basis_points if discount.percent_off else None,
+        "amount_off": discount.amount_off,
+        "free_shipping": discount.free_shipping,
+        "max_discount": discount.max_discount,
+        "min_spend": discount.min_spend,
+        "product_ids": sorted(map(str, discount.product_ids)),
+    }
+
+
+def to_discount(row: Mapping[str, Any]) -> Discount:
+    return Discount(
+        percent_off=Percent(row["basis_points"]) if row["basis_points"] else None,
+        amount_off=row["amount_off"],
+        free_shipping=row["free_shipping"],
+        max_discount=row["max_discount"],
+        min_spend=row["min_spend"],
+        product_ids=frozenset(ProductId(UUID(each)) for each in row["product_ids"]),
+    )
+
+
+def adjustments_row(adjustments: Adjustments) -> Row:
+    row: Row = {}
+    if voucher := adjustments.voucher:
+        row["voucher"] = {"id": str(voucher.id), "code": voucher.code}
+        row["voucher"] |= discount_row(voucher.discount)
+    if given := adjustments.discount:
+        row["discount"] = {"reason": given.reason, "actor": given.actor}
+        row["discount"] |= discount_row(given.discount)
+    if fee := adjustments.shipping_fee:
+        row["shipping_fee"] = asdict(fee)
+    return row
+
+
+def to_adjustments(row: Mapping[str, Any]) -> Adjustments:
+    voucher, given, fee = row.get("voucher"), row.get("discount"), row.get("shipping_fee")
+    return Adjustments(
+        voucher=voucher
+        and AppliedVoucher(
+            id=VoucherId(UUID(voucher["id"])), code=voucher["code"], discount=to_discount(voucher)
+        ),
+        discount=given
+        and StaffDiscount(
+            discount=to_discount(given), reason=given["reason"], actor=given["actor"]
+        ),
+        shipping_fee=fee and StaffShippingFee(**fee),
+    )
