@@ -232,6 +232,7 @@ sends = Table(
     Column("author", Text),
     Column("body", Text, nullable=False),
     Column("media", JSONB(none_as_null=True)),
+    Column("fallback", JSONB(none_as_null=True)),
     Column("reply_to", Text),
     Column("owner_epoch", BigInteger, nullable=False),
     Column("state", Text, nullable=False, server_default="pending"),

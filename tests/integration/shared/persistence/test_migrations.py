@@ -26,6 +26,7 @@ from commerce_agent.infrastructure.persistence.payments import tables as payment
 from commerce_agent.infrastructure.persistence.reports import tables as report_tables
 from commerce_agent.infrastructure.persistence.tenants import tables as member_tables
 from commerce_agent.infrastructure.persistence.tickets import tables as ticket_tables
+from commerce_agent.infrastructure.persistence.whatsapp_templates import tables as template_tables
 from gateway.infrastructure.persistence import tables as gateway_tables
 from llm_worker.infrastructure.persistence import tables as llm_tables
 from shared.persistence import tables as shared_tables
@@ -49,6 +50,7 @@ CONTEXTS = (
     payment_tables,
     sandbox_tables,
     ticket_tables,
+    template_tables,
     gateway_tables,
     llm_tables,
 )

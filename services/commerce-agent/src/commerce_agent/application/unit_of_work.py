@@ -48,6 +48,9 @@ from commerce_agent.domain.repositories.ticket_repository import (
     TicketRepository,
     TicketTemplateRepository,
 )
+from commerce_agent.domain.repositories.whatsapp_template_repository import (
+    WhatsAppTemplateRepository,
+)
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
 
@@ -84,6 +87,7 @@ class UnitOfWork(Protocol):
     early: OutOfOrderEventStore
     sends: SendStore
     notices: NotificationTemplateStore
+    whatsapp_templates: WhatsAppTemplateRepository
     turns: TurnStore
     scenes: TurnSnapshotReader
     inbox: Inbox

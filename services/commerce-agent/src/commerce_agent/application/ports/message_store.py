@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Any, Final, Literal, Protocol
 
@@ -191,6 +191,12 @@ class MessageStore(Protocol):
 
     async def first_waiting_since(self, conversation_id: ConversationId) -> datetime | None:
         """Return the arrival time of the oldest pending message."""
+        ...
+
+    async def last_customer_message_at(
+        self, conversation_id: ConversationId, *, within: timedelta
+    ) -> datetime | None:
+        """Return when the customer last wrote, or ``None`` if it is longer ago than ``within``."""
         ...
 
     async def edit(self, message_id: MessageId, body: str | None, *, at: datetime) -> None: ...

@@ -26,6 +26,8 @@ class MessagePart:
 
     body: str = ""
     media: Mapping[str, Any] | None = None
+    fallback: "MessagePart | None" = None
+    """Sent in place of the whole reply if the 24-hour window has closed by then."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

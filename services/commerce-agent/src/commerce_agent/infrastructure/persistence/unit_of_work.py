@@ -66,6 +66,9 @@ from commerce_agent.domain.repositories.ticket_repository import (
     TicketRepository,
     TicketTemplateRepository,
 )
+from commerce_agent.domain.repositories.whatsapp_template_repository import (
+    WhatsAppTemplateRepository,
+)
 from commerce_agent.domain.services.alias_rules import fill_missing_profile
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId
@@ -124,6 +127,9 @@ from commerce_agent.infrastructure.persistence.tickets.boards import (
 from commerce_agent.infrastructure.persistence.tickets.repository import SqlTicketRepository
 from commerce_agent.infrastructure.persistence.turns.repository import SqlTurnStore
 from commerce_agent.infrastructure.persistence.turns.snapshot import SqlTurnSnapshotReader
+from commerce_agent.infrastructure.persistence.whatsapp_templates.repository import (
+    SqlWhatsAppTemplateRepository,
+)
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
@@ -131,7 +137,7 @@ from shared.persistence.unit_of_work import Transaction
 _FLUSH_ORDER = (
     "tenants", "channels", "payment_accounts", "products", "customers", "orders", "conversations",
     "payments", "members", "notes", "labels", "quick_replies", "ticket_boards", "ticket_templates",
-    "tickets", "knowledge",
+    "tickets", "knowledge", "whatsapp_templates",
 )  # fmt: skip
 """The repositories that hold aggregates, in the order in which they are flushed."""
 _ORDER_STATUS_EVENTS = (
@@ -179,6 +185,9 @@ class SqlUnitOfWork:
     early: LazyStore[OutOfOrderEventStore] = tenant_store(SqlOutOfOrderEventStore)
     sends: LazyStore[SendStore] = LazyStore(lambda unit: SqlSendStore(unit.tx))
     notices: LazyStore[NotificationTemplateStore] = tenant_store(SqlNotificationTemplateStore)
+    whatsapp_templates: LazyStore[WhatsAppTemplateRepository] = tenant_store(
+        SqlWhatsAppTemplateRepository
+    )
     turns: LazyStore[TurnStore] = tenant_store(SqlTurnStore)
     scenes: LazyStore[TurnSnapshotReader] = tenant_store(SqlTurnSnapshotReader)
     inbox: LazyStore[Inbox] = LazyStore(lambda unit: SqlInbox(unit.tx))

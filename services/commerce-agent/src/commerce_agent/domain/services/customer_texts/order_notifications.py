@@ -124,10 +124,15 @@ def validate_notification_template(template: str) -> str:
 def render_notification(template: str, values: Mapping[str, str | None], language: str) -> str:
     """Render a notification, dropping each line whose placeholders are all empty."""
     known = {name: values.get(name) or None for name in PLACEHOLDERS}
-    known["name"] = known["name"] or _DEFAULT_NAME[language]
+    known["name"] = name_or_default(known["name"], language)
     lines = [line for line in template.split("\n") if _has_content(line, known)]
     text = render("\n".join(lines), {name: value or "" for name, value in known.items()})
     return text.strip()[:MAX_PART_LENGTH]
+
+
+def name_or_default(name: str | None, language: str) -> str:
+    """Return how to address a customer whose name may be unknown."""
+    return name or _DEFAULT_NAME[language]
 
 
 def _has_content(line: str, known: Mapping[str, str | None]) -> bool:

@@ -1,7 +1,7 @@
 """SQL storage for chat messages."""
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, Final
 
 from sqlalchemy import Row, and_, case, exists, func, literal, or_, select, text, update
@@ -252,6 +252,21 @@ class SqlMessageStore:
     async def first_waiting_since(self, conversation_id: ConversationId) -> datetime | None:
         moment: datetime | None = await self._connection.scalar(
             select(func.min(messages.c.received_at)).where(*self._of(conversation_id), _WAITING)
+        )
+        return moment
+
+    async def last_customer_message_at(
+        self, conversation_id: ConversationId, *, within: timedelta
+    ) -> datetime | None:
+        since = func.platform_now() - within
+        moment: datetime | None = await self._connection.scalar(
+            select(func.max(messages.c.sent_at)).where(
+                *self._of(conversation_id),
+                messages.c.direction == "in",
+                messages.c.kind == "message",
+                messages.c.received_at > since,
+                messages.c.sent_at > since,
+            )
         )
         return moment
 

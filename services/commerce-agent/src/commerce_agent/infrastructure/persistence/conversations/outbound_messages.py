@@ -26,11 +26,11 @@ SEND_TASK = "send"
 _ADD = Prepared(
     """
     INSERT INTO sends (tenant_id, channel_id, conversation_id, kind, reply_id, turn_id, author,
-                       owner_epoch, id, seq, body, media, reply_to)
+                       owner_epoch, id, seq, body, media, reply_to, fallback)
     SELECT :tenant, :channel, :conversation, :kind, :reply, :turn, :author, :owner_epoch,
-           b.id, b.seq, b.body, b.media, b.reply_to
+           b.id, b.seq, b.body, b.media, b.reply_to, b.fallback
     FROM jsonb_to_recordset(:bubbles) AS b (
-        id uuid, seq bigint, body text, media jsonb, reply_to text)
+        id uuid, seq bigint, body text, media jsonb, reply_to text, fallback jsonb)
     RETURNING created_at
     """,
     bubbles=JSONB,
@@ -121,6 +121,8 @@ class SqlSendStore:
                 "body": part.body,
                 "media": part.media and dict(part.media),
                 "reply_to": reply_to if number == 0 else None,
+                "fallback": part.fallback
+                and {"body": part.fallback.body, "media": part.fallback.media},
             }
             for number, part in enumerate(bubbles)
         ]

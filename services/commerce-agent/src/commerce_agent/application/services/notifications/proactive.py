@@ -1,0 +1,73 @@
+"""Messages that the shop starts: text inside the 24-hour window, a template outside it."""
+
+from dataclasses import replace
+
+from commerce_agent.application.ports.send_store import MessagePart, SendKind
+from commerce_agent.application.services.notifications.send import split_into_parts
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.entities.whatsapp_template import FilledTemplate
+from commerce_agent.domain.services.customer_texts.order_notifications import name_or_default
+from commerce_agent.domain.services.customer_texts.system import language_of
+from commerce_agent.domain.value_objects.ids import ReplyId
+from commerce_agent.domain.value_objects.service_window import ServiceWindow, WindowClosed
+from shared.channels.capabilities import capabilities_of
+from shared.kernel.ids import SendId
+
+
+async def service_window(uow: UnitOfWork, conversation: Conversation) -> ServiceWindow:
+    """Return the conversation's window as it is now. The messenger checks it again at the claim."""
+    channel = await uow.channels.get(conversation.channel_id)
+    length = capabilities_of(channel.kind).service_window
+    if length is None:
+        return ServiceWindow(is_open=True)
+    last = await uow.messages.last_customer_message_at(conversation.id, within=length)
+    return ServiceWindow(is_open=last is not None, closes_at=last + length if last else None)
+
+
+async def queue_proactive(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    *,
+    text: str | None,
+    template: FilledTemplate | None,
+    reply_id: ReplyId,
+    author: str | None,
+    kind: SendKind = SendKind.NOTICE,
+) -> tuple[SendId, ...]:
+    """Queue ``text`` if the window is open, and ``template`` if it is closed or there is no text.
+
+    If the window closes before the text is sent, the messenger sends the template in its place.
+    The caller holds the conversation's lock, checks consent and commits.
+
+    Raises:
+        WindowClosed: the window is closed and there is no template.
+        NothingToSend: the text is empty and there is no template.
+    """
+    is_open = (await service_window(uow, conversation)).is_open
+    if template is not None and not (is_open and text):
+        parts = [template_part(template)]
+    elif is_open:
+        parts = split_into_parts(text or "")
+        if template is not None:
+            parts[0] = replace(parts[0], fallback=template_part(template))
+    else:
+        raise WindowClosed
+    sent = await uow.sends.add(conversation, parts, kind=kind, reply_id=reply_id, author=author)
+    return tuple(sent)
+
+
+def template_part(template: FilledTemplate) -> MessagePart:
+    return MessagePart(body=template.text, media=template.payload)
+
+
+def customer_values(tenant: Tenant, customer: Customer) -> dict[str, str | None]:
+    """Return the template variables that need no order."""
+    language = language_of(customer.language, tenant.language)
+    return {
+        "name": name_or_default(customer.name, language),
+        "phone": customer.phone,
+        "shop": tenant.name,
+    }

@@ -1,0 +1,223 @@
+"""WhatsApp template entity: a message that Meta approves for use outside the 24-hour window."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any, Final, TypeAlias
+
+from commerce_agent.domain.services.customer_texts.order_notifications import (
+    PLACEHOLDERS,
+    NotificationKind,
+)
+from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
+from commerce_agent.domain.value_objects.template_content import (
+    HEADER_PREFIX,
+    MAX_BODY_LENGTH,
+    BadTemplateVariable,
+    TemplateContent,
+)
+from commerce_agent.domain.value_objects.text import tidy_line
+from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.events import Aggregate
+from shared.kernel.ids import ChannelId, TenantId, new_id
+
+TemplateValues: TypeAlias = Mapping[str, str | None]
+"""Values by variable name. ``None`` is a field that is known and empty, and is sent as a dash."""
+
+FIELD_EXAMPLES: Final[Mapping[str, str]] = {**PLACEHOLDERS, "phone": "+6281234567890"}
+"""The variables that are filled from the shop, the customer and the order, with examples."""
+
+_NAME = re.compile(r"[a-z0-9_]{1,512}")
+_LANGUAGE = re.compile(r"[a-z]{2,3}(_[A-Z]{2})?")
+_VARIABLE = re.compile(r"[a-z0-9_]{1,60}")
+
+
+class WhatsAppTemplateNotFound(NotFound):
+    code = "whatsapp_template_not_found"
+    message = "There is no such WhatsApp template."
+
+
+class WhatsAppTemplateExists(Conflict):
+    code = "whatsapp_template_exists"
+    message = "This number already has a template with this name and language."
+
+
+class BadTemplateName(Invalid):
+    code = "bad_template_name"
+    message = "A template's name may contain only lower-case letters, digits and underscores."
+
+
+class BadTemplateLanguage(Invalid):
+    code = "bad_template_language"
+    message = "The language must be a code such as id, en or en_US."
+
+
+class TemplateNotSendable(Conflict):
+    code = "template_not_sendable"
+    message = "Only an approved template that consists of text can be sent."
+
+
+class TemplateVariablesMissing(Invalid):
+    """``data['names']`` lists the variables."""
+
+    code = "template_variables_missing"
+    message = "Some variables of the template have no value."
+
+
+class FilledTemplateTooLong(Invalid):
+    code = "filled_template_too_long"
+    message = "With these values the template is longer than 1024 characters."
+
+
+class TemplateCategory(StrEnum):
+    UTILITY = "utility"
+    MARKETING = "marketing"
+    AUTHENTICATION = "authentication"
+
+
+class TemplateStatus(StrEnum):
+    """The state of Meta's review. A ``deleted`` template is kept for what refers to it."""
+
+    PENDING = "pending"
+    APPROVED = "approved"
+    REJECTED = "rejected"
+    PAUSED = "paused"
+    DISABLED = "disabled"
+    DELETED = "deleted"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FilledTemplate:
+    """A template with its values, ready to be queued."""
+
+    text: str
+    """What the customer will read."""
+    payload: Mapping[str, Any]
+    """The ``media`` of the send."""
+
+
+@dataclass(eq=False, kw_only=True)
+class WhatsAppTemplate(Aggregate):
+    """One language of a template of one number. Meta owns its text, category and status."""
+
+    id: WhatsAppTemplateId
+    tenant_id: TenantId
+    channel_id: ChannelId
+    name: str
+    language: str
+    category: TemplateCategory
+    content: TemplateContent
+    status: TemplateStatus = TemplateStatus.PENDING
+    reason: str = ""
+    """Meta's reason for a rejection."""
+    native_id: str | None = None
+    fields: Mapping[str, str] = field(default_factory=dict)
+    """The variable that fills each slot. A slot without an entry is its own variable."""
+    notification: NotificationKind | None = None
+    """The order notification that this template replaces outside the window."""
+    version: int = 1
+
+    @classmethod
+    def draft(
+        cls,
+        *,
+        tenant_id: TenantId,
+        channel_id: ChannelId,
+        name: str,
+        language: str,
+        category: TemplateCategory,
+        content: TemplateContent,
+    ) -> "WhatsAppTemplate":
+        """Create a template from a text with named variables, such as ``Hi {{name}}, …``.
+
+        Raises:
+            BadTemplateName, BadTemplateLanguage: see also `TemplateContent.validated`.
+        """
+        if not _NAME.fullmatch(name):
+            raise BadTemplateName
+        if not _LANGUAGE.fullmatch(language):
+            raise BadTemplateLanguage
+        numbered, fields = content.validated().numbered()
+        return cls(
+            id=WhatsAppTemplateId(new_id()),
+            tenant_id=tenant_id,
+            channel_id=channel_id,
+            name=name,
+            language=language,
+            category=category,
+            content=numbered,
+            fields=fields,
+        )
+
+    @property
+    def is_sendable(self) -> bool:
+        return self.status is TemplateStatus.APPROVED and self.content.is_supported
+
+    @property
+    def variables(self) -> tuple[str, ...]:
+        """The names for which `fill` needs a value."""
+        return tuple(dict.fromkeys(self.variable_of(slot) for slot in self.content.slots))
+
+    @property
+    def text(self) -> str:
+        """The message with its variables by name."""
+        return self.content.render(lambda slot: f"{{{{{self.variable_of(slot)}}}}}")
+
+    def variable_of(self, slot: str) -> str:
+        return self.fields.get(slot, slot)
+
+    def map_fields(self, fields: Mapping[str, str]) -> None:
+        """Choose the variable of some slots. Raises `BadTemplateVariable`."""
+        for slot, variable in fields.items():
+            if slot not in self.content.slots or not _VARIABLE.fullmatch(variable):
+                raise BadTemplateVariable(f"cannot fill {slot!r} from {variable!r}")
+        self.fields = {**self.fields, **fields}
+
+    def preview(self, values: TemplateValues | None = None) -> str:
+        """Render the message, with an example or the variable's name where a value is missing."""
+        known = {**FIELD_EXAMPLES, **(values or {})}
+        names = {name: known.get(name, f"[{name}]") for name in self.variables}
+        return self.content.render(lambda slot: _parameter(names[self.variable_of(slot)]))
+
+    def fill(self, values: TemplateValues) -> FilledTemplate:
+        """Fill in the variables.
+
+        Raises:
+            TemplateNotSendable: it is not approved, or needs more than text.
+            TemplateVariablesMissing: ``values`` lacks a variable.
+            FilledTemplateTooLong: WhatsApp would refuse the result.
+        """
+        if not self.is_sendable:
+            raise TemplateNotSendable
+        if missing := [name for name in self.variables if name not in values]:
+            raise TemplateVariablesMissing(f"no value for: {', '.join(missing)}", names=missing)
+        content = self.content
+        texts = {slot: _parameter(values[self.variable_of(slot)]) for slot in content.slots}
+        if len(content.render_body(texts.__getitem__)) > MAX_BODY_LENGTH:
+            raise FilledTemplateTooLong
+        parts = {
+            "header": {key: texts[HEADER_PREFIX + key] for key in content.header_keys},
+            "body": {key: texts[key] for key in content.body_keys},
+        }
+        payload = {
+            "type": "template",
+            "name": self.name,
+            "language": self.language,
+            "components": [_component(kind, part) for kind, part in parts.items() if part],
+        }
+        return FilledTemplate(text=content.render(texts.__getitem__), payload=payload)
+
+
+def _parameter(value: str | None) -> str:
+    """Make a value one line: Meta refuses line breaks, tabs, runs of spaces and empty values."""
+    lines = (tidy_line(each, longest=MAX_BODY_LENGTH) for each in (value or "").splitlines())
+    return ", ".join(each for each in lines if each) or "-"
+
+
+def _component(kind: str, texts: Mapping[str, str]) -> dict[str, Any]:
+    parameters = [
+        {"type": "text", "text": text} | ({} if key.isdigit() else {"parameter_name": key})
+        for key, text in texts.items()
+    ]
+    return {"type": kind, "parameters": parameters}
