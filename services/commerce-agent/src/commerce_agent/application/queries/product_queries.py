@@ -7,6 +7,7 @@ from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.options import OptionGroup
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
@@ -37,6 +38,7 @@ class ProductRow:
     version: int
     created_at: datetime
     updated_at: datetime
+    option_groups: tuple[OptionGroup, ...] = ()
 
 
 class ProductQueries(Protocol):

@@ -17,6 +17,7 @@ from commerce_agent.domain.events.product_events import (
 )
 from commerce_agent.domain.value_objects.currency import currency as read_currency
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.options import OptionGroup, validate_option_groups
 from commerce_agent.domain.value_objects.text import line, lines, optional_line, paragraph
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
@@ -82,6 +83,7 @@ class ProductDraft:
     description: str = ""
     images: Sequence[str] = ()
     active: bool = True
+    option_groups: Sequence[OptionGroup] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,7 +93,7 @@ class Variant:
     id: VariantId
     sku: str
     name: str
-    """Empty for a product without options."""
+    """Empty for a product with only one variant."""
     price: Money
     on_hand: int = 0
     reserved: int = 0
@@ -123,6 +125,7 @@ class Product(Aggregate):
     """Paths relative to the media store. The first is the main image."""
     active: bool = True
     version: int = 1
+    option_groups: tuple[OptionGroup, ...] = ()
 
     @classmethod
     def create(
@@ -146,6 +149,7 @@ class Product(Aggregate):
             description=paragraph(draft.description, field="description"),
             images=_images(draft.images),
             active=draft.active,
+            option_groups=validate_option_groups(draft.option_groups, currency),
         )
         for variant in draft.variants:
             product._append_variant(variant, currency=currency)
@@ -177,6 +181,11 @@ class Product(Aggregate):
     def show(self, images: Iterable[str], *, at: datetime) -> None:
         """Replace the images. Raises `BadProduct` for a path outside the media store."""
         self._change(at, images=_images(images))
+
+    def set_option_groups(self, groups: Sequence[OptionGroup], *, at: datetime) -> None:
+        """Replace the option groups. Raises as `validate_option_groups` does."""
+        currency = self.variants[0].price.currency
+        self._change(at, option_groups=validate_option_groups(groups, currency))
 
     def retire(self, *, at: datetime) -> None:
         """Withdraw the product from sale without affecting existing orders. Idempotent."""

@@ -302,6 +302,7 @@ products = Table(
     Column("description", Text, nullable=False, server_default=""),
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("images", JSONB, nullable=False, server_default=text("'[]'")),
+    Column("option_groups", JSONB, nullable=False, server_default=text("'[]'")),
     Column(
         "search",
         TSVECTOR,

@@ -9,6 +9,7 @@ from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.services.search.preferences import ProductOrder
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.options import OptionGroupResponse, OptionGroups
 
 Name = Annotated[str, Field(max_length=200)]
 OnHand = Annotated[int, Field(strict=True, ge=0, le=10**9)]
@@ -40,8 +41,10 @@ class ProductCreate(RequestBody):
     images: list[str] = Field(default=[], max_length=10)
     active: bool = True
     variants: list[VariantCreate] = Field(min_length=1, max_length=100)
+    option_groups: OptionGroups = []
 
     def draft(self) -> ProductDraft:
+        currency = self.variants[0].price.currency
         return ProductDraft(
             name=self.name,
             category=self.category,
@@ -49,6 +52,7 @@ class ProductCreate(RequestBody):
             images=self.images,
             active=self.active,
             variants=[variant.draft() for variant in self.variants],
+            option_groups=[each.group(currency) for each in self.option_groups],
         )
 
 
@@ -60,6 +64,7 @@ class ProductUpdate(RequestBody):
     description: str | None = Field(default=None, max_length=4000)
     images: list[str] | None = Field(default=None, max_length=10)
     active: bool | None = None
+    option_groups: OptionGroups | None = Field(default=None, description="Replaces all groups.")
 
 
 class PriceUpdate(RequestBody):
@@ -104,6 +109,7 @@ class ProductResponse(ResponseBody):
     images: list[str]
     variants: list[VariantResponse]
     version: int
+    option_groups: list[OptionGroupResponse] = []
 
 
 class ProductSearchResponse(ResponseBody):

@@ -15,6 +15,7 @@ from commerce_agent.domain.entities.product import (
 )
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.options import OptionGroup
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -96,6 +97,7 @@ class ProductService:
         images: Sequence[str] | None = None,
         active: bool | None = None,
         expected_version: int | None = None,
+        option_groups: Sequence[OptionGroup] | None = None,
     ) -> Product:
         """Update a product. ``None`` leaves a field unchanged.
 
@@ -110,6 +112,8 @@ class ProductService:
             product.describe(category=category, description=description, at=at)
             if images is not None:
                 product.show(images, at=at)
+            if option_groups is not None:
+                product.set_option_groups(option_groups, at=at)
             if active is not None:
                 product.restore(at=at) if active else product.retire(at=at)
             await uow.commit()

@@ -18,6 +18,7 @@ from commerce_agent.application.queries.page import (
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.domain.entities.product import ProductNotFound
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.infrastructure.persistence.catalogue.options import to_option_groups
 from commerce_agent.infrastructure.persistence.catalogue.repository import PRODUCT_COLUMNS
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
@@ -145,6 +146,7 @@ def to_product_row(row: Mapping[Any, Any], sold_as: Sequence[VariantRow]) -> Pro
         version=row["version"],
         created_at=row["created_at"],
         updated_at=row["updated_at"],
+        option_groups=to_option_groups(row["option_groups"]),
     )
 
 

@@ -27,6 +27,10 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     Row,
     violated_constraint,
 )
+from commerce_agent.infrastructure.persistence.catalogue.options import (
+    option_rows,
+    to_option_groups,
+)
 from commerce_agent.infrastructure.persistence.catalogue.stock import record_stock_adjustments
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.events import DomainEvent
@@ -43,7 +47,7 @@ _ENABLE_PLAN_CACHE = text("SET LOCAL plan_cache_mode = auto")
 
 A plan cached at that point would scan all the rows imported since, once for every few rows.
 """
-_PRODUCT_FIELDS = ("name", "category", "description", "active", "images")
+_PRODUCT_FIELDS = ("name", "category", "description", "active", "images", "option_groups")
 _VARIANT_FIELDS = ("name", "price", "currency", "attributes", "active")
 _RAISE_VERSION, _UPDATE_PRODUCTS = (
     rows_statement(
@@ -272,6 +276,7 @@ def _to_row(product: Product) -> Row:
         "description": product.description,
         "active": product.active,
         "images": list(product.images),
+        "option_groups": option_rows(product.option_groups),
         "variants": product.variants,
     }
 
@@ -287,6 +292,7 @@ def _to_product(row: Mapping[Any, Any], variant_rows: Sequence[Mapping[Any, Any]
         images=tuple(row["images"]),
         variants=tuple(_to_variant(variant) for variant in variant_rows),
         version=row["version"],
+        option_groups=to_option_groups(row["option_groups"]),
     )
 
 

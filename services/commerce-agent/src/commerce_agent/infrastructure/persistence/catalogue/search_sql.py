@@ -28,7 +28,7 @@ _PAGE = """
           AND v.price BETWEEN :min_price AND :max_price) AS variants
     FROM (
         SELECT p.id, p.name, p.category, p.description, p.active, p.images, p.version,
-               p.created_at, p.updated_at, count(*) OVER () AS total,
+               p.option_groups, p.created_at, p.updated_at, count(*) OVER () AS total,
                row_number() OVER (ORDER BY {order}) AS place
         FROM products p WHERE {which} ORDER BY place LIMIT :limit
     ) AS found ORDER BY place

@@ -123,7 +123,11 @@ async def update_product(
     response: Response,
 ) -> Product:
     """Update a product. `active: false` takes it off sale."""
-    product = await products.update(tenant, product_id, **body.changes(), expected_version=expected)
+    changes = body.changes()
+    if body.option_groups is not None:
+        currency = (await products.get(tenant, product_id)).variants[0].price.currency
+        changes["option_groups"] = [each.group(currency) for each in body.option_groups]
+    product = await products.update(tenant, product_id, **changes, expected_version=expected)
     set_etag(response, product.version)
     return product
 

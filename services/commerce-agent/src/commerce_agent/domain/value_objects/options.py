@@ -1,0 +1,103 @@
+"""Product options, such as sugar level or toppings, and those chosen for an order line."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from itertools import groupby
+
+from commerce_agent.domain.value_objects.text import line
+from shared.kernel.errors import Invalid
+from shared.kernel.money import CurrencyMismatch, Money
+
+MAX_GROUPS = 10
+MAX_CHOICES = 30
+MAX_OPTION_NAME = 50
+MAX_SURCHARGE = 10**9
+
+
+class BadOptionGroup(Invalid):
+    code = "bad_option_group"
+    message = "The option group is not valid."
+
+
+class OptionNameRepeated(Invalid):
+    code = "option_name_repeated"
+    message = "Two option groups, or two choices in one group, have the same name."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OptionChoice:
+    name: str
+    surcharge: Money
+    """Added to the price of each unit."""
+    active: bool = True
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OptionGroup:
+    """A question about a product and its answers. Options have no stock of their own."""
+
+    name: str
+    choices: tuple[OptionChoice, ...]
+    required: bool = False
+    multiple: bool = False
+    """True if several choices can be combined, as with toppings."""
+
+    @property
+    def available(self) -> tuple[OptionChoice, ...]:
+        return tuple(each for each in self.choices if each.active)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChosenOption:
+    """A choice on an order line, with the surcharge that the line's unit price includes."""
+
+    group: str
+    choice: str
+    surcharge: Money
+
+
+def validate_option_groups(groups: Sequence[OptionGroup], currency: str) -> tuple[OptionGroup, ...]:
+    """Validate and normalize a product's groups.
+
+    Raises `BadOptionGroup`, `OptionNameRepeated`, `BadText`, `CurrencyMismatch`.
+    """
+    if len(groups) > MAX_GROUPS:
+        raise BadOptionGroup(f"a product has at most {MAX_GROUPS} option groups")
+    cleaned = tuple(_group(each, currency) for each in groups)
+    _require_unique(each.name for each in cleaned)
+    return cleaned
+
+
+def options_text(options: Iterable[ChosenOption]) -> str:
+    """Format chosen options as ``Sugar: Less; Topping: Boba, Jelly``."""
+    return "; ".join(
+        f"{group}: {', '.join(each.choice for each in chosen)}"
+        for group, chosen in groupby(options, key=lambda each: each.group)
+    )
+
+
+def _group(group: OptionGroup, currency: str) -> OptionGroup:
+    name = line(group.name, field="option group", longest=MAX_OPTION_NAME)
+    if not 1 <= len(group.choices) <= MAX_CHOICES:
+        raise BadOptionGroup(f"{name} must have 1 to {MAX_CHOICES} choices")
+    if group.required and not group.available:
+        raise BadOptionGroup(f"{name} is required, so one of its choices must be available")
+    choices = tuple(_choice(each, currency) for each in group.choices)
+    _require_unique(each.name for each in choices)
+    return replace(group, name=name, choices=choices)
+
+
+def _choice(choice: OptionChoice, currency: str) -> OptionChoice:
+    if choice.surcharge.currency != currency:
+        raise CurrencyMismatch(f"this shop's currency is {currency}")
+    if not 0 <= choice.surcharge.amount <= MAX_SURCHARGE:
+        raise BadOptionGroup("a surcharge must be between 0 and one billion")
+    return replace(choice, name=line(choice.name, field="choice", longest=MAX_OPTION_NAME))
+
+
+def _require_unique(names: Iterable[str]) -> None:
+    seen: set[str] = set()
+    for name in names:
+        if name.casefold() in seen:
+            raise OptionNameRepeated(f"{name} appears twice", name=name)
+        seen.add(name.casefold())

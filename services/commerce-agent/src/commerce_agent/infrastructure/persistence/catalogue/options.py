@@ -1,0 +1,32 @@
+"""The JSON form of a product's option groups and of a line's chosen options."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict
+from typing import Any
+
+from commerce_agent.domain.value_objects.options import ChosenOption, OptionChoice, OptionGroup
+from shared.kernel.money import Money
+
+
+def option_rows(values: Iterable[OptionGroup | ChosenOption]) -> list[dict[str, Any]]:
+    return [asdict(each) for each in values]
+
+
+def to_option_groups(rows: Iterable[Mapping[str, Any]]) -> tuple[OptionGroup, ...]:
+    return tuple(
+        OptionGroup(
+            name=row["name"],
+            choices=tuple(OptionChoice(**_with_money(each)) for each in row["choices"]),
+            required=row["required"],
+            multiple=row["multiple"],
+        )
+        for row in rows
+    )
+
+
+def to_chosen_options(rows: Iterable[Mapping[str, Any]]) -> tuple[ChosenOption, ...]:
+    return tuple(ChosenOption(**_with_money(row)) for row in rows)
+
+
+def _with_money(row: Mapping[str, Any]) -> dict[str, Any]:
+    return {**row, "surcharge": Money(**row["surcharge"])}

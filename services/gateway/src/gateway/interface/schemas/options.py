@@ -1,0 +1,80 @@
+"""Request and response schemas for product options."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from commerce_agent.domain.services.option_choice import OptionRequest
+from commerce_agent.domain.value_objects.options import (
+    MAX_CHOICES,
+    MAX_GROUPS,
+    MAX_OPTION_NAME,
+    OptionChoice,
+    OptionGroup,
+)
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from shared.kernel.money import Money
+
+OptionName = Annotated[str, Field(max_length=MAX_OPTION_NAME)]
+
+
+class OptionChoiceBody(RequestBody):
+    name: OptionName
+    surcharge: MoneyAmount | None = Field(default=None, description="Added to each unit's price.")
+    active: bool = True
+
+    def choice(self, currency: str) -> OptionChoice:
+        surcharge = self.surcharge.money() if self.surcharge else Money(0, currency)
+        return OptionChoice(name=self.name, surcharge=surcharge, active=self.active)
+
+
+class OptionGroupBody(RequestBody):
+    """A question about a product, such as its sugar level, and the possible answers."""
+
+    name: OptionName
+    required: bool = False
+    multiple: bool = Field(default=False, description="Several choices can be combined.")
+    choices: list[OptionChoiceBody] = Field(min_length=1, max_length=MAX_CHOICES)
+
+    def group(self, currency: str) -> OptionGroup:
+        return OptionGroup(
+            name=self.name,
+            choices=tuple(each.choice(currency) for each in self.choices),
+            required=self.required,
+            multiple=self.multiple,
+        )
+
+
+OptionGroups = Annotated[list[OptionGroupBody], Field(max_length=MAX_GROUPS)]
+
+
+class OptionBody(RequestBody):
+    """A choice for an order line, by the names in the product's `option_groups`."""
+
+    group: OptionName
+    choice: OptionName
+
+    def request(self) -> OptionRequest:
+        return OptionRequest(self.choice, self.group)
+
+
+Options = Annotated[list[OptionBody], Field(max_length=MAX_GROUPS * MAX_CHOICES)]
+
+
+class OptionChoiceResponse(ResponseBody):
+    name: str
+    surcharge: MoneyAmount
+    active: bool
+
+
+class OptionGroupResponse(ResponseBody):
+    name: str
+    required: bool
+    multiple: bool
+    choices: list[OptionChoiceResponse]
+
+
+class ChosenOptionResponse(ResponseBody):
+    group: str
+    choice: str
+    surcharge: MoneyAmount = Field(description="Included in the line's `unit_price`.")
