@@ -141,8 +141,8 @@ MONEY = (
         name="lines-not-summed",
         breaks="an item added twice is reserved and charged only once",
         file=f"{AGENT}/domain/entities/order.py",
-        old="return self.set_quantity(variant_id, existing.quantity + quantity,",
-        new="return self.set_quantity(variant_id, quantity,",
+        old="return self.set_quantity(existing.id, existing.quantity + quantity,",
+        new="return self.set_quantity(existing.id, quantity,",
         tests=(
             "tests/unit/commerce_agent/domain/test_order.py"
             "::test_the_same_variant_twice_is_one_line_of_the_sum",

@@ -83,12 +83,12 @@ RULES = (
                 WHERE tenant_id = ANY(:tenants) AND order_id IS NOT NULL GROUP BY 1, 2, 3
             ), wanted AS (
                 SELECT l.tenant_id, l.order_id, l.variant_id,
-                       CASE WHEN o.status = 'confirmed' AND NOT o.is_test
-                                 AND o.fulfilment_status IN ('unfulfilled', 'processing')
-                            THEN l.quantity ELSE 0 END AS units
+                       sum(CASE WHEN o.status = 'confirmed' AND NOT o.is_test
+                                     AND o.fulfilment_status IN ('unfulfilled', 'processing')
+                                THEN l.quantity ELSE 0 END) AS units
                 FROM order_lines l
                 JOIN orders o ON o.tenant_id = l.tenant_id AND o.id = l.order_id
-                WHERE l.tenant_id = ANY(:tenants)
+                WHERE l.tenant_id = ANY(:tenants) GROUP BY 1, 2, 3
             )
             SELECT tenant_id, ARRAY['order:' || order_id, 'variant:' || variant_id] AS ids,
                    'holds ' || coalesce(h.units, 0) || ' instead of ' || coalesce(w.units, 0)

@@ -20,8 +20,10 @@ _CUSTOMER = """
 _ORDERS = """
     SELECT orders.id, status, total, note, delivery ->> 'method' AS method,
            delivery ->> 'address' AS address,
-           (SELECT jsonb_object_agg(sku, quantity) FROM order_lines
-            WHERE order_lines.tenant_id = orders.tenant_id AND order_id = orders.id) AS lines,
+           (SELECT jsonb_object_agg(sku, units) FROM (
+                SELECT sku, sum(quantity) AS units FROM order_lines
+                WHERE order_lines.tenant_id = orders.tenant_id AND order_id = orders.id
+                GROUP BY sku) AS by_sku) AS lines,
            (SELECT jsonb_agg(jsonb_build_array(payments.status, amount) ORDER BY created_at)
             FROM payments
             WHERE payments.tenant_id = orders.tenant_id AND order_id = orders.id) AS payments

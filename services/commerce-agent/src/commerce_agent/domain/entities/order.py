@@ -1,7 +1,7 @@
 """Order entity and its life cycle, from draft to delivery or refund."""
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import TypedDict
@@ -10,6 +10,7 @@ from commerce_agent.domain.entities.order_errors import (
     BadOrder,
     BadQuantity,
     IllegalOrderTransition,
+    LineAmbiguous,
     LineNotFound,
     NotForSale,
     OrderIncomplete,
@@ -17,7 +18,13 @@ from commerce_agent.domain.entities.order_errors import (
     OrderNotOpen,
     RecapOutdated,
 )
-from commerce_agent.domain.entities.order_line import OrderLine, PriceChange
+from commerce_agent.domain.entities.order_line import (
+    OrderLine,
+    PriceChange,
+    canonical_line,
+    new_line,
+    with_price,
+)
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
@@ -36,6 +43,7 @@ from commerce_agent.domain.events.order_events import (
     OrderShipped,
     OrderStarted,
 )
+from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.services.pricing import (
     NO_TERMS,
     Bill,
@@ -51,10 +59,12 @@ from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
+    LineId,
     OrderId,
     ReplyId,
     VariantId,
 )
+from commerce_agent.domain.value_objects.options import ChosenOption
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.recap import Recap
@@ -145,6 +155,9 @@ class Order(Aggregate):
     adjustments: Adjustments = field(default_factory=Adjustments)
     included_charges: tuple[Charge, ...] = ()
     """Tax and service charge that the prices already contain. They add nothing to the total."""
+    replaces: OrderId | None = None
+    """The unpaid order that this one changes. Confirming this order cancels that one."""
+    replaces_number: str = ""
 
     @classmethod
     def start(
@@ -208,62 +221,80 @@ class Order(Aggregate):
         """The hash of everything the customer would agree to by confirming now."""
         return Recap.of(self._canonical())
 
-    def line(self, variant_id: VariantId) -> OrderLine:
-        """Return the line for a variant. Raises `LineNotFound`."""
-        for each in self.lines:
-            if each.variant_id == variant_id:
-                return each
-        raise LineNotFound
+    def line(self, variant_id: VariantId | LineId) -> OrderLine:
+        """Return the line with this id, or else the only line of this variant.
+
+        Raises `LineNotFound`, `LineAmbiguous`.
+        """
+        found = [each for each in self.lines if each.id == variant_id] or [
+            each for each in self.lines if each.variant_id == variant_id
+        ]
+        if not found:
+            raise LineNotFound
+        if len(found) > 1:
+            raise LineAmbiguous(lines=[str(each.id) for each in found])
+        return found[0]
+
+    def units_of(self, variant_id: VariantId) -> int:
+        """Return a variant's quantity over all its lines."""
+        return sum(each.quantity for each in self.lines if each.variant_id == variant_id)
 
     def add(
-        self, product: Product, variant_id: VariantId, quantity: int, *, most: int, at: datetime
+        self,
+        product: Product,
+        variant_id: VariantId,
+        quantity: int,
+        *,
+        most: int,
+        at: datetime,
+        options: Sequence[OptionRequest] = (),
+        note: str = "",
     ) -> OrderLine:
-        """Add a quantity of a variant, increasing its line if there is one.
+        """Add a quantity of a variant, increasing the line with the same options and note, if any.
 
         A line keeps its original price until `reprice`, so it never has two prices.
 
         Raises:
             OrderNotOpen: the order is not a draft.
-            VariantNotFound, NotForSale: the variant is unknown or inactive.
-            BadQuantity: the quantity is below 1, or the line would exceed ``most``.
+            BadQuantity: the quantity is below 1, or the variant's lines would exceed ``most``.
             BadOrder: the order already has `MAX_LINES` lines.
             CurrencyMismatch: the product is priced in another currency.
+            And as `new_line` does.
         """
         self._require_open()
-        existing = next((each for each in self.lines if each.variant_id == variant_id), None)
-        _validate_quantity(quantity, most)
+        _validate_quantity(quantity, most, others=self.units_of(variant_id))
+        added = new_line(product, variant_id, quantity, options=options, note=note)
+        if added.unit_price.currency != self.currency:
+            raise CurrencyMismatch(f"this order's currency is {self.currency}")
+        existing = next((each for each in self.lines if each.id == added.id), None)
         if existing is not None:
-            return self.set_quantity(variant_id, existing.quantity + quantity, most=most, at=at)
+            return self.set_quantity(existing.id, existing.quantity + quantity, most=most, at=at)
         if len(self.lines) >= MAX_LINES:
             raise BadOrder(f"an order has at most {MAX_LINES} lines")
-        added = self._new_line(product, variant_id, quantity)
         self._set_lines((*self.lines, added))
-        self._record(
-            OrderLineSet(**self._event_fields(at), variant_id=variant_id, quantity=quantity)
-        )
+        self._record_units(variant_id, at)
         return added
 
     def set_quantity(
-        self, variant_id: VariantId, quantity: int, *, most: int, at: datetime
+        self, variant_id: VariantId | LineId, quantity: int, *, most: int, at: datetime
     ) -> OrderLine:
-        """Set the quantity of a line. Raises `OrderNotOpen`, `LineNotFound`, `BadQuantity`."""
+        """Set the quantity of a line. Raises `OrderNotOpen`, `BadQuantity`, and as `line`."""
         self._require_open()
         existing = self.line(variant_id)
-        _validate_quantity(quantity, most)
+        others = self.units_of(existing.variant_id) - existing.quantity
+        _validate_quantity(quantity, most, others=others)
         changed = replace(existing, quantity=quantity)
         if changed != existing:
             self._set_lines(changed if each is existing else each for each in self.lines)
-            self._record(
-                OrderLineSet(**self._event_fields(at), variant_id=variant_id, quantity=quantity)
-            )
+            self._record_units(existing.variant_id, at)
         return changed
 
-    def remove(self, variant_id: VariantId, *, at: datetime) -> None:
-        """Remove a line. Raises `OrderNotOpen`, `LineNotFound`."""
+    def remove(self, variant_id: VariantId | LineId, *, at: datetime) -> None:
+        """Remove a line. Raises `OrderNotOpen`, and as `line`."""
         self._require_open()
         existing = self.line(variant_id)
         self._set_lines(each for each in self.lines if each is not existing)
-        self._record(OrderLineSet(**self._event_fields(at), variant_id=variant_id, quantity=0))
+        self._record_units(existing.variant_id, at)
 
     def set_delivery(self, delivery: Delivery) -> None:
         """Set the delivery method and address. Raises `OrderNotOpen`."""
@@ -289,8 +320,14 @@ class Order(Aggregate):
             self.payment_method = method
             self._clear_recap()
 
-    def reprice(self, asked: Mapping[VariantId, Money], *, at: datetime) -> tuple[PriceChange, ...]:
-        """Update all lines to the shop's current prices.
+    def reprice(
+        self,
+        asked: Mapping[VariantId, Money],
+        *,
+        at: datetime,
+        options: Mapping[LineId, tuple[ChosenOption, ...]] | None = None,
+    ) -> tuple[PriceChange, ...]:
+        """Update all lines to the variants' current prices and the surcharges in ``options``.
 
         Returns:
             The changes, with the old lines, so that the customer can be asked to confirm again.
@@ -300,20 +337,24 @@ class Order(Aggregate):
             CurrencyMismatch: a price is in another currency.
         """
         self._require_open()
-        changes = tuple(
-            PriceChange(line=each, price=asked[each.variant_id])
-            for each in self.lines
-            if each.variant_id in asked and asked[each.variant_id] != each.unit_price
-        )
-        if any(change.price.currency != self.currency for change in changes):
+        if any(each.currency != self.currency for each in asked.values()):
             raise CurrencyMismatch(f"this order's currency is {self.currency}")
+        current = tuple(
+            with_price(each, asked[each.variant_id], (options or {}).get(each.id, each.options))
+            if each.variant_id in asked
+            else each
+            for each in self.lines
+        )
+        changes = tuple(
+            PriceChange(line=old, price=new.unit_price)
+            for old, new in zip(self.lines, current, strict=True)
+            if new.unit_price != old.unit_price
+        )
+        if current != self.lines:
+            self._set_lines(current)
         if changes:
-            new = {change.line.variant_id: change.price for change in changes}
-            self._set_lines(
-                replace(each, unit_price=new.get(each.variant_id, each.unit_price))
-                for each in self.lines
-            )
-            self._record(OrderRepriced(**self._event_fields(at), variant_ids=tuple(new)))
+            variant_ids = tuple(dict.fromkeys(each.line.variant_id for each in changes))
+            self._record(OrderRepriced(**self._event_fields(at), variant_ids=variant_ids))
         return changes
 
     def adjust(self, adjustments: Adjustments) -> None:
@@ -564,20 +605,9 @@ class Order(Aggregate):
                 target=target.value,
             )
 
-    def _new_line(self, product: Product, variant_id: VariantId, quantity: int) -> OrderLine:
-        variant = product.variant(variant_id)
-        if not (product.active and variant.active):
-            raise NotForSale
-        if variant.price.currency != self.currency:
-            raise CurrencyMismatch(f"this order's currency is {self.currency}")
-        return OrderLine(
-            variant_id=variant_id,
-            product_id=product.id,
-            sku=variant.sku,
-            name=f"{product.name} {variant.name}".strip(),
-            unit_price=variant.price,
-            quantity=quantity,
-        )
+    def _record_units(self, variant_id: VariantId, at: datetime) -> None:
+        units = self.units_of(variant_id)
+        self._record(OrderLineSet(**self._event_fields(at), variant_id=variant_id, quantity=units))
 
     def _set_lines(self, lines: Iterable[OrderLine]) -> None:
         self.lines = tuple(lines)
@@ -594,10 +624,8 @@ class Order(Aggregate):
             {
                 "order": str(self.id),
                 "currency": self.currency,
-                "lines": sorted(
-                    [each.sku, each.name, each.unit_price.amount, each.quantity]
-                    for each in self.lines
-                ),
+                "lines": sorted(map(canonical_line, self.lines)),
+                **({"replaces": str(self.replaces)} if self.replaces else {}),
                 "charges": [
                     [each.kind, each.label, each.amount.amount]
                     for each in (*self.charges, *self.included_charges)
@@ -639,6 +667,7 @@ def _place(delivery: Delivery) -> tuple[object, ...]:
     return delivery.method, delivery.address, delivery.location
 
 
-def _validate_quantity(quantity: int, most: int) -> None:
-    if not 1 <= quantity <= min(most, MAX_QUANTITY):
+def _validate_quantity(quantity: int, most: int, *, others: int) -> None:
+    """Check a quantity, with the ``others`` units of the same variant, against the limit."""
+    if not 1 <= quantity <= min(most, MAX_QUANTITY) - others:
         raise BadQuantity(most=most)

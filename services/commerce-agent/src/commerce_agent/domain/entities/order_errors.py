@@ -52,3 +52,17 @@ class RecapOutdated(Conflict):
 class IllegalOrderTransition(Conflict):
     code = "illegal_order_transition"
     message = "The order cannot move from its current status to the requested one."
+
+
+class LineAmbiguous(Conflict):
+    """``data['lines']`` lists the ids of the variant's lines."""
+
+    code = "which_line"
+    message = "This item is on several lines of the order. Name one of the lines."
+
+
+class OrderNotChangeable(Conflict):
+    """``data['reason']`` names the cause."""
+
+    code = "order_not_changeable"
+    message = "The order can no longer be changed."

@@ -21,7 +21,7 @@ class OrderStarted(OrderEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OrderLineSet(OrderEvent):
-    """A line's quantity was set; 0 means that the line was removed."""
+    """A variant's quantity over all its lines was set; 0 means that it was removed."""
 
     name: ClassVar[str] = "order.line_set"
 

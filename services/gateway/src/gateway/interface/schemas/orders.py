@@ -5,15 +5,24 @@ from typing import Annotated
 
 from pydantic import Field
 
+from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import OrderPreview
+from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import (
+    CustomerId,
+    LineId,
+    OrderId,
+    ProductId,
+    VariantId,
+)
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.domain.value_objects.selling import SellingRules
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.options import ChosenOptionResponse, Options
 
 Fee = Annotated[int, Field(strict=True, ge=0, le=10**9)]
 ClockTime = Annotated[str, Field(pattern=r"^([01][0-9]|2[0-3]):[0-5][0-9]$")]
@@ -162,10 +171,23 @@ class ItemAdd(RequestBody):
     product_id: ProductId
     variant_id: VariantId
     quantity: int = Field(default=1, strict=True, ge=1, le=100_000)
+    options: Options = []
+    note: str = Field(default="", max_length=MAX_LINE_NOTE)
+
+    def item(self) -> OrderItem:
+        return OrderItem(
+            product_id=self.product_id,
+            variant_id=self.variant_id,
+            quantity=self.quantity,
+            options=[each.request() for each in self.options],
+            note=self.note,
+        )
 
 
 class ItemQuantity(RequestBody):
     quantity: int = Field(strict=True, ge=0, le=100_000, description="0 removes the line.")
+    options: Options | None = Field(default=None, description="Replaces the line's options.")
+    note: str | None = Field(default=None, max_length=MAX_LINE_NOTE)
 
 
 class DeliveryBody(RequestBody):
@@ -208,6 +230,9 @@ class OrderLineResponse(ResponseBody):
     unit_price: MoneyAmount
     quantity: int
     amount: MoneyAmount
+    id: LineId | None = Field(default=None, description="It changes with the options and note.")
+    options: list[ChosenOptionResponse] = []
+    note: str = ""
 
 
 class SignedAmount(ResponseBody):
@@ -257,6 +282,7 @@ class OrderResponse(ResponseBody):
     total: MoneyAmount
     delivery: OrderDeliveryResponse | None
     note: str
+    replaces: OrderId | None = Field(default=None, description="The order that this one changes.")
     is_test: bool = Field(
         default=False, description="A test from the simulator: it moves no stock or real money."
     )

@@ -7,7 +7,7 @@ from fastapi import Depends, Query
 from pydantic import Field
 
 from commerce_agent.application.queries.order_overview import OrderFilter
-from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
+from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from gateway.interface.schemas.common import RequestBody, ResponseBody
@@ -51,7 +51,7 @@ class OrderPlacement(RequestBody):
     def new_order(self) -> NewOrder:
         return NewOrder(
             customer_id=self.customer_id,
-            items=[OrderItem(**item.model_dump()) for item in self.items],
+            items=[each.item() for each in self.items],
             delivery=self.delivery.delivery(),
             note=self.delivery.note or "",
         )

@@ -156,7 +156,7 @@ def _template_values(
         "shop": tenant.name,
         "number": order.number,
         "total": format_money(order.total, language),
-        "items": "\n".join(f"{line.quantity} × {line.name}" for line in order.lines),
+        "items": "\n".join(f"{line.quantity} × {line.label}" for line in order.lines),
         "address": order.delivery.address if order.delivery else None,
         "tracking": order.tracking,
         "held_until": until,

@@ -63,7 +63,7 @@ def _cells(overview: OrderOverview, zone: ZoneInfo) -> Mapping[str, Value]:
         "status": "reversed" if order.is_reversed else order.status.value,
         "customer": overview.customer_name,
         "phone": overview.customer_phone,
-        "items": "; ".join(f"{line.quantity} × {line.name}" for line in order.lines),
+        "items": "; ".join(f"{line.quantity} × {line.label}" for line in order.lines),
         "quantity": sum(line.quantity for line in order.lines),
         "subtotal": in_major_units(order.subtotal),
         "shipping_fee": in_major_units(Money(shipping, order.currency)),

@@ -1,22 +1,25 @@
 """The order life cycle: basket, confirmation, cancellation and fulfilment."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Final
 
 from commerce_agent.application.ports.shop_agent import Effect, EffectKey, journal_step_for
+from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
 from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks.orders import expiry_task, follow_up_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.order import CancellationRequest, NotForSale, Order, PriceChange
+from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.option_choice import OptionRequest, requests_for
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
+    LineId,
     OrderId,
     ProductId,
     ReplyId,
@@ -26,7 +29,6 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.recap import Recap
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
 
 CUSTOMER: Final = "customer"
 """The actor of a cancellation that was requested in the chat."""
@@ -101,15 +103,15 @@ class OrderService:
         self,
         tenant_id: TenantId,
         customer_id: CustomerId,
-        lines: Sequence[tuple[ProductId, VariantId, int]],
+        lines: Sequence[OrderItem | tuple[ProductId, VariantId, int]],
         *,
         effect: Effect[Order] | None = None,
     ) -> Order:
         """Add a quantity of each variant, all or none. Raises as `put_in_basket` does."""
         async with self.uow(tenant_id, effect) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
-            for product_id, variant_id, quantity in lines:
-                await self._add(uow, order, product_id, variant_id, quantity)
+            for each in lines:
+                await add_to(uow, order, _as_item(each))
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -121,16 +123,26 @@ class OrderService:
         product_id: ProductId,
         variant_id: VariantId,
         quantity: int,
+        options: Sequence[OptionRequest] = (),
+        note: str = "",
     ) -> Order:
         """Add a quantity of a variant to the basket at the current price.
 
         Raises:
             OrderNotFound, ProductNotFound, VariantNotFound: it does not exist.
             OrderNotOpen, NotForSale, BadQuantity, BadOrder, CurrencyMismatch: as `Order.add`.
+            UnknownOption, OptionRequired, TooManyOptions: the options do not fit the product.
         """
+        item = OrderItem(
+            product_id=product_id,
+            variant_id=variant_id,
+            quantity=quantity,
+            options=options,
+            note=note,
+        )
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            await self._add(uow, order, product_id, variant_id, quantity)
+            await add_to(uow, order, item)
             await uow.commit()
         return order
 
@@ -138,18 +150,35 @@ class OrderService:
         self,
         tenant_id: TenantId,
         order_id: OrderId,
-        variant_id: VariantId,
+        variant_id: VariantId | LineId,
         *,
-        product_id: ProductId,
-        by: VariantId,
+        product_id: ProductId | None = None,
+        by: VariantId | None = None,
         quantity: int,
         effect: Effect[Order] | None = None,
+        options: Sequence[OptionRequest] | None = None,
+        note: str | None = None,
     ) -> Order:
-        """Replace a line with the variant ``by``. Raises as `set_quantity` and `add_item` do."""
+        """Replace a line with the variant ``by``, other options or another note.
+
+        ``None`` keeps what the line has, but options and note do not pass to another product.
+        Raises as `set_quantity` and `add_item` do.
+        """
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
-            order.remove(variant_id, at=await uow.now())
-            await self._add(uow, order, product_id, by, quantity)
+            line = order.line(variant_id)
+            order.remove(line.id, at=await uow.now())
+            if product_id in (None, line.product_id):
+                options = requests_for(line.options) if options is None else options
+                note = line.note if note is None else note
+            item = OrderItem(
+                product_id=product_id or line.product_id,
+                variant_id=by or line.variant_id,
+                quantity=quantity,
+                options=options or (),
+                note=note or "",
+            )
+            await add_to(uow, order, item)
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -157,7 +186,7 @@ class OrderService:
         self,
         tenant_id: TenantId,
         order_id: OrderId,
-        variant_id: VariantId,
+        variant_id: VariantId | LineId,
         quantity: int,
         *,
         effect: Effect[Order] | None = None,
@@ -217,7 +246,7 @@ class OrderService:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()
-            changes = order.reprice(await _current_prices(uow, order), at=at)
+            changes = await reprice(uow, order, at=at)
             recap = await show_order(uow, order, at=at)
             preview = OrderPreview(order=order, recap=recap, repriced=changes)
             await uow.commit(journal_step_for(effect, preview))
@@ -250,7 +279,7 @@ class OrderService:
             order = await uow.orders.get(order_id)
             at = await uow.now()
             if order.is_open:  # a price change invalidates the recap
-                order.reprice(await _current_prices(uow, order), at=at)
+                await reprice(uow, order, at=at)
             if order.is_open and order.is_test:  # they may have written to a real number since
                 order.is_test = await uow.conversations.is_test_customer(order.customer_id)
             if asked_in is not None:
@@ -328,19 +357,6 @@ class OrderService:
             await uow.commit()
         return order
 
-    async def _add(
-        self,
-        uow: UnitOfWork,
-        order: Order,
-        product_id: ProductId,
-        variant_id: VariantId,
-        quantity: int,
-    ) -> None:
-        tenant = await uow.tenants.get(order.tenant_id)
-        product = await uow.products.get(product_id)
-        most = tenant.selling.most_per_line
-        order.add(product, variant_id, quantity, most=most, at=await uow.now())
-
     async def _get_or_create_draft(
         self, uow: UnitOfWork, tenant_id: TenantId, customer_id: CustomerId
     ) -> Order:
@@ -417,13 +433,8 @@ async def cancel_order(
         await uow.stock.release(order)
 
 
-async def _current_prices(uow: UnitOfWork, order: Order) -> Mapping[VariantId, Money]:
-    """Return the current price of each line's variant. Raises `NotForSale`."""
-    prices = {}
-    for line in order.lines:
-        product = await uow.products.get(line.product_id)
-        variant = product.variant(line.variant_id)
-        if not (product.active and variant.active):
-            raise NotForSale(f"{line.name} is not on sale any more", sku=line.sku)
-        prices[variant.id] = variant.price
-    return prices
+def _as_item(line: OrderItem | tuple[ProductId, VariantId, int]) -> OrderItem:
+    if isinstance(line, OrderItem):
+        return line
+    product_id, variant_id, quantity = line
+    return OrderItem(product_id=product_id, variant_id=variant_id, quantity=quantity)

@@ -4,20 +4,16 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from commerce_agent.application.services.orders.items import OrderItem, add_to
 from commerce_agent.application.services.orders.order_service import confirm_order
 from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.value_objects.delivery import Delivery
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from shared.kernel.ids import TenantId
 
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class OrderItem:
-    product_id: ProductId
-    variant_id: VariantId
-    quantity: int
+__all__ = ["NewOrder", "OrderItem", "StaffOrderService"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -101,12 +97,11 @@ async def _start(
 
 
 async def _fill(uow: UnitOfWork, order: Order, new: NewOrder) -> None:
-    selling, at = (await uow.tenants.get(order.tenant_id)).selling, order.created_at
+    at = order.created_at
     for item in sorted(new.items, key=lambda each: each.product_id):  # one lock order
         await uow.products.get(item.product_id)
     for item in new.items:
-        product = await uow.products.get(item.product_id)
-        order.add(product, item.variant_id, item.quantity, most=selling.most_per_line, at=at)
+        await add_to(uow, order, item)
     order.set_delivery(new.delivery)
     order.set_note(new.note)
     await show_order(uow, order, at=at)

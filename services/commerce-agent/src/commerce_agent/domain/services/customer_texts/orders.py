@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.order import Order, OrderLine, PriceChange
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.options import options_text
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.money import Money
 
@@ -132,7 +133,7 @@ def recap_text(order: Order, repriced: Sequence[PriceChange], language: str) -> 
     parts = [
         "\n".join(
             words["repriced"].format(
-                name=change.line.name,
+                name=change.line.label,
                 was=format_money(change.line.unit_price, language),
                 now=format_money(change.price, language),
             )
@@ -239,6 +240,11 @@ def _lines(lines: Sequence[OrderLine], language: str) -> Iterator[str]:
     for position, line in enumerate(lines, start=1):
         amount = format_money(line.amount, language)
         yield f"{position}. {line.name} × {line.quantity} – {amount}"
+        if line.options:
+            extra = f" (+{format_money(line.surcharge, language)})" if line.surcharge.amount else ""
+            yield f"    {options_text(line.options)}{extra}"
+        if line.note:
+            yield f"    {_words(language)['note'].format(note=line.note)}"
 
 
 def _delivery(delivery: Delivery, language: str) -> str:

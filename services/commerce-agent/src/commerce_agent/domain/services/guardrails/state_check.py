@@ -6,6 +6,7 @@ unpaid payment or an unplaced order that fits no predicate must still be recogni
 """
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
@@ -451,7 +452,10 @@ def _basket(reply: Reading, clause: Clause, evidence: Evidence) -> str | None:
         return None  # an imperative: "tambahkan ke keranjang"
     baskets = [each for each in evidence.facts.orders if each.status is _S.DRAFT]
     orders = baskets or [each for each in evidence.facts.orders if each.status is _S.CONFIRMED]
-    held = {line.name: line.quantity for order in orders for line in order.lines}
+    lines = [line for order in orders for line in order.lines]
+    held: Counter[str] = Counter()
+    for line in lines:
+        held[line.name] += line.quantity
     reason = "the basket holds " + (
         ", ".join(f"{n} x {name}" for name, n in held.items()) or "nothing"
     )
@@ -464,10 +468,12 @@ def _basket(reply: Reading, clause: Clause, evidence: Evidence) -> str | None:
             and reply.subject_words(clause, _ADDS, _BASKET)
         ):
             continue
-        counts = [held[name] for name in set(map(full_name, mention.products)) if name in held]
+        names = set(map(full_name, mention.products))
+        counts = [held[name] for name in names if name in held]
         said = reply.quantity(mention) or 0
         is_part = _INCREASES.search(clause.text) and said < sum(counts)  # 2 added to a line of 1
-        if not counts or not (is_part or said in (0, *counts, sum(counts))):
+        each_line = (line.quantity for line in lines if line.name in names)
+        if not counts or not (is_part or said in (0, *counts, *each_line, sum(counts))):
             return reason
     return None
 

@@ -52,6 +52,9 @@ _CLEAR_FREE_TEXT: Final = """
         UPDATE orders SET delivery = NULL, note = '', tracking = '', version = version + 1
         WHERE tenant_id = :tenant AND customer_id = :customer
         RETURNING id
+    ), noted AS (
+        UPDATE order_lines SET note = ''
+        WHERE tenant_id = :tenant AND order_id IN (SELECT id FROM bought) AND note <> ''
     ), paid AS (
         UPDATE payments SET note = '', reversal_reason = '', version = version + 1
         WHERE tenant_id = :tenant AND order_id IN (SELECT id FROM bought) AND account_id IS NULL

@@ -32,6 +32,10 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     Row,
     write_changes,
 )
+from commerce_agent.infrastructure.persistence.catalogue.options import (
+    option_rows,
+    to_chosen_options,
+)
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
     charge_rows,
@@ -170,6 +174,8 @@ class SqlOrderRepository:
                         "name": line.name,
                         "unit_price": line.unit_price.amount,
                         "quantity": line.quantity,
+                        "options": option_rows(line.options),
+                        "note": line.note,
                     }
                     for position, line in enumerate(lines)
                 ],
@@ -209,6 +215,8 @@ def _to_row(order: Order) -> Row:
         "total": order.total.amount,
         "delivery": _delivery_row(order.delivery),
         "note": order.note,
+        "replaces": order.replaces,
+        "replaces_number": order.replaces_number,
         "is_test": order.is_test,
         "shown_digest": order.shown.digest if order.shown else None,
         "shown_at": order.shown_at,
@@ -266,6 +274,8 @@ def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Ord
         included_charges=to_charges(row["included_charges"], currency),
         adjustments=to_adjustments(row["adjustments"]),
         note=row["note"],
+        replaces=row["replaces"],
+        replaces_number=row["replaces_number"],
         is_test=row["is_test"],
         shown=Recap(row["shown_digest"]) if row["shown_digest"] else None,
         shown_at=row["shown_at"],
@@ -290,6 +300,8 @@ def _to_line(row: Mapping[Any, Any], currency: str) -> OrderLine:
         name=row["name"],
         unit_price=Money(row["unit_price"], currency),
         quantity=row["quantity"],
+        options=to_chosen_options(row["options"]),
+        note=row["note"],
     )
 
 

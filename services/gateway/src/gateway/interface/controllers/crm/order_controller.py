@@ -148,9 +148,10 @@ async def get_order_timeline(
 async def add_order_item(order_id: OrderId, body: ItemAdd, tenant: Writer, orders: Orders) -> Order:
     """Add an item to a draft order at its current price.
 
-    The quantity is added to any already in the order. Returns 409 `order_not_open` if the order can
-    no longer be edited, 409 `not_for_sale` for an inactive product and 422 `bad_quantity` for a
-    quantity outside the shop's limit.
+    The quantity is added to the line with the same variant, options and note, if there is one.
+    Returns 409 `order_not_open` if the order can no longer be edited, 409 `not_for_sale` for an
+    inactive product, 422 `bad_quantity` for a quantity outside the shop's limit, and 422
+    `unknown_option`, `option_required` or `too_many_options` if the options do not fit.
     """
     return await orders.add_item(
         tenant,
@@ -158,6 +159,8 @@ async def add_order_item(order_id: OrderId, body: ItemAdd, tenant: Writer, order
         product_id=body.product_id,
         variant_id=body.variant_id,
         quantity=body.quantity,
+        options=body.item().options,
+        note=body.note,
     )
 
 
@@ -165,12 +168,18 @@ async def add_order_item(order_id: OrderId, body: ItemAdd, tenant: Writer, order
 async def set_order_item(
     order_id: OrderId, variant_id: VariantId, body: ItemQuantity, tenant: Writer, orders: Orders
 ) -> Order:
-    """Set the quantity of an item in a draft order.
+    """Set the quantity of a line in a draft order, and optionally its options and note.
 
+    The path takes a line's `id`, or the id of a variant on only one line (else 409 `which_line`).
     Returns 404 `order_line_not_found` if the item is not in the order, 409 `order_not_open` if the
     order can no longer be edited and 422 `bad_quantity` for a quantity outside the shop's limit.
     """
-    return await orders.set_quantity(tenant, order_id, variant_id, body.quantity)
+    if not body.quantity or (body.options is None and body.note is None):
+        return await orders.set_quantity(tenant, order_id, variant_id, body.quantity)
+    options = None if body.options is None else [each.request() for each in body.options]
+    return await orders.exchange(
+        tenant, order_id, variant_id, quantity=body.quantity, options=options, note=body.note
+    )
 
 
 @router.put("/{order_id}/delivery", response_model=OrderResponse, responses=errors(409))

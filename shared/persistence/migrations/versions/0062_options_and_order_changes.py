@@ -5,8 +5,8 @@ Runs as the owner on PostgreSQL 15 to 18 with core features only.
 
 from alembic import op
 
-revision = "0061"
-down_revision = "0060"
+revision = "0062"
+down_revision = "0061"
 
 UPGRADE = (
     "ALTER TABLE products ADD COLUMN option_groups jsonb DEFAULT '[]' NOT NULL",
