@@ -636,6 +636,7 @@ class Order(Aggregate):
                     delivery.method,
                     delivery.address,
                     delivery.location and [delivery.location.latitude, delivery.location.longitude],
+                    *delivery.agreed_details(),
                 ],
                 "note": self.note,
                 **({"payment": self.payment_method} if self.payment_method else {}),

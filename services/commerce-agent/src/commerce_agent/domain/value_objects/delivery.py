@@ -2,9 +2,11 @@
 
 import math
 from dataclasses import dataclass
+from datetime import datetime
 from enum import StrEnum
 
-from commerce_agent.domain.value_objects.text import paragraph
+from commerce_agent.domain.value_objects.phone import parse_phone
+from commerce_agent.domain.value_objects.text import optional_line, paragraph
 from shared.kernel.errors import Invalid
 
 _EARTH_METRES = 6_371_008.8
@@ -52,22 +54,65 @@ class DeliveryMethod(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ShippingQuote:
+    """A fee for one parcel: a courier's, or the shop's own while rates are unavailable."""
+
+    name: str
+    """The service or zone as the customer sees it, such as "JNE Reguler"."""
+    fee: int
+    """In minor units."""
+    address: str
+    grams: int
+    expires_at: datetime
+    courier: str = ""
+    """The courier's code, such as ``jne``. Empty for a fee from the shop's table."""
+    service: str = ""
+
+    def fits(self, address: str, grams: int, at: datetime) -> bool:
+        """Check that the quote is for this parcel and still valid."""
+        return (address, grams) == (self.address, self.grams) and at < self.expires_at
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Delivery:
     """Shipping to an address, or pick-up at the shop.
 
     Raises:
         BadText: the address is too long or contains control characters.
-        BadDelivery: shipping has no address.
+        BadDelivery: shipping has no address, or the time has no time zone.
+        BadPhone: the recipient's phone number is not valid.
     """
 
     method: DeliveryMethod
     address: str = ""
     location: Location | None = None
+    recipient_name: str = ""
+    """Who receives or picks up the order; empty for the customer."""
+    recipient_phone: str = ""
+    scheduled_for: datetime | None = None
+    """The agreed time of pick-up or delivery; ``None`` for as soon as possible."""
+    quote: ShippingQuote | None = None
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "address", paragraph(self.address, field="address", longest=500))
         if self.method is DeliveryMethod.SHIPPING and not self.address:
             raise BadDelivery("shipping needs an address")
+        name = optional_line(self.recipient_name, field="recipient_name", longest=100)
+        object.__setattr__(self, "recipient_name", name)
+        if self.recipient_phone:
+            object.__setattr__(self, "recipient_phone", parse_phone(self.recipient_phone))
+        if self.scheduled_for is not None and self.scheduled_for.tzinfo is None:
+            raise BadDelivery("scheduled_for needs a time zone")
+
+    def agreed_details(self) -> list[object]:
+        """List what a recap's hash covers beyond the address. Empty if there is nothing."""
+        details: list[object] = [
+            self.recipient_name,
+            self.recipient_phone,
+            self.scheduled_for and int(self.scheduled_for.timestamp()),
+            self.quote and [self.quote.courier, self.quote.service, self.quote.name],
+        ]
+        return details if any(details) else []
 
 
 PICK_UP = Delivery(method=DeliveryMethod.PICK_UP)

@@ -15,7 +15,6 @@ from commerce_agent.domain.entities.order import (
     OrderLine,
     OrderNotFound,
 )
-from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
 from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
@@ -46,6 +45,10 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
     order_lines,
     order_numbers,
     orders,
+)
+from commerce_agent.infrastructure.persistence.shipping.delivery_rows import (
+    delivery_row,
+    to_delivery,
 )
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
@@ -213,7 +216,7 @@ def _to_row(order: Order) -> Row:
         "adjustments": adjustments_row(order.adjustments),
         "charged": order.total.amount - order.subtotal.amount,
         "total": order.total.amount,
-        "delivery": _delivery_row(order.delivery),
+        "delivery": delivery_row(order.delivery),
         "note": order.note,
         "replaces": order.replaces,
         "replaces_number": order.replaces_number,
@@ -247,17 +250,6 @@ def _to_called_off(row: Mapping[str, Any] | None) -> CancellationRequest | None:
     )
 
 
-def _delivery_row(delivery: Delivery | None) -> Row | None:
-    if delivery is None:
-        return None
-    location = delivery.location
-    return {
-        "method": delivery.method.value,
-        "address": delivery.address,
-        "location": [location.latitude, location.longitude] if location else None,
-    }
-
-
 def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Order:
     currency = row["currency"]
     return Order(
@@ -269,7 +261,7 @@ def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Ord
         status=OrderStatus(row["status"]),
         number=row["number"],
         lines=tuple(_to_line(line, currency) for line in lines),
-        delivery=_to_delivery(row["delivery"]),
+        delivery=to_delivery(row["delivery"]),
         charges=to_charges(row["charges"], currency),
         included_charges=to_charges(row["included_charges"], currency),
         adjustments=to_adjustments(row["adjustments"]),
@@ -302,14 +294,4 @@ def _to_line(row: Mapping[Any, Any], currency: str) -> OrderLine:
         quantity=row["quantity"],
         options=to_chosen_options(row["options"]),
         note=row["note"],
-    )
-
-
-def _to_delivery(row: Mapping[str, Any] | None) -> Delivery | None:
-    if row is None:
-        return None
-    return Delivery(
-        method=DeliveryMethod(row["method"]),
-        address=row["address"],
-        location=Location(*row["location"]) if row["location"] else None,
     )

@@ -1,0 +1,102 @@
+"""Which places an address means, and whether they are in an area."""
+
+import pytest
+
+from commerce_agent.domain.services.shipping.address_words import is_place_only
+from commerce_agent.domain.services.shipping.area import (
+    AmbiguousPlace,
+    Area,
+    Coverage,
+    UnknownPlace,
+)
+from commerce_agent.domain.services.shipping.places import find_places
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+
+BANDUNG = ["Kabupaten Bandung", "Kota Bandung"]
+JAYAPURA = ["Kabupaten Jayapura", "Kota Jayapura"]
+
+
+@pytest.mark.parametrize(
+    ("address", "places"),
+    [
+        ("Jl. Bandung, Jayapura", JAYAPURA),
+        ("jl bandung 5 jayapura", JAYAPURA),
+        ("jalan bandung jayapura", JAYAPURA),
+        ("Jl. Raya Bandung", []),
+        ("Jl. Bandung No. 5", []),
+        ("Warung Bandung, Kota Jayapura", ["Kota Jayapura"]),
+        ("Jl. Jakarta Bandung", BANDUNG),
+        ("Jl. Riau 5 Bandung, pagar hitam", BANDUNG),
+        ("setiabudi 100, rt 02 rw 05, bandung", BANDUNG),
+        ("Jl. Merdeka 1 Cimahi dekat Bandung", ["Kota Cimahi"]),
+        ("Jl. Braga 5, titip ke ibu kos, jangan pakai bawang", []),
+        ("Jl. Riau 5, Kab. Bandung", ["Kabupaten Bandung"]),
+        ("Jl. Riau 5, Bandung, Kota Bandung", ["Kota Bandung"]),
+        ("Jl. Juanda 5, Dago, Bandung", ["Dago, Coblong, Kota Bandung"]),
+        ("Jl. Juanda 5 Coblong", ["Coblong, Kota Bandung"]),
+        ("Buah Batu, Bandung", ["Buahbatu, Kota Bandung"]),
+        ("Sukasari, Bandung", ["Sukasari, Kota Bandung"]),
+        ("Lembang, Bandung", ["Lembang, Kabupaten Bandung Barat"]),
+        ("Kec. Bandung, Tulungagung", ["Bandung, Kabupaten Tulungagung"]),
+        ("Jl. Riau 5 Bandung 40115", ["Bandung Wetan, Kota Bandung"]),
+        ("Jl. Riau 5 Jayapura 40115", ["Bandung Wetan, Kota Bandung", *JAYAPURA]),
+        ("Coblong, Bandung, Jayapura", ["Coblong, Kota Bandung", *JAYAPURA]),
+        ("Jl. Tebet Raya 1, Tebet, jaksel", ["Tebet, Kota Jakarta Selatan"]),
+        ("Jakarta", ["Daerah Khusus Ibukota Jakarta"]),
+        ("solo", ["Kota Surakarta"]),
+        ("Singapore", []),
+        ("", []),
+    ],
+)
+def test_an_address_means_the_regions_it_names_and_not_its_street(address, places):
+    assert [each.region.label for each in find_places(address)] == places
+
+
+@pytest.mark.parametrize(
+    ("entries", "address", "coverage"),
+    [
+        (["Bandung"], "Jl. Riau 5, Bandung", Coverage.INSIDE),
+        (["Bandung"], "Jl. Bandung, Jayapura", Coverage.OUTSIDE),
+        (["Bandung"], "Jl. Riau 5", Coverage.UNCLEAR),
+        (["Bandung"], "Jl. Riau 5, Jayapura 40115", Coverage.UNCLEAR),
+        (["Bandung"], "Jl. Riau 5, Jawa Barat", Coverage.UNCLEAR),
+        (["Kota Bandung"], "Jl. Riau 5, Bandung", Coverage.UNCLEAR),
+        (["Kota Bandung"], "Soreang, Bandung", Coverage.OUTSIDE),
+        (["Jakarta"], "Jl. Kemang 1, Jaksel", Coverage.INSIDE),
+        (["Coblong"], "Dago, Bandung", Coverage.INSIDE),
+        (["Coblong"], "Kota Bandung", Coverage.UNCLEAR),
+        (["40115, 40135"], "Jl. Riau 5, 40115", Coverage.INSIDE),
+        (["401xx"], "Coblong", Coverage.INSIDE),
+        (["40135"], "Coblong", Coverage.UNCLEAR),
+        (["40135"], "Cimahi", Coverage.OUTSIDE),
+    ],
+)
+def test_an_area_decides_only_when_the_address_says_enough(entries, address, coverage):
+    delivery = Delivery(method=DeliveryMethod.SHIPPING, address=address)
+    assert Area.parse(entries).match(delivery) is coverage
+
+
+def test_entries_are_sorted_by_kind():
+    assert Area.parse(["Cimahi", "", " Sukasari, Bandung", "401XX"]) == Area(
+        cities=("Cimahi",), districts=("Sukasari, Bandung",), postal_codes=("401xx",)
+    )
+
+
+@pytest.mark.parametrize(
+    ("entry", "error"),
+    [
+        ("Bandoeng", UnknownPlace),
+        ("4011", UnknownPlace),
+        ("Sukasari", AmbiguousPlace),
+        ("Bandung, Cimahi", AmbiguousPlace),
+    ],
+)
+def test_an_entry_must_name_one_place(entry, error):
+    with pytest.raises(error) as raised:
+        Area.parse([entry])
+    assert raised.value.data["place"] == entry
+
+
+def test_an_answer_about_the_place_is_told_from_a_new_address():
+    assert all(map(is_place_only, ["Kec. Coblong, Bandung", "kota bandung", "40135", "coblong ya"]))
+    assert not any(map(is_place_only, ["Jl. Riau, Bandung", "Riau 5 Bandung", "ya betul"]))
