@@ -228,8 +228,11 @@ MOVED_MODULES: dict[str, str] = {
     "shared.persistence.one_statement": "shared.persistence.driver.single_statement",
     "shared.persistence.pool": "shared.persistence.driver.pool",
     "shared.persistence.prepared": "shared.persistence.driver.prepared",
+    "shared.waha.addresses": "shared.channels.addresses",
     "shared.waha.answers": "shared.waha.responses",
-    "shared.waha.reading": "shared.waha.json_fields",
+    "shared.waha.events": "shared.channels.events",
+    "shared.waha.json_fields": "shared.channels.json_fields",
+    "shared.waha.reading": "shared.channels.json_fields",
 }
 """Old module path → current module path."""
 
@@ -1667,6 +1670,14 @@ RENAMED: dict[str, dict[str, str]] = {
     "shared.cache.subscription": {
         "Heard": "SubscriptionBuffer",
     },
+    "shared.channels.events": {
+        "WahaEvent": "ChannelEvent",
+    },
+    "shared.channels.json_fields": {
+        "LONGEST_NAME": "MAX_NAME_LENGTH",
+        "LONGEST_TEXT": "MAX_TEXT_LENGTH",
+        "moment": "read_timestamp",
+    },
     "shared.jobs": {
         "NEWS": "DISPATCH_EVENTS",
         "delta_news": "delta_notification",
@@ -1775,11 +1786,6 @@ RENAMED: dict[str, dict[str, str]] = {
         "Me": "OwnAddresses",
         "Place": "ChatTarget",
         "place": "find_chat",
-    },
-    "shared.waha.json_fields": {
-        "LONGEST_NAME": "MAX_NAME_LENGTH",
-        "LONGEST_TEXT": "MAX_TEXT_LENGTH",
-        "moment": "read_timestamp",
     },
     "shared.waha.responses": {
         "native_id_of_answer": "native_id_of_response",

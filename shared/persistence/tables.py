@@ -91,14 +91,27 @@ channels = Table(
     Column("is_test", Boolean, nullable=False, server_default=text("false")),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
+    Column("business_account_id", Text),
+    Column("verify_token_ciphertext", LargeBinary),
+    timestamp_column("webhook_verified_at"),
+    Column("problem", Text),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     UniqueConstraint("tenant_id", "name"),
-    CheckConstraint("kind in ('waha', 'simulator')", name="kind"),
+    CheckConstraint("kind in ('waha', 'simulator', 'whatsapp_cloud')", name="kind"),
+    CheckConstraint(
+        "kind <> 'whatsapp_cloud'"
+        " or num_nulls(business_account_id, api_key_ciphertext, verify_token_ciphertext) = 0",
+        name="cloud_has_account",
+    ),
     CheckConstraint("kind <> 'waha' or base_url is not null", name="waha_has_server"),
     CheckConstraint("kind = 'simulator' or not is_test", name="test_is_simulated"),
 )
-"""A shop's numbers. Conversations on a channel with ``is_test`` stay out of reports."""
+"""A shop's numbers. Conversations on a channel with ``is_test`` stay out of reports.
+
+For a Cloud API number, ``session`` is the phone number id, the API key is the access token and the
+webhook secret is the app secret.
+"""
 
 inbox_events = Table(
     "inbox_events",
@@ -250,6 +263,7 @@ sends = Table(
     timestamp_column("created_at", now=True),
     timestamp_column("unknown_since"),
     timestamp_column("ended_at"),
+    Column("choices", JSONB(none_as_null=True)),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
     UniqueConstraint("tenant_id", "conversation_id", "seq"),

@@ -14,10 +14,10 @@ from urllib.parse import quote
 import httpx2
 import orjson
 
-from shared.waha.addresses import ChatAddress, is_chat, normalise, phone_of
+from shared.channels.addresses import ChatAddress, is_chat, normalise, phone_of
+from shared.channels.json_fields import Unreadable, as_dict, dig, name, read_json, read_timestamp
 from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
 from shared.waha.identity import native_of
-from shared.waha.json_fields import Unreadable, as_dict, dig, name, read_json, read_timestamp
 from shared.waha.refusals import is_unknown_message
 
 _PAGE_SIZE = 100

@@ -5,9 +5,9 @@ from decimal import Decimal
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
-from shared.waha.events import ContentType
+from shared.channels.events import ContentType
+from shared.channels.json_fields import MAX_TEXT_LENGTH, as_dict, dig, name, number, text
 from shared.waha.identity import native_of
-from shared.waha.json_fields import MAX_TEXT_LENGTH, as_dict, dig, name, number, text
 from shared.waha.raw_message import RawMessage
 
 _MAX_CONTACTS = 20

@@ -4,8 +4,8 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
-from shared.waha.addresses import AddressKind, ChatAddress, is_chat, kind, normalise
-from shared.waha.json_fields import as_dict, clean, dig, name
+from shared.channels.addresses import AddressKind, ChatAddress, is_chat, kind, normalise
+from shared.channels.json_fields import as_dict, clean, dig, name
 
 _PREFIXED = re.compile(r"(true|false)_([^_]*@[^_]*)_(.+)\Z", re.DOTALL)
 _PARTICIPANT = re.compile(r"_[^_]*@[^_]*\Z")

@@ -7,18 +7,27 @@ raised is `Unreadable`.
 from collections.abc import Callable
 from typing import Any
 
-from shared.waha.addresses import phone_of
-from shared.waha.contents import read_content
-from shared.waha.events import (
+from shared.channels.addresses import phone_of
+from shared.channels.events import (
     AckEvent,
+    ChannelEvent,
     EditedEvent,
     IgnoredEvent,
     MessageEvent,
     ReactionEvent,
     RevokedEvent,
     SessionStatusEvent,
-    WahaEvent,
 )
+from shared.channels.json_fields import (
+    Unreadable,
+    dig,
+    name,
+    number,
+    read_json,
+    read_timestamp,
+    text,
+)
+from shared.waha.contents import read_content
 from shared.waha.identity import (
     ChatTarget,
     MessageId,
@@ -29,14 +38,13 @@ from shared.waha.identity import (
     push_name,
     read_id,
 )
-from shared.waha.json_fields import Unreadable, dig, name, number, read_json, read_timestamp, text
 from shared.waha.raw_message import is_protocol_traffic
 
 _HISTORY = "history"
 _NO_ADDRESSES = OwnAddresses()
 
 
-def parse_event(body: bytes) -> WahaEvent:
+def parse_event(body: bytes) -> ChannelEvent:
     """Read one webhook body.
 
     Raises:
@@ -88,7 +96,7 @@ def _required_id(payload: dict[str, Any], context: _Context) -> MessageId:
     return found
 
 
-def _message(context: _Context, payload: dict[str, Any]) -> WahaEvent:
+def _message(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
     message = _required_id(payload, context)
     chat_target = find_chat(payload, message, context.me)
     if chat_target.chat is None:
@@ -121,7 +129,7 @@ def _sender(chat_target: ChatTarget, me: OwnAddresses) -> str:
     return me.number or next(iter(sorted(me.addresses)), "me")
 
 
-def _edited(context: _Context, payload: dict[str, Any]) -> WahaEvent:
+def _edited(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
     message = _required_id(payload, context)
     chat_target = find_chat(payload, message, context.me)
     if chat_target.chat is None:
@@ -143,7 +151,7 @@ def _edited(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     )
 
 
-def _revoked(context: _Context, payload: dict[str, Any]) -> WahaEvent:
+def _revoked(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
     after, before = payload.get("after"), payload.get("before")
     raw = dig(after, "_data", "message|Message")
     # each engine puts the deleted message's id in a different field; use the first one found
@@ -172,7 +180,7 @@ def _revoked(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     )
 
 
-def _reaction(context: _Context, payload: dict[str, Any]) -> WahaEvent:
+def _reaction(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
     message = _required_id(payload, context)
     chat_target = find_chat(payload, message, context.me)
     target = native_of(dig(payload, "reaction", "messageId"))
@@ -195,7 +203,7 @@ def _reaction(context: _Context, payload: dict[str, Any]) -> WahaEvent:
 _ACK_NAMES = {"ERROR": -1, "PENDING": 0, "SERVER": 1, "DEVICE": 2, "READ": 3, "PLAYED": 4}
 
 
-def _ack(context: _Context, payload: dict[str, Any]) -> WahaEvent:
+def _ack(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
     message = _required_id(payload, context)
     chat_target = find_chat(payload, message, context.me)
     if chat_target.chat is None and chat_target.refusal not in ("unknown_address", "own_chat"):
@@ -215,7 +223,7 @@ def _ack(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     )
 
 
-def _session_status(context: _Context, payload: dict[str, Any]) -> WahaEvent:
+def _session_status(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
     status = name(payload.get("status"))
     if status is None:
         return context.ignored("status_unknown")
@@ -226,7 +234,7 @@ def _session_status(context: _Context, payload: dict[str, Any]) -> WahaEvent:
     )
 
 
-_READERS: dict[str, Callable[[_Context, dict[str, Any]], WahaEvent]] = {
+_READERS: dict[str, Callable[[_Context, dict[str, Any]], ChannelEvent]] = {
     "message": _message,
     "message.any": _message,
     "message.edited": _edited,

@@ -7,7 +7,7 @@ WhatsApp's protobuf (``message`` on NOWEB, ``Message`` on GOWS) or from WEBJS' `
 from dataclasses import dataclass
 from typing import Any, Final
 
-from shared.waha.json_fields import as_dict, dig, name, text
+from shared.channels.json_fields import as_dict, dig, name, text
 
 _MAX_NESTING: Final = 5
 _WRAPPERS: Final = (

@@ -7,7 +7,7 @@ same body echoes the request, so only the matched cause may enter an error or a 
 import re
 from typing import Any, Final
 
-from shared.waha.json_fields import dig, text
+from shared.channels.json_fields import dig, text
 
 _REJECTED: Final = re.compile(r"server returned error (4[0-9]{2})\b")
 _NO_ACCOUNT: Final = re.compile(r"no LID found for")

@@ -2,8 +2,8 @@
 
 from typing import Any
 
+from shared.channels.json_fields import as_dict, dig
 from shared.waha.identity import native_of
-from shared.waha.json_fields import as_dict, dig
 
 
 def native_id_of_response(answer: Any) -> str | None:

@@ -1,8 +1,4 @@
-"""Send messages through WAHA. An import contract restricts this module to the messenger.
-
-Each error states whether the message went out. After ``SendRefused`` and ``NotSent`` it certainly
-did not. After ``SendUnknown`` it may have, so it must not be resent blindly.
-"""
+"""Send messages through WAHA. An import contract restricts this module to the messenger."""
 
 import asyncio
 from collections.abc import Mapping, Sequence
@@ -13,13 +9,14 @@ from urllib.parse import quote
 import httpx2
 import orjson
 
+from shared.channels.errors import NotSent, SendRefused, SendUnknown, SessionNotReady
+from shared.channels.json_fields import dig, name
 from shared.kernel.clock import utc_now
-from shared.kernel.errors import Forbidden, Invalid, Unavailable
+from shared.kernel.errors import Forbidden
 from shared.kernel.retry_after import read_retry_after
 from shared.waha.client import read_at_most
 from shared.waha.errors import WahaRefused
 from shared.waha.identity import native_of
-from shared.waha.json_fields import dig, name
 from shared.waha.refusals import send_refusal
 from shared.waha.responses import native_id_of_response
 
@@ -39,32 +36,6 @@ _NOT_SENT_ERRORS = (
     httpx2.UnsupportedProtocol,
     Forbidden,  # the SSRF check rejected the address
 )
-
-
-class SendRefused(Invalid):
-    """A permanent failure: the message was not sent and a retry will not help."""
-
-    code = "send_refused"
-    message = "WhatsApp or WAHA rejected the message. It was not sent."
-
-
-class NotSent(Unavailable):
-    """A temporary failure: the message was certainly not sent."""
-
-    code = "not_sent"
-    message = "The message was not sent. A retry may succeed."
-
-
-class SessionNotReady(NotSent):
-    """The session is not connected. ``data['status']`` is its status in lower case."""
-
-    code = "session_not_ready"
-    message = "The WhatsApp number is not connected."
-
-
-class SendUnknown(Unavailable):
-    code = "unknown_outcome"
-    message = "It is unknown whether the message was sent."
 
 
 class WahaSender:

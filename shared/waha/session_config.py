@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from pydantic import SecretStr
 
-from shared.waha.json_fields import as_dict, dig
+from shared.channels.json_fields import as_dict, dig
 
 EVENTS: Final = (
     "message.any",

@@ -15,7 +15,7 @@ import httpx2
 import pytest
 
 from commerce_agent.domain.services.customer_texts.system import hand_over_line
-from shared.waha.events import MessageEvent
+from shared.channels.events import MessageEvent
 from shared.waha.parsing import parse_event
 from tests.fault.crash_scenarios import posts_once
 from tests.support.fake_llm import FakeLlm, Say

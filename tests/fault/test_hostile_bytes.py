@@ -12,8 +12,8 @@ import pytest
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
-from shared.waha.events import WahaEvent
-from shared.waha.json_fields import Unreadable
+from shared.channels.events import ChannelEvent
+from shared.channels.json_fields import Unreadable
 from shared.waha.parsing import parse_event
 from tests.fault.hostile.house import House, as_json
 from tests.support.waha_webhooks import ENGINES, Webhooks, file
@@ -127,7 +127,7 @@ def _reads(body: bytes) -> None:
         event = parse_event(body)
     except Unreadable:
         return
-    assert isinstance(event, WahaEvent)
+    assert isinstance(event, ChannelEvent)
     assert event.session == " ".join(event.session.split()), "a session is one line"
     chat = getattr(event, "chat", None)
     assert chat is None or chat.endswith(("@c.us", "@lid"))

@@ -13,7 +13,7 @@ from typing import Any
 import orjson
 import pytest
 
-from shared.waha.json_fields import Unreadable
+from shared.channels.json_fields import Unreadable
 from shared.waha.parsing import parse_event
 from tests.fault.hostile.house import LATTE, House, a_number, as_json, is_refused
 from tests.support.waha_webhooks import CUSTOMER, signed

@@ -42,12 +42,12 @@ from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalo
 from llm_worker.infrastructure.llm.completions import MAX_COMPLETION_CHARACTERS, read_completion
 from llm_worker.infrastructure.llm.offline_model import OfflineChatModel
 from llm_worker.infrastructure.llm.response_validator import validate_response
+from shared.channels.json_fields import MAX_TEXT_LENGTH, Unreadable
 from shared.config.settings import PlatformSettings, SecuritySettings
 from shared.observability.logging import redact
 from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
-from shared.waha.json_fields import MAX_TEXT_LENGTH, Unreadable
 from shared.waha.parsing import parse_event
 from tests.fault.hostile.house import House, a_number, as_json, is_refused
 from tests.fault.hostile.listener import EvilListener, evil_listener

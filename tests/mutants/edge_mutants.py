@@ -221,7 +221,7 @@ DOORS = (
     Mutant(
         name="groups-answered",
         breaks="what people say among themselves in a group becomes a customer's message",
-        file="shared/waha/addresses.py",
+        file="shared/channels/addresses.py",
         old='"g.us": AddressKind.GROUP',
         new='"g.us": AddressKind.PERSON',
         tests=("tests/unit/shared/waha/test_parsing.py::test_what_is_not_for_the_shop_is_ignored",),

@@ -11,7 +11,7 @@ from uuid import UUID
 import asyncpg
 
 from ai_platform.audit.rules import Violation
-from shared.waha.addresses import is_chat, normalise
+from shared.channels.addresses import is_chat, normalise
 from tests.support.fake_llm import LlmRequest
 from tests.support.fake_waha import FakeWaha, WahaCall
 from tests.support.receiver import Receiver

@@ -31,6 +31,7 @@ class ProviderCall:
     headers: dict[str, str]
     json: Any
     size: int
+    body: bytes = b""
 
 
 @dataclass(frozen=True)
@@ -54,13 +55,12 @@ class _Broken(Exception):
     """The connection is cut here."""
 
 
-class FakeProvider:
-    """What raises ``NotImplementedError`` is what a provider adds."""
+class FakeServer:
+    """An HTTP server with faults. What raises ``NotImplementedError`` is what a fake adds."""
 
     def __init__(self, key: str) -> None:
         self.key = key
         self.calls: list[ProviderCall] = []
-        self.ledger: list[Moved] = []
         self._faults: defaultdict[str, deque[Fault]] = defaultdict(deque)
         self._open: set[asyncio.Task[None]] = set()
 
@@ -97,26 +97,6 @@ class FakeProvider:
     def made(self, method: str, ending: str) -> list[ProviderCall]:
         """The calls of one kind, in order."""
         return [c for c in self.calls if c.method == method and c.path.endswith(ending)]
-
-    def money(self, reference: str) -> int:
-        """What the provider holds of a payment: captured less refunded."""
-        return sum(
-            moved.amount if moved.kind == "captured" else -moved.amount
-            for moved in self.ledger
-            if moved.reference == reference
-        )
-
-    def pay(self, reference: str, amount: int | None = None) -> None:
-        """The customer pays what is asked for, or something else."""
-        raise NotImplementedError
-
-    def end_page(self, reference: str) -> None:
-        """The page's time is over."""
-        raise NotImplementedError
-
-    def webhook(self, reference: str, /, **changes: Any) -> tuple[dict[str, str], bytes]:
-        """Headers and body of what the shop is told about the present state."""
-        raise NotImplementedError
 
     async def answer(self, call: ProviderCall) -> tuple[int, Any]:
         """Status and body. Raises `Refusal`."""
@@ -158,13 +138,15 @@ class FakeProvider:
         }
         body = await reader.readexactly(int(headers.get("content-length", 0)))
         parts = urlsplit(target)
+        is_form = headers.get("content-type", "").startswith("multipart/")
         call = ProviderCall(
             method=method,
             path=unquote(parts.path),
             query={name: values[0] for name, values in parse_qs(parts.query).items()},
             headers=headers,
-            json=json.loads(body) if body else None,
+            json=json.loads(body) if body and not is_form else None,
             size=len(body),
+            body=body,
         )
         self.calls.append(call)
         status, told = await self._faulty(call)
@@ -206,3 +188,31 @@ class FakeProvider:
             return await self.answer(call)
         except Refusal as refusal:
             return refusal.status, refusal.body
+
+
+class FakeProvider(FakeServer):
+    """A payment provider, with the ledger of its money."""
+
+    def __init__(self, key: str) -> None:
+        super().__init__(key)
+        self.ledger: list[Moved] = []
+
+    def money(self, reference: str) -> int:
+        """What the provider holds of a payment: captured less refunded."""
+        return sum(
+            moved.amount if moved.kind == "captured" else -moved.amount
+            for moved in self.ledger
+            if moved.reference == reference
+        )
+
+    def pay(self, reference: str, amount: int | None = None) -> None:
+        """The customer pays what is asked for, or something else."""
+        raise NotImplementedError
+
+    def end_page(self, reference: str) -> None:
+        """The page's time is over."""
+        raise NotImplementedError
+
+    def webhook(self, reference: str, /, **changes: Any) -> tuple[dict[str, str], bytes]:
+        """Headers and body of what the shop is told about the present state."""
+        raise NotImplementedError

@@ -19,6 +19,7 @@ from pydantic import SecretStr
 
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId, new_id
 from shared.security.crypto import KeyRing
+from tests.support import fake_meta
 from tests.support.postgres import TestDatabase
 from tests.support.waha_webhooks import CUSTOMER, SECRET, new_native_id
 
@@ -80,6 +81,33 @@ async def a_channel(
         else None,
         "webhook_secret_ciphertext": await sealed(webhook_secret, "webhook_secret_ciphertext"),
         "state": "working",
+    }
+    await insert(db, "channels", defaults | columns)
+    return channel_id
+
+
+async def a_cloud_channel(
+    db: TestDatabase, tenant_id: TenantId, *, base_url: str | None = None, **columns: Any
+) -> ChannelId:
+    """The Cloud API number of `FakeMeta`, in state working."""
+    channel_id = ChannelId(new_id())
+    secrets = {
+        "api_key_ciphertext": fake_meta.ACCESS_TOKEN,
+        "webhook_secret_ciphertext": fake_meta.APP_SECRET,
+        "verify_token_ciphertext": fake_meta.VERIFY_TOKEN,
+    }
+    defaults = {
+        "tenant_id": tenant_id,
+        "id": channel_id,
+        "kind": "whatsapp_cloud",
+        "name": f"cloud {uuid4().hex[:6]}",
+        "session": fake_meta.PHONE_NUMBER_ID,
+        "business_account_id": fake_meta.BUSINESS_ACCOUNT_ID,
+        "base_url": base_url,
+        "state": "working",
+    } | {
+        column: await seal(db, tenant_id, secret, table="channels", column=column, row=channel_id)
+        for column, secret in secrets.items()
     }
     await insert(db, "channels", defaults | columns)
     return channel_id

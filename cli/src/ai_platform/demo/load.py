@@ -37,6 +37,7 @@ from gateway.application.services.auth.staff import StaffService
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
 from gateway.infrastructure.persistence.staff import SqlAccounts
+from shared.channels.addresses import of_phone
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
@@ -44,7 +45,6 @@ from shared.kernel.money import Money
 from shared.persistence.database import Database
 from shared.security import api_keys
 from shared.security.crypto import KeyRing
-from shared.waha.addresses import of_phone
 
 CHANNEL_NAME = "Simulator"
 SESSION = "simulator"

@@ -8,6 +8,8 @@ from random import Random
 from typing import Any, ClassVar
 from uuid import UUID
 
+from shared.channels.capabilities import Capabilities, capabilities_of
+from shared.channels.choices import Choices
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 
@@ -38,7 +40,8 @@ class OutgoingMessage:
     body: str
     media: Mapping[str, Any] | None
     """``{"type": "image", "path" | "url" | "data", "mimetype"?, "filename"?}``,
-    ``{"type": "location", "latitude", "longitude", "title"?}``, or ``None``: text alone."""
+    ``{"type": "location", "latitude", "longitude", "title"?}``,
+    ``{"type": "template", "name", "language", "components"}``, or ``None``: text alone."""
     reply_to: str | None
     state: SendState
     claim_no: int
@@ -55,14 +58,26 @@ class OutgoingMessage:
     """True if a claim would reject the message, so the typing indicator is skipped."""
     unread: tuple[str, ...]
     """Native ids of the customer's last messages, newest first."""
+    choices: Choices | None = None
+    """Buttons or a list. On a channel without buttons, ``body`` already lists them."""
+
+    @property
+    def capabilities(self) -> Capabilities:
+        return capabilities_of(self.channel_kind)
+
+    @property
+    def attachment(self) -> Mapping[str, Any] | None:
+        """``media`` unless it is a template, whose text a channel without templates sends."""
+        return None if self.media is None or self.media.get("type") == "template" else self.media
 
     @property
     def repeatable(self) -> bool:
         """True if the message may be resent after an unknown outcome.
 
-        Notifications are resent once. Staff decide about their own and the AI's messages.
+        Notifications are resent once, if the channel could be asked for them first. Staff decide
+        about their own and the AI's messages.
         """
-        return self.kind == "notice" and not self.resent
+        return self.kind == "notice" and not self.resent and self.capabilities.read_back
 
 
 class ClaimOutcome(StrEnum):
@@ -89,8 +104,13 @@ class Pace:
     typing_per_character: timedelta
     typing_at_most: timedelta
 
-    def gap(self, random: Random) -> timedelta:
-        """Return the delay before the next message: the configured gap plus up to 50% jitter."""
+    def gap(self, random: Random, provider_limit: timedelta | None = None) -> timedelta:
+        """Return the delay before the next message: the configured gap plus up to 50% jitter.
+
+        A provider that states its limit needs neither the slow pace nor the jitter.
+        """
+        if provider_limit is not None:
+            return min(provider_limit, self.between_messages)
         return self.between_messages * random.uniform(1.0, 1.5)
 
     def typing(self, text: str, random: Random) -> timedelta:

@@ -7,8 +7,8 @@ import httpx2
 import orjson
 import pytest
 
+from shared.channels.events import AckEvent, ContentType, MessageEvent
 from shared.kernel.ids import new_id
-from shared.waha.events import AckEvent, ContentType, MessageEvent
 from shared.waha.parsing import parse_event
 from tests.integration.gateway.conftest import (
     Shop,

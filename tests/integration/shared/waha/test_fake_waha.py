@@ -6,8 +6,8 @@ import json
 import httpx2
 import pytest
 
+from shared.channels.events import AckEvent, MessageEvent
 from shared.security.signatures import hmac_sha512_matches
-from shared.waha.events import AckEvent, MessageEvent
 from shared.waha.parsing import parse_event
 from shared.waha.send import WahaSender
 from tests.support.fake_waha import Delay, FakeWaha, Hang, Status

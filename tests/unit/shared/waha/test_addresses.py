@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from shared.waha.addresses import AddressKind, is_chat, kind, normalise, of_phone, phone_of
+from shared.channels.addresses import AddressKind, is_chat, kind, normalise, of_phone, phone_of
 
 
 @pytest.mark.parametrize(

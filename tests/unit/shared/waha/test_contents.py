@@ -3,7 +3,7 @@
 import pytest
 
 from commerce_agent.domain.services.text.message_text import text_for_agent
-from shared.waha.events import IgnoredEvent
+from shared.channels.events import IgnoredEvent
 from shared.waha.parsing import parse_event
 from tests.support.waha_webhooks import Webhooks
 

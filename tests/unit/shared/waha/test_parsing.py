@@ -9,8 +9,9 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from shared.waha.events import (
+from shared.channels.events import (
     AckEvent,
+    ChannelEvent,
     ContentType,
     EditedEvent,
     IgnoredEvent,
@@ -18,9 +19,8 @@ from shared.waha.events import (
     ReactionEvent,
     RevokedEvent,
     SessionStatusEvent,
-    WahaEvent,
 )
-from shared.waha.json_fields import Unreadable
+from shared.channels.json_fields import Unreadable
 from shared.waha.parsing import parse_event, parse_message
 from tests.support.waha_webhooks import CUSTOMER, ENGINES, SHOP, Engine, Webhook, Webhooks, file
 
@@ -436,7 +436,7 @@ def test_any_json_is_an_event_or_unreadable(event: str, payload: Any, raw_id: An
         found = parse_event(json.dumps(envelope).encode())
     except Unreadable:
         return
-    assert isinstance(found, WahaEvent)
+    assert isinstance(found, ChannelEvent)
     if isinstance(found, MessageEvent):
         assert keepable([found.native_id, found.chat, found.text, dict(found.content)])
 
@@ -445,4 +445,4 @@ def test_any_json_is_an_event_or_unreadable(event: str, payload: Any, raw_id: An
 @given(st.binary(max_size=200))
 def test_any_bytes_are_an_event_or_unreadable(body: bytes) -> None:
     with suppress(Unreadable):
-        assert isinstance(parse_event(body), WahaEvent)
+        assert isinstance(parse_event(body), ChannelEvent)

@@ -4,7 +4,15 @@ from datetime import UTC, datetime
 
 import pytest
 
-from shared.waha.json_fields import Unreadable, clean, dig, number, read_json, read_timestamp, text
+from shared.channels.json_fields import (
+    Unreadable,
+    clean,
+    dig,
+    number,
+    read_json,
+    read_timestamp,
+    text,
+)
 
 AT = datetime(2022, 11, 4, 11, 31, 25, tzinfo=UTC)
 

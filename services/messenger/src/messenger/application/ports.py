@@ -12,8 +12,9 @@ from shared.messaging.port import Claim
 class Channel(Protocol):
     """A WhatsApp number or the simulator.
 
-    Every method may raise these errors of `shared.waha.send`: ``NotSent`` (no effect, retryable),
-    ``SendRefused`` (no effect, permanent) or ``SendUnknown`` (unknown outcome).
+    Every method may raise these errors of `shared.channels.errors`: ``NotSent`` (no effect,
+    retryable), ``SendRefused`` (no effect, permanent) or ``SendUnknown`` (unknown outcome). What a
+    channel supports is declared in `shared.channels.capabilities`.
     """
 
     state: str
@@ -35,6 +36,10 @@ class Channel(Protocol):
 
     async def send(self, send: OutgoingMessage, reserved_id: str | None) -> str | None:
         """Send the message and return its native id, or ``None`` if the channel gave none."""
+        ...
+
+    async def send_alert(self, chat: str, text: str) -> None:
+        """Send a text that belongs to no conversation."""
         ...
 
     async def find(
@@ -122,9 +127,11 @@ class SendRepository(Protocol):
         """Return the native ids of the chat's other outgoing messages, including typed ones."""
         ...
 
-    async def report_state(self, send: OutgoingMessage, state: str) -> bool:
+    async def report_state(
+        self, send: OutgoingMessage, state: str, problem: str | None = None
+    ) -> bool:
         """Store the channel's connection state, and return ``False`` if it is unchanged.
 
-        A channel that reconnects gets a history backfill.
+        A channel with a history gets a backfill when it reconnects.
         """
         ...

@@ -27,10 +27,17 @@ from messenger.domain import (
     resend_delay,
 )
 from shared.cache.port import Cache
+from shared.channels.errors import (
+    AccountProblem,
+    NotSent,
+    SendRefused,
+    SendUnknown,
+    SessionNotReady,
+    reason_of,
+)
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import SendId
 from shared.messaging.port import Claim, Postpone
-from shared.waha.send import NotSent, SendRefused, SendUnknown, SessionNotReady
 
 log = structlog.get_logger()
 
@@ -121,10 +128,11 @@ class SendHandler:
 
     async def _prepare(self, send: OutgoingMessage, channel: Channel) -> str | None:
         """Apply the rate limit, send a read receipt, show typing and reserve a native id."""
-        wait = await self.sends.take_slot(send, self.pace.gap(self.random))
+        gap = self.pace.gap(self.random, send.capabilities.send_interval)
+        wait = await self.sends.take_slot(send, gap)
         if wait > _NOW:
             raise Postpone(wait)
-        if channel.state not in ("working", "unknown"):
+        if send.capabilities.pairing and channel.state not in ("working", "unknown"):
             await channel.ready()
             await self._report_state(send, "working")
         with suppress(SendRefused, SendUnknown):
@@ -152,12 +160,16 @@ class SendHandler:
                 native_id = await channel.send(send, reserved_id)
         except SendRefused as error:
             await self._end(claim, send, number, SendState.FAILED, error=error)
+            if isinstance(error, AccountProblem):
+                await self._report_state(send, "failed", reason_of(error))
         except NotSent as error:
             await self._not_sent(send, number, error, resend_delay(send.age, self.random))
         except SendUnknown as error:
             await self._mark_unknown(send, number, error.detail)
         else:
             await self._end(claim, send, number, SendState.SENT, native_id=native_id)
+            if not send.capabilities.pairing and channel.state != "working":
+                await self._report_state(send, "working")
 
     async def _not_claimed(self, send: OutgoingMessage, outcome: str) -> None:
         """Handle a claim that ended the message or found it held by another worker."""
@@ -178,7 +190,7 @@ class SendHandler:
         self, send: OutgoingMessage, number: int, error: NotSent, delay: timedelta
     ) -> None:
         """Requeue a claimed message that was certainly not sent."""
-        await self.sends.put_back(send, number, error.code)
+        await self.sends.put_back(send, number, reason_of(error))
         await self._note_session(send, error)
         self._count(send, "held")
         raise Postpone(error.retry_after or delay)
@@ -246,7 +258,7 @@ class SendHandler:
             number,
             state,
             native_id=native_id,
-            error_code=error.code if error else None,
+            error_code=reason_of(error) if error else None,
             error_detail=error.detail if error else None,
         )
         if not ended:
@@ -257,10 +269,13 @@ class SendHandler:
 
     async def _note_session(self, send: OutgoingMessage, error: NotSent) -> None:
         if isinstance(error, SessionNotReady):
-            await self._report_state(send, str(error.data.get("status", "unknown")))
+            state = str(error.data.get("status", "unknown"))
+            await self._report_state(send, state, error.data.get("reason"))
 
-    async def _report_state(self, send: OutgoingMessage, state: str) -> None:
-        if await self.sends.report_state(send, state):
+    async def _report_state(
+        self, send: OutgoingMessage, state: str, problem: str | None = None
+    ) -> None:
+        if await self.sends.report_state(send, state, problem):
             self.channels.forget(send.channel_id)
             log.warning("channel_state", channel_id=send.channel_id, state=state)
 

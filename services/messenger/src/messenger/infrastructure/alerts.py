@@ -6,13 +6,12 @@ from uuid import UUID
 import structlog
 
 from messenger.application.ports import Channels
-from messenger.infrastructure.waha_channel import WahaChannel
 from shared.alerts import MAX_ALERT_AGE
+from shared.channels.errors import SendRefused, SendUnknown
 from shared.kernel.ids import ChannelId
 from shared.messaging.port import Claim
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
-from shared.waha.send import SendRefused, SendUnknown
 
 log = structlog.get_logger()
 
@@ -36,8 +35,6 @@ class WhatsAppAlerts:
     async def _send(self, claim: Claim) -> None:
         channel_id = ChannelId(UUID(claim.payload["channel_id"]))
         channel = await self.channels.open(claim.tenant_id, channel_id)
-        if not isinstance(channel, WahaChannel):
-            return
         try:
             await channel.send_alert(claim.payload["chat"], claim.payload["text"])
         except (SendRefused, SendUnknown) as error:

@@ -9,16 +9,20 @@ import httpx2
 from sqlalchemy import select
 
 from messenger.application.ports import Channel
+from messenger.infrastructure.cloud_channel import CloudChannel
 from messenger.infrastructure.simulator_channel import SimulatorChannel
 from messenger.infrastructure.waha_channel import WahaChannel
 from shared.cache.port import Cache
+from shared.channels.capabilities import ChannelKind
+from shared.channels.errors import NotSent
 from shared.kernel.ids import ChannelId, TenantId
 from shared.media.folder import MediaStore
 from shared.persistence.database import Database
 from shared.persistence.tables import channels, tenants
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
-from shared.waha.send import NotSent
+from shared.whatsapp_cloud.graph import CloudAccount, GraphClient
+from shared.whatsapp_cloud.send import CloudSender
 
 _CACHE_TTL_SECONDS = 10.0
 _MAX_CACHED = 1_000
@@ -35,7 +39,7 @@ class ChannelClosed(NotSent):
 
 @dataclass(slots=True, kw_only=True)
 class ChannelDirectory:
-    """Implements `Channels`. ``transport`` is shared by all WAHA servers; the caller closes it."""
+    """Implements `Channels`. ``transport`` is shared by all channels; the caller closes it."""
 
     database: Database
     cache: Cache
@@ -66,33 +70,55 @@ class ChannelDirectory:
             row = (await tx.connection.execute(query)).mappings().one_or_none()
         if row is None or not row["active"] or row["tenant_status"] != "active":
             raise ChannelClosed
-        if row["kind"] == "simulator":
-            return SimulatorChannel(self.database, self.cache, tenant_id, channel_id)
-        return self._waha(tenant_id, channel_id, row)
+        match ChannelKind(row["kind"]):
+            case ChannelKind.SIMULATOR:
+                return SimulatorChannel(self.database, self.cache, tenant_id, channel_id)
+            case ChannelKind.WAHA:
+                return self._waha(row)
+            case ChannelKind.WHATSAPP_CLOUD:
+                return self._cloud(row)
 
-    def _waha(self, tenant_id: TenantId, channel_id: ChannelId, row: Any) -> Channel:
-        headers = {}
-        if row["api_key_ciphertext"] is not None:
-            cipher = self.keys.tenant(tenant_id, bytes(row["wrapped_key"]))
-            headers["x-api-key"] = cipher.open(
-                bytes(row["api_key_ciphertext"]),
-                table="channels",
-                column="api_key_ciphertext",
-                row=channel_id,
-            )
-        client = httpx2.AsyncClient(
-            transport=self.transport,
-            base_url=row["base_url"],
-            headers=headers,
-            timeout=self.call_timeout.total_seconds(),
-            follow_redirects=False,
-            trust_env=False,
-        )
+    def _waha(self, row: Any) -> Channel:
+        key = self._api_key(row)
         return WahaChannel(
-            client,
+            self._client(row["base_url"], {"x-api-key": key} if key else {}),
             row["session"],
             row["state"],
             call_timeout=self.call_timeout,
             media_from=self.media_from,
             media=self.media,
+        )
+
+    def _cloud(self, row: Any) -> Channel:
+        account = CloudAccount(
+            phone_number_id=row["session"],
+            business_account_id=row["business_account_id"],
+            access_token=self._api_key(row),
+            base_url=row["base_url"],
+        )
+        # An attachment takes two calls, which together must stay within the call timeout.
+        sender = CloudSender(GraphClient(self._client(), account, self.call_timeout / 2))
+        return CloudChannel(sender, row["state"], media_from=self.media_from, media=self.media)
+
+    def _api_key(self, row: Any) -> str:
+        if row["api_key_ciphertext"] is None:
+            return ""
+        cipher = self.keys.tenant(row["tenant_id"], bytes(row["wrapped_key"]))
+        return cipher.open(
+            bytes(row["api_key_ciphertext"]),
+            table="channels",
+            column="api_key_ciphertext",
+            row=row["id"],
+        )
+
+    def _client(
+        self, base_url: str = "", headers: dict[str, str] | None = None
+    ) -> httpx2.AsyncClient:
+        return httpx2.AsyncClient(
+            transport=self.transport,
+            base_url=base_url,
+            headers=headers,
+            timeout=self.call_timeout.total_seconds(),
+            follow_redirects=False,
+            trust_env=False,
         )

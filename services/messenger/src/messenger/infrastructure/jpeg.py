@@ -12,9 +12,9 @@ _QUALITY: Final = 88
 
 
 def to_jpeg(data: bytes) -> bytes | None:
-    """Convert a PNG, WebP or GIF, on a white background. ``None`` if it is damaged or too large."""
+    """Convert an image, on a white background. ``None`` if it is damaged or too large."""
     try:
-        with Image.open(BytesIO(data), formats=("PNG", "WEBP", "GIF")) as source:
+        with Image.open(BytesIO(data), formats=("JPEG", "PNG", "WEBP", "GIF")) as source:
             if source.width * source.height > MAX_PIXELS:
                 return None
             image = ImageOps.exif_transpose(source).convert("RGBA")

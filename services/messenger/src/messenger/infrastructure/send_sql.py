@@ -115,7 +115,7 @@ OTHER_IDS = text(
 
 REPORT = text(
     """
-    UPDATE channels SET state = :state
+    UPDATE channels SET state = :state, problem = :problem
     WHERE tenant_id = :tenant AND id = :channel AND state <> :state RETURNING id
     """
 )

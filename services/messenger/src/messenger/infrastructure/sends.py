@@ -15,12 +15,13 @@ from messenger.domain import (
     SendState,
 )
 from messenger.infrastructure import send_sql as sql
+from shared.channels.choices import Choices
+from shared.channels.errors import SendUnknown
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 from shared.messaging.port import ATTEMPTS_SPENT, Claim, Postpone, Queue, Task
 from shared.persistence.contention import retry_on_contention
 from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
-from shared.waha.send import SendUnknown
 
 _STATES = frozenset(
     {
@@ -166,9 +167,16 @@ class SqlSendRepository:
             )
             return {row.id for row in result if row.id is not None}
 
-    async def report_state(self, send: OutgoingMessage, state: str) -> bool:
+    async def report_state(
+        self, send: OutgoingMessage, state: str, problem: str | None = None
+    ) -> bool:
         stored_state = state if state in _STATES else "failed"
-        values = {"tenant": send.tenant_id, "channel": send.channel_id, "state": stored_state}
+        values = {
+            "tenant": send.tenant_id,
+            "channel": send.channel_id,
+            "state": stored_state,
+            "problem": problem,
+        }
         async with Transaction(self.database, send.tenant_id) as tx:
             changed = (await tx.connection.execute(sql.REPORT, values)).scalar_one_or_none()
             if changed is None:
@@ -181,7 +189,7 @@ class SqlSendRepository:
                     state=stored_state,
                 )
             )
-            if stored_state == "working":
+            if stored_state == "working" and send.capabilities.history:
                 await tx.enqueue(
                     Task(queue=Queue.CRM_TASKS, kind="channel.repair", key=str(send.channel_id))
                 )
@@ -271,4 +279,5 @@ def _outgoing(row: Mapping[Any, Any]) -> OutgoingMessage:
         age=row["age"],
         doomed=row["doomed"],
         unread=tuple(row["unread"]),
+        choices=row["choices"] and Choices.from_json(row["choices"]),
     )

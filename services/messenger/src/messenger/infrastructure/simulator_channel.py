@@ -10,12 +10,12 @@ from sqlalchemy.dialects.postgresql import insert
 
 from messenger.domain import OutgoingMessage
 from shared.cache.port import Cache
+from shared.channels.errors import SendUnknown
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.persistence.database import Database
 from shared.persistence.tables import simulator_messages
 from shared.persistence.unit_of_work import Transaction
-from shared.waha.send import SendUnknown
 
 _MARK_READ = text(
     """
@@ -68,7 +68,7 @@ class SimulatorChannel:
             "address": send.chat,
             "from_customer": False,
             "body": send.body,
-            "content": dict(send.media or {}),
+            "content": dict(send.attachment or {}) | _choices(send),
         }
         try:
             async with Transaction(self._database, self._tenant_id) as tx:
@@ -80,6 +80,9 @@ class SimulatorChannel:
             raise SendUnknown("the database connection was lost during the commit") from error
         await self._publish(send, {"type": "changed"})
         return native_id
+
+    async def send_alert(self, chat: str, text: str) -> None:
+        """Do nothing: members have no simulated phone."""
 
     async def find(
         self, send: OutgoingMessage, since: datetime, taken: Collection[str]
@@ -98,3 +101,7 @@ class SimulatorChannel:
     async def _publish(self, send: OutgoingMessage, message: dict[str, Any]) -> None:
         topic = f"chat:{self._tenant_id}:{self._channel_id}:{send.chat}"
         await self._cache.publish(topic, orjson.dumps(message))
+
+
+def _choices(send: OutgoingMessage) -> dict[str, Any]:
+    return {"choices": send.choices.to_json()["options"]} if send.choices else {}

@@ -4,32 +4,27 @@ import asyncio
 from base64 import b64encode
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
-from mimetypes import guess_type
 from pathlib import PurePosixPath
 from typing import Any
 
 import httpx2
 
 from messenger.domain import OutgoingMessage
+from messenger.infrastructure.attachments import JPEG, MediaNotSupported, mimetype_of, point_of
 from messenger.infrastructure.jpeg import to_jpeg
+from shared.channels.errors import NotSent, SessionNotReady
+from shared.channels.events import MessageEvent
+from shared.channels.json_fields import Unreadable
 from shared.kernel.errors import Forbidden, Unavailable
 from shared.media.folder import MediaStore
 from shared.media.kinds import is_private, product_image_url
 from shared.waha.client import WahaClient
 from shared.waha.errors import WahaUnauthorized
-from shared.waha.events import MessageEvent
-from shared.waha.json_fields import Unreadable, number
 from shared.waha.parsing import parse_message
-from shared.waha.send import VOICE_NOTE, NotSent, SendRefused, SessionNotReady, WahaSender
+from shared.waha.send import VOICE_NOTE, WahaSender
 
-_JPEG = "image/jpeg"
 _CLOCK_SKEW = timedelta(minutes=1)
 """The history search starts this long before the claim, to allow for clock skew."""
-
-
-class MediaNotSupported(SendRefused):
-    code = "media_not_supported"
-    message = "This kind of attachment cannot be sent."
 
 
 class WahaChannel:
@@ -77,40 +72,39 @@ class WahaChannel:
 
     async def reserve_id(self, send: OutgoingMessage) -> str | None:
         """Reserve an id. WAHA accepts one only for text and location messages."""
-        if send.media is not None and send.media.get("type") != "location":
+        if send.attachment is not None and send.attachment.get("type") != "location":
             return None
         return await self._sender.reserve_id()
 
     async def send(self, send: OutgoingMessage, reserved_id: str | None) -> str | None:
-        if send.media is None:
+        if send.attachment is None:
             return await self._sender.send_text(
                 send.chat, send.body, id=reserved_id, reply_to=send.reply_to
             )
-        match send.media.get("type"):
+        match send.attachment.get("type"):
             case "image":
-                file = await self._as_jpeg(send.media) or await self._file(send.media)
+                file = await self._as_jpeg(send.attachment) or await self._file(send.attachment)
                 return await self._sender.send_image(
                     send.chat, file, caption=send.body, reply_to=send.reply_to
                 )
             case "voice" | "video" | "document" as kind:
-                file = await self._file(send.media)
+                file = await self._file(send.attachment)
                 return await self._sender.send_file(
                     kind, send.chat, file, caption=send.body, reply_to=send.reply_to
                 )
             case "location":
-                latitude, longitude = _point(send.media)
+                latitude, longitude = point_of(send.attachment)
                 return await self._sender.send_location(
                     send.chat,
                     latitude,
                     longitude,
-                    title=str(send.media.get("title") or send.body),
+                    title=str(send.attachment.get("title") or send.body),
                     id=reserved_id,
                     reply_to=send.reply_to,
                 )
         raise MediaNotSupported
 
     async def send_alert(self, chat: str, text: str) -> None:
-        """Send a text that belongs to no conversation."""
         await self._sender.send_text(chat, text)
 
     async def find(
@@ -135,19 +129,19 @@ class WahaChannel:
     async def _as_jpeg(self, media: Mapping[str, Any]) -> dict[str, str] | None:
         """Convert a stored image to JPEG. Return ``None`` to send it unchanged."""
         path = str(media.get("path") or "")
-        if not path or _mimetype(media) == _JPEG:
+        if not path or mimetype_of(media) == JPEG:
             return None
         original = await self._media.find(path)
         jpeg = await asyncio.to_thread(to_jpeg, original) if original else None
         if jpeg is None:
             return None
         stem = PurePosixPath(str(media.get("filename") or path)).stem
-        return {"mimetype": _JPEG, "filename": f"{stem}.jpg", "data": b64encode(jpeg).decode()}
+        return {"mimetype": JPEG, "filename": f"{stem}.jpg", "data": b64encode(jpeg).decode()}
 
     async def _file(self, media: Mapping[str, Any]) -> dict[str, str]:
         """Build WAHA's file object, with either a URL or base64 data."""
         source = {key: str(media[key]) for key in ("url", "data") if media.get(key)}
-        mimetype = _mimetype(media)
+        mimetype = mimetype_of(media)
         path = str(media.get("path") or "")
         if is_private(path):
             data = await self._media.find(path)
@@ -173,22 +167,10 @@ class WahaChannel:
 
 def _same_text(message: MessageEvent, send: OutgoingMessage) -> bool:
     return (message.text or "").strip() == send.body.strip() and (
-        send.media is None or "media" in message.content or "latitude" in message.content
+        send.attachment is None or "media" in message.content or "latitude" in message.content
     )
 
 
 def _is_opus(data: bytes) -> bool:
     """Return whether the data is Ogg Opus, the format of voice notes."""
     return data.startswith(b"OggS") and b"OpusHead" in data[:100]
-
-
-def _mimetype(media: Mapping[str, Any]) -> str:
-    named = str(media.get("mimetype") or guess_type(str(media.get("path")))[0] or "")
-    return named or _JPEG
-
-
-def _point(media: Mapping[str, Any]) -> tuple[float, float]:
-    latitude, longitude = number(media.get("latitude")), number(media.get("longitude"))
-    if latitude is None or longitude is None:
-        raise MediaNotSupported("a location needs latitude and longitude")
-    return latitude, longitude

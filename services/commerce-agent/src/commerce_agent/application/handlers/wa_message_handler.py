@@ -30,22 +30,22 @@ from commerce_agent.domain.entities.channel import Channel, ChannelKind, Channel
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.alias_rules import addresses_of, needs_look_up
 from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_phone
-from shared.kernel.errors import Conflict, DomainError, Unavailable
-from shared.kernel.ids import InboxId
-from shared.messaging.port import Claim
-from shared.security.crypto import KeyRing
-from shared.waha.addresses import phone_of
-from shared.waha.events import (
+from shared.channels.addresses import phone_of
+from shared.channels.events import (
     AckEvent,
+    ChannelEvent,
     EditedEvent,
     IgnoredEvent,
     MessageEvent,
     ReactionEvent,
     RevokedEvent,
     SessionStatusEvent,
-    WahaEvent,
 )
-from shared.waha.json_fields import Unreadable
+from shared.channels.json_fields import Unreadable
+from shared.kernel.errors import Conflict, DomainError, Unavailable
+from shared.kernel.ids import InboxId
+from shared.messaging.port import Claim
+from shared.security.crypto import KeyRing
 from shared.waha.parsing import parse_event
 
 log = structlog.get_logger()
@@ -141,7 +141,7 @@ class WAMessageHandler:
         await uow.commit()
 
     async def _find_origin(
-        self, claim: Claim, arrival: ReceivedEvent, event: WahaEvent
+        self, claim: Claim, arrival: ReceivedEvent, event: ChannelEvent
     ) -> _EventOrigin | None:
         """Find the channel of the event's session.
 
@@ -177,7 +177,7 @@ class WAMessageHandler:
         return None
 
     async def _addresses(
-        self, origin: _EventOrigin, event: WahaEvent
+        self, origin: _EventOrigin, event: ChannelEvent
     ) -> tuple[tuple[str, ...], bool]:
         """Return the addresses of the chat's customer, and whether a lookup failed.
 
@@ -202,7 +202,7 @@ class WAMessageHandler:
         self,
         claim: Claim,
         arrival: ReceivedEvent,
-        event: WahaEvent,
+        event: ChannelEvent,
         channel: Channel,
         addresses: tuple[str, ...],
         look_up_failed: bool,
@@ -219,7 +219,7 @@ class WAMessageHandler:
         uow: UnitOfWork,
         channel: Channel,
         arrival: ReceivedEvent,
-        event: WahaEvent,
+        event: ChannelEvent,
         addresses: tuple[str, ...],
     ) -> IngestResult:
         # Otherwise an alert would open a chat, and the AI's reply to its answer could alert again.
@@ -245,7 +245,7 @@ class WAMessageHandler:
                 return parked("unknown_event")
 
 
-def _chat_addresses(event: WahaEvent) -> tuple[str, str | None] | None:
+def _chat_addresses(event: ChannelEvent) -> tuple[str, str | None] | None:
     """Return the event's chat address and the customer's alternate address, if given."""
     match event:
         case MessageEvent() | EditedEvent() | RevokedEvent() | ReactionEvent():

@@ -8,6 +8,7 @@ from typing import Any, Protocol
 
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId, TurnId
+from shared.channels.choices import Choices
 from shared.kernel.ids import ChannelId, ConversationId, SendId
 
 
@@ -28,6 +29,8 @@ class MessagePart:
     media: Mapping[str, Any] | None = None
     fallback: "MessagePart | None" = None
     """Sent in place of the whole reply if the 24-hour window has closed by then."""
+    choices: Choices | None = None
+    """Buttons or a list below the text. A channel without buttons gets numbered lines."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

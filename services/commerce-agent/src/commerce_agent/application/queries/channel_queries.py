@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
+from shared.channels.capabilities import Capabilities, capabilities_of
 from shared.kernel.ids import ChannelId, TenantId
 
 
@@ -26,6 +27,17 @@ class ChannelRow:
     version: int
     created_at: datetime
     is_test: bool = False
+    business_account_id: str | None = None
+    webhook_verified_at: datetime | None = None
+    problem: str | None = None
+
+    @property
+    def capabilities(self) -> Capabilities:
+        return capabilities_of(self.kind)
+
+    @property
+    def phone_number_id(self) -> str | None:
+        return None if self.business_account_id is None else self.session
 
 
 class ChannelQueries(Protocol):

@@ -16,6 +16,8 @@ from commerce_agent.domain.events.tenant_events import (
 )
 from commerce_agent.domain.value_objects.phone import Phone
 from commerce_agent.domain.value_objects.text import line
+from shared.channels.capabilities import Capabilities, capabilities_of
+from shared.channels.capabilities import ChannelKind as ChannelKind
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, TenantId
@@ -37,11 +39,6 @@ class ChannelNameTaken(Conflict):
 class BadChannel(Invalid):
     code = "bad_channel"
     message = "The channel settings are not valid."
-
-
-class ChannelKind(StrEnum):
-    WAHA = "waha"
-    SIMULATOR = "simulator"
 
 
 class ChannelState(StrEnum):
@@ -71,11 +68,13 @@ class Channel(Aggregate):
     kind: ChannelKind
     name: str
     session: str
-    """The WAHA session name."""
+    """The WAHA session name, or Meta's phone number id."""
     webhook_secret_ciphertext: bytes = field(repr=False)
+    """The key of the webhook signature: one that the platform generated, or Meta's app secret."""
     previous_webhook_secret_ciphertext: bytes | None = field(default=None, repr=False)
     """Also accepted until the secret rotation ends."""
     api_key_ciphertext: bytes | None = field(default=None, repr=False)
+    """WAHA's API key, or Meta's access token."""
     base_url: str | None = None
     state: ChannelState = ChannelState.UNKNOWN
     phone: Phone | None = None
@@ -85,6 +84,12 @@ class Channel(Aggregate):
     """Time of the last backup restore. The old installation may have answered earlier messages."""
     is_test: bool = False
     """True for a simulator in which the shop tries itself out. Its orders are test orders."""
+    business_account_id: str | None = None
+    verify_token_ciphertext: bytes | None = field(default=None, repr=False)
+    webhook_verified_at: datetime | None = None
+    """When Meta first confirmed the webhook with the current verify token."""
+    problem: str | None = None
+    """The reason for the state ``failed``, if the provider gave one."""
 
     @classmethod
     def create(
@@ -100,11 +105,13 @@ class Channel(Aggregate):
         base_url: str | None = None,
         api_key_ciphertext: bytes | None = None,
         is_test: bool = False,
+        business_account_id: str | None = None,
+        verify_token_ciphertext: bytes | None = None,
     ) -> "Channel":
         """Create a channel. The caller generates the id because the secrets are encrypted for it.
 
         Raises:
-            BadChannel: a WAHA channel has no server URL, or the session name is invalid.
+            BadChannel: a setting that the kind needs is missing or invalid.
             BadText: the name is invalid.
         """
         if kind is ChannelKind.WAHA and not base_url:
@@ -121,13 +128,20 @@ class Channel(Aggregate):
             # A simulated number needs no pairing.
             state=ChannelState.WORKING if kind is ChannelKind.SIMULATOR else ChannelState.UNKNOWN,
             is_test=is_test and kind is ChannelKind.SIMULATOR,
+            business_account_id=business_account_id,
+            verify_token_ciphertext=verify_token_ciphertext,
         )
+        channel._check_account()
         channel._record(
             ChannelAdded(
                 tenant_id=tenant_id, occurred_at=at, channel_id=channel_id, kind=kind.value
             )
         )
         return channel
+
+    @property
+    def capabilities(self) -> Capabilities:
+        return capabilities_of(self.kind)
 
     @property
     def is_hosted(self) -> bool:
@@ -143,6 +157,9 @@ class Channel(Aggregate):
         base_url: str | None = None,
         api_key_ciphertext: bytes | None = None,
         active: bool | None = None,
+        business_account_id: str | None = None,
+        webhook_secret_ciphertext: bytes | None = None,
+        verify_token_ciphertext: bytes | None = None,
     ) -> None:
         """Update the given fields; ``None`` leaves a field unchanged. Raises `BadChannel`."""
         wanted = {
@@ -151,6 +168,9 @@ class Channel(Aggregate):
             "base_url": None if base_url is None else _base_url(base_url),
             "api_key_ciphertext": api_key_ciphertext,
             "active": active,
+            "business_account_id": business_account_id,
+            "webhook_secret_ciphertext": webhook_secret_ciphertext,
+            "verify_token_ciphertext": verify_token_ciphertext,
         }
         changes = {
             field: value
@@ -160,8 +180,13 @@ class Channel(Aggregate):
         if self.is_hosted and api_key_ciphertext is None and changes.keys() & _ADDRESS_FIELDS:
             # the platform's key must reach neither another server nor another shop's session
             raise BadChannel("moving this number to another server or session needs an api_key")
+        if self.business_account_id and api_key_ciphertext is None and "base_url" in changes:
+            raise BadChannel("changing base_url needs the access_token again")
         for changed, value in changes.items():
             setattr(self, changed, value)
+        self._check_account()
+        if verify_token_ciphertext is not None:
+            self.webhook_verified_at = None
         if changes:
             fields = tuple(name.removesuffix("_ciphertext") for name in changes)
             self._record(
@@ -170,11 +195,29 @@ class Channel(Aggregate):
                 )
             )
 
+    def _check_account(self) -> None:
+        """Require Meta's ids and tokens on a Cloud API number, and on no other."""
+        if self.kind is not ChannelKind.WHATSAPP_CLOUD:
+            if self.business_account_id or self.verify_token_ciphertext:
+                raise BadChannel("Meta's ids and tokens belong to a whatsapp_cloud channel")
+            return
+        ids = {"phone_number_id": self.session, "business_account_id": self.business_account_id}
+        for name, value in ids.items():
+            if not _META_ID.fullmatch(value or ""):
+                raise BadChannel(f"{name} must be the digits that Meta shows", field=name)
+        if self.api_key_ciphertext is None or self.verify_token_ciphertext is None:
+            raise BadChannel("a whatsapp_cloud channel needs an access_token and a verify_token")
+
     def rotate_secret(self, *, new: bytes, previous: bytes, at: datetime) -> None:
         """Switch to the ``new`` webhook secret and accept ``previous`` until `end_rotation`.
 
         Each ciphertext is bound to its column, so the caller re-encrypts the old secret.
+
+        Raises:
+            BadChannel: the secret is Meta's.
         """
+        if self.kind is ChannelKind.WHATSAPP_CLOUD:
+            raise BadChannel("Meta issues this channel's secret: update app_secret instead")
         self.webhook_secret_ciphertext = new
         self.previous_webhook_secret_ciphertext = previous
         self._record(
@@ -186,9 +229,15 @@ class Channel(Aggregate):
         self.previous_webhook_secret_ciphertext = None
 
     def report_state(
-        self, state: ChannelState, *, at: datetime, phone: Phone | None = None
+        self,
+        state: ChannelState,
+        *,
+        at: datetime,
+        phone: Phone | None = None,
+        problem: str | None = None,
     ) -> None:
-        """Store the session state reported by WAHA and, if given, the paired ``phone``."""
+        """Store the state that the provider reported and, if given, the number's ``phone``."""
+        self.problem = problem
         if phone is not None:
             self.phone = phone
         if state is not self.state:
@@ -214,6 +263,7 @@ def was_made_by_setup(channels: Iterable[Channel]) -> bool:
 
 
 _ADDRESS_FIELDS = frozenset({"session", "base_url"})
+_META_ID = re.compile(r"[0-9]{1,32}")
 _SESSION = re.compile(r"[A-Za-z0-9_-]{1,54}")
 
 

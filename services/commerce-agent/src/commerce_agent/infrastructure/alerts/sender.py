@@ -29,6 +29,7 @@ from commerce_agent.infrastructure.persistence.alerts.tables import (
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
 from shared.alerts import MAX_ALERT_AGE, whatsapp_alert_task
+from shared.channels.addresses import of_phone
 from shared.kernel.errors import Unavailable
 from shared.kernel.money import Money
 from shared.messaging.port import Claim
@@ -36,7 +37,6 @@ from shared.persistence.database import Database
 from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
-from shared.waha.addresses import of_phone
 
 _GONE: Final = (404, 410)
 _CUSTOMER: Final = """

@@ -9,13 +9,13 @@ from commerce_agent.application.ports.channel_files import FileGone, FileReferen
 from commerce_agent.domain.entities.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
+from shared.channels.json_fields import dig
 from shared.persistence.database import Database
 from shared.persistence.tables import simulator_messages
 from shared.persistence.unit_of_work import Transaction
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
 from shared.waha.errors import WahaRefused
-from shared.waha.json_fields import dig
 
 
 @dataclass(frozen=True, slots=True)

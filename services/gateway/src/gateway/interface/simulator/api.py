@@ -30,7 +30,7 @@ from gateway.interface.schemas.simulator import (
 from gateway.interface.simulator.access import MaybeCaller, Shop, Simulator, is_open
 from gateway.interface.simulator.delivery import Delivery
 from gateway.interface.simulator.events import CHANGED, topic
-from shared.waha.addresses import ChatAddress, normalise, phone_of
+from shared.channels.addresses import ChatAddress, normalise, phone_of
 
 router = APIRouter(prefix="/simulator/api", tags=["simulator"], responses=errors(401, 404))
 

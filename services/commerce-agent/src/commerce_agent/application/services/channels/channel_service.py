@@ -3,20 +3,30 @@
 import secrets
 from collections.abc import Callable
 from dataclasses import dataclass
+from typing import overload
 
 from commerce_agent.application.services.channels.secrets import (
     API_KEY,
     PREVIOUS_WEBHOOK_SECRET,
+    VERIFY_TOKEN,
     WEBHOOK_SECRET,
     ChannelSecrets,
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel, ChannelKind, was_made_by_setup
+from commerce_agent.domain.entities.channel import (
+    BadChannel,
+    Channel,
+    ChannelKind,
+    was_made_by_setup,
+)
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.clock import Clock
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security.crypto import KeyRing
+
+MAX_SECRET_LENGTH = 500
+_FIELD_NAMES = {API_KEY: "api_key", WEBHOOK_SECRET: "app_secret", VERIFY_TOKEN: "verify_token"}
 
 
 def new_webhook_secret() -> str:
@@ -43,10 +53,14 @@ class ChannelService:
         base_url: str | None = None,
         api_key: str | None = None,
         is_test: bool = False,
+        business_account_id: str | None = None,
+        app_secret: str | None = None,
+        verify_token: str | None = None,
     ) -> tuple[Channel, str]:
         """Connect a WhatsApp number.
 
-        In a shop made through the set-up link, every simulator is a test channel.
+        In a shop made through the set-up link, every simulator is a test channel. For a Cloud API
+        number, ``session`` is the phone number id and ``api_key`` the access token.
 
         Returns:
             The channel and its webhook signing secret.
@@ -55,8 +69,10 @@ class ChannelService:
             BadChannel, BadText: the settings are invalid.
             ChannelNameTaken: the shop has a channel with this name.
         """
+        if (app_secret is None) is (kind is ChannelKind.WHATSAPP_CLOUD):
+            raise BadChannel("a whatsapp_cloud channel needs an app_secret, and no other has one")
         channel_id = ChannelId(new_id())
-        secret = self.new_secret()
+        secret = self.new_secret() if app_secret is None else app_secret
         async with self.uow(tenant_id) as uow:
             cipher = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
             channel = Channel.create(
@@ -66,10 +82,10 @@ class ChannelService:
                 name=name,
                 session=session,
                 base_url=base_url,
-                webhook_secret_ciphertext=cipher.seal(
-                    secret, column=WEBHOOK_SECRET, channel_id=channel_id
-                ),
-                api_key_ciphertext=_encrypt_api_key(cipher, api_key, channel_id),
+                webhook_secret_ciphertext=_encrypt(cipher, secret, WEBHOOK_SECRET, channel_id),
+                api_key_ciphertext=_encrypt(cipher, api_key, API_KEY, channel_id),
+                business_account_id=business_account_id,
+                verify_token_ciphertext=_encrypt(cipher, verify_token, VERIFY_TOKEN, channel_id),
                 is_test=is_test or was_made_by_setup(await uow.channels.all()),
                 at=self.now(),
             )
@@ -98,6 +114,9 @@ class ChannelService:
         api_key: str | None = None,
         active: bool | None = None,
         expected_version: int | None = None,
+        business_account_id: str | None = None,
+        app_secret: str | None = None,
+        verify_token: str | None = None,
     ) -> Channel:
         """Update a channel. ``None`` leaves a field unchanged.
 
@@ -108,14 +127,19 @@ class ChannelService:
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)
             expect_version(channel.version, expected_version)
+            if app_secret is not None and channel.kind is not ChannelKind.WHATSAPP_CLOUD:
+                raise BadChannel("only a whatsapp_cloud channel has an app_secret")
             cipher = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
             channel.update(
                 at=self.now(),
                 name=name,
                 session=session,
                 base_url=base_url,
-                api_key_ciphertext=_encrypt_api_key(cipher, api_key, channel_id),
+                api_key_ciphertext=_encrypt(cipher, api_key, API_KEY, channel_id),
                 active=active,
+                business_account_id=business_account_id,
+                webhook_secret_ciphertext=_encrypt(cipher, app_secret, WEBHOOK_SECRET, channel_id),
+                verify_token_ciphertext=_encrypt(cipher, verify_token, VERIFY_TOKEN, channel_id),
             )
             await uow.commit()
         return channel
@@ -161,12 +185,22 @@ class ChannelService:
         return ChannelSecrets.of(tenant, self.keys).webhook_secret(channel)
 
 
-def _encrypt_api_key(
-    cipher: ChannelSecrets, key: str | None, channel_id: ChannelId
+@overload
+def _encrypt(cipher: ChannelSecrets, secret: str, column: str, channel_id: ChannelId) -> bytes: ...
+@overload
+def _encrypt(cipher: ChannelSecrets, secret: None, column: str, channel_id: ChannelId) -> None: ...
+def _encrypt(
+    cipher: ChannelSecrets, secret: str | None, column: str, channel_id: ChannelId
 ) -> bytes | None:
-    if key is None:
+    if secret is None:
         return None
-    # The key is sent in an HTTP header, so it must be printable ASCII.
-    if not 1 <= len(key) <= 500 or not key.isascii() or not key.isprintable():
-        raise BadText("api_key must be 1 to 500 printable characters", field="api_key")
-    return cipher.seal(key, column=API_KEY, channel_id=channel_id)
+    # An API key is sent in an HTTP header, so it must be printable ASCII.
+    if (
+        not 1 <= len(secret) <= MAX_SECRET_LENGTH
+        or not secret.isascii()
+        or not secret.isprintable()
+    ):
+        field = _FIELD_NAMES[column]
+        detail = f"{field} must be 1 to {MAX_SECRET_LENGTH} printable characters"
+        raise BadText(detail, field=field)
+    return cipher.seal(secret, column=column, channel_id=channel_id)

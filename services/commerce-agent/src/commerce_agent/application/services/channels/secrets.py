@@ -2,14 +2,16 @@
 
 from dataclasses import dataclass
 
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channel import BadChannel, Channel
 from commerce_agent.domain.entities.tenant import Tenant
 from shared.kernel.ids import ChannelId
 from shared.security.crypto import KeyRing, TenantCipher
+from shared.whatsapp_cloud.graph import CloudAccount
 
 WEBHOOK_SECRET = "webhook_secret_ciphertext"  # noqa: S105 - a column's name
 PREVIOUS_WEBHOOK_SECRET = "previous_webhook_secret_ciphertext"  # noqa: S105 - a column's name
 API_KEY = "api_key_ciphertext"
+VERIFY_TOKEN = "verify_token_ciphertext"  # noqa: S105 - a column's name
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +41,24 @@ class ChannelSecrets:
         if channel.api_key_ciphertext is None:
             return None
         return self._decrypt(channel.api_key_ciphertext, API_KEY, channel.id)
+
+    def verify_token(self, channel: Channel) -> str | None:
+        """Decrypt the token of Meta's webhook handshake, if the channel has one."""
+        if channel.verify_token_ciphertext is None:
+            return None
+        return self._decrypt(channel.verify_token_ciphertext, VERIFY_TOKEN, channel.id)
+
+    def cloud_account(self, channel: Channel) -> CloudAccount:
+        """Return a channel's ids and token for the Graph API. Raises `BadChannel`."""
+        token = self.api_key(channel)
+        if channel.business_account_id is None or token is None:
+            raise BadChannel("this is not a Cloud API number")
+        return CloudAccount(
+            phone_number_id=channel.session,
+            business_account_id=channel.business_account_id,
+            access_token=token,
+            base_url=channel.base_url,
+        )
 
     def _decrypt(self, ciphertext: bytes, column: str, channel_id: ChannelId) -> str:
         return self.cipher.open(ciphertext, table="channels", column=column, row=channel_id)

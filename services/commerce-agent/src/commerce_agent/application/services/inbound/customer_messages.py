@@ -34,8 +34,8 @@ from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
+from shared.channels.events import ContentType, MessageEvent
 from shared.kernel.ids import new_id
-from shared.waha.events import ContentType, MessageEvent
 
 
 @dataclass(frozen=True, slots=True)

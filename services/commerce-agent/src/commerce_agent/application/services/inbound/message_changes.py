@@ -19,7 +19,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.conversation_events import MessageChanged, SendProgressed
 from commerce_agent.domain.services.turn_rules import BufferRule
 from commerce_agent.domain.value_objects.conversation_state import Owner
-from shared.waha.events import AckEvent, EditedEvent, ReactionEvent, RevokedEvent
+from shared.channels.events import AckEvent, EditedEvent, ReactionEvent, RevokedEvent
 
 
 @dataclass(frozen=True, slots=True)

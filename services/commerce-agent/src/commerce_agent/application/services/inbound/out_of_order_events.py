@@ -10,8 +10,8 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.value_objects.ids import MessageId
+from shared.channels.events import ReactionEvent
 from shared.kernel.ids import new_id
-from shared.waha.events import ReactionEvent
 
 
 async def apply_out_of_order_events(

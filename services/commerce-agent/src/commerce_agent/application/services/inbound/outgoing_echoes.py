@@ -32,8 +32,8 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.conversation_events import MessageReceived, SendProgressed
 from commerce_agent.domain.services.turn_rules import ECHO_WINDOW, is_recovered
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
+from shared.channels.events import MessageEvent
 from shared.kernel.ids import new_id
-from shared.waha.events import MessageEvent
 
 
 @dataclass(frozen=True, slots=True)

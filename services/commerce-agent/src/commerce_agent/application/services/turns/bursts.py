@@ -5,8 +5,8 @@ from typing import Final
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
-from shared.waha.events import MessageEvent
-from shared.waha.json_fields import Unreadable
+from shared.channels.events import MessageEvent
+from shared.channels.json_fields import Unreadable
 from shared.waha.parsing import parse_event
 
 MAX_STORE_WAIT: Final = timedelta(seconds=45)

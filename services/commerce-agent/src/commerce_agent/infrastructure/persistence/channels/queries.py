@@ -81,4 +81,7 @@ def _to_row(row: Mapping[Any, Any]) -> ChannelRow:
         version=row["version"],
         created_at=row["created_at"],
         is_test=row["is_test"],
+        business_account_id=row["business_account_id"],
+        webhook_verified_at=row["webhook_verified_at"],
+        problem=row["problem"],
     )

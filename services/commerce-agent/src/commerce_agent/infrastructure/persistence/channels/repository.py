@@ -99,12 +99,17 @@ def _to_row(channel: Channel) -> Row:
         "phone": channel.phone,
         "active": channel.active,
         "is_test": channel.is_test,
+        "business_account_id": channel.business_account_id,
+        "verify_token_ciphertext": channel.verify_token_ciphertext,
+        "webhook_verified_at": channel.webhook_verified_at,
+        "problem": channel.problem,
     }
 
 
 def _to_channel(row: Mapping[Any, Any]) -> Channel:
     previous = row["previous_webhook_secret_ciphertext"]
     api_key = row["api_key_ciphertext"]
+    verify_token = row["verify_token_ciphertext"]
     return Channel(
         id=ChannelId(row["id"]),
         tenant_id=TenantId(row["tenant_id"]),
@@ -121,4 +126,8 @@ def _to_channel(row: Mapping[Any, Any]) -> Channel:
         version=row["version"],
         restored_at=row["restored_at"],
         is_test=row["is_test"],
+        business_account_id=row["business_account_id"],
+        verify_token_ciphertext=None if verify_token is None else bytes(verify_token),
+        webhook_verified_at=row["webhook_verified_at"],
+        problem=row["problem"],
     )

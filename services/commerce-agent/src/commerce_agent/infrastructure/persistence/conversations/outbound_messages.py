@@ -15,10 +15,11 @@ from commerce_agent.application.ports.send_store import (
 )
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
+from shared.channels.capabilities import capabilities_of
 from shared.kernel.ids import ChannelId, ConversationId, SendId, new_id
 from shared.messaging.port import Queue, Task
 from shared.persistence.driver.prepared import Prepared
-from shared.persistence.tables import sends
+from shared.persistence.tables import channels, sends
 from shared.persistence.unit_of_work import Transaction
 
 SEND_TASK = "send"
@@ -26,11 +27,11 @@ SEND_TASK = "send"
 _ADD = Prepared(
     """
     INSERT INTO sends (tenant_id, channel_id, conversation_id, kind, reply_id, turn_id, author,
-                       owner_epoch, id, seq, body, media, reply_to, fallback)
+                       owner_epoch, id, seq, body, media, reply_to, fallback, choices)
     SELECT :tenant, :channel, :conversation, :kind, :reply, :turn, :author, :owner_epoch,
-           b.id, b.seq, b.body, b.media, b.reply_to, b.fallback
+           b.id, b.seq, b.body, b.media, b.reply_to, b.fallback, b.choices
     FROM jsonb_to_recordset(:bubbles) AS b (
-        id uuid, seq bigint, body text, media jsonb, reply_to text, fallback jsonb)
+        id uuid, seq bigint, body text, media jsonb, reply_to text, fallback jsonb, choices jsonb)
     RETURNING created_at
     """,
     bubbles=JSONB,
@@ -118,11 +119,12 @@ class SqlSendStore:
             {
                 "id": SendId(new_id()),
                 "seq": conversation.next_send(),
-                "body": part.body,
+                "body": await self._body(conversation.channel_id, part),
                 "media": part.media and dict(part.media),
                 "reply_to": reply_to if number == 0 else None,
                 "fallback": part.fallback
                 and {"body": part.fallback.body, "media": part.fallback.media},
+                "choices": part.choices and part.choices.to_json(),
             }
             for number, part in enumerate(bubbles)
         ]
@@ -142,6 +144,16 @@ class SqlSendStore:
         for row in rows:
             await self._tx.enqueue(send_task(row["id"], conversation.id, row["seq"]))
         return [row["id"] for row in rows]
+
+    async def _body(self, channel_id: ChannelId, part: MessagePart) -> str:
+        """Return the text as the customer will read it, which is also the text of its echo."""
+        if part.choices is None or not part.choices.numbered:
+            return part.body
+        query = select(channels.c.kind).where(
+            channels.c.tenant_id == self._tenant_id, channels.c.id == channel_id
+        )
+        kind = (await self._connection.execute(query)).scalar_one()
+        return part.body if capabilities_of(kind).buttons else part.choices.as_text(part.body)
 
     async def has(self, reply_id: ReplyId) -> bool:
         query = select(sends.c.id).where(

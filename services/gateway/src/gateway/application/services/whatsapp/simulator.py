@@ -17,12 +17,12 @@ from gateway.application.ports.simulated_phone import (
 )
 from gateway.application.services.whatsapp import simulator_payloads as waha_shapes
 from gateway.application.services.whatsapp.simulator_payloads import MediaAttachment, MessageContent
+from shared.channels.addresses import ChatAddress, of_phone, phone_of
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Invalid, NotFound
 from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore
 from shared.media.kinds import file_type, image_type, kind_of
-from shared.waha.addresses import ChatAddress, of_phone, phone_of
 
 MAX_IMAGE_BYTES = 2_000_000
 MAX_FILE_BYTES = 5_000_000

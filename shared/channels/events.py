@@ -1,4 +1,4 @@
-"""Typed WAHA webhook events, as `shared.waha.parsing.parse_event` returns them."""
+"""The events of a channel. Each kind of channel parses its webhooks into these types."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -6,7 +6,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
-from shared.waha.addresses import ChatAddress
+from shared.channels.addresses import ChatAddress
 
 
 class ContentType(StrEnum):
@@ -34,15 +34,15 @@ class ContentType(StrEnum):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class WahaEvent:
-    """Base class of all WAHA webhook events."""
+class ChannelEvent:
+    """Base class of all channel events."""
 
     session: str
-    """The name of the WAHA session, by which the channel is found."""
+    """The WAHA session or Meta's phone number id, by which the channel is found."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class MessageEvent(WahaEvent):
+class MessageEvent(ChannelEvent):
     """A message in a one-to-one chat."""
 
     native_id: str
@@ -79,7 +79,7 @@ class MessageEvent(WahaEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class EditedEvent(WahaEvent):
+class EditedEvent(ChannelEvent):
     """A message was edited."""
 
     native_id: str
@@ -92,7 +92,7 @@ class EditedEvent(WahaEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class RevokedEvent(WahaEvent):
+class RevokedEvent(ChannelEvent):
     """A message was deleted for everyone."""
 
     native_id: str
@@ -104,7 +104,7 @@ class RevokedEvent(WahaEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class ReactionEvent(WahaEvent):
+class ReactionEvent(ChannelEvent):
     """A reaction to a message."""
 
     native_id: str
@@ -120,7 +120,7 @@ class ReactionEvent(WahaEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class AckEvent(WahaEvent):
+class AckEvent(ChannelEvent):
     """A delivery or read receipt. The highest level wins, whatever the order of arrival."""
 
     native_id: str
@@ -131,7 +131,7 @@ class AckEvent(WahaEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class SessionStatusEvent(WahaEvent):
+class SessionStatusEvent(ChannelEvent):
     """A session's status changed, and with it the state of its channel."""
 
     status: str
@@ -141,7 +141,7 @@ class SessionStatusEvent(WahaEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class IgnoredEvent(WahaEvent):
+class IgnoredEvent(ChannelEvent):
     """An event that needs no processing."""
 
     reason: str

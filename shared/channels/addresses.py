@@ -1,11 +1,11 @@
-"""Normalise the WhatsApp addresses of all WAHA engines to one format."""
+"""Normalise the WhatsApp addresses of all channels to one format."""
 
 import re
 from enum import StrEnum
 from typing import Any, NewType
 
 ChatAddress = NewType("ChatAddress", str)
-"""``628…@c.us`` or ``…@lid``, lower case, without a device."""
+"""``628…@c.us`` or ``…@lid`` in lower case and without a device, or ``ID.134…@user``."""
 
 
 class AddressKind(StrEnum):
@@ -24,6 +24,8 @@ class AddressKind(StrEnum):
 _MAX_LENGTH = 128
 _USER_OF_PERSON = re.compile(r"[0-9]{6,20}\Z")
 _USER = re.compile(r"[0-9a-z.-]{1,64}\Z")
+_USER_ID = re.compile(r"[A-Z]{2}(?:\.ENT)?\.[0-9A-Za-z]{1,100}\Z")
+_USER_ID_SUFFIX = "@user"
 _SERVERS = {"s.whatsapp.net": "c.us"}
 _KINDS = {
     "c.us": AddressKind.PERSON,
@@ -81,3 +83,14 @@ def of_phone(phone: str) -> ChatAddress | None:
     """Convert a phone number, which may have spaces, dashes or a plus sign, to an address."""
     digits = re.sub(r"[\s().+-]", "", phone)
     return normalise(f"{digits}@c.us")
+
+
+def of_user_id(user_id: Any) -> ChatAddress | None:
+    """Convert Meta's business-scoped user id, which a user without a visible number has."""
+    is_valid = isinstance(user_id, str) and _USER_ID.match(user_id)
+    return ChatAddress(user_id + _USER_ID_SUFFIX) if is_valid else None
+
+
+def user_id_of(address: str) -> str | None:
+    """Return the business-scoped user id, or ``None`` for any other address."""
+    return address.removesuffix(_USER_ID_SUFFIX) if address.endswith(_USER_ID_SUFFIX) else None

@@ -1,6 +1,6 @@
 """Safely read text, numbers and timestamps from untrusted JSON.
 
-WAHA forwards user input in engine-specific formats. Missing or mistyped values are returned as
+Channels forward user input in formats of their own. Missing or mistyped values are returned as
 ``None``, and the only exception raised is `Unreadable`.
 """
 
@@ -116,3 +116,8 @@ def dig(value: Any, *path: str) -> Any:
 def as_dict(value: Any) -> dict[str, Any]:
     """Return the value if it is a dict, otherwise an empty dict."""
     return value if isinstance(value, dict) else {}
+
+
+def as_list(value: Any) -> list[Any]:
+    """Return the value if it is a list, otherwise an empty list."""
+    return value if isinstance(value, list) else []

@@ -1,0 +1,29 @@
+"""Reading the ``media`` field of an outgoing message."""
+
+from collections.abc import Mapping
+from mimetypes import guess_type
+from typing import Any, Final
+
+from shared.channels.errors import SendRefused
+from shared.channels.json_fields import number
+
+JPEG: Final = "image/jpeg"
+
+
+class MediaNotSupported(SendRefused):
+    code = "media_not_supported"
+    message = "This kind of attachment cannot be sent."
+
+
+def mimetype_of(media: Mapping[str, Any]) -> str:
+    """Return the stated type, else the type of the path's extension, else JPEG."""
+    named = str(media.get("mimetype") or guess_type(str(media.get("path")))[0] or "")
+    return named or JPEG
+
+
+def point_of(media: Mapping[str, Any]) -> tuple[float, float]:
+    """Return a location's latitude and longitude. Raises `MediaNotSupported`."""
+    latitude, longitude = number(media.get("latitude")), number(media.get("longitude"))
+    if latitude is None or longitude is None:
+        raise MediaNotSupported("a location needs latitude and longitude")
+    return latitude, longitude

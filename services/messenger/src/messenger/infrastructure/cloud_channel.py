@@ -1,0 +1,122 @@
+"""The channel for a WhatsApp number on Meta's Cloud API."""
+
+import asyncio
+from base64 import b64decode
+from collections.abc import Collection, Mapping
+from datetime import datetime
+from pathlib import PurePosixPath
+from typing import Any, Final
+
+from messenger.domain import OutgoingMessage
+from messenger.infrastructure.attachments import JPEG, MediaNotSupported, mimetype_of, point_of
+from messenger.infrastructure.jpeg import to_jpeg
+from shared.channels.choices import MAX_BODY_LENGTH
+from shared.media.folder import MediaStore
+from shared.media.kinds import is_private, product_image_url
+from shared.whatsapp_cloud.send import (
+    CloudSender,
+    choices_content,
+    location_content,
+    media_content,
+    template_content,
+    text_content,
+)
+
+_MEDIA_KINDS: Final = {"image": "image", "voice": "audio", "video": "video", "document": "document"}
+_MAX_IMAGE_BYTES: Final = 5_000_000
+_MAX_CAPTION_LENGTH: Final = 1024
+
+
+class CloudChannel:
+    """Sends through one Cloud API number."""
+
+    def __init__(
+        self, sender: CloudSender, state: str, *, media_from: str, media: MediaStore
+    ) -> None:
+        """Create the channel.
+
+        Files are read from ``media`` and uploaded. Meta fetches a product image that is missing
+        there from the gateway at ``media_from``.
+        """
+        self.state = state
+        self._sender = sender
+        self._media_from = media_from
+        self._media = media
+
+    async def ready(self) -> None:
+        """Do nothing: there is no session, and only a send shows whether the account works."""
+
+    async def seen(self, send: OutgoingMessage) -> None:
+        if send.unread:
+            await self._sender.mark_read(send.unread[0])
+
+    async def typing(self, send: OutgoingMessage, *, on: bool) -> None:
+        """Show the indicator. Meta removes it when the message arrives."""
+        if on and send.unread:
+            await self._sender.mark_read(send.unread[0], typing=True)
+
+    async def reserve_id(self, send: OutgoingMessage) -> str | None:
+        return None
+
+    async def send(self, send: OutgoingMessage, reserved_id: str | None) -> str | None:
+        content = await self._content(send)
+        return await self._sender.send(
+            send.chat, content, reply_to=send.reply_to, callback_data=str(send.id)
+        )
+
+    async def send_alert(self, chat: str, text: str) -> None:
+        await self._sender.send(chat, text_content(text))
+
+    async def find(
+        self, send: OutgoingMessage, since: datetime, taken: Collection[str]
+    ) -> str | None:
+        """Find nothing: Meta keeps no history, and reports a send by status webhook instead."""
+        return None
+
+    async def _content(self, send: OutgoingMessage) -> dict[str, Any]:
+        if send.attachment is not None:
+            return await self._attachment(send.attachment, send.body)
+        if (template := send.media) is not None:
+            return template_content(template["name"], template["language"], template["components"])
+        if send.choices is None:
+            return text_content(send.body)
+        if len(send.body) > MAX_BODY_LENGTH:
+            return text_content(send.choices.as_text(send.body))
+        return choices_content(send.body, send.choices)
+
+    async def _attachment(self, media: Mapping[str, Any], caption: str) -> dict[str, Any]:
+        if media.get("type") == "location":
+            return location_content(*point_of(media), str(media.get("title") or caption))
+        kind = _MEDIA_KINDS.get(str(media.get("type")))
+        if kind is None:
+            raise MediaNotSupported
+        if len(caption) > _MAX_CAPTION_LENGTH:
+            raise MediaNotSupported(f"a caption may have {_MAX_CAPTION_LENGTH} characters")
+        filename = PurePosixPath(str(media.get("filename") or media.get("path") or kind)).name
+        source = await self._source(kind, media, filename)
+        return media_content(kind, source, caption=caption, filename=filename)
+
+    async def _source(self, kind: str, media: Mapping[str, Any], filename: str) -> dict[str, str]:
+        """Upload the file if its bytes are at hand, otherwise return its public link."""
+        path = str(media.get("path") or "")
+        data = await self._media.find(path) if path else b64decode(media.get("data") or "")
+        if data:
+            mimetype = mimetype_of(media)
+            if kind == "image":
+                data, mimetype = await _accepted_image(data, mimetype)
+            return {"id": await self._sender.upload(data, mimetype, filename)}
+        if media.get("url"):
+            return {"link": str(media["url"])}
+        if path and not is_private(path):
+            return {"link": product_image_url(self._media_from, path)}
+        raise MediaNotSupported("the file is not in this machine's MEDIA_DIR")
+
+
+async def _accepted_image(data: bytes, mimetype: str) -> tuple[bytes, str]:
+    """Convert an image unless it is a JPEG or PNG of at most 5 MB, which is all that Meta takes."""
+    if mimetype in (JPEG, "image/png") and len(data) <= _MAX_IMAGE_BYTES:
+        return data, mimetype
+    converted = await asyncio.to_thread(to_jpeg, data)
+    if converted is None:
+        raise MediaNotSupported("the image is damaged or too large")
+    return converted, JPEG
