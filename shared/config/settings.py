@@ -180,6 +180,11 @@ class PaymentSettings(Group):
     """Replaces Xendit's URL in the same way."""
 
 
+class CourierSettings(Group):
+    biteship_server_url: ServerAddress = None
+    """Replaces Biteship's URL for every shop, for tests. May be a private address."""
+
+
 class SecuritySettings(Group):
     master_key: Secret = None
     """32 random bytes in base64; wraps every tenant's own key."""
@@ -311,6 +316,7 @@ class PlatformSettings(Group):
     llm: LlmSettings = Field(default_factory=LlmSettings)
     waha: WahaSettings = Field(default_factory=WahaSettings)
     payments: PaymentSettings = Field(default_factory=PaymentSettings)
+    couriers: CourierSettings = Field(default_factory=CourierSettings)
     security: SecuritySettings = Field(default_factory=SecuritySettings)
     http: HttpSettings = Field(default_factory=HttpSettings)
     conversation: ConversationSettings = Field(default_factory=ConversationSettings)
@@ -329,6 +335,11 @@ class PlatformSettings(Group):
         """Private or plain-HTTP hosts that payment clients may reach."""
         named = _hosts(self.payments.midtrans_server_url, self.payments.xendit_server_url)
         return (*self.security.outbound_allow_hosts, *named)
+
+    @property
+    def courier_hosts(self) -> tuple[str, ...]:
+        """Private or plain-HTTP hosts that courier clients may reach."""
+        return (*self.security.outbound_allow_hosts, *_hosts(self.couriers.biteship_server_url))
 
     @classmethod
     def from_environment(cls) -> "PlatformSettings":

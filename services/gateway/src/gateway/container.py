@@ -53,6 +53,7 @@ from commerce_agent.application.services.payments.payment_service import Payment
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.reports.report_service import ReportService
+from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
@@ -214,6 +215,7 @@ class CommerceServices:
     order_overviews: OrderOverviews = added_service()
     order_export: OrderExport = added_service()
     staff_orders: StaffOrderService = added_service()
+    shipping: ShippingService = added_service()
     payments: PaymentService
     manual_payments: ManualPaymentService = added_service()
     payment_queries: PaymentQueries

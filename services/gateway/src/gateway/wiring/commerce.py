@@ -18,7 +18,10 @@ from commerce_agent.application.services.payments.payment_service import Payment
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.reports.report_service import ReportService
+from commerce_agent.application.services.shipping.settings import DeliverySettings
+from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.infrastructure.couriers.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.payment.sandbox_client import notification
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
@@ -58,6 +61,8 @@ def build_commerce(resources: Resources) -> CommerceServices:
     database.on_close(wizard.close)
     checks = PaymentStatusSync(uow, resources.gateways)
     overviews = SqlOrderOverviews(database)
+    couriers = HttpCourierGateways.of(resources.settings)
+    database.on_close(couriers.aclose)
     return CommerceServices(
         tenants=TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now),
         tenant_queries=SqlTenantQueries(database),
@@ -78,6 +83,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
         order_overviews=overviews,
         order_export=OrderExport(files, overviews, SqlTenantQueries(database)),
         staff_orders=StaffOrderService(uow),
+        shipping=ShippingService(uow, DeliverySettings(uow, resources.keys, couriers)),
         payments=PaymentService(uow, resources.gateways, checks, random.Random()),
         manual_payments=ManualPaymentService(uow, checks, random.Random()),
         payment_queries=SqlPaymentQueries(database),

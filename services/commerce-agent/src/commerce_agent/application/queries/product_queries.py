@@ -24,6 +24,7 @@ class VariantRow:
     reserved: int
     attributes: Mapping[str, str]
     active: bool
+    weight_grams: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -59,6 +59,7 @@ MAX_VARIANTS = 100
 MAX_PRICE = 10**12
 """In minor units. A higher price is assumed to be a typing error."""
 MAX_STOCK = 10**9
+MAX_WEIGHT_GRAMS = 10**6
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +72,7 @@ class VariantDraft:
     on_hand: int = 0
     attributes: Mapping[str, str] = field(default_factory=dict)
     active: bool = True
+    weight_grams: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,6 +102,8 @@ class Variant:
     """Units reserved for confirmed orders. Only orders change it."""
     attributes: Mapping[str, str] = field(default_factory=dict)
     active: bool = True
+    weight_grams: int = 0
+    """The packed weight of one unit; 0 for the shop's default."""
 
     @property
     def stock(self) -> int:
@@ -274,6 +278,7 @@ class Product(Aggregate):
         name: str | None = None,
         attributes: Mapping[str, str] | None = None,
         active: bool | None = None,
+        weight_grams: int | None = None,
     ) -> None:
         """Update the given fields of a variant; ``None`` leaves a field unchanged."""
         before = self.variant(variant_id)
@@ -282,10 +287,11 @@ class Product(Aggregate):
             name=before.name if name is None else _variant_name(name),
             attributes=before.attributes if attributes is None else _attributes(attributes),
             active=before.active if active is None else active,
+            weight_grams=before.weight_grams if weight_grams is None else _weight(weight_grams),
         )
         fields = tuple(
             name
-            for name in ("name", "attributes", "active")
+            for name in ("name", "attributes", "active", "weight_grams")
             if getattr(before, name) != getattr(after, name)
         )
         if not fields:
@@ -314,6 +320,7 @@ class Product(Aggregate):
             price=_price(draft.price, currency),
             on_hand=_validate_stock(draft.on_hand),
             attributes=_attributes(draft.attributes),
+            weight_grams=_weight(draft.weight_grams),
             active=draft.active,
         )
         self.variants = (*self.variants, variant)
@@ -363,6 +370,12 @@ def _validate_stock(number: int) -> int:
     if not 0 <= number <= MAX_STOCK:
         raise BadProduct("stock must be between 0 and one billion")
     return number
+
+
+def _weight(grams: int) -> int:
+    if not 0 <= grams <= MAX_WEIGHT_GRAMS:
+        raise BadProduct("a weight must be between 0 and 1000 kg")
+    return grams
 
 
 def _attributes(given: Mapping[str, str]) -> dict[str, str]:

@@ -17,6 +17,7 @@ from commerce_agent.domain.events.tenant_events import (
     TenantUpdated,
 )
 from commerce_agent.domain.services.customer_texts.hours import describe_hours
+from commerce_agent.domain.services.shipping.rules import DeliveryRules
 from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.currency import currency as read_currency
@@ -142,6 +143,7 @@ class Tenant(Aggregate):
     ai_paused_by: str | None = None
     agent_rights: frozenset[Right] = frozenset()
     """What members with the role ``agent`` may do beyond their daily work."""
+    delivery: DeliveryRules = field(default_factory=DeliveryRules)
 
     @classmethod
     def create(
@@ -229,6 +231,12 @@ class Tenant(Aggregate):
         if rules != self.selling:
             self.selling = rules
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("selling",)))
+
+    def set_delivery_rules(self, rules: DeliveryRules, *, at: datetime) -> None:
+        """Replace the delivery rules. Confirmed orders keep their fees."""
+        if rules != self.delivery:
+            self.delivery = rules
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("delivery",)))
 
     def set_service_rules(self, rules: ServiceRules, *, at: datetime) -> None:
         """Replace the customer service rules. Running SLA timers keep their due times."""

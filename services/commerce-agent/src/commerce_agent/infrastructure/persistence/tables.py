@@ -339,6 +339,7 @@ variants = Table(
     Column("currency", Text, nullable=False, server_default="IDR"),
     Column("on_hand", Integer, nullable=False, server_default="0"),
     Column("reserved", Integer, nullable=False, server_default="0"),
+    Column("weight_grams", Integer, nullable=False, server_default="0"),
     Column("attributes", JSONB, nullable=False, server_default=text("'{}'")),
     Column("active", Boolean, nullable=False, server_default=text("true")),
     PrimaryKeyConstraint("tenant_id", "id"),

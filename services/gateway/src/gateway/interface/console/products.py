@@ -17,6 +17,7 @@ from commerce_agent.domain.entities.product import (
     VariantDraft,
 )
 from commerce_agent.domain.services.imports.skus import make_sku
+from commerce_agent.domain.services.imports.weights import read_grams
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.application.services.product_images import InvalidProductImage
 from gateway.domain.entities.api_key import Right, Scope
@@ -55,6 +56,7 @@ class NewProductForm(ProductForm):
 class VariantForm(FormModel):
     name: str = ""
     active: bool = False
+    weight: str = ""
 
 
 @router.get("")
@@ -217,7 +219,12 @@ async def save_variant(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     await view.container.products.update_variant(
-        view.tenant_id, product_id, variant_id, name=form.name, active=form.active
+        view.tenant_id,
+        product_id,
+        variant_id,
+        name=form.name,
+        active=form.active,
+        weight_grams=_parse_weight("weight", form.weight),
     )
     return done(_("Variant saved"))
 
@@ -263,15 +270,16 @@ async def _categories(view: View) -> Sequence[str]:
 
 
 def _variant_draft(view: View, product_name: str, fields: FormData, suffix: str) -> VariantDraft:
-    name, price, stock, sku = (
+    name, price, stock, sku, weight = (
         str(fields.get(field + suffix, "")).strip()
-        for field in ("variant", "price", "stock", "sku")
+        for field in ("variant", "price", "stock", "sku", "weight")
     )
     return VariantDraft(
         name=name,
         sku=sku or make_sku(product_name, name),
         price=parse_money(f"price{suffix}", price, view.shop.currency),
         on_hand=_parse_stock(f"stock{suffix}", stock),
+        weight_grams=_parse_weight(f"weight{suffix}", weight),
     )
 
 
@@ -290,6 +298,13 @@ def _parse_stock(field: str, text: str) -> int:
         if units <= MAX_STOCK:
             return units
     raise FieldError(field, _("Enter a whole number, such as 20."))
+
+
+def _parse_weight(field: str, text: str) -> int:
+    grams = read_grams(text) if text else 0
+    if grams is None:
+        raise FieldError(field, _("Enter the weight in grams, such as 250."))
+    return grams
 
 
 async def _store_photos(

@@ -13,6 +13,10 @@ from gateway.interface.schemas.options import OptionGroupResponse, OptionGroups
 
 Name = Annotated[str, Field(max_length=200)]
 OnHand = Annotated[int, Field(strict=True, ge=0, le=10**9)]
+Weight = Annotated[
+    int,
+    Field(strict=True, ge=0, le=10**6, description="Packed, per unit. 0 uses the shop's default."),
+]
 
 
 class VariantCreate(RequestBody):
@@ -22,6 +26,7 @@ class VariantCreate(RequestBody):
     on_hand: OnHand = Field(default=0, validation_alias=AliasChoices("on_hand", "stock"))
     attributes: dict[str, str] = Field(default={}, max_length=20)
     active: bool = True
+    weight_grams: Weight = 0
 
     def draft(self) -> VariantDraft:
         return VariantDraft(
@@ -30,6 +35,7 @@ class VariantCreate(RequestBody):
             price=self.price.money(),
             on_hand=self.on_hand,
             attributes=self.attributes,
+            weight_grams=self.weight_grams,
             active=self.active,
         )
 
@@ -86,6 +92,7 @@ class VariantUpdate(RequestBody):
         description="Omitted attributes are kept. A null value removes one; `{}` removes all.",
     )
     active: bool | None = None
+    weight_grams: Weight | None = None
 
 
 class VariantResponse(ResponseBody):
@@ -98,6 +105,7 @@ class VariantResponse(ResponseBody):
     reserved: int
     attributes: Mapping[str, str]
     active: bool
+    weight_grams: int = 0
 
 
 class ProductResponse(ResponseBody):

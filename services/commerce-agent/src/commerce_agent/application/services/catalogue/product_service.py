@@ -166,6 +166,7 @@ class ProductService:
         attribute_changes: Mapping[str, str | None] | None = None,
         active: bool | None = None,
         expected_version: int | None = None,
+        weight_grams: int | None = None,
     ) -> Product:
         """Update a variant atomically. ``None`` leaves a field unchanged.
 
@@ -183,7 +184,12 @@ class ProductService:
                 merged = {**product.variant(variant_id).attributes, **attribute_changes}
                 attributes = {key: value for key, value in merged.items() if value is not None}
             product.change_variant(
-                variant_id, name=name, attributes=attributes, active=active, at=at
+                variant_id,
+                name=name,
+                attributes=attributes,
+                active=active,
+                weight_grams=weight_grams,
+                at=at,
             )
             if price is not None:
                 product.set_price(variant_id, price, at=at)

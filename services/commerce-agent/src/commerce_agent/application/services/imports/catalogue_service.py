@@ -89,6 +89,7 @@ def _rows(product: ProductRow) -> list[list[Value]]:
             product.active and variant.active,
             " ".join(product.images),
             orjson.dumps(variant.attributes).decode() if variant.attributes else "",
+            variant.weight_grams or "",
         ]
         for variant in product.variants
     ]

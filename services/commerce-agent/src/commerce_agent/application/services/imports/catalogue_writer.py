@@ -105,6 +105,7 @@ class CatalogueWriter:
             "on_sale": read_boolean,
             "images": lambda cell: tuple(read_text(cell).split()),
             "attributes": _attributes,
+            "weight_grams": read_count,
         }
 
     def _apply_row(
@@ -157,7 +158,11 @@ class CatalogueWriter:
         if "price" in values:
             product.set_price(variant.id, values["price"], at=self.at)
         product.change_variant(
-            variant.id, name=values.get("variant"), attributes=values.get("attributes"), at=self.at
+            variant.id,
+            name=values.get("variant"),
+            attributes=values.get("attributes"),
+            weight_grams=values.get("weight_grams"),
+            at=self.at,
         )
         if "name" in values:
             product.rename(values["name"], at=self.at)
@@ -220,6 +225,7 @@ def _variant(values: Mapping[str, Any]) -> VariantDraft:
         on_hand=values.get("on_hand", 0),
         attributes=values.get("attributes", {}),
         active=values.get("on_sale", True),
+        weight_grams=values.get("weight_grams", 0),
     )
 
 

@@ -61,6 +61,8 @@ PRODUCTS: Final = Layout(
         "images": "images, image, gambar, foto, gambar produk, foto produk, image url, "
         "url gambar, link gambar, link foto, photo, picture",
         "attributes": "attributes, atribut",
+        "weight_grams": "weight grams, berat gram, berat gr, berat kg, weight kg, berat, weight, "
+        "berat produk, berat barang, shipping weight",
     },
 )
 
@@ -76,6 +78,7 @@ SHOPIFY: Final = Layout(
         "category_path": "product category, standardized product type",
         **_options("option{} name", "option{} value"),
         "price": "variant price",
+        "weight_grams": "variant grams, weight value (grams)",
         "on_hand": "variant inventory qty, inventory quantity, on hand (new), on hand (current)",
         "tracked": "variant inventory tracker, inventory tracker",
         "published": "status, published, published on online store",
@@ -123,6 +126,7 @@ SHOPEE: Final = Layout(
         **_options("et_title_variation_{}*", "et_title_option_for_variation_{}*", count=2),
         "price": "et_title_variation_price, ps_price*",
         "on_hand": "et_title_variation_stock*, ps_stock*",
+        "weight_grams": "et_title_product_weight, ps_weight*",
     },
 )
 

@@ -1,4 +1,4 @@
-"""Read the price and stock of a catalogue's rows in the number format of their column."""
+"""Read the price, stock and weight of a catalogue's rows in the number format of their column."""
 
 from decimal import Decimal
 from typing import Final
@@ -19,6 +19,7 @@ from commerce_agent.domain.services.imports.number_format import (
     AmbiguousNumber,
     NumberColumn,
 )
+from commerce_agent.domain.services.imports.weights import read_grams
 from commerce_agent.domain.services.text.money_format import in_major_units
 
 _SOLD_OUT: Final = frozenset({"habis", "kosong", "sold out", "out of stock", "out_of_stock"})
@@ -55,6 +56,17 @@ class ProductNumbers:
         if not count and "tracked" in self._rows.fields and row.word("tracked") in _NO:
             return None
         return None if count is None else Decimal(count)
+
+    def weight(self, row: Row) -> Decimal | None:
+        """Read the weight in grams. One that cannot be read does not keep the row out."""
+        if "weight_grams" not in row.cells:
+            return None
+        column, cell = row.cells["weight_grams"][0]
+        grams = read_grams(cell, column.title)
+        if grams is None:
+            detail = "the weight was not imported: write it with its unit, such as 250 g or 1.5 kg"
+            self._warnings.add("weight_not_imported", detail, row.number)
+        return Decimal(grams) if grams else None
 
     def _observe_price(self, cell: Cell) -> None:
         self._prices.observe(cell)

@@ -121,6 +121,7 @@ class ProductRows:
             "attributes": orjson.dumps(attributes).decode()
             if attributes
             else row.text("attributes"),
+            "weight_grams": self._numbers.weight(row),
         }
         if not sku and not self._has_skus and not row.faults:
             row.fail(MissingCell("a row without a SKU needs a name", field="name"))

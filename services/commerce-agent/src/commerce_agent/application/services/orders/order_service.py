@@ -9,6 +9,7 @@ from commerce_agent.application.ports.shop_agent import Effect, EffectKey, journ
 from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
 from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.services.shipping.order_terms import require_current_delivery
 from commerce_agent.application.tasks.orders import expiry_task, follow_up_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange
@@ -282,6 +283,7 @@ class OrderService:
                 await reprice(uow, order, at=at)
             if order.is_open and order.is_test:  # they may have written to a real number since
                 order.is_test = await uow.conversations.is_test_customer(order.customer_id)
+            await require_current_delivery(uow, order, at=at)
             if asked_in is not None:
                 order.record_recap_reply(asked_in, agreed)
             await confirm_order(uow, order, agreed, at=at, in_chat=in_chat, note=note)

@@ -2,6 +2,7 @@
 
 from datetime import datetime
 
+from commerce_agent.application.services.shipping.order_terms import add_shipping_terms
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.pricing import PriceTerms
@@ -15,5 +16,6 @@ async def show_order(uow: UnitOfWork, order: Order, *, at: datetime) -> Recap:
     """
     tenant = await uow.tenants.get(order.tenant_id)
     terms = PriceTerms(tax=tenant.tax)
+    terms = await add_shipping_terms(uow, order, terms, at=at)
 
     return order.show(tenant.selling.shipping, at=at, terms=terms)

@@ -91,6 +91,16 @@ class Area:
             if not _POSTAL_PATTERN.fullmatch(entry):
                 raise UnknownPlace(f"{entry} is not a postal code", place=entry)
 
+    def by_level(self) -> dict[Level, "Area"]:
+        """Split the area by the size of its entries. A postal code counts as a village."""
+        names: dict[Level, list[str]] = {}
+        for entry in (*self.cities, *self.districts):
+            level = max((each.level for each in _regions(entry)), default=Level.PROVINCE)
+            names.setdefault(level, []).append(entry)
+        parts = {level: Area(cities=tuple(each)) for level, each in names.items()}
+        villages = tuple(names.get(Level.VILLAGE, ()))
+        return parts | {Level.VILLAGE: Area(districts=villages, postal_codes=self.postal_codes)}
+
     def match(self, delivery: Delivery) -> Coverage:
         """Decide whether a delivery's address is in the area."""
         found = {self.match_place(each) for each in find_places(delivery.address)}

@@ -161,5 +161,6 @@ def to_variant_row(row: Mapping[Any, Any]) -> VariantRow:
         on_hand=row["on_hand"],
         reserved=row["reserved"],
         attributes=row["attributes"],
+        weight_grams=row["weight_grams"],
         active=row["active"],
     )

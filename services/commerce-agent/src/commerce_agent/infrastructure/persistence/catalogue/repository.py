@@ -48,7 +48,7 @@ _ENABLE_PLAN_CACHE = text("SET LOCAL plan_cache_mode = auto")
 A plan cached at that point would scan all the rows imported since, once for every few rows.
 """
 _PRODUCT_FIELDS = ("name", "category", "description", "active", "images", "option_groups")
-_VARIANT_FIELDS = ("name", "price", "currency", "attributes", "active")
+_VARIANT_FIELDS = ("name", "price", "currency", "attributes", "active", "weight_grams")
 _RAISE_VERSION, _UPDATE_PRODUCTS = (
     rows_statement(
         f"""
@@ -260,6 +260,7 @@ def _variant_columns(variant: Variant) -> Row:
         "on_hand": variant.on_hand,
         "attributes": dict(variant.attributes),
         "active": variant.active,
+        "weight_grams": variant.weight_grams,
     }
 
 
@@ -305,5 +306,6 @@ def _to_variant(row: Mapping[Any, Any]) -> Variant:
         on_hand=row["on_hand"],
         reserved=row["reserved"],
         attributes=row["attributes"],
+        weight_grams=row["weight_grams"],
         active=row["active"],
     )

@@ -30,6 +30,10 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     violated_constraint,
     write_changes,
 )
+from commerce_agent.infrastructure.persistence.shipping.rule_rows import (
+    delivery_rules_row,
+    to_delivery_rules,
+)
 from commerce_agent.infrastructure.persistence.tenants.service_rules import service_row, to_service
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
@@ -132,6 +136,7 @@ def _to_row(tenant: Tenant) -> Row:
         "selling": _selling_row(tenant.selling),
         "tax": _tax_row(tenant.tax),
         "service": service_row(tenant.service),
+        "delivery": delivery_rules_row(tenant.delivery),
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
         "wrapped_key": tenant.wrapped_key,
         "ai_paused_at": tenant.ai_paused_at,
@@ -236,6 +241,7 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         selling=to_selling(row["selling"]),
         tax=_to_tax(row["tax"]),
         service=to_service(row["service"]),
+        delivery=to_delivery_rules(row["delivery"]),
         ai_paused_at=row["ai_paused_at"],
         ai_paused_by=row["ai_paused_by"],
         agent_rights=frozenset(right for right in Right if right in row["agent_rights"]),

@@ -207,7 +207,7 @@ async def update_variant(
     response: Response,
     caller: AddedCaller = None,
 ) -> Product:
-    """Update a variant's price, stock on hand, name, attributes or active state.
+    """Update a variant's price, stock on hand, name, weight, attributes or active state.
 
     The scope `stock:write` allows only `on_hand`; anything else needs `products:write`.
     Returns 409 `stock_below_reserved` if the stock would fall below what orders have reserved, and

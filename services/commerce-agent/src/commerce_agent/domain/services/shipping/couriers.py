@@ -1,0 +1,139 @@
+"""Couriers, a shop's account for their rates, and how people name their services."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from enum import StrEnum
+from typing import Final
+
+from shared.kernel.errors import Invalid
+
+COURIERS: Final = {
+    "jne": "JNE",
+    "jnt": "J&T",
+    "sicepat": "SiCepat",
+    "anteraja": "AnterAja",
+    "tiki": "TIKI",
+    "pos": "Pos Indonesia",
+    "ninja": "Ninja",
+    "lion": "Lion Parcel",
+    "idexpress": "ID Express",
+    "sap": "SAP",
+    "wahana": "Wahana",
+    "paxel": "Paxel",
+}
+"""Names by Biteship's courier code."""
+_CHEAPEST: Final = re.compile(r"murah|hemat|cheap")
+_FASTEST: Final = re.compile(r"(?<!si)(?<!si )cepat|cepet|fast|quick")
+
+
+class BadCourierAccount(Invalid):
+    code = "bad_courier_account"
+    message = "The courier account is not valid."
+
+
+class RateProvider(StrEnum):
+    BITESHIP = "biteship"
+    SANDBOX = "sandbox"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CourierAccount:
+    """Where a shop gets rates and tracking. Raises `BadCourierAccount`."""
+
+    provider: RateProvider
+    origin_postal_code: str
+    couriers: tuple[str, ...]
+    key_ciphertext: bytes = field(default=b"", repr=False)
+
+    def __post_init__(self) -> None:
+        if not re.fullmatch(r"[1-9][0-9]{4}", self.origin_postal_code):
+            raise BadCourierAccount("the shop's postal code must have five digits")
+        if not self.couriers:
+            raise BadCourierAccount("choose at least one courier")
+        if not COURIERS.keys() >= set(self.couriers):
+            raise BadCourierAccount(f"the couriers are {', '.join(COURIERS)}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rate:
+    """One way to ship a parcel, with its fee in minor units."""
+
+    name: str
+    fee: int
+    courier: str = ""
+    """Empty for a fee of the shop's own."""
+    service: str = ""
+    hours: tuple[int, int] | None = None
+    """The shortest and the longest time in transit."""
+
+    @property
+    def code(self) -> str:
+        return f"{self.courier}:{self.service}" if self.courier else ""
+
+
+class ParcelStatus(StrEnum):
+    WAITING = "waiting"
+    IN_TRANSIT = "in_transit"
+    DELIVERED = "delivered"
+    ON_HOLD = "on_hold"
+    RETURNING = "returning"
+    FAILED = "failed"
+    UNKNOWN = "unknown"
+
+
+@dataclass(frozen=True, slots=True)
+class TrackingEvent:
+    at: datetime
+    note: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Tracking:
+    """What a courier reports about a parcel."""
+
+    courier: str
+    waybill: str
+    status: ParcelStatus
+    events: tuple[TrackingEvent, ...] = ()
+    """The newest first."""
+
+
+def matching_rates(wish: str, rates: Sequence[Rate]) -> list[Rate]:
+    """Return the rates that a code or the customer's words can mean: "JNE reg", "termurah"."""
+    text = wish.strip().lower()
+    if exact := [each for each in rates if text in (each.code, each.name.lower())]:
+        return exact
+    words, courier = _words(text), find_courier(text)
+    found = [each for each in rates if courier in ("", each.courier)]
+    scores = [len(words & _service_words(each)) for each in found]
+    found = [each for each, score in zip(found, scores, strict=True) if score == max(scores)]
+    if found and _CHEAPEST.search(text):
+        return [min(found, key=lambda each: each.fee)]
+    if _FASTEST.search(text) and (timed := [each for each in found if each.hours]):
+        return [min(timed, key=lambda each: (each.hours and each.hours[::-1], each.fee))]
+    return found if courier or any(scores) else []
+
+
+def find_courier(text: str) -> str:
+    """Return the code of the courier that a text names, or an empty string."""
+    words = _words(text)
+    return next((code for code in COURIERS if code in words), "")
+
+
+def split_tracking(text: str) -> tuple[str, str]:
+    """Split what staff typed, such as "JNE 0123456789", into a courier's code and a number."""
+    numbers = [each for each in re.findall(r"[A-Za-z0-9-]{6,40}", text) if re.search(r"\d", each)]
+    waybill = max(numbers, key=len, default="")
+    return find_courier(text.replace(waybill, "")), waybill
+
+
+def _words(text: str) -> set[str]:
+    joined = re.sub(r"\b(si|anter|id) (?=cepat|aja|express)", r"\1", text.lower())
+    plain = re.sub(r"\bj ?& ?t\b", "jnt", joined).replace("regular", "reguler")
+    return set(re.findall(r"[a-z0-9]+", plain))
+
+
+def _service_words(rate: Rate) -> set[str]:
+    return _words(f"{rate.service} {rate.name}") - {rate.courier}
