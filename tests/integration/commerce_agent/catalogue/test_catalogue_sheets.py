@@ -61,9 +61,9 @@ async def test_a_list_becomes_a_catalogue_and_again_changes_nothing(lists: Lists
     lines = (await lists.written()).decode("utf-8-sig").splitlines()
     assert lines == [
         "sku,name,variant,category,description,price,on_hand,on_sale,images,attributes,weight_grams",
-        "001,Arabika Gayo,250 g,Biji,,85000,12,yes,,",
-        "002,Arabika Gayo,1 kg,Biji,,300000,3,yes,,",
-        "CR-1,Croissant,,Roti,,22000,20,no,,",
+        "001,Arabika Gayo,250 g,Biji,,85000,12,yes,,,",
+        "002,Arabika Gayo,1 kg,Biji,,300000,3,yes,,,",
+        "CR-1,Croissant,,Roti,,22000,20,no,,,",
     ]
 
 

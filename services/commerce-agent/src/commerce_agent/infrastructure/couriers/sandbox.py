@@ -4,7 +4,6 @@ import math
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
-from os.path import commonprefix
 from typing import Final
 
 from commerce_agent.application.ports.couriers import Parcel
@@ -36,7 +35,7 @@ class SandboxCouriers:
 
     async def rates(self, parcel: Parcel, couriers: Sequence[str]) -> list[Rate]:
         origin, destination = parcel.origin_postal_code, parcel.postal_code
-        is_near = len(commonprefix([origin, destination])) >= 2
+        is_near = origin[:2] == destination[:2]
         distance = 0 if is_near else 1 + abs(int(origin[0]) - int(destination[0]))
         kilograms = math.ceil(parcel.grams / 1000)
         return [
