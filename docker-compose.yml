@@ -98,11 +98,17 @@ services:
       MASTER_KEY: ${MASTER_KEY:?run make .env first}
       API_KEY_PEPPER: ${API_KEY_PEPPER:?run make .env first}
       MEDIA_DIR: /media
+      MEDIA_S3_BUCKET: ${MEDIA_S3_BUCKET:-}
+      MEDIA_S3_PREFIX: ${MEDIA_S3_PREFIX:-}
+      MEDIA_S3_ENDPOINT: ${MEDIA_S3_ENDPOINT:-}
+      MEDIA_S3_REGION: ${MEDIA_S3_REGION:-us-east-1}
+      MEDIA_S3_ACCESS_KEY_ID: ${MEDIA_S3_ACCESS_KEY_ID:-}
+      MEDIA_S3_SECRET_ACCESS_KEY: ${MEDIA_S3_SECRET_ACCESS_KEY:-}
     depends_on:
       postgres: {condition: service_healthy}
     # a restore copies its input to /tmp, which is a volume so that it need not fit into memory
     volumes: ["media:/media", /tmp]
-    networks: [servers]
+    networks: [default, servers]
     restart: "no"
     read_only: true
     cap_drop: [ALL]
@@ -207,6 +213,37 @@ services:
     deploy: {resources: {limits: {memory: 256M}}}
     logging: *logging
 
+  # Metrics, alert rules and a dashboard on http://127.0.0.1:3001. With METRICS_PORT=9100 in .env:
+  #   docker compose --profile monitoring up --detach
+  prometheus:
+    image: prom/prometheus:v3.5.0
+    profiles: [monitoring]
+    volumes: ["./infra/monitoring:/etc/prometheus:ro", "prometheus:/prometheus"]
+    networks: [default]
+    restart: unless-stopped
+    deploy: {resources: {limits: {memory: 512M}}}
+    logging: *logging
+
+  grafana:
+    image: grafana/grafana:12.1.0
+    profiles: [monitoring]
+    environment:
+      # read-only, with no account whose default password could be forgotten
+      GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_AUTH_DISABLE_LOGIN_FORM: "true"
+      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/ai-platform.json
+    ports: ["127.0.0.1:3001:3000"]
+    volumes:
+      - ./infra/monitoring/grafana/datasource.yml:/etc/grafana/provisioning/datasources/prometheus.yml:ro
+      - ./infra/monitoring/grafana/dashboards.yml:/etc/grafana/provisioning/dashboards/ai-platform.yml:ro
+      - ./infra/monitoring/grafana/ai-platform.json:/etc/grafana/dashboards/ai-platform.json:ro
+    depends_on: [prometheus]
+    networks: [default]
+    restart: unless-stopped
+    deploy: {resources: {limits: {memory: 512M}}}
+    logging: *logging
+
 configs:
   rabbitmq.conf:
     content: |
@@ -231,5 +268,6 @@ volumes:
   caddy: {}
   media: {}
   postgres: {}
+  prometheus: {}
   rabbitmq: {}
   waha: {}

@@ -10,7 +10,14 @@ from pathlib import Path
 from typing import Annotated, Any, Literal
 from urllib.parse import urlsplit
 
-from pydantic import AfterValidator, BeforeValidator, Field, SecretStr
+from pydantic import (
+    AfterValidator,
+    BeforeValidator,
+    Field,
+    SecretStr,
+    ValidationInfo,
+    field_validator,
+)
 from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
 
@@ -229,6 +236,25 @@ class HttpSettings(Group):
         return (self.public_base_url or here).rstrip("/")
 
 
+class BucketSettings(Group):
+    media_s3_bucket: Text = None
+    """If set, new media files are stored in this S3-compatible bucket instead of MEDIA_DIR."""
+    media_s3_prefix: Text = None
+    media_s3_endpoint: ServerAddress = None
+    """Unset means Amazon S3."""
+    media_s3_region: str = "us-east-1"
+    media_s3_access_key_id: Text = None
+    """If unset, the AWS_* variables or the machine's role are used."""
+    media_s3_secret_access_key: Secret = None
+
+    @field_validator("media_s3_secret_access_key")
+    @classmethod
+    def _require_both(cls, secret: SecretStr | None, info: ValidationInfo) -> SecretStr | None:
+        if (secret is None) != (info.data.get("media_s3_access_key_id") is None):
+            raise ValueError("must be set together with MEDIA_S3_ACCESS_KEY_ID")
+        return secret
+
+
 class EmailSettings(Group):
     smtp_host: Text = None
     """If unset, no e-mail is sent, and invitation and password links are only shown."""
@@ -324,6 +350,7 @@ class PlatformSettings(Group):
     email: EmailSettings = Field(default_factory=EmailSettings)
     embeddings: EmbeddingSettings = Field(default_factory=EmbeddingSettings)
     transcription: TranscriptionSettings = Field(default_factory=TranscriptionSettings)
+    bucket: BucketSettings = Field(default_factory=BucketSettings)
 
     @property
     def outbound_hosts(self) -> tuple[str, ...]:

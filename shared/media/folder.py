@@ -1,6 +1,8 @@
 """File storage by relative path, such as ``0192…/3fa8….jpg``, and its folder implementation."""
 
 import asyncio
+import os
+from contextlib import suppress
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 from typing import Protocol
@@ -26,11 +28,23 @@ class MediaStore(Protocol):
         ...
 
     async def find(self, path: str) -> bytes | None:
-        """Return a file's content, or ``None`` if it is missing or outside the store."""
+        """Return a file's content, or ``None`` if it is missing or outside the store.
+
+        Raises:
+            Unavailable: the store cannot be reached.
+        """
         ...
 
     async def remove(self, path: str) -> None:
         """Delete a file if it exists. Raises `Unavailable` if it cannot be deleted now."""
+        ...
+
+
+class ListedMediaStore(MediaStore, Protocol):
+    """A `MediaStore` that can be copied as a whole."""
+
+    async def list_sizes(self) -> dict[str, int]:
+        """Return the path and size of every file."""
         ...
 
 
@@ -53,7 +67,10 @@ class MediaFolder:
         file = self._file(path)
         if file is None or not file.is_file():
             return None
-        return await asyncio.to_thread(file.read_bytes)
+        try:
+            return await asyncio.to_thread(file.read_bytes)
+        except FileNotFoundError:  # removed since the check
+            return None
 
     async def remove(self, path: str) -> None:
         if self._folder is None:
@@ -66,11 +83,31 @@ class MediaFolder:
         except OSError as error:
             raise MediaNotWritten from error
 
+    async def list_sizes(self) -> dict[str, int]:
+        return await asyncio.to_thread(file_sizes, self._folder) if self._folder else {}
+
     def _file(self, path: str) -> Path | None:
         if self._folder is None or "\0" in path:
             return None
         file = (self._folder / path).resolve()
         return file if file.is_relative_to(self._folder) else None
+
+
+def file_sizes(folder: Path) -> dict[str, int]:
+    """Return the relative path and size of each file. Raises `OSError` if one is unreadable."""
+
+    def fail(error: OSError) -> None:
+        if not isinstance(error, FileNotFoundError):
+            raise error
+
+    sizes = {}
+    for parent, folders, names in os.walk(folder, onerror=fail):
+        folders[:] = [name for name in folders if name != "lost+found"]
+        for path in (Path(parent, name) for name in sorted(names)):
+            with suppress(FileNotFoundError):
+                if path.is_file() and not path.is_symlink():
+                    sizes[path.relative_to(folder).as_posix()] = path.stat().st_size
+    return sizes
 
 
 def _write(file: Path, data: bytes) -> None:

@@ -8,6 +8,8 @@ from sqlalchemy import text
 
 from shared.persistence.database import Database, SystemRole, system_transaction
 
+STALLED_AFTER = timedelta(minutes=1)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class QueueStatus:
@@ -27,6 +29,11 @@ class QueueStatus:
     """Time that the oldest waiting task has been due."""
     dead: int
     """Dead letters that have not been redriven."""
+
+    @property
+    def is_stalled(self) -> bool:
+        """True if a task has been due for so long that workers are missing or too few."""
+        return self.oldest_due is not None and self.oldest_due > STALLED_AFTER
 
 
 _STATUS = text(

@@ -68,7 +68,8 @@ def test_no_service_knows_the_owner_of_the_database(services: dict[str, Any]) ->
 
 def test_only_the_gateway_can_be_reached_from_outside(services: dict[str, Any]) -> None:
     published = {name: each.get("profiles") for name, each in services.items() if "ports" in each}
-    assert published == {"gateway": None, "caddy": ["https"]}
+    assert published == {"gateway": None, "caddy": ["https"], "grafana": ["monitoring"]}
+    assert services["grafana"]["ports"] == ["127.0.0.1:3001:3000"]
     [port] = services["gateway"]["ports"]
     assert port == {"host_ip": "127.0.0.1", "published": "8000", "target": 8000}
 

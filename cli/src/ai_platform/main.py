@@ -20,6 +20,7 @@ from ai_platform.commands import (
     doctor,
     jobs,
     keys,
+    media,
     migrate,
     queues,
     scenarios,
@@ -43,7 +44,7 @@ cli = typer.Typer(
 )
 for command in (
     *(up, services, database, migrate, backup, shops, keys, users, demo, catalog, chat),
-    *(jobs, queues, dead_letters, audit, doctor, scenarios, setup_link),
+    *(jobs, queues, dead_letters, audit, doctor, scenarios, setup_link, media),
 ):
     command.register(cli)
 

@@ -10,8 +10,10 @@ from time import time
 
 import httpx2
 
-from shared.config.settings import ObservabilitySettings
+from ai_platform.doctor.queues import check_queues
+from shared.config.settings import ObservabilitySettings, QueueSettings
 from tests.integration.gateway.conftest import is_problem, running, settings_for
+from tests.support.ports import free_port
 from tests.support.postgres import TestDatabase
 
 
@@ -36,6 +38,7 @@ async def test_ready_names_the_service_that_is_missing(
         assert problem["checks"] == {
             "database": "ok",
             "cache": "ok",
+            "queues": "ok",
             "commerce-agent": "missing",
             "messenger": "ok",
         }
@@ -51,8 +54,33 @@ async def test_ready_names_the_service_that_is_missing(
 
 async def test_nothing_is_awaited_that_was_not_asked_for(http: httpx2.AsyncClient) -> None:
     answer = await http.get("/ready")
-    assert answer.json() == {"status": "ready", "checks": {"database": "ok", "cache": "ok"}}
+    checks = {"database": "ok", "cache": "ok", "queues": "ok"}
+    assert answer.json() == {"status": "ready", "checks": checks}
     assert (await http.get("/health")).json() == {"status": "ok"}
+
+
+async def test_a_stalled_queue_and_a_lost_broker_degrade_but_webhooks_go_on(gateway_db, shop):
+    await gateway_db.execute(
+        "INSERT INTO queue_messages (id, tenant_id, queue, kind, key, available_at)"
+        " SELECT gen_random_uuid(), id, 'wa_messages', 'send', 'a', now() - interval '5 minutes'"
+        " FROM tenants LIMIT 1"
+    )
+    queue = QueueSettings(rabbitmq_url=f"amqp://127.0.0.1:{free_port()}/")
+    settings = settings_for(gateway_db).model_copy(update={"queue": queue})
+    async with running(settings) as http:
+        ready, metrics = await http.get("/ready"), (await http.get("/metrics")).text
+    assert ready.status_code == 200
+    assert (ready.json()["checks"]["queues"], ready.json()["checks"]["broker"]) == ("degraded",) * 2
+    assert 'queue_waiting_tasks{process="gateway",queue="wa_messages"} 1.0' in metrics
+    assert 'dependency_up{dependency="broker",process="gateway"} 0.0' in metrics
+    finding = await check_queues(gateway_db.settings.database_url.get_secret_value())
+    assert "start or add messenger" in finding.told
+
+
+async def test_a_broker_that_answers_is_reported(gateway_db, rabbitmq_server):
+    queue = QueueSettings(rabbitmq_url=rabbitmq_server.url)
+    async with running(settings_for(gateway_db).model_copy(update={"queue": queue})) as http:
+        assert (await http.get("/ready")).json()["checks"]["broker"] == "ok"
 
 
 async def test_metrics_are_those_of_every_process_beside_the_gateway(

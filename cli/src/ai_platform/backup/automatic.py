@@ -12,10 +12,12 @@ from typing import Final
 
 from ai_platform.backup.create import PARTIAL_SUFFIX, Source, create_backup, private_file
 from ai_platform.backup.dump import stored_revision
-from ai_platform.backup.media import list_files
+from ai_platform.backup.media import media_store
 from ai_platform.backup.progress import Progress
 from ai_platform.embedded.data_dir import DEFAULT_KEEP_BACKUPS, DataDir
 from ai_platform.errors import CommandFailed
+from shared.kernel.errors import Unavailable
+from shared.media.folder import file_sizes
 from shared.persistence.connect import connect
 from shared.persistence.driver.connection import DRIVER_ERRORS
 from shared.persistence.migrate import known_revisions
@@ -28,7 +30,7 @@ _CHECK_INTERVAL: Final = timedelta(minutes=15)
 """Shorter than a day, so that a failed backup is retried and a machine that slept catches up."""
 _SPARE_BYTES: Final = 200_000_000
 """Left free for PostgreSQL, which stops when the disk is full."""
-_FAILURES: Final = (CommandFailed, *DRIVER_ERRORS)
+_FAILURES: Final = (CommandFailed, Unavailable, *DRIVER_ERRORS)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -106,8 +108,9 @@ class AutomaticBackups:
             await connection.close()
 
     async def _require_space(self) -> None:
-        tables = await asyncio.to_thread(list_files, self.data_dir.cluster / "base")
-        media = await asyncio.to_thread(list_files, self.data_dir.media)
+        tables = await asyncio.to_thread(file_sizes, self.data_dir.cluster / "base")
+        store = media_store(self.data_dir.media)
+        media = await store.list_sizes() if store else {}
         # indexes are left out and rows are compressed: half of the size on disk is plenty
         needed = sum(tables.values()) // 2 + sum(media.values()) + _SPARE_BYTES
         if shutil.disk_usage(self.data_dir.backups).free < needed:

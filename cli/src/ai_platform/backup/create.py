@@ -1,6 +1,5 @@
 """Taking a backup."""
 
-import asyncio
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -12,7 +11,7 @@ from typing import IO, Final
 from ai_platform.backup.archive import DATA_DIR, Manifest, write_archive
 from ai_platform.backup.dump import dump_database
 from ai_platform.backup.keys import Keys, decrypts, fingerprint
-from ai_platform.backup.media import list_files, save_media
+from ai_platform.backup.media import media_store, save_media
 from ai_platform.backup.progress import Progress
 from ai_platform.embedded.data_dir import DataDir
 
@@ -47,10 +46,9 @@ async def create_backup(
     """
     with write_archive(output) as archive:
         manifest = await dump_database(source.owner_url, archive, progress)
-        if source.media is not None:
+        if store := media_store(source.media):
             # listed after the snapshot, so that every file that a row names exists by now
-            files = await asyncio.to_thread(list_files, source.media)
-            manifest.media_files = await save_media(files, source.media, archive, progress)
+            manifest.media_files = await save_media(store, archive, progress)
         keys = _stored_keys(source.data_dir, manifest)
         if pepper := source.pepper or (keys and keys.pepper):
             manifest.pepper_fingerprint = fingerprint(pepper)

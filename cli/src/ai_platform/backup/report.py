@@ -6,11 +6,14 @@ from ai_platform.backup.archive import Manifest
 from ai_platform.backup.create import Backup, Source
 from ai_platform.backup.restore import Restored
 from ai_platform.embedded.data_dir import DataDir
+from shared.config.settings import BucketSettings
 
 
 def describe_backup(backup: Backup, source: Source, name: str) -> str:
     lines = [f"Saved {name}: {_contents(backup.manifest)}."]
-    if source.media is None:
+    if bucket := BucketSettings().media_s3_bucket:
+        lines.append(f"The media files are those of the bucket {bucket}.")
+    elif source.media is None:
         lines.append("No media files were saved, because MEDIA_DIR is not set.")
     if backup.has_keys:
         lines.append(

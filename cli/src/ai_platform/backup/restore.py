@@ -2,7 +2,7 @@
 
 import shutil
 from collections.abc import Iterator, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import AsyncExitStack, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -10,7 +10,7 @@ from ai_platform.backup.archive import DATA_DIR, ArchiveReader
 from ai_platform.backup.installation import temporary_server
 from ai_platform.backup.keys import KEYS_MEMBER, Keys, decrypts, fingerprint
 from ai_platform.backup.load import open_empty_database
-from ai_platform.backup.media import restored_media
+from ai_platform.backup.media import media_store, restored_media
 from ai_platform.backup.pending_work import PendingWork, settle_pending_work
 from ai_platform.backup.progress import Progress
 from ai_platform.embedded import credentials as stored
@@ -44,7 +44,7 @@ async def restore_external(
     """
     _require_known_schema(archive)
     chosen = _choose_keys(archive, keys)
-    if media is None and archive.manifest.media_files:
+    if media_store(media) is None and archive.manifest.media_files:
         raise CommandFailed(
             f"The backup has {archive.manifest.media_files} media files. Set MEDIA_DIR to the "
             "folder for them, or pass the --data-dir that `ai-platform up` will use"
@@ -85,12 +85,12 @@ def included_keys(archive: ArchiveReader) -> Keys:
 async def _restore(
     archive: ArchiveReader, progress: Progress, *, owner_url: str, media: Path | None, keys: Keys
 ) -> Restored:
-    with ExitStack() as files:  # outlives the transaction: a failed commit removes the files too
-        async with open_empty_database(owner_url) as database:
-            if media is not None:
-                files.enter_context(restored_media(archive, media, progress))
-            skipped = await database.load(archive, progress)
-            restored = Restored(work=await settle_pending_work(database.driver), keys=keys)
+    # outlives the transaction: a failed commit removes the files too
+    async with AsyncExitStack() as files, open_empty_database(owner_url) as database:
+        if store := media_store(media):
+            await files.enter_async_context(restored_media(archive, store, progress))
+        skipped = await database.load(archive, progress)
+        restored = Restored(work=await settle_pending_work(database.driver), keys=keys)
     if skipped:
         restored.warnings.append(
             f"Tables that are not the platform's were left out: {', '.join(skipped)}. Their rows "

@@ -7,7 +7,9 @@ from pydantic import ValidationError
 
 from ai_platform.commands.arguments import settings_problem
 from ai_platform.doctor import machine, models, services
-from ai_platform.doctor.report import Finding, failed, note, ok
+from ai_platform.doctor.media import check_media
+from ai_platform.doctor.queues import check_queues
+from ai_platform.doctor.report import Finding, State, failed, note, ok
 from ai_platform.doctor.search import check_search
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir
@@ -40,6 +42,8 @@ async def run_checks(data_dir: DataDir, host: str, port: int) -> AsyncIterator[F
     )
     async for finding in checks:
         yield finding
+    if not uses_data_dir or settings.bucket.media_s3_bucket:
+        yield await check_media(settings)
     rabbitmq = settings.queue.rabbitmq_url
     yield await services.check_rabbitmq(rabbitmq.get_secret_value() if rabbitmq else None)
     yield await services.check_waha(settings.waha, settings.outbound_hosts)
@@ -53,8 +57,12 @@ async def _distributed(settings: PlatformSettings) -> AsyncIterator[Finding]:
         security.master_key.get_secret_value() if security.master_key else None,
         security.api_key_pepper.get_secret_value() if security.api_key_pepper else None,
     )
-    yield await services.check_database(url.get_secret_value())
-    yield await services.check_schema(owner.get_secret_value() if owner else None)
+    connection = await services.check_database(url.get_secret_value())
+    yield connection
+    schema = await services.check_schema(owner.get_secret_value() if owner else None)
+    yield schema
+    if State.FAILED not in (connection.state, schema.state):
+        yield await check_queues(url.get_secret_value())
     async for finding in models.check_models(url.get_secret_value()):
         yield finding
     yield await check_search(url.get_secret_value(), settings.embeddings)

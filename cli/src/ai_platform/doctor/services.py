@@ -109,6 +109,9 @@ async def check_gateway(http: HttpSettings) -> Finding:
         return note("Gateway", f"does not answer on {url}; start it with: ai-platform gateway")
     if not response.is_success:
         return note("Gateway", f"{url}/ready answers {response.status_code}")
+    checks = response.json().get("checks", {})
+    if degraded := [name for name, state in checks.items() if state != "ok"]:
+        return note("Gateway", f"is ready on {url}, but degraded: {', '.join(degraded)}")
     return ok("Gateway", f"is ready on {url}")
 
 

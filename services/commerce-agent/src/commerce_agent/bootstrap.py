@@ -92,7 +92,7 @@ from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now
-from shared.media.folder import MediaFolder
+from shared.media.open import open_media
 from shared.messaging.platform import QueueRuntime
 from shared.messaging.port import Route
 from shared.persistence.database import Database
@@ -222,7 +222,7 @@ def assemble(
         ),
         awaits_transcripts=transcriber is not None,
     )
-    media = MediaFolder(settings.http.media_dir)
+    media = open_media(settings.http.media_dir, settings.bucket)
     repair = HistoryBackfillService(uow=uow, servers=servers)
     rng = random.Random()
     checks = PaymentStatusSync(uow, gateways)
@@ -313,7 +313,7 @@ async def _open_agent(
             gateways,
             SqlLLMSettingsSource(database, keys),
             lambda executors: CRMLangGraphRunner(
-                models.caller, executors, media=MediaFolder(settings.http.media_dir)
+                models.caller, executors, media=open_media(settings.http.media_dir, settings.bucket)
             ),
             embedder=embedder,
         )

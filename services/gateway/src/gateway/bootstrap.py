@@ -23,6 +23,7 @@ from gateway.container import (
 )
 from gateway.infrastructure.persistence.idempotency import SqlIdempotencyStore
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
+from gateway.infrastructure.queue_health import QueueHealth
 from gateway.seeding import Seed, seeding
 from gateway.wiring.auth import build_auth
 from gateway.wiring.commerce import build_commerce
@@ -36,11 +37,10 @@ from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.config.settings import (
     DatabaseSettings,
-    ObservabilitySettings,
     PlatformSettings,
 )
 from shared.inbox import InboxWriter
-from shared.media.folder import MediaFolder
+from shared.media.open import open_media
 from shared.messaging.waker import open_waker
 from shared.observability.heartbeat import is_alive
 from shared.persistence.database import Database, connection, open_database
@@ -80,7 +80,7 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
             ciphers=TenantCiphers(database, keys),
             database=database,
             cache=cache,
-            media=MediaFolder(settings.http.media_dir),
+            media=open_media(settings.http.media_dir, settings.bucket),
             addresses=PublicAddresses(settings.http.base_url),
             gateways=gateways,
             semantic=semantic_search(database, embedder),
@@ -90,7 +90,7 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
             stopping=stopping,
             cache=cache,
             idempotency=SqlIdempotencyStore(database, resources.ciphers),
-            readiness=_readiness(settings.observability, database, cache),
+            readiness=_readiness(settings, database, cache),
             addresses=resources.addresses,
             media=resources.media,
             knowledge=build_knowledge(resources),
@@ -151,17 +151,19 @@ def _seeds(settings: PlatformSettings, container: Container) -> Iterator[Seed]:
         )
 
 
-def _readiness(
-    settings: ObservabilitySettings, database: Database, cache: Cache
-) -> ReadinessService:
+def _readiness(settings: PlatformSettings, database: Database, cache: Cache) -> ReadinessService:
+    run_dir, broker = settings.observability.run_dir, settings.queue.rabbitmq_url
+    services = settings.observability.ready_services
+    queues = QueueHealth(database, broker.get_secret_value() if broker else None)
+
     async def ask_database() -> None:
         async with connection(database.engine) as opened:
             await opened.execute(text("SELECT 1"))
 
     def beats(service: str) -> bool:
-        return settings.run_dir is not None and is_alive(settings.run_dir, service)
+        return run_dir is not None and is_alive(run_dir, service)
 
-    return ReadinessService(ask_database, cache, settings.ready_services, beats)
+    return ReadinessService(ask_database, cache, services, beats, queues.sample)
 
 
 def _required(value: SecretStr | None, name: str) -> SecretStr:

@@ -30,6 +30,7 @@ from gateway.interface.pages import VendoredFiles
 from gateway.interface.routes.api import include_routes
 from shared.config.env_file import load_env_file
 from shared.config.settings import PlatformSettings
+from shared.messaging.cancellation import cancel_and_wait
 from shared.observability import logging
 from shared.observability.heartbeat import heartbeat
 from shared.observability.process import run_service
@@ -159,8 +160,19 @@ async def serve(
                 timeout_graceful_shutdown=_GRACE_SECONDS,
             )
         )
-        async with heartbeat(settings.observability.run_dir, SERVICE):
+        async with heartbeat(settings.observability.run_dir, SERVICE), _watched(container):
             await _run(server, stop)
+
+
+@contextlib.asynccontextmanager
+async def _watched(container: Container) -> AsyncIterator[None]:
+    """Keep the readiness metrics current for METRICS_PORT, whose requests run no checks."""
+    has_port = container.settings.observability.metrics_port is not None
+    tasks = [asyncio.create_task(container.readiness.watch())] if has_port else []
+    try:
+        yield
+    finally:
+        await cancel_and_wait(tasks)
 
 
 async def _run(server: uvicorn.Server, stop: asyncio.Event) -> None:

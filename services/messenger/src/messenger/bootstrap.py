@@ -15,12 +15,13 @@ from messenger.application.send_handler import SendHandler
 from messenger.domain import Pace, SendTimeouts
 from messenger.infrastructure.alerts import WhatsAppAlerts
 from messenger.infrastructure.channels import ChannelDirectory
+from messenger.infrastructure.media import OutgoingMedia
 from messenger.infrastructure.sends import SqlSendRepository, give_up
 from shared.alerts import WHATSAPP_ALERT_TASK
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.config.settings import PlatformSettings
-from shared.media.folder import MediaFolder
+from shared.media.open import open_media
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Route
 from shared.persistence.database import Database
@@ -80,7 +81,7 @@ def make_routes(
         transport=transport,
         call_timeout=timeouts.call,
         media_from=settings.http.base_url,
-        media=MediaFolder(settings.http.media_dir),
+        media=OutgoingMedia(open_media(settings.http.media_dir, settings.bucket)),
         monotonic=monotonic,
     )
     handler = SendHandler(

@@ -11,7 +11,7 @@ from shared.cache.port import Cache
 from shared.config.settings import (
     PlatformSettings,
 )
-from shared.media.folder import MediaFolder
+from shared.media.folder import MediaStore
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing
 
@@ -24,7 +24,7 @@ class Resources:
     ciphers: TenantCiphers
     database: Database
     cache: Cache
-    media: MediaFolder
+    media: MediaStore
     addresses: PublicAddresses
     gateways: StoredPaymentGateways
     semantic: SemanticSearch | None = None

@@ -72,6 +72,8 @@ async def operator_unless_local(request: Request) -> None:
 @router.get("/metrics", include_in_schema=False, dependencies=[Depends(operator_unless_local)])
 async def metrics(request: Request) -> Response:
     """Return the Prometheus metrics of this process and the other local platform processes."""
-    run_dir = get_container(request).settings.observability.run_dir
+    container = get_container(request)
+    await container.readiness.checks()  # updates the dependency and backlog metrics
+    run_dir = container.settings.observability.run_dir
     body = await merged_metrics.read_all("gateway", run_dir)
     return Response(body, headers={"content-type": CONTENT_TYPE_LATEST})

@@ -1,0 +1,44 @@
+{{/* Each template takes a dict with the chart's context as `root` and the component's `name`. */}}
+
+{{- define "ai-platform.selector" -}}
+app.kubernetes.io/name: ai-platform
+app.kubernetes.io/instance: {{ .root.Release.Name | quote }}
+app.kubernetes.io/component: {{ .name }}
+{{- end }}
+
+{{- define "ai-platform.metadata" -}}
+name: {{ .root.Release.Name | trunc 45 | trimSuffix "-" }}-{{ .name }}
+labels:
+  {{- include "ai-platform.selector" . | nindent 2 }}
+  app.kubernetes.io/managed-by: {{ .root.Release.Service }}
+{{- end }}
+
+{{- define "ai-platform.name" -}}
+{{ (include "ai-platform.metadata" . | fromYaml).name }}
+{{- end }}
+
+{{- define "ai-platform.image" -}}
+{{- $image := .root.Values.image -}}
+{{ $image.prefix }}ai-platform-{{ .name }}:{{ required "Set image.tag to the version to run" $image.tag }}
+{{- end }}
+
+{{- define "ai-platform.pod" -}}
+serviceAccountName: {{ .root.Values.serviceAccountName }}
+automountServiceAccountToken: false
+# Kubernetes' link variables, such as REDIS_PORT, could collide with settings
+enableServiceLinks: false
+{{- with .root.Values.image.pullSecrets }}
+imagePullSecrets: {{ toJson . }}
+{{- end }}
+securityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  seccompProfile: {type: RuntimeDefault}
+{{- end }}
+
+{{- define "ai-platform.containerSecurity" -}}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+{{- end }}

@@ -1,0 +1,111 @@
+"""File storage in an S3-compatible bucket."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from obstore.exceptions import BaseError, PermissionDeniedError, UnauthenticatedError
+from obstore.store import S3Store
+
+from shared.config.settings import BucketSettings
+from shared.kernel.errors import Unavailable
+from shared.media.folder import MediaFolder
+
+if TYPE_CHECKING:
+    from obstore.store import S3Config
+
+_CONNECT_TIMEOUT = timedelta(seconds=5)
+_REQUEST_TIMEOUT = timedelta(seconds=30)
+_MAX_RETRIES = 2
+"""For S3's documented transient errors. Every request here can safely be repeated."""
+
+
+class BucketUnavailable(Unavailable):
+    code = "bucket_unavailable"
+    message = "The file storage cannot be reached."
+
+
+class MediaBucket:
+    """A `MediaStore` in a bucket.
+
+    New files go to the bucket. Files that have not been moved yet are still found in, and removed
+    from, the ``previous`` folder, so that a running installation can switch.
+    """
+
+    def __init__(self, settings: BucketSettings, previous: MediaFolder | None = None) -> None:
+        self._previous = previous
+        self._store = S3Store(
+            settings.media_s3_bucket,
+            prefix=settings.media_s3_prefix,
+            config=_config(settings),
+            client_options={
+                "allow_http": (settings.media_s3_endpoint or "").startswith("http://"),
+                "connect_timeout": _CONNECT_TIMEOUT,
+                "timeout": _REQUEST_TIMEOUT,
+            },
+            retry_config={"max_retries": _MAX_RETRIES, "retry_timeout": _REQUEST_TIMEOUT},
+        )
+
+    async def put(self, path: str, data: bytes) -> None:
+        if not _is_key(path):
+            raise ValueError("a media path must be relative")
+        with _bucket_errors():
+            await self._store.put_async(path, data, use_multipart=False)
+
+    async def find(self, path: str) -> bytes | None:
+        if not _is_key(path):
+            return None
+        # the folder first: a file that is being moved leaves it only after it is in the bucket
+        if self._previous and (data := await self._previous.find(path)) is not None:
+            return data
+        with _bucket_errors():
+            try:
+                response = await self._store.get_async(path)
+                # some servers answer a folder's name with an empty object
+                return bytes(await response.bytes_async()) or None
+            except FileNotFoundError as error:
+                if "NoSuchBucket" in str(error):
+                    raise
+                return None
+
+    async def remove(self, path: str) -> None:
+        if not _is_key(path):
+            return
+        if self._previous:
+            await self._previous.remove(path)
+        with _bucket_errors():
+            await self._store.delete_async(path)
+
+    async def list_sizes(self) -> dict[str, int]:
+        sizes = await self._previous.list_sizes() if self._previous else {}
+        with _bucket_errors():
+            async for batch in self._store.list():
+                sizes.update({each["path"]: each["size"] for each in batch})
+        return sizes
+
+
+def _config(settings: BucketSettings) -> "S3Config":
+    config: S3Config = {"region": settings.media_s3_region}
+    if settings.media_s3_endpoint:
+        config["endpoint"] = settings.media_s3_endpoint
+    if settings.media_s3_access_key_id and settings.media_s3_secret_access_key:
+        config["access_key_id"] = settings.media_s3_access_key_id
+        config["secret_access_key"] = settings.media_s3_secret_access_key.get_secret_value()
+    return config
+
+
+def _is_key(path: str) -> bool:
+    return path.isprintable() and not {"", ".", ".."} & set(path.split("/"))
+
+
+@contextmanager
+def _bucket_errors() -> Iterator[None]:
+    try:
+        yield
+    except (PermissionDeniedError, UnauthenticatedError) as error:
+        raise BucketUnavailable("the bucket refuses the MEDIA_S3 access key") from error
+    except (BaseError, OSError) as error:
+        if isinstance(error, FileNotFoundError) or "NoSuchBucket" in str(error):
+            raise BucketUnavailable("the bucket in MEDIA_S3_BUCKET does not exist") from error
+        raise BucketUnavailable from error
