@@ -19,7 +19,7 @@ RUN case "$SERVICE" in \
       *) echo "SERVICE must be gateway, llm-worker, commerce-agent or messenger" && exit 1 ;; \
     esac \
     && mkdir /lists && /opt/uv/bin/uv export --quiet --frozen --no-dev --no-annotate \
-         --no-emit-project --extra "$SERVICE" --output-file /lists/theirs
+         --no-emit-project --extra "$SERVICE" --extra otel --output-file /lists/theirs
 
 # Third-party packages get their own layer, which stays cached when only our code changes.
 FROM builder AS packages

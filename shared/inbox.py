@@ -22,8 +22,9 @@ import orjson
 import structlog
 
 from shared.kernel.errors import Unavailable
-from shared.kernel.ids import TenantId, new_id_texts
+from shared.kernel.ids import TenantId, new_id, new_id_texts
 from shared.messaging.port import Queue
+from shared.observability import tracing
 from shared.observability.meters import Counter, Histogram
 from shared.persistence.connect import connect
 from shared.persistence.database import Database, SystemRole
@@ -271,6 +272,8 @@ class InboxWriter:
         sources = [row["source"] for row, _, _, _ in batch]
         for source in set(sources):
             counter.labels(source).inc(sources.count(source))
+        if tracing.is_enabled():
+            self._trace(batch, failure)
         if self._wake_timer is None:
             self._wake_timer = self._loop.call_at(self._last_wake + _WAKE_SECONDS, self._wake)
         for _, _, callback, _ in batch:
@@ -278,6 +281,13 @@ class InboxWriter:
                 callback(None if failure is None else _unavailable(failure))
             except Exception:  # the remaining callbacks must still run
                 log.exception("inbox_outcome_not_told")
+
+    def _trace(self, batch: list[_PendingEvent], failure: Exception | None) -> None:
+        error = None if failure is None else type(failure).__name__
+        for row, _, _, deadline in batch:
+            seconds = self._loop.time() - (deadline - self._timeout_seconds)
+            event_id = UUID(row["id"]) if "id" in row else new_id()  # no insert was tried
+            tracing.record_webhook(event_id, row["source"], seconds=seconds, error=error)
 
     async def _connect(self) -> asyncpg.Connection:
         if self._connection is None or self._connection.is_closed():

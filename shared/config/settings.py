@@ -293,6 +293,8 @@ class ObservabilitySettings(Group):
     """Folder of heartbeat files and metric sockets."""
     ready_services: CommaSeparated = ()
     """Services whose heartbeat `/ready` waits for."""
+    otel_exporter_otlp_endpoint: Text = None
+    """If set, traces are exported. OpenTelemetry reads this and its other variables itself."""
 
 
 class EmbeddingSettings(Group):

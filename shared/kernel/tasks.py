@@ -65,6 +65,8 @@ class Claim:
     """Time from the row's due time to the claim."""
     age: timedelta = timedelta(0)
     """Time from the row's creation to the claim."""
+    traceparent: str | None = None
+    """The trace context in which the task was enqueued."""
 
 
 class Finish(StrEnum):

@@ -26,6 +26,7 @@ from shared.messaging.port import (
     Route,
     TaskQueue,
 )
+from shared.messaging.task_spans import task_span
 from shared.observability.meters import Counter, Histogram
 from shared.persistence.contention import retry_on_contention
 
@@ -219,7 +220,8 @@ class _Worker:
             return await self._give_up(claim, route, ATTEMPTS_SPENT)
         try:
             async with asyncio.timeout(route.deadline.total_seconds()):
-                await retry_on_contention(lambda: route.handle(claim), self._rng)
+                with task_span(claim):
+                    await retry_on_contention(lambda: route.handle(claim), self._rng)
         except Exception as error:  # noqa: BLE001 - the error's kind decides what follows
             return await self._handle_error(claim, route, error)
         return "done"

@@ -21,6 +21,7 @@ from shared.kernel.ids import TenantId, new_id
 from shared.messaging.fair_pick import CLOCK, DUE, NEXT_DUE, UNHELD, fair_pick
 from shared.messaging.port import Claim, ClaimLost, GiveUp, Queue
 from shared.messaging.queue_connection import QueueConnection
+from shared.observability.tracing import TRACEPARENT
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
@@ -293,13 +294,15 @@ def _lease_params(claim: Claim) -> dict[str, UUID]:
 
 
 def _claim(queue: Queue, row: Record) -> Claim:
+    payload = orjson.loads(row["payload"])
+    traceparent = payload.pop(TRACEPARENT, None) if isinstance(payload, dict) else None
     return Claim(
         id=row["id"],
         tenant_id=TenantId(row["tenant_id"]),
         queue=queue,
         kind=row["kind"],
         key=row["key"],
-        payload=orjson.loads(row["payload"]),
+        payload=payload,
         generation=row["generation"],
         attempts=row["attempts"],
         lease_id=row["lease_id"],
@@ -307,4 +310,5 @@ def _claim(queue: Queue, row: Record) -> Claim:
         ordering_key=row["ordering_key"],
         waited=row["waited"],
         age=row["age"],
+        traceparent=traceparent,
     )

@@ -14,6 +14,7 @@ from shared.config.env_file import load_env_file
 from shared.config.settings import PlatformSettings
 from shared.observability import logging
 from shared.observability.metrics import serve_metrics
+from shared.observability.tracing import export_traces
 
 T = TypeVar("T")
 Serve = Callable[[PlatformSettings, asyncio.Event], Awaitable[None]]
@@ -45,8 +46,9 @@ def run_services(process: str, services: Mapping[str, Serve]) -> None:
     except ValidationError as error:
         sys.exit(_settings_problem(error))
     logging.configure(process, settings.observability)
-    if not run_tuned(_run(process, settings, services)):
-        sys.exit(1)
+    with export_traces(process, settings.observability):
+        if not run_tuned(_run(process, settings, services)):
+            sys.exit(1)
 
 
 def run_tuned(work: Coroutine[Any, Any, T]) -> T:

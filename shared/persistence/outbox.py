@@ -6,6 +6,7 @@ from typing import Any
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import new_id_texts
 from shared.kernel.tasks import Task
+from shared.observability.tracing import TRACEPARENT
 
 
 def insert_events_sql(only_if: str = "true") -> str:
@@ -51,14 +52,15 @@ def enqueue_tasks_sql(only_if: str = "true") -> str:
     """  # noqa: S608 - constants of its callers
 
 
-def task_rows(tasks: Sequence[Task]) -> list[dict[str, Any]]:
+def task_rows(tasks: Sequence[Task], traceparent: str | None = None) -> list[dict[str, Any]]:
+    trace = {TRACEPARENT: traceparent} if traceparent else {}
     return [
         {
             "id": row_id,
             "queue": task.queue,
             "kind": task.kind,
             "key": task.key,
-            "payload": dict(task.payload),
+            "payload": {**task.payload, **trace},
             "available_at": task.available_at,
             "delay": task.delay.total_seconds(),
             "priority": task.priority,

@@ -14,6 +14,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.kernel.tasks import Claim, ClaimLost, Finish, Queue, Task
+from shared.observability.tracing import current_traceparent
 from shared.persistence.database import Database, commit, connection
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.outbox import enqueue_tasks_sql, event_rows, insert_events_sql, task_rows
@@ -118,7 +119,7 @@ class Transaction:
         claim, self._claim = self._claim, None
         values = {
             "events": event_rows(self._events),
-            "tasks": task_rows(self._tasks),
+            "tasks": task_rows(self._tasks, current_traceparent()),
             "tenant": self.tenant_id,
         }
         statement = _CLOSE if self._events else _CLOSE_WITHOUT_EVENTS

@@ -87,8 +87,7 @@ async def _restore(
 ) -> Restored:
     # outlives the transaction: a failed commit removes the files too
     async with AsyncExitStack() as files, open_empty_database(owner_url) as database:
-        if store := media_store(media):
-            await files.enter_async_context(restored_media(archive, store, progress))
+        await files.enter_async_context(restored_media(archive, media, progress))
         skipped = await database.load(archive, progress)
         restored = Restored(work=await settle_pending_work(database.driver), keys=keys)
     if skipped:

@@ -38,6 +38,7 @@ from shared.channels.errors import (
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import SendId
 from shared.messaging.port import Claim, Postpone
+from shared.observability.tracing import call_span
 
 log = structlog.get_logger()
 
@@ -156,7 +157,8 @@ class SendHandler:
         reserved_id: str | None,
     ) -> None:
         try:
-            with SEND_SECONDS.labels(send.channel_kind).time():
+            span = call_span(f"send {send.channel_kind}", {"ai_platform.send.id": str(send.id)})
+            with SEND_SECONDS.labels(send.channel_kind).time(), span:
                 native_id = await channel.send(send, reserved_id)
         except SendRefused as error:
             await self._end(claim, send, number, SendState.FAILED, error=error)

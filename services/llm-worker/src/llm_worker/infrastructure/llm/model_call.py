@@ -54,6 +54,7 @@ from llm_worker.infrastructure.llm.response_validator import (
     ResponseQuality,
     validate_response,
 )
+from llm_worker.infrastructure.llm.spans import trace_model_call
 from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError, with_timeout
 from llm_worker.infrastructure.llm.token_usage import usage_of
 from llm_worker.infrastructure.price_list import load_price_list, prices_of
@@ -323,6 +324,7 @@ class _Run:
             seconds = self._caller._monotonic() - began
             meters.in_flight -= 1
             meters.count(outcome, seconds, usage.input, usage.output)
+            trace_model_call(config, outcome, seconds, usage)
             self._all_attempts.append(
                 Attempt(
                     agent=self._speaker,
