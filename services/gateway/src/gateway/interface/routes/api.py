@@ -46,6 +46,7 @@ from gateway.interface.controllers import (
     wa_controller,
     webhook_delivery_controller,
 )
+from gateway.interface.mcp.endpoint import mcp_route
 from gateway.interface.routes.crm_routes import CRM_ROUTERS
 from gateway.interface.sandbox import page as sandbox_page
 from gateway.interface.simulator import api, events, page
@@ -108,3 +109,4 @@ def include_routes(app: FastAPI) -> None:
         sandbox_page.router,
     ):
         app.router.routes.extend(router.routes)
+    app.router.routes.append(mcp_route())
