@@ -3,7 +3,7 @@
 from contextlib import AbstractContextManager, nullcontext
 from datetime import timedelta
 
-from shared.messaging.port import Claim
+from shared.messaging.port import Claim, Postpone
 from shared.observability import tracing
 
 _MAX_PLANNED_DELAY = timedelta(minutes=1)
@@ -21,7 +21,9 @@ def task_span(claim: Claim) -> AbstractContextManager[None]:
         "messaging.message.id": str(claim.id),
         "ai_platform.tenant.id": str(claim.tenant_id),
     }
-    return tracing.task_span(f"process {claim.kind}", attributes, _parent(claim))
+    return tracing.task_span(
+        f"process {claim.kind}", attributes, _parent(claim), expected=(Postpone,)
+    )
 
 
 def _parent(claim: Claim) -> str | None:

@@ -16,8 +16,7 @@ from opentelemetry.trace import Span, SpanKind, StatusCode
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
 from shared.kernel.errors import DomainError
-from shared.messaging.port import Postpone
-from shared.observability.tracing import TRACEPARENT, Attributes
+from shared.observability.tracing import TRACEPARENT, Attributes, Errors
 from shared.version import VERSION
 
 _W3C = TraceContextTextMapPropagator()
@@ -59,13 +58,13 @@ class OtlpTracer:
         self._provider.shutdown()
 
     def task_span(
-        self, name: str, attributes: Attributes, parent: str | None
+        self, name: str, attributes: Attributes, parent: str | None, expected: Errors
     ) -> AbstractContextManager[None]:
         context = _W3C.extract({TRACEPARENT: parent} if parent else {}, Context())
-        return self._span(name, attributes, SpanKind.CONSUMER, context)
+        return self._span(name, attributes, SpanKind.CONSUMER, context, expected)
 
     def call_span(self, name: str, attributes: Attributes) -> AbstractContextManager[None]:
-        return self._span(name, attributes, SpanKind.CLIENT, None)
+        return self._span(name, attributes, SpanKind.CLIENT, None, ())
 
     def record_call(
         self, name: str, attributes: Attributes, *, seconds: float, error: str | None
@@ -100,7 +99,12 @@ class OtlpTracer:
 
     @contextmanager
     def _span(
-        self, name: str, attributes: Attributes, kind: SpanKind, context: Context | None
+        self,
+        name: str,
+        attributes: Attributes,
+        kind: SpanKind,
+        context: Context | None,
+        expected: Errors,
     ) -> Iterator[None]:
         # the SDK would record an exception's message, which can quote a customer
         with self._tracer.start_as_current_span(
@@ -108,8 +112,7 @@ class OtlpTracer:
         ) as span:
             try:
                 yield
-            except Postpone:
-                span.set_attribute("ai_platform.postponed", True)
+            except expected:
                 raise
             except Exception as error:
                 _fail(span, error.code if isinstance(error, DomainError) else type(error).__name__)

@@ -22,6 +22,7 @@ TRACEPARENT: Final = "traceparent"
 """The key of the W3C trace context in a task's stored payload."""
 
 Attributes = Mapping[str, str | int]
+Errors = tuple[type[Exception], ...]
 
 _tracer: "OtlpTracer | None" = None
 
@@ -50,10 +51,13 @@ def is_enabled() -> bool:
 
 
 def task_span(
-    name: str, attributes: Attributes, parent: str | None
+    name: str, attributes: Attributes, parent: str | None, *, expected: Errors
 ) -> AbstractContextManager[None]:
-    """Trace the processing of a task, in the trace ``parent`` or in a new one."""
-    return _tracer.task_span(name, attributes, parent) if _tracer else nullcontext()
+    """Trace the processing of a task, in the trace ``parent`` or in a new one.
+
+    ``expected`` exceptions do not mark the span as failed.
+    """
+    return _tracer.task_span(name, attributes, parent, expected) if _tracer else nullcontext()
 
 
 def call_span(name: str, attributes: Attributes) -> AbstractContextManager[None]:
