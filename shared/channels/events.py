@@ -22,7 +22,7 @@ class ContentType(StrEnum):
     LIST_REPLY = "list_reply"
     STICKER = "sticker"
     ORDER = "order"
-    """A cart from the WhatsApp Business catalogue. The message names no items."""
+    """A cart from the WhatsApp Business catalogue. Not every channel lists its items."""
     PRODUCT = "product"
     """A product shared from a catalogue."""
     VIEW_ONCE = "view_once"

@@ -41,8 +41,8 @@ class Cart:
         }
 
     @classmethod
-    def of(cls, content: Mapping[str, Any]) -> "Cart":
-        """Read a stored message's ``content``. Without listed items, the cart is empty."""
+    def find(cls, content: Mapping[str, Any]) -> "Cart | None":
+        """Read a stored message's ``content``. Returns ``None`` unless it lists a cart's items."""
         order = content.get("order") or {}
         items = tuple(CartItem(**each) for each in order.get("items", ()))
-        return cls(id=order.get("id"), items=items)
+        return cls(id=order.get("id"), items=items) if items else None

@@ -7,6 +7,7 @@ from urllib.parse import unquote, urlsplit
 
 from shared.channels.events import ContentType
 from shared.channels.json_fields import MAX_TEXT_LENGTH, as_dict, dig, name, number, text
+from shared.kernel.cart import MAX_CART_ITEMS, Cart, CartItem
 from shared.waha.identity import native_of
 from shared.waha.raw_message import RawMessage
 
@@ -68,7 +69,23 @@ def _order(raw: RawMessage) -> tuple[ContentType, dict[str, Any]] | None:
         "total": str(Decimal(total) / 1000) if total else None,
         "currency": name(raw.fields.get("totalCurrencyCode")),
     }
+    if items := _cart_items(raw.fields.get("products")):
+        return ContentType.ORDER, Cart(id=name(order["id"]), items=items).content()
     return ContentType.ORDER, {"order": order}
+
+
+def _cart_items(products: Any) -> tuple[CartItem, ...]:
+    """Read the items that the simulator lists. WhatsApp's own order message has none."""
+    listed = map(as_dict, products[:MAX_CART_ITEMS] if isinstance(products, list) else ())
+    items = (
+        CartItem(
+            sku=name(each.get("retailerId")) or "",
+            name=name(each.get("name")) or "",
+            quantity=_unsigned_int(each.get("quantity")) or 0,
+        )
+        for each in listed
+    )
+    return tuple(each for each in items if each.quantity and (each.sku or each.name))
 
 
 def _unsigned_int(value: Any) -> int | None:

@@ -70,7 +70,7 @@ def test_unclear_words_are_refused_with_the_choices(words):
     with pytest.raises(UnknownOption) as refused:
         choose_options(GROUPS, [OptionRequest(words)])
 
-    assert refused.value.data["choices"]["Topping"] == ["Boba", "Cincau"]
+    assert refused.value.data["choices"][-1] == {"group": "Topping", "choices": ["Boba", "Cincau"]}
 
 
 def test_a_group_enforces_required_single_and_available_choices():

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from commerce_agent.application.agent_tools.basket_lines import options_data, surcharges_text
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.queries.product_queries import (
@@ -22,6 +23,7 @@ MAX_PRODUCTS = 8
 
 _MAX_SUMMARY_LENGTH = 160
 _MAX_LISTED_VARIANTS = 8
+_BRIEF_KEYS = ("code", "name", "variants", "options")
 _STATES_BEFORE_BROWSING = frozenset(
     {ConversationState.GREETING, ConversationState.COMPLETED, ConversationState.SUPPORT}
 )
@@ -116,7 +118,7 @@ def describe_products(context: AgentContext, rows: Sequence[ProductRow]) -> Tool
     """Describe products that were shown before: codes, names, prices and stock only."""
     rows = [replace(row, variants=row.variants[:_MAX_LISTED_VARIANTS]) for row in rows]
     cards = (_product_data(context, row) for row in rows)
-    brief = [{key: card[key] for key in ("code", "name", "variants")} for card in cards]
+    brief = [{key: card[key] for key in _BRIEF_KEYS if key in card} for card in cards]
     return _outcome(context, {"products_shown_earlier": brief}, rows)
 
 
@@ -129,6 +131,7 @@ def _product_data(context: AgentContext, row: ProductRow, *, short: bool = False
         "category": row.category,
         "variants": [_variant(context, codes[variant.id], variant) for variant in row.variants],
         "description": description,
+        **options_data(context, row.option_groups),
     }
 
 
@@ -160,7 +163,13 @@ def _outcome(
     context: AgentContext, data: dict[str, Any], rows: Sequence[ProductRow]
 ) -> ToolOutcome:
     products = (
-        ProductFact(row.name, each.name, each.price.amount, max(each.stock, 0), row.description)
+        ProductFact(
+            row.name,
+            each.name,
+            each.price.amount,
+            max(each.stock, 0),
+            row.description + surcharges_text(context, row.option_groups),
+        )
         for row in rows
         for each in row.variants
     )

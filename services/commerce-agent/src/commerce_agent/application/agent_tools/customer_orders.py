@@ -6,6 +6,7 @@ from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.handles import UnknownOrder
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.order_changes import is_change_void
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import NotFound
 
@@ -28,7 +29,8 @@ class CustomerOrders:
     ) -> Order:
         """Return the order with this number or, without one, the latest that matches a status.
 
-        ``statuses`` are tried in turn, and ``None`` matches any. Empty baskets are skipped.
+        ``statuses`` are tried in turn, and ``None`` matches any. Empty baskets and void changes
+        are skipped.
 
         Raises:
             UnknownOrder: no order of this customer was shown under this number.
@@ -44,7 +46,7 @@ class CustomerOrders:
                 context.tenant_id, customer_id=context.customer_id, status=status, limit=2
             )
             for order in page.data:
-                if order.lines:
+                if order.lines and not await self._is_void(order):
                     return order
         raise NoOrder
 
@@ -54,3 +56,8 @@ class CustomerOrders:
             context.tenant_id, customer_id=context.customer_id, limit=2 * _MAX_ORDERS
         )
         return [order for order in page.data if order.number][:_MAX_ORDERS]
+
+    async def _is_void(self, order: Order) -> bool:
+        if order.replaces is None or not order.is_open:
+            return False
+        return is_change_void(await self.orders.get(order.tenant_id, order.replaces))

@@ -46,6 +46,8 @@ def _amounts(order: Order) -> Iterator[AmountFact]:
     """Yield an order's computed amounts. A charge has the role of the same name as its kind."""
     yield AmountFact(AmountRole.SUBTOTAL, order.subtotal.amount)
     yield AmountFact(AmountRole.TOTAL, order.total.amount)
+    surcharges = {each.surcharge.amount for line in order.lines for each in line.options}
+    yield from (AmountFact(AmountRole.OTHER, each) for each in sorted(surcharges) if each)
     for charge in (*order.charges, *order.included_charges):
         yield AmountFact(_ROLES.get(charge.kind, AmountRole.OTHER), abs(charge.amount.amount))
     if sum_of(order.charges, ChargeKind.SHIPPING_DISCOUNT):

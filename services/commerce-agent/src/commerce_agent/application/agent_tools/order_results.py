@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
+from commerce_agent.application.agent_tools.basket_lines import line_details
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
     ToolOutcome,
@@ -203,6 +204,9 @@ def _outcome(
     for order in orders:
         if order.number:
             context.handles.show_order(order.id, order.number)
+        if order.replaces is not None:
+            context.handles.show_order(order.replaces, order.replaces_number)
+            more = (*more, Fact(FactKind.ORDER_NUMBER, order.replaces_number.lower()))
     known = TurnFacts(orders=tuple(_fact(context, order) for order in orders))
     return ToolOutcome(
         result=as_result(data | ({"block": block.mark} if block.text else {})),
@@ -233,7 +237,11 @@ def _until_free_shipping(context: AgentContext, order: Order) -> Money | None:
 
 def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
     """Describe a basket or an order for the model."""
-    card: dict[str, Any] = {"lines": [_line(context, line) for line in order.lines]}
+    card: dict[str, Any] = {
+        "lines": [_line(context, line) | line_details(order, line) for line in order.lines]
+    }
+    if order.replaces_number:
+        card["replaces"] = order.replaces_number
     if order.number:
         card |= {"number": order.number, "status": order.status.value}
     if order.tracking:

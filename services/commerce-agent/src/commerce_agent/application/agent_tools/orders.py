@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 
 from commerce_agent.application.agent_tools import order_results
+from commerce_agent.application.agent_tools.basket_lines import WantedLine, choose_line
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.destination import DeliveryResolver
@@ -17,16 +18,17 @@ from commerce_agent.application.agent_tools.proposed_consent import (
 from commerce_agent.application.ports.shop_agent import PendingRecap
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import CUSTOMER, OrderService
 from commerce_agent.domain.entities.order import (
     RECAP_TTL,
-    LineNotFound,
     NotForSale,
     Order,
     OrderLine,
     OrderNotOpen,
     RecapOutdated,
 )
+from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import Conflict, Invalid
@@ -75,9 +77,9 @@ class OrderTools:
         *,
         product: str | None = None,
         quantity: int = 1,
-        items: Sequence[tuple[str, int]] = (),
+        items: Sequence[WantedLine | tuple[str, int]] = (),
     ) -> None:
-        """Add ``product`` and every code and quantity in ``items``, all or none.
+        """Add ``product`` and every line in ``items``, all or none.
 
         Raises `UnknownHandle`, `VariantRequired`, and as `OrderService.put_in_basket`.
         """
@@ -85,7 +87,7 @@ class OrderTools:
         await self.orders.put_all_in_basket(
             context.tenant_id,
             context.customer_id,
-            [(*await self._variant(context, code), units) for code, units in requested],
+            [await self._item(context, each) for each in requested],
             effect=context.change(partial(order_results.basket, context)),
         )
 
@@ -96,35 +98,42 @@ class OrderTools:
         product: str,
         quantity: int,
         replace_with: str | None = None,
+        line: str | None = None,
+        options: Sequence[str] | None = None,
+        note: str | None = None,
     ) -> None:
         """Raises `NoOrder`, `UnknownHandle`, `VariantRequired`, and as
         `OrderService.set_quantity`."""
         draft = await self._draft(context)
-        line = _line(context, draft, product)
+        line_id = _line(context, draft, product, line).id
         effect = context.change(partial(order_results.basket, context))
-        if replace_with is None:
+        if (replace_with, options, note) == (None, None, None):
             await self.orders.set_quantity(
-                context.tenant_id, draft.id, line.variant_id, quantity, effect=effect
+                context.tenant_id, draft.id, line_id, quantity, effect=effect
             )
             return
-        product_id, variant_id = await self._variant(context, replace_with)
+        other = await self._variant(context, replace_with) if replace_with else (None, None)
         await self.orders.exchange(
             context.tenant_id,
             draft.id,
-            line.variant_id,
-            product_id=product_id,
-            by=variant_id,
+            line_id,
+            product_id=other[0],
+            by=other[1],
             quantity=quantity,
             effect=effect,
+            options=None if options is None else [OptionRequest(each) for each in options],
+            note=note and validate_free_text(context, note),
         )
 
-    async def remove_from_order(self, context: AgentContext, *, product: str) -> None:
-        """Raises `NoOrder`, `UnknownHandle`, `LineNotFound`."""
+    async def remove_from_order(
+        self, context: AgentContext, *, product: str, line: str | None = None
+    ) -> None:
+        """Raises `NoOrder`, `UnknownHandle`, `LineNotFound`, `LineAmbiguous`."""
         draft = await self._draft(context)
         await self.orders.set_quantity(
             context.tenant_id,
             draft.id,
-            _line(context, draft, product).variant_id,
+            _line(context, draft, product, line).id,
             0,
             effect=context.change(partial(order_results.basket, context)),
         )
@@ -233,6 +242,17 @@ class OrderTools:
     async def _draft(self, context: AgentContext) -> Order:
         return await self.customer_orders.find(context, None, OrderStatus.DRAFT)
 
+    async def _item(self, context: AgentContext, line: WantedLine | tuple[str, int]) -> OrderItem:
+        wanted = line if isinstance(line, WantedLine) else WantedLine(*line)
+        product_id, variant_id = await self._variant(context, wanted.product)
+        return OrderItem(
+            product_id=product_id,
+            variant_id=variant_id,
+            quantity=wanted.quantity,
+            options=[OptionRequest(each) for each in wanted.options],
+            note=wanted.note and validate_free_text(context, wanted.note),
+        )
+
     async def _variant(self, context: AgentContext, code: str) -> tuple[ProductId, VariantId]:
         """Resolve a code to a variant. Raises `UnknownHandle`, `NotForSale`, `VariantRequired`."""
         handle = context.handles.get(code)
@@ -262,16 +282,16 @@ def _was_only_quoted_again(context: AgentContext, asked: PendingRecap, order: Or
     )
 
 
-def _line(context: AgentContext, draft: Order, code: str) -> OrderLine:
-    """Resolve a code to a line. Raises `UnknownHandle`, `LineNotFound`, `VariantRequired`."""
+def _line(context: AgentContext, draft: Order, code: str, line_code: str | None) -> OrderLine:
+    """Resolve codes to a line. Raises `UnknownHandle`, `VariantRequired`, and as `choose_line`."""
     handle = context.handles.get(code)
-    if handle.variant_id is not None:
-        return draft.line(handle.variant_id)
-    lines = [line for line in draft.lines if line.product_id == handle.product_id]
-    if not lines:
-        raise LineNotFound
-    if len(lines) > 1:
-        _, codes = context.handles.show(handle.product_id, [each.variant_id for each in lines])
-        choices = [{"code": codes[each.variant_id], "name": each.name} for each in lines]
-        raise VariantRequired(variants=choices)
-    return lines[0]
+    lines = [
+        each
+        for each in draft.lines
+        if each.product_id == handle.product_id and handle.variant_id in (None, each.variant_id)
+    ]
+    names = {each.variant_id: each.name for each in lines}
+    if len(names) > 1 and not line_code:
+        _, codes = context.handles.show(handle.product_id, list(names))
+        raise VariantRequired(variants=[{"code": codes[v], "name": n} for v, n in names.items()])
+    return choose_line(lines, line_code)

@@ -27,6 +27,7 @@ from commerce_agent.domain.value_objects.ids import (
     TurnId,
     VariantId,
 )
+from shared.kernel.cart import Cart
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
@@ -156,6 +157,8 @@ class CustomerMessageStep:
     reply_to: str | None = None
     picture: str | None = None
     """The storage path of the attached image, for vision models."""
+    cart: Cart | None = None
+    """A catalogue cart, if the channel lists its items."""
 
     @property
     def is_unheard(self) -> bool:

@@ -29,6 +29,10 @@ class Stock(Protocol):
         """
         ...
 
+    async def lock(self, *orders: Order) -> None:
+        """Lock the variants of several orders at once, before moving the stock of each."""
+        ...
+
     async def release(self, order: Order) -> None:
         """Release the order's reservation."""
         ...

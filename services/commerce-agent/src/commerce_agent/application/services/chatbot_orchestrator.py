@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping
 from typing import Protocol
 
+from commerce_agent.application.agent_tools.basket_sources import BasketSources
 from commerce_agent.application.agent_tools.catalogue import CatalogueTools
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
@@ -82,6 +83,7 @@ class ChatbotOrchestrator:
             destinations=DeliveryResolver(customers, places, map_links),
             consent=ProposedConsent(search),
         )
+        self._sources = BasketSources(orders, customer_orders)
         self._current_orders = CurrentOrders(customer_orders.orders)
         self._overview = SaleOverview(customer_orders, products)
         self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
@@ -123,6 +125,8 @@ class ChatbotOrchestrator:
             "quote_total": self._orders.quote_total,
             "confirm_order": self._orders.confirm_order,
             "cancel_order": self._orders.cancel_order,
+            "fill_basket": self._sources.fill_basket,
+            "change_order": self._sources.change_order,
             "get_order_status": self._orders.get_order_status,
             "get_customer_orders": self._orders.get_customer_orders,
             "initiate_payment": self._payments.initiate_payment,

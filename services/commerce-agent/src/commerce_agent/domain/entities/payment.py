@@ -242,6 +242,10 @@ class Payment(Aggregate):
         self._transition_to(PaymentStatus.OPEN, at)
         self.url, self.provider_id, self.page_token = url, provider_id, page_token
 
+    def close(self, *, at: datetime) -> None:
+        """Bring the page's closing time forward, so that the next status check ends it."""
+        self.closes_at, self.check_at = min(self.closes_at, at), at + _MIN_CHECK_INTERVAL
+
     def add_transaction(self, transaction_id: str) -> None:
         """Remember a transaction to ask the provider about."""
         if transaction_id in self.transaction_ids:

@@ -119,5 +119,8 @@ def _words(text: str) -> frozenset[str]:
     return frozenset(_SYNONYMS.get(each, each) for each in words) - _FILLERS
 
 
-def _listed(groups: Iterable[OptionGroup]) -> dict[str, list[str]]:
-    return {group.name: [each.name for each in group.available] for group in groups}
+def _listed(groups: Iterable[OptionGroup]) -> list[dict[str, object]]:
+    return [
+        {"group": group.name, "choices": [each.name for each in group.available]}
+        for group in groups
+    ]

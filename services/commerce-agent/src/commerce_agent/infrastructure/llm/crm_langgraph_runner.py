@@ -44,6 +44,7 @@ from commerce_agent.domain.services.text.blocks import (
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.infrastructure.llm import journal_view as view
+from commerce_agent.infrastructure.llm.cart_step import cart_step
 from commerce_agent.infrastructure.llm.conversation_messages import ImageDataUrls, build_messages
 from commerce_agent.infrastructure.llm.draft_check import DraftCheck, is_bare_refusal
 from commerce_agent.infrastructure.llm.model_errors import agent_error
@@ -205,7 +206,9 @@ class _TurnLoop:
                 await self._journal.spoken(request)
             elif last is not None and (pending := last.pending()):
                 await self._run_tool(*pending[0])
-            elif (step := safety_step(self._turn, self._journal.steps)) is not None:
+            elif step := safety_step(self._turn, self._journal.steps) or cart_step(
+                self._journal.steps
+            ):
                 await self._journal.spoken(step)
             elif last is not None and last.is_waiting_draft:
                 if (draft := await self._validate_draft(last.spoken)) is not None:

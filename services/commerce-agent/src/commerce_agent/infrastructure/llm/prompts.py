@@ -40,15 +40,16 @@ The steps of a sale:
 a. Find products with search_products, one call per product, all in the same response. Codes in
 <shop_data> need no search. If the product, variant or quantity is unclear, ask with numbered
 choices. Do not add more than is in stock.
-b. Add all lines with one add_to_order call. Repeating what is in the basket is not a new order.
+b. Add all lines with one add_to_order call, one line for each set of options. Ask only for options
+that are required. Repeating what is in the basket is not a new order.
 c. Once you know pick-up or the address, call quote_total, in the same response as the change to the
 basket. Otherwise ask which it is. Pass on wishes, names and times as the note.
 d. On the last of these calls give your message as `reply`. If you are asked again after that, it
 was not sent: write it anew.
 e. After a yes to the recap, the system places the order and gets the payment link. If it has not
 done so and the customer agrees, call confirm_order.
-f. When they say they have paid, call check_payment_status. A placed order cannot be edited: offer
-to cancel it and order again."""
+f. When they say they have paid, call check_payment_status. To change a placed, unpaid order, call
+change_order first."""
 
 REPAIR: Final = """\
 Your draft was not sent. These parts do not agree with the shop's facts:

@@ -10,7 +10,8 @@ from pydantic import Field, model_validator
 from gateway.application.ports.simulated_phone import PhoneMessage, SimulatedShop
 from gateway.application.services.whatsapp import simulator as simulator_service
 from gateway.application.services.whatsapp.simulator import SimulatedContent
-from gateway.interface.schemas.common import RequestBody, ResponseBody
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from shared.kernel.cart import MAX_CART_ITEMS, Cart, CartItem
 from shared.kernel.ids import ChannelId, TenantId
 
 Latitude = Annotated[float, Field(ge=-90, le=90, allow_inf_nan=False)]
@@ -82,8 +83,21 @@ class SimulatorFileBody(RequestBody):
     caption: str = Field(default="", max_length=1024)
 
 
+class CartItemBody(RequestBody):
+    sku: str = Field(min_length=1, max_length=100)
+    name: str = Field(default="", max_length=100)
+    quantity: int = Field(default=1, strict=True, ge=1, le=100_000)
+
+
+class CartBody(RequestBody):
+    """A cart from the shop's WhatsApp catalogue."""
+
+    items: list[CartItemBody] = Field(min_length=1, max_length=MAX_CART_ITEMS)
+    note: str = Field(default="", max_length=1024)
+
+
 class MessageBody(RequestBody):
-    """A simulated message, with exactly one of `text`, `location`, `image` and `file`."""
+    """A simulated message, with exactly one of `text`, `location`, `image`, `file` and `cart`."""
 
     text: str | None = Field(default=None, min_length=1, max_length=4096)
     location: SimulatorLocationBody | None = None
@@ -91,19 +105,25 @@ class MessageBody(RequestBody):
     file: SimulatorFileBody | None = Field(
         default=None, description="An audio file, video or document."
     )
+    cart: CartBody | None = None
 
     @model_validator(mode="after")
     def _require_one_content(self) -> "MessageBody":
         given = [
-            part for part in (self.text, self.location, self.image, self.file) if part is not None
+            part
+            for part in (self.text, self.location, self.image, self.file, self.cart)
+            if part is not None
         ]
         if len(given) != 1:
-            raise ValueError("give exactly one of text, location, image and file")
+            raise ValueError("give exactly one of text, location, image, file and cart")
         if self.text is not None and not self.text.strip():
             raise ValueError("text must not be blank")
         return self
 
     def sent(self) -> SimulatedContent:
+        if self.cart is not None:
+            items = tuple(CartItem(**each.model_dump()) for each in self.cart.items)
+            return simulator_service.SentCart(Cart(items=items), self.cart.note)
         if self.location is not None:
             return simulator_service.Location(**self.location.model_dump())
         if self.image is not None:
@@ -169,3 +189,13 @@ class ReplyResponse(ResponseBody):
 
 class MarkedReadResponse(ResponseBody):
     seen: int
+
+
+class SimulatorCatalogueItem(ResponseBody):
+    sku: str
+    name: str
+    price: MoneyAmount
+
+
+class SimulatorCatalogueResponse(ResponseBody):
+    data: list[SimulatorCatalogueItem]

@@ -21,6 +21,7 @@ from gateway.interface.schemas.simulator import (
     MessageBody,
     ReplyResponse,
     ShopResponse,
+    SimulatorCatalogueResponse,
     SimulatorCustomerResponse,
     SimulatorCustomersResponse,
     SimulatorInfoResponse,
@@ -64,6 +65,20 @@ async def get_info(
     return SimulatorInfoResponse(
         open=is_open(request), tenants=[ShopResponse.of(shop) for shop in shops]
     )
+
+
+@router.get("/tenants/{tenant}/catalogue")
+async def list_catalogue(
+    request: Request, shop: Shop, search: Annotated[str, Query(max_length=100)] = ""
+) -> SimulatorCatalogueResponse:
+    """List variants on sale, as a customer sees them in the shop's WhatsApp catalogue."""
+    found = await get_container(request).catalogue_search.search(shop.tenant_id, search, limit=30)
+    items = [
+        {"sku": each.sku, "name": f"{product.name} {each.name}".strip(), "price": each.price}
+        for product in found.products
+        for each in product.variants
+    ]
+    return SimulatorCatalogueResponse.model_validate({"data": items})
 
 
 @router.get("/tenants/{tenant}/customers")

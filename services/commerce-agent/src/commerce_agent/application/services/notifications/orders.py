@@ -24,6 +24,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
 )
 from commerce_agent.domain.services.customer_texts.orders import clock_text
 from commerce_agent.domain.services.customer_texts.payments import is_being_confirmed
+from commerce_agent.domain.services.customer_texts.receipts import receipt_of
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
@@ -161,4 +162,5 @@ def _template_values(
         "tracking": order.tracking,
         "held_until": until,
         "payment_link": link,
+        "receipt": receipt_of(order, payments, language, timezone=tenant.timezone),
     }

@@ -3,9 +3,22 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import partial
 from typing import Final
 
 from commerce_agent.application.ports.shop_agent import Effect, EffectKey, journal_step_for
+from commerce_agent.application.services.orders.changes import (
+    PLATFORM,
+    OrderChanges,
+    PaymentStillOpen,
+    find_basket,
+    find_replaced,
+)
+from commerce_agent.application.services.orders.filling import (
+    FilledBasket,
+    fill_from_cart,
+    fill_from_order,
+)
 from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
 from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
@@ -28,6 +41,7 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.recap import Recap
+from shared.kernel.cart import Cart
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 
@@ -63,6 +77,10 @@ class OrderService:
 
     uow: UnitOfWorkFactory
     checks: PaymentStatusSync
+
+    @property
+    def changes(self) -> OrderChanges:
+        return OrderChanges(self.uow, self.checks)
 
     async def get(self, tenant_id: TenantId, order_id: OrderId) -> Order:
         """Raises `OrderNotFound`."""
@@ -115,6 +133,24 @@ class OrderService:
                 await add_to(uow, order, _as_item(each))
             await uow.commit(journal_step_for(effect, order))
         return order
+
+    async def fill_basket(
+        self,
+        tenant_id: TenantId,
+        customer_id: CustomerId,
+        source: Cart | Order,
+        *,
+        effect: Effect[FilledBasket] | None = None,
+    ) -> FilledBasket:
+        """Fill the basket from a catalogue cart or an earlier order, and report what is missing."""
+        async with self.uow(tenant_id, effect) as uow:
+            order = await self._get_or_create_draft(uow, tenant_id, customer_id)
+            if isinstance(source, Cart):
+                filled = await fill_from_cart(uow, order, source)
+            else:
+                filled = await fill_from_order(uow, order, source.lines)
+            await uow.commit(journal_step_for(effect, filled))
+        return filled
 
     async def add_item(
         self,
@@ -275,7 +311,28 @@ class OrderService:
             NotForSale: a line is no longer on sale.
             OutOfStock: a line has insufficient stock.
             TooManyUnpaidOrders: the customer must first pay their other orders.
+            OrderNotChangeable, PaymentStillOpen: the order that it replaces cannot be cancelled.
         """
+        attempt = partial(
+            self._confirm, tenant_id, order_id, agreed, in_chat, asked_in, note, effect
+        )
+        try:
+            return await attempt()
+        except PaymentStillOpen as error:  # the replaced order got a new link during the change
+            fence = effect.key if effect else None
+            await self.changes.close_payment(tenant_id, error.order_id, fence=fence)
+            return await attempt()
+
+    async def _confirm(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        agreed: Recap,
+        in_chat: bool,
+        asked_in: ReplyId | None,
+        note: str,
+        effect: Effect[Order] | None,
+    ) -> Order:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()
@@ -364,7 +421,7 @@ class OrderService:
     ) -> Order:
         tenant = await uow.tenants.get(tenant_id)
         await uow.customers.get(customer_id)
-        order = await uow.orders.find_draft(customer_id)
+        order = await find_basket(uow, customer_id)
         if order is None:
             order = Order.start(
                 tenant_id=tenant_id,
@@ -388,12 +445,23 @@ async def confirm_order(
 ) -> None:
     """Number the order, reserve its stock, and schedule its reminder and expiry.
 
+    An order that it replaces is cancelled first.
+
     Raises as `OrderService.confirm` does.
     """
     tenant = await uow.tenants.get(order.tenant_id)
-    if await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
+    replaced = await find_replaced(uow, order)
+    if (
+        not replaced
+        and await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds
+    ):
         raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
     number = tenant.order_number(await uow.orders.next_number(tenant.month(at)), at=at)
+    if replaced is not None:
+        await uow.stock.lock(replaced, order)
+        wish = CancellationRequest(actor=PLATFORM, reason=f"Replaced by {number}", at=at)
+        await cancel_order(uow, replaced, wish, at=at)
+        await uow.flush()  # what it held, such as a voucher use, is free for the replacement
     order.confirm(
         agreed, number=number, hold=tenant.selling.hold, at=at, in_chat=in_chat, note=note
     )

@@ -9,6 +9,8 @@ from commerce_agent.application.services.orders.order_service import confirm_ord
 from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.entities.order_errors import OrderNotFound
+from commerce_agent.domain.services.order_changes import link_change, require_changeable
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from shared.kernel.ids import TenantId
@@ -24,6 +26,8 @@ class NewOrder:
     items: Sequence[OrderItem]
     delivery: Delivery
     note: str = ""
+    replaces: OrderId | None = None
+    """The unpaid order that this one changes. Its payment link must be closed before `place`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,6 +102,12 @@ async def _start(
 
 async def _fill(uow: UnitOfWork, order: Order, new: NewOrder) -> None:
     at = order.created_at
+    if new.replaces is not None:
+        original = await uow.orders.get(new.replaces)
+        if original.customer_id != order.customer_id:
+            raise OrderNotFound
+        require_changeable(original)
+        link_change(order, original)
     for item in sorted(new.items, key=lambda each: each.product_id):  # one lock order
         await uow.products.get(item.product_id)
     for item in new.items:

@@ -27,6 +27,7 @@ from commerce_agent.domain.services.customer_texts.shipping import delivery_term
 from commerce_agent.domain.services.text.message_text import text_for_agent, transcript_of
 from commerce_agent.domain.services.turn_rules import MAX_DISCARDS
 from commerce_agent.domain.value_objects.ids import MessageId, TurnId
+from shared.kernel.cart import Cart
 
 MAX_HISTORY_MESSAGES: Final = 30
 """The number of already answered messages that a prompt receives."""
@@ -149,6 +150,7 @@ def _message_step(message: PendingMessage) -> CustomerMessageStep:
         at=message.sent_at,
         content_type="text" if transcript_of(message.content) else message.content_type,
         reply_to=message.reply_to,
+        cart=Cart.find(message.content),
         picture=message.content.get("file", {}).get("path")
         if message.content_type == "image"
         else None,

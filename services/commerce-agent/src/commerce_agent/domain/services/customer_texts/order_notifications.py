@@ -51,6 +51,7 @@ PLACEHOLDERS: Final[Mapping[str, str]] = {
     "tracking": "JNE 0123456789",
     "held_until": "18/12 15.30",
     "payment_link": "https://pay.example.com/KB-2611-0042",
+    "receipt": "*Struk KB-2611-0042*\n1. Kopi Arabika 250g × 2 – Rp143.000\n*Total: Rp143.000*",
 }
 """All placeholders, with example values."""
 
@@ -59,9 +60,9 @@ _DEFAULT_NAME: Final = {"id": "Kak", "en": "there"}
 DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
     NotificationKind.PAID: {
         "id": "✅ Pembayaran *{{ total }}* untuk pesanan *{{ number }}* sudah kami terima. "
-        "Terima kasih, {{ name }}! Pesanannya segera kami siapkan.",
+        "Terima kasih, {{ name }}! Pesanannya segera kami siapkan.\n\n{{ receipt }}",
         "en": "✅ We have received your payment of *{{ total }}* for order *{{ number }}*. "
-        "Thank you, {{ name }}! We are getting it ready.",
+        "Thank you, {{ name }}! We are getting it ready.\n\n{{ receipt }}",
     },
     NotificationKind.SHIPPED: {
         "id": "📦 Pesanan *{{ number }}* sudah dikirim.\nNomor resi: {{ tracking? }}",

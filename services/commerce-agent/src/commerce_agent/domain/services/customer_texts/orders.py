@@ -16,6 +16,7 @@ from commerce_agent.domain.value_objects.options import options_text
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.money import Money
 
+_MAX_RECEIPT_LINES_LENGTH: Final = 2500
 _TEXTS: Final = {
     "id": {
         "basket": "🛒 *Keranjang*",
@@ -38,6 +39,11 @@ _TEXTS: Final = {
         "cancelled": "Pesanan *{number}* dibatalkan.",
         "called_off": "Permintaan batal untuk pesanan *{number}* sudah kami catat. Mohon jangan "
         "dibayar lagi; kami masih memastikan ke penyedia pembayaran.",
+        "replaces": "Menggantikan pesanan {number}.",
+        "change_dropped": "Perubahannya dibatalkan. Pesanan *{number}* tidak kami ubah.",
+        "receipt": "*Struk {number}*",
+        "items": "{count} barang",
+        "paid_with": "Lunas: {method}",
         "basket_cancelled": "Keranjangnya sudah dikosongkan.",
         "no_orders": "Belum ada pesanan.",
         "reversed": "batal, karena pembayarannya ditarik lagi",
@@ -64,6 +70,11 @@ _TEXTS: Final = {
         "cancelled": "Order *{number}* is cancelled.",
         "called_off": "We have noted that order *{number}* is to be cancelled. Please do not pay "
         "it any more; we are still checking with the payment provider.",
+        "replaces": "Replaces order {number}.",
+        "change_dropped": "The change is cancelled. We have left order *{number}* as it was.",
+        "receipt": "*Receipt {number}*",
+        "items": "{count} items",
+        "paid_with": "Paid in full: {method}",
         "basket_cancelled": "Your basket is empty again.",
         "no_orders": "There are no orders yet.",
         "reversed": "called off, as its payment was taken back",
@@ -139,7 +150,7 @@ def recap_text(order: Order, repriced: Sequence[PriceChange], language: str) -> 
             )
             for change in repriced
         ),
-        "\n".join((words["recap"], *_bill(order, language))),
+        "\n".join((words["recap"], *_replaces(order, language), *_bill(order, language))),
         words["ask"].format(code=order.shown.code),
     ]
     return "\n\n".join(filter(None, parts))
@@ -149,6 +160,7 @@ def placed_text(order: Order, language: str, *, timezone: str, now: datetime) ->
     """Format an order confirmation: number, total and end of the stock reservation."""
     words = _words(language)
     text = words["placed"].format(number=order.number, total=format_money(order.total, language))
+    text = "\n".join((text, *_replaces(order, language)))
     if order.note:
         text = f"{text}\n{words['note'].format(note=order.note)}"
     if order.expires_at is None:
@@ -163,6 +175,17 @@ def order_text(order: Order, language: str) -> str:
     head = words["order"].format(number=order.number, status=status_text(order, language))
     tracking = words["tracking"].format(tracking=order.tracking) if order.tracking else ""
     return "\n".join(filter(None, (head, tracking, *_bill(order, language))))
+
+
+def receipt_text(order: Order, language: str, *, method: str, paid_at: str) -> str:
+    """Format a paid order's receipt. Lines that would not fit in one message are only counted."""
+    words = _words(language)
+    lines = "\n".join(_lines(order.lines, language))
+    if len(lines) > _MAX_RECEIPT_LINES_LENGTH:
+        lines = words["items"].format(count=sum(each.quantity for each in order.lines))
+    paid = words["paid_with"].format(method=", ".join(filter(None, (method, paid_at))))
+    head = words["receipt"].format(number=order.number)
+    return "\n".join((head, lines, *_totals(order, language), paid))
 
 
 def orders_text(orders: Sequence[Order], language: str) -> str:
@@ -181,6 +204,8 @@ def orders_text(orders: Sequence[Order], language: str) -> str:
 
 def cancelled_text(order: Order, language: str) -> str:
     """Format the message for a completed or pending cancellation."""
+    if order.replaces_number and not order.number:
+        return _words(language)["change_dropped"].format(number=order.replaces_number)
     key = "cancelled" if order.number else "basket_cancelled"
     if order.status is not OrderStatus.CANCELLED:
         key = "called_off"
@@ -220,16 +245,26 @@ def clock_text(moment: datetime, *, timezone: str, now: datetime) -> str:
 def _bill(order: Order, language: str) -> Iterator[str]:
     words = _words(language)
     yield from _lines(order.lines, language)
+    yield from _totals(order, language)
+    if order.delivery is not None:
+        yield _delivery(order.delivery, language)
+    if order.note:
+        yield words["note"].format(note=order.note)
+
+
+def _totals(order: Order, language: str) -> Iterator[str]:
+    words = _words(language)
     if order.charges:
         yield words["subtotal"].format(amount=format_money(order.subtotal, language))
     yield from (_charge(each, language) for each in order.charges)
     yield words["total"].format(amount=format_money(order.total, language))
     for charge in order.included_charges:
         yield words["included"].format(charge=_charge(charge, language))
-    if order.delivery is not None:
-        yield _delivery(order.delivery, language)
-    if order.note:
-        yield words["note"].format(note=order.note)
+
+
+def _replaces(order: Order, language: str) -> Iterator[str]:
+    if order.replaces_number:
+        yield _words(language)["replaces"].format(number=order.replaces_number)
 
 
 def _charge(charge: Charge, language: str) -> str:

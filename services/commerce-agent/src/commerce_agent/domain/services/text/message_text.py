@@ -4,6 +4,8 @@ import re
 from collections.abc import Mapping
 from typing import Any, Final
 
+from shared.kernel.cart import Cart
+
 TRANSCRIPT: Final = "transcript"
 """The content key that holds the result of transcribing a voice note."""
 
@@ -46,7 +48,8 @@ def describe(content_type: str, body: str | None, content: Mapping[str, Any]) ->
 
 def describe_attachment(content_type: str, content: Mapping[str, Any]) -> str:
     """Describe the part of a message that is not text: ``document: receipt.pdf``."""
-    detail = "; ".join(filter(None, (_detail(content), _NOTES.get(content_type))))
+    note = None if Cart.find(content) else _NOTES.get(content_type)
+    detail = "; ".join(filter(None, (_detail(content), note)))
     return ": ".join(filter(None, (_NAMES.get(content_type, content_type), detail)))
 
 
@@ -86,6 +89,10 @@ def _detail(content: Mapping[str, Any]) -> str:
     if "latitude" in content and "longitude" in content:
         place = " ".join(_clean(content.get(key)) for key in ("name", "address")).strip()
         return f"{place} ({content['latitude']}, {content['longitude']})".strip()
+    if cart := Cart.find(content):
+        return ", ".join(
+            f"{each.quantity} × {_clean(each.name or each.sku)}" for each in cart.items
+        )
     if isinstance(order := content.get("order"), dict):
         return _cart(order)
     if isinstance(media := content.get("media"), dict):

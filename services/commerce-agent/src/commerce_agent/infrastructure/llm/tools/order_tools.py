@@ -1,11 +1,12 @@
 """Basket and order tools. Their docstrings are prompt text."""
 
 from collections.abc import Mapping, Sequence
-from typing import Annotated, Literal, Self
+from typing import Annotated, Any, Literal, Self
 
 from langchain_core.tools import BaseTool, tool
 from pydantic import Field, model_validator
 
+from commerce_agent.application.agent_tools.basket_lines import WantedLine
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.infrastructure.llm.tools.arguments import Handle, OrderNumber, ToolArguments
 
@@ -14,6 +15,9 @@ REPLY = "reply"
 """The argument that carries the turn's reply. The runner reads it; executors never see it."""
 
 Quantity = Annotated[int, Field(ge=1, le=100_000)]
+Options = Annotated[list[Annotated[str, Field(max_length=110)]], Field(max_length=30)]
+LineNote = Annotated[str, Field(max_length=200)]
+LineCode = Annotated[str | None, Field(max_length=12, description="If the basket shows one")]
 
 
 class Nothing(ToolArguments):
@@ -31,9 +35,16 @@ class BasketChange(ToolArguments):
     ] = None
 
 
+class CreateOrder(ToolArguments):
+    source: Literal["last_order", "cart"] | None = None
+    order: OrderNumber | None = None
+
+
 class Item(ToolArguments):
     product: Handle
     quantity: Quantity
+    options: Annotated[Options, Field(description="Of the product's options: less sugar")] = []
+    note: Annotated[LineNote, Field(description="Other wishes for this line only")] = ""
 
 
 class AddToOrder(BasketChange):
@@ -56,10 +67,14 @@ class UpdateOrderItem(BasketChange):
     replace_with: Annotated[
         Handle | None, Field(description="Code of what they want instead, such as another size")
     ] = None
+    line: LineCode = None
+    options: Annotated[Options | None, Field(description="All that it should have now")] = None
+    note: LineNote | None = None
 
 
 class RemoveFromOrder(BasketChange):
     product: Handle
+    line: LineCode = None
 
 
 class QuoteTotal(BasketChange):
@@ -93,10 +108,21 @@ class OneOrder(ToolArguments):
 def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     """Build the order tools, bound to their executors."""
 
-    @tool(args_schema=Nothing)
-    async def create_order(context: AgentContext) -> ToolOutcome | None:
-        """Open an empty basket for a new order. add_to_order does so by itself."""
-        return await executors["create_order"](context)
+    @tool(args_schema=CreateOrder)
+    async def create_order(
+        context: AgentContext, source: str | None = None, order: str | None = None
+    ) -> ToolOutcome | None:
+        """With source last_order, fill the basket with "the same as last time". The system takes
+        carts itself, and add_to_order opens a basket by itself."""
+        if source is None and order is None:
+            return await executors["create_order"](context)
+        return await executors["fill_basket"](context, source=source or "last_order", order=order)
+
+    @tool(args_schema=OneOrder)
+    async def change_order(context: AgentContext, order: str | None = None) -> ToolOutcome | None:
+        """Copy a placed, unpaid order to the basket when the customer wants to change it. This
+        closes its payment link. Then change the basket and call quote_total."""
+        return await executors["change_order"](context, order=order)
 
     @tool(args_schema=AddToOrder)
     async def add_to_order(
@@ -110,23 +136,30 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         add = executors["add_to_order"]
         if not items:
             return await add(context, product=product, quantity=quantity)
-        lines = [(each.product, each.quantity) for each in items]
-        is_separate = product is not None and (product, quantity) not in lines
+        lines = [WantedLine(each.product, each.quantity, each.options, each.note) for each in items]
+        listed = [(each.product, each.quantity) for each in items]
+        is_separate = product is not None and (product, quantity) not in listed
         return await add(context, items=[(product, quantity), *lines] if is_separate else lines)
 
     @tool(args_schema=UpdateOrderItem)
     async def update_order_item(
-        context: AgentContext, product: str, quantity: int, replace_with: str | None = None
+        context: AgentContext,
+        product: str,
+        quantity: int,
+        replace_with: str | None = None,
+        **details: Any,
     ) -> ToolOutcome | None:
-        """Change how many of something are in the basket, or exchange it for another variant."""
+        """Change a basket line's quantity, options or note, or exchange it for another variant."""
         return await executors["update_order_item"](
-            context, product=product, quantity=quantity, replace_with=replace_with
+            context, product=product, quantity=quantity, replace_with=replace_with, **details
         )
 
     @tool(args_schema=RemoveFromOrder)
-    async def remove_from_order(context: AgentContext, product: str) -> ToolOutcome | None:
+    async def remove_from_order(
+        context: AgentContext, product: str, **line: Any
+    ) -> ToolOutcome | None:
         """Take a product out of the customer's basket."""
-        return await executors["remove_from_order"](context, product=product)
+        return await executors["remove_from_order"](context, product=product, **line)
 
     @tool(args_schema=QuoteTotal)
     async def quote_total(
@@ -176,6 +209,7 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         quote_total,
         confirm_order,
         cancel_order,
+        change_order,
         get_order_status,
         get_customer_orders,
     ]

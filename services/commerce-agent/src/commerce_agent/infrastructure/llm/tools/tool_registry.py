@@ -20,7 +20,7 @@ from commerce_agent.infrastructure.llm.tools.payment_tools import payment_tools
 
 _CATALOGUE = ("search_products", "get_product_details", "check_stock", "send_product_image")
 _BASKET = ("add_to_order", "update_order_item", "remove_from_order", "quote_total")
-_ORDERS = ("get_order_status", "get_customer_orders")
+_ORDERS = ("get_order_status", "get_customer_orders", "create_order", "change_order")
 _PAYMENT = ("initiate_payment", "check_payment_status")
 _CUSTOMER = ("get_customer_profile", "update_customer_profile")
 _TICKETS = ("create_ticket", "get_ticket_status")
@@ -69,7 +69,7 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
         ),
         ConversationState.COMPLETED: (
             *_CATALOGUE,
-            *("create_order", "add_to_order"),
+            "add_to_order",
             *_ORDERS,
             *_PAYMENT,
             *_CUSTOMER,
@@ -103,7 +103,6 @@ _INSTEAD: Mapping[str, str] = MappingProxyType(
         **dict.fromkeys((*_CATALOGUE, "add_to_order"), "Call search_products first."),
         **dict.fromkeys((*_PAYMENT, "cancel_order"), _NO_ORDER),
         **dict.fromkeys(_CUSTOMER, "Answer without the profile for now."),
-        "create_order": "Call add_to_order, which opens a basket by itself.",
         "confirm_order": "No recap awaits a yes. Call quote_total and wait for the answer.",
     }
 )

@@ -28,6 +28,7 @@ _RESERVE = (
 _RELEASE = update(variants).where(*_BY_ID).values(reserved=variants.c.reserved - _QUANTITY)
 _CONSUME = _RELEASE.values(on_hand=variants.c.on_hand - _QUANTITY)
 _PUT_BACK = update(variants).where(*_BY_ID).values(on_hand=variants.c.on_hand + _QUANTITY)
+_LOCK = select(variants.c.id).where(*_BY_ID).with_for_update(key_share=True)
 _MOVEMENT = insert(stock_movements)
 _AVAILABLE = select(variants.c.on_hand - variants.c.reserved).where(*_BY_ID)
 
@@ -47,6 +48,10 @@ class SqlStock:
                 left = await self._connection.scalar(_AVAILABLE, self._key(variant_id))
                 raise OutOfStock(sku=sku, wanted=wanted, available=left or 0)
             await self._record_movement(order, variant_id, "reserved", reserved=wanted)
+
+    async def lock(self, *orders: Order) -> None:
+        for _, variant_id in sorted({key for each in orders for key, _ in _to_move(each)}):
+            await self._connection.execute(_LOCK, self._key(variant_id))
 
     async def release(self, order: Order) -> None:
         for (_, variant_id), wanted in _to_move(order):

@@ -80,7 +80,6 @@ class SqlPaymentRepository:
                 "amount": payment.amount.amount,
                 "currency": payment.amount.currency,
                 "created_at": payment.created_at,
-                "closes_at": payment.closes_at,
                 "version": payment.version,
             }
             await self._connection.execute(insert(payments).values(values | _to_row(payment)))
@@ -193,6 +192,7 @@ def _to_row(payment: Payment) -> Row:
     return {
         "status": payment.status.value,
         "status_at": payment.status_at,
+        "closes_at": payment.closes_at,
         "check_at": payment.check_at,
         "url": payment.url,
         "provider_id": payment.provider_id,

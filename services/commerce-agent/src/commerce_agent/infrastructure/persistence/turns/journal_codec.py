@@ -26,6 +26,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.facts import TurnFacts
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.recap import Recap
+from shared.kernel.cart import Cart
 
 _FACTS = TypeAdapter(TurnFacts)
 _KINDS: dict[type[JournalStep], str] = {
@@ -52,6 +53,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "content_type": step.content_type,
             "reply_to": step.reply_to,
             "picture": step.picture,
+            **(step.cart.content() if step.cart else {}),
         }
     if isinstance(step, ModelResponseStep):
         return {
@@ -99,6 +101,7 @@ def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
             content_type=body["content_type"],
             reply_to=body["reply_to"],
             picture=body.get("picture"),
+            cart=Cart.find(body),
         )
     if kind == "model":
         calls = tuple(ToolRequest(**call) for call in body["tool_calls"])

@@ -18,6 +18,7 @@ from gateway.application.ports.simulated_phone import (
 from gateway.application.services.whatsapp import simulator_payloads as waha_shapes
 from gateway.application.services.whatsapp.simulator_payloads import MediaAttachment, MessageContent
 from shared.channels.addresses import ChatAddress, of_phone, phone_of
+from shared.kernel.cart import Cart
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Invalid, NotFound
 from shared.media.dimensions import oversize_reason
@@ -89,7 +90,13 @@ class File:
     caption: str = ""
 
 
-SimulatedContent: TypeAlias = Text | Location | Photo | File
+@dataclass(frozen=True, slots=True)
+class SentCart:
+    cart: Cart
+    note: str = ""
+
+
+SimulatedContent: TypeAlias = Text | Location | Photo | File | SentCart
 
 
 @dataclass(frozen=True, slots=True)
@@ -210,6 +217,9 @@ class SimulatorService:
         """Return the message's content for the WAHA event and for the simulator's storage."""
         if isinstance(sent, Text):
             return MessageContent(body=sent.text), {"type": "text"}
+        if isinstance(sent, SentCart):
+            stored = {"type": "order", **sent.cart.content()}
+            return MessageContent(body=sent.note or None, cart=sent.cart), stored
         if isinstance(sent, Location):
             location = {
                 "latitude": sent.latitude,

@@ -8,6 +8,7 @@ from typing import Any
 import orjson
 
 from gateway.application.ports.simulated_phone import SimulatedShop
+from shared.kernel.cart import Cart
 
 _SHOP_ADDRESS = "628000000000@c.us"
 """The WhatsApp address of every simulated shop."""
@@ -27,6 +28,7 @@ class MessageContent:
     body: str | None = None
     media: MediaAttachment | None = None
     location: Mapping[str, Any] | None = None
+    cart: Cart | None = None
 
 
 def message_event(
@@ -61,6 +63,12 @@ def message_event(
         payload["media"] = {**asdict(said.media), "error": None}
     if said.location is not None:
         payload["location"] = {"live": False, **said.location}
+    if said.cart is not None:
+        products = [
+            {"retailerId": each.sku, "name": each.name, "quantity": each.quantity}
+            for each in said.cart.items
+        ]
+        payload["_data"] |= {"type": "order", "orderId": native_id, "products": products}
     return _envelope("message", payload, shop, event_id, at)
 
 

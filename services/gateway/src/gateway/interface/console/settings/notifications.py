@@ -39,6 +39,7 @@ PLACEHOLDERS: Final = {
     "address": N_("Customer's address"),
 }
 OWN_PLACEHOLDERS: Final = {
+    NotificationKind.PAID: {"receipt": N_("Receipt")},
     NotificationKind.SHIPPED: {"tracking?": N_("Tracking number")},
     NotificationKind.REFUNDED: {"amount": N_("Amount")},
     NotificationKind.UNMATCHED: {"amount": N_("Amount")},

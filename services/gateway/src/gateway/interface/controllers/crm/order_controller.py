@@ -219,6 +219,17 @@ async def confirm_order(
     return await orders.confirm(tenant, order_id, body.agreed())
 
 
+@router.post("/{order_id}/change", response_model=OrderResponse, responses=errors(409))
+async def change_order(order_id: OrderId, tenant: Writer, orders: Orders) -> Order:
+    """Start changing a placed, unpaid order: close its payment link and return a draft copy.
+
+    Edit, `show` and `confirm` the draft as usual. Confirming it cancels the original, which keeps
+    its stock until then. Returns 409 `order_not_changeable` if the order is paid, being prepared
+    or has a proof under review, and `payment_still_open` if the link could not be closed yet.
+    """
+    return await orders.changes.start(tenant, order_id)
+
+
 @router.post("/{order_id}/cancel", response_model=OrderResponse, responses=errors(409, 412))
 async def cancel_order(
     order_id: OrderId,

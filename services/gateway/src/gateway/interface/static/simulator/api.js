@@ -39,6 +39,10 @@ export class Api {
     return this.#ask(this.#path("customers"));
   }
 
+  catalogue(search) {
+    return this.#ask(`${this.#path("catalogue")}?${new URLSearchParams({ search })}`);
+  }
+
   addCustomer(customer) {
     return this.#ask(this.#path("customers"), customer);
   }

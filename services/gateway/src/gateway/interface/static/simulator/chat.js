@@ -1,6 +1,7 @@
 // The open chat: bubbles, ticks, typing. It shows what the server says and keeps no truth itself.
 
 import { t } from "../console/shell/i18n.js";
+import { cartCard } from "./cart.js";
 import { formatted, isOnlyEmoji } from "./format.js";
 import { icon, ticks } from "./icons.js";
 
@@ -111,6 +112,7 @@ export class ChatView {
     const bubble = tag("div", "bubble");
     const kind = message.content.type;
     if (message.content.url) bubble.append(kind === "image" ? this.#picture(message) : this.#file(message));
+    if (kind === "order") bubble.append(cartCard(message.content));
     if (kind === "location") bubble.append(place(message.content));
     if (message.text) {
       const text = tag("div", isOnlyEmoji(message.text) ? "text emoji" : "text");

@@ -1,4 +1,4 @@
-// The three small dialogs: a new customer, a location, an API key.
+// The small dialogs: a new customer, a location, an API key.
 
 const GIVEN = ["Ayu", "Bagus", "Citra", "Dewi", "Eko", "Fitri", "Galih", "Hana", "Indra", "Kartika", "Lestari", "Made", "Nadia", "Putri", "Rizky", "Sari", "Tono", "Wulan", "Yusuf"];
 const FAMILY = ["Anggraini", "Hidayat", "Kusuma", "Maharani", "Nugroho", "Pratama", "Rahmawati", "Santoso", "Saputra", "Setiawan", "Siregar", "Utami", "Wibowo", "Wijaya"];
@@ -14,7 +14,7 @@ const PLACES = [
 ];
 
 // `act` does the work and may refuse: the dialog then stays and says why.
-function ask(dialog, act) {
+export function ask(dialog, act) {
   const form = dialog.querySelector("form");
   const failed = dialog.querySelector(".form-error");
   return new Promise((resolve) => {

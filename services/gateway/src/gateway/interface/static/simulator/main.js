@@ -3,6 +3,7 @@
 import { t } from "../console/shell/i18n.js";
 import { Api } from "./api.js";
 import { ChatView } from "./chat.js";
+import { askCart } from "./cart.js";
 import { askCustomer, askKey, askLocation } from "./dialogs.js";
 import { icon, initials, phoneSigns, tone } from "./icons.js";
 import { PeopleView } from "./people.js";
@@ -273,6 +274,10 @@ function decorate() {
   $("pick-location").addEventListener("click", () => {
     menu(false);
     askLocation((location) => send({ location }));
+  });
+  $("pick-cart").addEventListener("click", () => {
+    menu(false);
+    askCart(api, (cart) => send({ cart }));
   });
   $("new-customer").addEventListener("click", async () => {
     const made = await askCustomer((customer) => api.addCustomer(customer));

@@ -1,0 +1,113 @@
+"""Agent tools that start a basket from a catalogue cart, an earlier order or a placed order."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any
+
+import orjson
+
+from commerce_agent.application.agent_tools import order_results
+from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
+from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.agent_tools.free_text import is_harmless
+from commerce_agent.application.services.orders.filling import FilledBasket, LeftOut
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.customer_texts.basket import left_out_text
+from commerce_agent.domain.value_objects.block import Block
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.text import tidy_line
+from shared.kernel.cart import Cart
+from shared.kernel.errors import NotFound
+
+_MAX_NAME_LENGTH = 60
+
+
+class NoCart(NotFound):
+    code = "no_cart"
+    message = "The customer's messages hold no cart with listed items. Ask what they want."
+
+
+@dataclass(frozen=True, slots=True)
+class BasketSources:
+    """Executors of ``create_order`` with a source, and of ``change_order``."""
+
+    orders: OrderService
+    customer_orders: CustomerOrders
+
+    async def fill_basket(
+        self, context: AgentContext, *, source: str, order: str | None = None
+    ) -> None:
+        """Fill the basket from the ``cart`` just sent, or else from an earlier order.
+
+        Raises `NoCart`, `NoOrder`, `UnknownOrder`.
+        """
+        await self.orders.fill_basket(
+            context.tenant_id,
+            context.customer_id,
+            _cart(context) if source == "cart" else await self._earlier(context, order),
+            effect=context.change(partial(_filled, context)),
+        )
+
+    async def change_order(self, context: AgentContext, *, order: str | None = None) -> None:
+        """Raises `NoOrder`, `UnknownOrder`, and as `OrderChanges.start`."""
+        if order is None:
+            placed = await self.customer_orders.placed(context)
+            target = _first(placed, prefer={OrderStatus.CONFIRMED})
+        else:
+            target = await self.customer_orders.find(context, order)
+        await self.orders.changes.start(
+            context.tenant_id,
+            target.id,
+            effect=context.change(partial(order_results.basket, context)),
+        )
+
+    async def _earlier(self, context: AgentContext, number: str | None) -> Order:
+        if number is not None:
+            return await self.customer_orders.find(context, number)
+        placed = await self.customer_orders.placed(context)
+        return _first(placed, prefer=set(OrderStatus) - {OrderStatus.CANCELLED})
+
+
+def _first(orders: Sequence[Order], *, prefer: set[OrderStatus]) -> Order:
+    if not orders:
+        raise NoOrder
+    return next((each for each in orders if each.status in prefer), orders[0])
+
+
+def _cart(context: AgentContext) -> Cart:
+    carts = [each.cart for each in context.heard if each.cart is not None]
+    if not carts:
+        raise NoCart
+    return carts[-1]
+
+
+def _filled(context: AgentContext, filled: FilledBasket) -> ToolOutcome:
+    """Build the basket's result, with a block that names what is missing from it."""
+    if not filled.left_out:
+        return order_results.basket(context, filled.order)
+    left_out = [_safely_named(context, each) for each in filled.left_out]
+    listed = [_left_out_data(context, each) for each in left_out]
+    text = left_out_text([(each.name, each.reason) for each in left_out], context.language)
+    block = Block(name="left_out", text=text)
+    outcome = order_results.basket(context, filled.order)
+    data = orjson.loads(outcome.result) | {"left_out": {"items": listed, "block": block.mark}}
+    return replace(outcome, result=as_result(data), blocks=(block, *outcome.blocks))
+
+
+def _safely_named(context: AgentContext, item: LeftOut) -> LeftOut:
+    """Hide an unknown item's name if it has a link, an amount or a claim: the sender chose it."""
+    if item.product_id is not None:
+        return item
+    name = tidy_line(item.name, longest=_MAX_NAME_LENGTH)
+    is_safe = is_harmless(name, context.written, currency=context.currency)
+    return replace(item, name=name if name and is_safe else "…")
+
+
+def _left_out_data(context: AgentContext, item: LeftOut) -> dict[str, Any]:
+    data = {"name": item.name, "reason": item.reason.value}
+    if item.product_id is None:
+        return data
+    code, _ = context.handles.show(item.product_id, [])
+    return data | {"product": code}

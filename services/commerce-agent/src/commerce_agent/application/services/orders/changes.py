@@ -1,0 +1,140 @@
+"""Changing a placed, unpaid order: closing its payment link and drafting its replacement."""
+
+from dataclasses import dataclass
+from typing import Final
+
+from commerce_agent.application.ports.shop_agent import Effect, EffectKey, journal_step_for
+from commerce_agent.application.services.orders.items import OrderItem, add_to
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.tasks.payments import check_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_errors import OrderNotChangeable
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.order_changes import (
+    has_lapsed,
+    is_change_void,
+    require_changeable,
+    start_change,
+)
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from shared.kernel.errors import Conflict
+from shared.kernel.ids import TenantId
+
+PLATFORM: Final = "platform"
+"""The actor of a cancellation that follows from a change."""
+
+
+class PaymentStillOpen(Conflict):
+    code = "payment_still_open"
+    message = "The order's payment link could not be closed yet. Try again in a few minutes."
+
+    def __init__(self, order_id: OrderId) -> None:
+        super().__init__()
+        self.order_id = order_id
+
+
+@dataclass(frozen=True, slots=True)
+class OrderChanges:
+    """Starts changes. The original keeps its stock until the replacement is confirmed."""
+
+    uow: UnitOfWorkFactory
+    checks: PaymentStatusSync
+
+    async def start(
+        self, tenant_id: TenantId, order_id: OrderId, *, effect: Effect[Order] | None = None
+    ) -> Order:
+        """Close the order's payment link and return a draft that replaces the order.
+
+        The draft becomes the customer's basket, and takes over what was in it. A repeated call
+        returns the same draft.
+
+        Raises:
+            OrderNotFound: there is no such order.
+            OrderNotChangeable: also if closing the link shows that it was paid.
+            PaymentStillOpen: the provider has not confirmed that the link is closed.
+        """
+        fence = effect.key if effect else None
+        customer_id = await self.close_payment(tenant_id, order_id, fence=fence)
+        async with self.uow(tenant_id, effect) as uow:
+            basket = await find_basket(uow, customer_id)
+            original = await uow.orders.get(order_id)
+            await require_replaceable(uow, original)
+            if basket is None or basket.replaces != order_id:
+                basket = await _replace_basket(uow, basket, original)
+            await uow.commit(journal_step_for(effect, basket))
+        return basket
+
+    async def close_payment(
+        self, tenant_id: TenantId, order_id: OrderId, *, fence: EffectKey | None = None
+    ) -> CustomerId:
+        """End the order's open payment at its provider, and return whose order it is.
+
+        Money that the provider reports pays the order as usual. If the provider does not respond,
+        the queued check closes the link later. Raises `OrderNotFound`, `OrderNotChangeable`.
+        """
+        async with self.uow(tenant_id, fence) as uow:
+            order = await uow.orders.get(order_id)
+            require_changeable(order)
+            payments = [each for each in await _unpaid_attempts(uow, order) if each.status.is_open]
+            for payment in payments:
+                payment.close(at=await uow.now())
+                await uow.tx.enqueue(check_task(payment.id, payment.check_at))
+            await uow.commit()
+        for payment in payments:
+            await self.checks.is_answered(tenant_id, payment.id, effect=fence)
+        return order.customer_id
+
+
+async def find_basket(uow: UnitOfWork, customer_id: CustomerId) -> Order | None:
+    """Lock and return the customer's draft. A change that has become void is discarded."""
+    draft = await uow.orders.find_draft(customer_id)
+    if draft is None or draft.replaces is None:
+        return draft
+    if not is_change_void(await uow.orders.get(draft.replaces)):
+        return draft
+    draft.cancel(actor=PLATFORM, reason="", at=await uow.now())
+    await uow.flush()
+    return None
+
+
+async def find_replaced(uow: UnitOfWork, draft: Order) -> Order | None:
+    """Lock and return the order that confirming the draft has to cancel, if any.
+
+    Raises `OrderNotChangeable`, `PaymentStillOpen`.
+    """
+    if draft.replaces is None or not draft.is_open:
+        return None
+    original = await uow.orders.get(draft.replaces)
+    if has_lapsed(original):
+        return None
+    await require_replaceable(uow, original)
+    return original
+
+
+async def require_replaceable(uow: UnitOfWork, order: Order) -> None:
+    """Check that nobody can be paying it. Raises `OrderNotChangeable`, `PaymentStillOpen`."""
+    require_changeable(order)
+    if any(each.status.is_open or each.unconfirmed for each in await _unpaid_attempts(uow, order)):
+        raise PaymentStillOpen(order.id)
+
+
+async def _unpaid_attempts(uow: UnitOfWork, order: Order) -> list[Payment]:
+    """Return the order's payments. Raises `OrderNotChangeable` if one of them holds money."""
+    payments = list(await uow.payments.of_order(order.id))
+    if any(each.balance.left for each in payments):
+        detail = "Money has arrived for this order. Staff have to settle it first."
+        raise OrderNotChangeable(detail, reason="money_received")
+    return payments
+
+
+async def _replace_basket(uow: UnitOfWork, basket: Order | None, original: Order) -> Order:
+    at = await uow.now()
+    if basket is not None:
+        basket.cancel(actor=PLATFORM, reason="", at=at)
+        await uow.flush()  # a customer has one draft at a time
+    draft = start_change(original, at=at)
+    for line in basket.lines if basket and basket.replaces is None else ():
+        await add_to(uow, draft, OrderItem.of(line))
+    uow.orders.add(draft)
+    return draft
