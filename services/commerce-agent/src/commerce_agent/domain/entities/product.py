@@ -191,6 +191,16 @@ class Product(Aggregate):
         currency = self.variants[0].price.currency
         self._change(at, option_groups=validate_option_groups(groups, currency))
 
+    def save_option_group(self, group: OptionGroup, *, replacing: str, at: datetime) -> None:
+        """Put a group in the place of the one named ``replacing``, or else at the end."""
+        groups = list(self.option_groups)
+        names = [each.name.casefold() for each in groups]
+        position = (
+            names.index(replacing.casefold()) if replacing.casefold() in names else len(names)
+        )
+        groups[position : position + 1] = [group]
+        self.set_option_groups(groups, at=at)
+
     def retire(self, *, at: datetime) -> None:
         """Withdraw the product from sale without affecting existing orders. Idempotent."""
         if self.active:

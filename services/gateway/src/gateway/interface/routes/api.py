@@ -11,6 +11,7 @@ from gateway.interface.console import (
     login,
     password,
     password_links,
+    product_options,
     products,
     reports,
     shell,
@@ -94,6 +95,7 @@ def include_routes(app: FastAPI) -> None:
         imports.products_router,  # before the routes that would match "import" as an id
         imports.customers_router,
         products.router,
+        product_options.router,
         customers.router,
         console_stream.router,
         inbox.router,

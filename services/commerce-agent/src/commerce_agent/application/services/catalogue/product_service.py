@@ -119,6 +119,32 @@ class ProductService:
             await uow.commit()
         return product
 
+    async def save_option_group(
+        self,
+        tenant_id: TenantId,
+        product_id: ProductId,
+        group: OptionGroup,
+        *,
+        replacing: str = "",
+        also: Iterable[ProductId] = (),
+    ) -> None:
+        """Add an option group, or replace the one named ``replacing``.
+
+        The products in ``also`` get it too, in place of a group of its old or new name.
+
+        Raises:
+            ProductNotFound, BadOptionGroup, OptionNameRepeated, BadText: nothing is changed.
+        """
+        async with self.uow(tenant_id) as uow:
+            product = await uow.products.get(product_id)
+            product.save_option_group(group, replacing=replacing, at=self.now())
+            for other_id in also:
+                other = await uow.products.get(other_id)
+                has_old = any(each.name == replacing for each in other.option_groups)
+                name = replacing if has_old else group.name
+                other.save_option_group(group, replacing=name, at=self.now())
+            await uow.commit()
+
     async def add_image(self, tenant_id: TenantId, product_id: ProductId, path: str) -> Product:
         """Append an image, unless the product has it already.
 

@@ -134,7 +134,8 @@ def basket_text(order: Order, language: str) -> str:
         return words["basket_empty"]
     subtotal = words["subtotal"].format(amount=format_money(order.subtotal, language))
     off = (_charge(each, language) for each in order.charges if each.kind is ChargeKind.DISCOUNT)
-    return "\n".join((words["basket"], *_lines(order.lines, language), subtotal, *off))
+    head = (words["basket"], *_replaces(order, language))
+    return "\n".join((*head, *_lines(order.lines, language), subtotal, *off))
 
 
 def recap_text(order: Order, repriced: Sequence[PriceChange], language: str) -> str:

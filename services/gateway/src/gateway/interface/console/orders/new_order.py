@@ -1,18 +1,22 @@
 """Making an order by hand. The form holds the whole order; nothing is stored until it is placed."""
 
 import re
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import Annotated, Any, Final
+from typing import Annotated, Any, Final, Literal
 
 from fastapi import Form, Query
-from pydantic import Field
+from pydantic import Field, Json
 from starlette.responses import Response
 
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
 from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order, RecapOutdated
+from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE
+from commerce_agent.domain.services.option_choice import OptionRequest
+from commerce_agent.domain.services.order_changes import is_changeable, require_changeable
 from commerce_agent.domain.services.pricing import LocationNeeded, TooFar
 from commerce_agent.domain.value_objects.delivery import (
     PICK_UP,
@@ -55,6 +59,11 @@ class OrderForm(FormModel):
     product: list[ProductId] = Field(default=[], max_length=MAX_LINES)
     variant: list[VariantId] = Field(default=[], max_length=MAX_LINES)
     quantity: list[Annotated[int, Field(ge=0, le=MAX_QUANTITY)]] = []
+    option: list[Json[tuple[int, str, str]] | Literal[""]] = []
+    """Row, group and choice; empty where nothing is chosen."""
+    line_note: list[Annotated[str, Field(max_length=MAX_LINE_NOTE)]] = []
+    replaces: OrderId | None = None
+    is_agreed: bool = False
     method: DeliveryMethod
     address: str = Field(default="", max_length=500)
     location: str = Field(default="", max_length=2000)
@@ -64,7 +73,18 @@ class OrderForm(FormModel):
 
     def items(self) -> list[OrderItem]:
         rows = zip(self.product, self.variant, self.quantity, strict=False)
-        return [OrderItem(product_id=p, variant_id=v, quantity=n) for p, v, n in rows if n]
+        notes, chosen = dict(enumerate(self.line_note)), [each for each in self.option if each]
+        return [
+            OrderItem(
+                product_id=product_id,
+                variant_id=variant_id,
+                quantity=quantity,
+                options=[OptionRequest(choice, group) for at, group, choice in chosen if at == row],
+                note=notes.get(row, ""),
+            )
+            for row, (product_id, variant_id, quantity) in enumerate(rows)
+            if quantity
+        ]
 
     def delivery(self) -> Delivery:
         """Raises `FieldError`."""
@@ -86,7 +106,11 @@ class OrderForm(FormModel):
 class Line:
     product: ProductRow
     variant: VariantRow
-    quantity: int
+    item: OrderItem
+    units: int
+    """The variant's quantity over all lines."""
+    stock: int
+    """What can be sold, including what the replaced order holds."""
 
 
 @router.get("")
@@ -95,9 +119,16 @@ async def new_order_page(
     conversation: ConversationId | None = None,
     customer: CustomerId | None = None,
     search: Search = "",
+    replaces: OrderId | None = None,
 ) -> Response:
-    """Show the order form, starting from the customer's basket, or first ask for the customer."""
+    """Show the order form, or first ask for the customer.
+
+    It starts from the order to change, or else from the customer's basket.
+    """
     container, tenant_id = view.container, view.tenant_id
+    if (replaced := await _find_order(view, replaces)) is not None:
+        require_changeable(replaced)
+        customer, conversation = replaced.customer_id, None
     chats = container.desk_for(view.caller.viewer).conversation_queries
     if conversation is not None:
         customer = (await chats.get(tenant_id, conversation)).customer_id
@@ -111,11 +142,15 @@ async def new_order_page(
     baskets = await container.order_queries.list(
         tenant_id, customer_id=customer, status=OrderStatus.DRAFT, limit=1
     )
-    basket = next(iter(baskets.data), None)
+    basket = replaced or next(iter(baskets.data), None)
+    if replaced is None and basket and (original := await _find_order(view, basket.replaces)):
+        replaced = original if is_changeable(original) else None
     shipping = (await container.tenants.selling(tenant_id)).shipping
     form = _starting_form(customer, basket, address=buyer.address, may_pick_up=shipping.pick_up)
+    form.replaces = replaced.id if replaced else None
     return await view.page(
         "console/orders/new.html",
+        replaced=replaced,
         customer=buyer,
         conversation_id=conversation
         or await container.order_overviews.latest_chat(tenant_id, customer),
@@ -123,7 +158,9 @@ async def new_order_page(
         products=products,
         shipping=shipping,
         form=form,
-        **await _summary(view, form, form.items()),
+        **await _summary(
+            view, form, [OrderItem.of(each) for each in basket.lines] if basket else []
+        ),
     )
 
 
@@ -149,14 +186,13 @@ async def preview(
     form: Annotated[OrderForm, Form()],
     add_product: ProductId | None = None,
     add: VariantId | None = None,
-    remove: VariantId | None = None,
+    remove_row: int | None = None,
 ) -> Response:
     """Draw the lines and the total again, after a change to the form."""
-    items = {each.variant_id: each for each in form.items() if each.variant_id != remove}
+    items = [each for row, each in enumerate(form.items()) if row != remove_row]
     if add_product and add:
-        quantity = items[add].quantity + 1 if add in items else 1
-        items[add] = OrderItem(product_id=add_product, variant_id=add, quantity=quantity)
-    summary = await _summary(view, form, list(items.values()))
+        items = _with_one_more(items, add_product, add)
+    summary = await _summary(view, form, items)
     return view.fragment("console/orders/preview.html", **summary)
 
 
@@ -165,8 +201,14 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
     if not form.items():
         raise FieldError("", _("Add at least one product."))
     new = NewOrder(
-        customer_id=form.customer, items=form.items(), delivery=form.delivery(), note=form.note
+        customer_id=form.customer,
+        items=form.items(),
+        delivery=form.delivery(),
+        note=form.note,
+        replaces=form.replaces,
     )
+    if form.replaces is not None:
+        await _close_replaced(view, form, form.replaces)
     try:
         with errors_on("location", LocationNeeded, TooFar):
             order = await view.container.staff_orders.place(
@@ -186,6 +228,28 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
     return done(await _ask_for_payment(view, form, order), go_to=f"/console/orders/{order.id}")
 
 
+async def _find_order(view: View, order_id: OrderId | None) -> Order | None:
+    return await view.container.order_queries.get(view.tenant_id, order_id) if order_id else None
+
+
+async def _close_replaced(view: View, form: OrderForm, order_id: OrderId) -> None:
+    """Close the old payment link, unless a first submission has already replaced the order."""
+    if not form.is_agreed:
+        raise FieldError("is_agreed", _("Ask the customer first."))
+    if is_changeable(await view.container.order_queries.get(view.tenant_id, order_id)):
+        await view.container.orders.changes.close_payment(view.tenant_id, order_id)
+
+
+def _with_one_more(
+    items: list[OrderItem], product_id: ProductId, variant_id: VariantId
+) -> list[OrderItem]:
+    """Increase the variant's line without options and note, or else add such a line."""
+    for row, item in enumerate(items):
+        if item.variant_id == variant_id and not (item.options or item.note):
+            return [*items[:row], replace(item, quantity=item.quantity + 1), *items[row + 1 :]]
+    return [*items, OrderItem(product_id=product_id, variant_id=variant_id, quantity=1)]
+
+
 async def _ask_for_payment(view: View, form: OrderForm, order: Order) -> str:
     """Send the link if that was asked for, and say what happened. The order stands either way."""
     if form.conversation is None or not form.send_link:
@@ -203,15 +267,12 @@ async def _ask_for_payment(view: View, form: OrderForm, order: Order) -> str:
 def _starting_form(
     customer_id: CustomerId, basket: Order | None, *, address: str | None, may_pick_up: bool
 ) -> OrderForm:
-    lines, delivery = (basket.lines, basket.delivery) if basket else ((), None)
+    delivery = basket.delivery if basket else None
     default_method = DeliveryMethod.PICK_UP if may_pick_up else DeliveryMethod.SHIPPING
     point = delivery.location if delivery else None
     return OrderForm.model_construct(
         order_id=OrderId(new_id()),
         customer=customer_id,
-        product=[line.product_id for line in lines],
-        variant=[line.variant_id for line in lines],
-        quantity=[line.quantity for line in lines],
         method=delivery.method if delivery and may_pick_up else default_method,
         address=(delivery.address if delivery else "") or address or "",
         location=f"{point.latitude:.6f}, {point.longitude:.6f}" if point else "",
@@ -229,7 +290,9 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
     if items:
         # The fee does not depend on the address, which may not be typed yet.
         addressed = form.model_copy(update={"address": form.address or "-"})
-        new = NewOrder(customer_id=form.customer, items=items, delivery=PICK_UP)
+        new = NewOrder(
+            customer_id=form.customer, items=items, delivery=PICK_UP, replaces=form.replaces
+        )
         try:
             new = replace(new, delivery=addressed.delivery())
             quote = await view.container.staff_orders.quote(view.tenant_id, new)
@@ -237,5 +300,13 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
             problem = error.message
         except DomainError as error:
             problem = error_message(error)
-    lines = [Line(*variants[each.variant_id], each.quantity) for each in items]
+    replaced = await _find_order(view, form.replaces)
+    units = Counter[VariantId]()
+    for item in items:
+        units[item.variant_id] += item.quantity
+    lines = []
+    for item in items:
+        product, variant = variants[item.variant_id]
+        held = replaced.units_of(variant.id) if replaced and not replaced.is_test else 0
+        lines.append(Line(product, variant, item, units[variant.id], variant.stock + held))
     return {"lines": lines, "quote": quote, "problem": problem}

@@ -9,6 +9,7 @@ from starlette.responses import Response, StreamingResponse
 from commerce_agent.application.ports.sheets import SheetFormat
 from commerce_agent.application.queries.order_overview import OrderFilter
 from commerce_agent.application.services.payments.manual_payments import can_reverse
+from commerce_agent.domain.services.order_changes import is_changeable
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.role import Right
@@ -86,9 +87,11 @@ async def export(
 @router.get("/{order_id:uuid}")
 async def order_page(view: CurrentView, order_id: OrderId) -> Response:
     overviews = view.container.order_overviews
+    overview = await overviews.get(view.tenant_id, order_id)
     return await view.page(
         "console/orders/detail.html",
-        overview=await overviews.get(view.tenant_id, order_id),
+        overview=overview,
+        is_changeable=is_changeable(overview.order),
         timeline=await overviews.timeline(view.tenant_id, order_id),
         may_refund=view.caller.has_right(Right.REFUND),
         can_reverse=can_reverse,

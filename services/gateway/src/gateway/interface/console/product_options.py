@@ -1,0 +1,85 @@
+"""The editor of a product's option groups. A group is addressed by its name."""
+
+from collections.abc import Iterator
+from typing import Annotated
+
+from fastapi import Form, Response
+from starlette.datastructures import FormData
+
+from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.options import MAX_CHOICES, OptionChoice, OptionGroup
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.translations import _
+
+router = console_router("/console/products/{product_id}/options", Scope.PRODUCTS_WRITE)
+
+
+class GroupForm(FormModel):
+    name: str
+    required: bool = False
+    multiple: bool = False
+    whole_category: bool = False
+
+
+@router.get("")
+async def group_dialog(view: CurrentView, product_id: ProductId, group: str = "") -> Response:
+    product = await view.container.products.get(view.tenant_id, product_id)
+    return view.fragment(
+        "console/products/option_group.html",
+        product=product,
+        group=next((each for each in product.option_groups if each.name == group), None),
+        max_choices=MAX_CHOICES,
+        currency=view.shop.currency,
+    )
+
+
+@router.post("")
+async def save_group(
+    view: CurrentView, product_id: ProductId, form: Annotated[GroupForm, Form()], group: str = ""
+) -> Response:
+    """Save a group, whose choices' fields are numbered: ``choice-0``."""
+    choices = tuple(_choices(await view.request.form(), view.shop.currency))
+    if not choices:
+        raise FieldError("choice-0", _("Enter at least one choice."))
+    saved = OptionGroup(
+        name=form.name, choices=choices, required=form.required, multiple=form.multiple
+    )
+    others = await _same_category(view, product_id) if form.whole_category else []
+    await view.container.products.save_option_group(
+        view.tenant_id, product_id, saved, replacing=group, also=others
+    )
+    return done(_("Options saved"))
+
+
+@router.post("/remove")
+async def remove_group(view: CurrentView, product_id: ProductId, group: str) -> Response:
+    product = await view.container.products.get(view.tenant_id, product_id)
+    await view.container.products.update(
+        view.tenant_id,
+        product_id,
+        option_groups=[each for each in product.option_groups if each.name != group],
+        expected_version=product.version,
+    )
+    return done(_("Options removed"))
+
+
+def _choices(fields: FormData, currency: str) -> Iterator[OptionChoice]:
+    for row in range(MAX_CHOICES):
+        if name := str(fields.get(f"choice-{row}", "")).strip():
+            typed = str(fields.get(f"surcharge-{row}", "")).strip()
+            surcharge = parse_money(f"surcharge-{row}", typed or "0", currency)
+            yield OptionChoice(name=name, surcharge=surcharge, active=f"active-{row}" in fields)
+
+
+async def _same_category(view: View, product_id: ProductId) -> list[ProductId]:
+    queries = view.container.product_queries
+    category = (await queries.get(view.tenant_id, product_id)).category
+    page = await queries.list(view.tenant_id, category=category)
+    found = list(page.data)
+    while page.next_cursor:
+        page = await queries.list(view.tenant_id, category=category, cursor=page.next_cursor)
+        found += page.data
+    return [each.id for each in found if each.id != product_id]

@@ -1,0 +1,181 @@
+"""Product options: finding them in the customer's words, and adding them to basket calls."""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Final
+
+from offline_model.dialogue import Dialogue
+from offline_model.policy.basket import ADD, REMOVE, UPDATE, Basket, Line
+from offline_model.policy.lookups import DETAILS
+from offline_model.policy.naming import Product, name_of, products_of, variants_of
+from offline_model.policy.tools import Call, Tools
+
+_MEANINGS: Final = {
+    word: meaning
+    for meaning, words in {
+        "sugar": "gula manis",
+        "ice": "es",
+        "less": "kurang kurangi kurangin dikurangi sedikit dikit light",
+        "no": "tanpa tidak nggak gak ga jangan without",
+        "normal": "biasa",
+        "1": "satu one",
+        "2": "dua two",
+        "3": "tiga three",
+    }.items()
+    for word in words.split()
+}
+_FILLERS: Final = frozenset({"pakai", "pake", "with", "usah", "aja", "saja", "tolong", "minta"})
+_LEVELS: Final = frozenset({"less", "no", "normal", "extra"})
+"""Choices that mean nothing without their group's name."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Wish:
+    """An option named in a message, at a word position."""
+
+    option: str
+    at: int
+    is_one_of_several: bool = False
+
+
+class Options:
+    """The options that this turn's messages ask for. Methods may raise `MissingCalls`."""
+
+    def __init__(self, dialogue: Dialogue, tools: Tools, before: Basket) -> None:
+        self._tools = tools
+        self._before = before
+        self._words = _words(" , ".join(dialogue.texts))
+        self._has_notes = any(each.purchase.notes for each in dialogue.incoming)
+
+    def applied_to(self, calls: Sequence[Call]) -> list[Call]:
+        """Add the named options to the calls, and name a line where a variant has several."""
+        codes = [str(each.args["product"]) for each in calls if each.name != REMOVE]
+        return [changed for call in calls for changed in self._with_options(call, codes)]
+
+    def for_existing_lines(self) -> list[Call]:
+        """Return the calls for a wish about what is in the basket: "kopinya less sugar ya"."""
+        lines = self._before.lines if self._has_notes else ()
+        codes = [each.code for each in lines]
+        calls = []
+        for line in {each.code: each for each in lines}.values():
+            wishes = self._wishes(line.code, codes)
+            options = _merged(line.options, wishes)
+            if set(options) == set(line.options):
+                continue
+            count = self._count(wishes, line.quantity)
+            if count == line.quantity:
+                calls.append(_update(line, quantity=count, options=options))
+            else:
+                calls += [_update(line, quantity=line.quantity - count)]
+                calls += [Call(ADD, {"product": line.code, "quantity": count, "options": options})]
+        return calls
+
+    def _with_options(self, call: Call, codes: Sequence[str]) -> Iterator[Call]:
+        code = str(call.args["product"])
+        lines = [each for each in self._before.lines if each.code == code]
+        held, wanted = self._before.quantity(code), int(call.args.get("quantity", 0))
+        wishes = self._wishes(code, codes) if wanted > held else []
+        if wishes:
+            count, options = self._count(wishes, wanted - held), _merged((), wishes)
+            if plain := wanted - held - count:
+                yield Call(ADD, {"product": code, "quantity": plain})
+            yield Call(ADD, {"product": code, "quantity": count, "options": options})
+        elif len(lines) > 1:
+            yield from _spread(lines, wanted)
+        else:
+            yield call
+
+    def _wishes(self, code: str, codes: Sequence[str]) -> list[_Wish]:
+        """Return the product's options that follow its name, or that follow no product's name."""
+        product = self._product(code)
+        if product is None or not product.get("options"):
+            return []
+        others = [each for other in codes if (each := self._product(other)) is not None]
+        wishes = _find(product, self._words)
+        return [each for each in wishes if self._subject(each, others) in (None, name_of(product))]
+
+    def _subject(self, wish: _Wish, products: Sequence[Product]) -> str | None:
+        """Return the name of the product mentioned last before a wish."""
+        names = {name_of(each): set(_words(name_of(each))) - {"ice"} for each in products}
+        for word in reversed(self._words[: wish.at]):
+            if len(named := [name for name, words in names.items() if word in words]) == 1:
+                return named[0]
+        return None
+
+    def _count(self, wishes: Sequence[_Wish], most: int) -> int:
+        """Return how many units the wishes are for: "yang satu less sugar"."""
+        match self._words[max(wishes[0].at - 2, 0) : wishes[0].at]:
+            case ["yang" | "yg" | "," | "but", number] if number.isdecimal() and int(number):
+                return min(int(number), most)
+        return most
+
+    def _product(self, code: str) -> Product | None:
+        shown = (each for result in self._tools.results for each in products_of(result))
+        found = next((p for p in shown if any(v.get("code") == code for v in variants_of(p))), None)
+        if found is not None or not self._has_notes:
+            return found
+        details = self._tools.ask(DETAILS, product=code)
+        return details.data.get("product") if details is not None else None
+
+
+def without_options(notes: Iterable[str], options: Iterable[str]) -> list[str]:
+    """Drop the notes that only name one of the basket's options."""
+    named = [set(_words(each)) for each in options]
+    counted = {"yang", "yg", "1", "2", "3", "extra", "tambah"}
+    return [each for each in notes if not any(set(_words(each)) - counted <= n for n in named)]
+
+
+def _find(product: Product, words: Sequence[str]) -> list[_Wish]:
+    """Read from left to right, so that "less sugar, ice normal" has no "sugar ice" in it."""
+    phrases = list(_phrases(product))
+    wishes, at = [], 0
+    while at < len(words):
+        found = (each for each in phrases if set(words[at : at + len(each[0])]) == each[0])
+        phrase, option, several = next(found, (frozenset(), "", False))
+        if option and (at == 0 or words[at - 1] != "no"):
+            wishes.append(_Wish(option, at, several))
+        at += len(phrase) or 1
+    return wishes
+
+
+def _phrases(product: Product) -> Iterator[tuple[frozenset[str], str, bool]]:
+    groups: Sequence[Mapping[str, Any]] = product["options"]
+    for group in groups:
+        for choice in (each.partition(" (+")[0] for each in group["choices"]):
+            words = frozenset(_words(choice))
+            if words <= _LEVELS:
+                words |= frozenset(_words(group["group"]))
+            if not words <= set(_words(name_of(product))):
+                yield words, f"{group['group']}: {choice}", bool(group.get("several"))
+
+
+def _merged(options: Sequence[str], wishes: Sequence[_Wish]) -> list[str]:
+    merged = list(options)
+    for wish in wishes:
+        group = wish.option.partition(": ")[0]
+        if not wish.is_one_of_several:
+            merged = [each for each in merged if each.partition(": ")[0] != group]
+        merged.append(wish.option)
+    return list(dict.fromkeys(merged))
+
+
+def _spread(lines: Sequence[Line], total: int) -> Iterator[Call]:
+    """Bring a variant's lines to a total quantity, changing the last ones first."""
+    change = total - sum(each.quantity for each in lines)
+    for line in reversed(lines):
+        quantity = max(line.quantity + change, 0)
+        change -= quantity - line.quantity
+        if quantity == 0:
+            yield Call(REMOVE, {"product": line.code, "line": line.line})
+        elif quantity != line.quantity:
+            yield _update(line, quantity=quantity)
+
+
+def _update(line: Line, **args: Any) -> Call:
+    return Call(UPDATE, {"product": line.code, **args} | ({"line": line.line} if line.line else {}))
+
+
+def _words(text: str) -> list[str]:
+    words = (re.sub(r"(?<=\w\w)nya$", "", each) for each in re.findall(r"\w+|,", text.lower()))
+    return [_MEANINGS.get(each, each) for each in words if each not in _FILLERS]
