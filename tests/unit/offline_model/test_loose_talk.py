@@ -156,13 +156,6 @@ async def test_kinds_of_one_thing(
     assert await _basket(at(shop), *said) == basket
 
 
-async def test_a_placed_order_keeps_its_address(at: Callable[[str], Counter]) -> None:
-    counter = at("tini")
-    await _basket(counter, "tempe 2, kirim ke Jl. Gatsu 200", "ya")
-    answer = await counter.say("yah salah alamat, harusnya Jl. Gatsu 220")
-    assert "tidak bisa diubah lagi" in answer
-
-
 @pytest.mark.parametrize(("has_pictures", "told"), [(True, "Ini fotonya"), (False, "belum ada")])
 async def test_a_picture_goes_with_the_answer(
     at: Callable[[str], Counter], has_pictures: bool, told: str

@@ -203,6 +203,7 @@ def _drafts(products: tuple[DemoProduct, ...]) -> Iterator[ProductDraft]:
             category=product.category,
             description=product.description,
             images=[f"{IMAGE_FOLDER}/{file_name(product)}"],
+            option_groups=[each.group() for each in product.options],
             variants=[
                 VariantDraft(
                     sku=variant.sku,

@@ -6,6 +6,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
 from importlib import resources
+from typing import Any
+
+from commerce_agent.domain.value_objects.options import OptionChoice, OptionGroup
+from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -15,6 +19,24 @@ class DemoVariant:
     price: int
     """Rupiah."""
     stock: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class DemoOptions:
+    name: str
+    choices: Mapping[str, int]
+    """Surcharges in rupiah, by name."""
+    required: bool = False
+    multiple: bool = False
+
+    def group(self) -> OptionGroup:
+        choices = tuple(
+            OptionChoice(name=name, surcharge=Money(surcharge, "IDR"))
+            for name, surcharge in self.choices.items()
+        )
+        return OptionGroup(
+            name=self.name, choices=choices, required=self.required, multiple=self.multiple
+        )
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -35,6 +57,7 @@ class DemoProduct:
     description: str
     picture: Illustration
     variants: tuple[DemoVariant, ...]
+    options: tuple[DemoOptions, ...] = ()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -70,7 +93,7 @@ def kopi_braga() -> DemoShop:
     return DemoShop(
         **data["shop"],
         policies=policies,
-        products=tuple(_product(entry) for entry in data["products"]),
+        products=tuple(_product(entry, data["options"]) for entry in data["products"]),
         customers=tuple(DemoCustomer(**entry) for entry in data["customers"]),
         synonyms={word: tuple(means) for word, means in data["synonyms"].items()},
         faq=tuple((entry["question"], entry["answer"]) for entry in data["faq"]),
@@ -78,7 +101,7 @@ def kopi_braga() -> DemoShop:
     )
 
 
-def _product(entry: dict[str, object]) -> DemoProduct:
+def _product(entry: dict[str, object], options: Mapping[object, Any]) -> DemoProduct:
     fields = dict(entry)
     picture, variants = fields.pop("picture"), fields.pop("variants")
     assert isinstance(picture, dict)
@@ -87,4 +110,5 @@ def _product(entry: dict[str, object]) -> DemoProduct:
         **fields,  # type: ignore[arg-type]
         picture=Illustration(**picture),
         variants=tuple(DemoVariant(**variant) for variant in variants),
+        options=tuple(DemoOptions(**each) for each in options.get(entry["category"], ())),
     )

@@ -24,6 +24,9 @@ _ORDERS = """
                 SELECT sku, sum(quantity) AS units FROM order_lines
                 WHERE order_lines.tenant_id = orders.tenant_id AND order_id = orders.id
                 GROUP BY sku) AS by_sku) AS lines,
+           (SELECT string_agg(jsonb_path_query_array(options, '$.choice')::text || note, ' ')
+            FROM order_lines
+            WHERE order_lines.tenant_id = orders.tenant_id AND order_id = orders.id) AS details,
            (SELECT jsonb_agg(jsonb_build_array(payments.status, amount) ORDER BY created_at)
             FROM payments
             WHERE payments.tenant_id = orders.tenant_id AND order_id = orders.id) AS payments
@@ -101,7 +104,7 @@ def _order(expected: ExpectedOrder, row: Mapping[str, Any]) -> Iterator[str]:
         yield from _unequal("payments", wanted, found + row["payments"][len(wanted) :])
     for part in missing(expected.address, [row["address"] or ""]):
         yield f"the address lacks {part!r}: {row['address']!r}"
-    for part in missing(expected.note, [row["note"]]):
+    for part in missing(expected.note, [row["note"], row.get("details") or ""]):
         yield f"the note lacks {part!r}: {row['note']!r}"
 
 

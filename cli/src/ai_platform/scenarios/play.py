@@ -7,14 +7,20 @@ from datetime import timedelta
 from typing import Final
 
 from ai_platform.scenarios.environment import ScenarioEnvironment
-from ai_platform.scenarios.scenario import Pays, Pin, Scenario, ScenarioMessage, Step
+from ai_platform.scenarios.scenario import CatalogueCart, Pays, Pin, Scenario, ScenarioMessage, Step
 from ai_platform.scenarios.staff import Staff, StaffActionFailed
 from ai_platform.scenarios.texts import missing, present
 from commerce_agent.application.ports.sandbox_payments import SandboxPaymentEnded
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction
 from gateway.application.ports.simulated_phone import SimulatedShop
-from gateway.application.services.whatsapp.simulator import Location, Text
+from gateway.application.services.whatsapp.simulator import (
+    Location,
+    SentCart,
+    SimulatedContent,
+    Text,
+)
 from shared.inbox import InboxEvent
+from shared.kernel.cart import Cart, CartItem
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ChannelId
 
@@ -157,7 +163,7 @@ class ScenarioPlayer:
 
     async def _writes(self, phone: Phone, messages: Sequence[ScenarioMessage]) -> None:
         for message in messages:
-            sent = Text(message) if isinstance(message, str) else _location(message)
+            sent = _content(message)
             await self._environment.simulator.send(self._shop, phone.address, sent, self._deliver)
             self.played.lines.append(TranscriptLine(phone.name, str(message)))
         await self._environment.settle()
@@ -196,6 +202,13 @@ class ScenarioPlayer:
 
     def _note(self, problems: Iterator[str] | Sequence[str]) -> None:
         self.played.problems += problems
+
+
+def _content(message: ScenarioMessage) -> SimulatedContent:
+    if isinstance(message, CatalogueCart):
+        items = tuple(CartItem(sku=sku, quantity=units) for sku, units in message.cart.items())
+        return SentCart(Cart(items=items))
+    return Text(message) if isinstance(message, str) else _location(message)
 
 
 def _location(pin: Pin) -> Location:

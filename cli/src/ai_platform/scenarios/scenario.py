@@ -64,7 +64,14 @@ class Pin(StrictModel):
     address: str | None = None
 
 
-ScenarioMessage = str | Pin
+class CatalogueCart(StrictModel):
+    """A cart that the customer sends from the WhatsApp catalogue."""
+
+    cart: Mapping[str, int]
+    """Quantities by SKU."""
+
+
+ScenarioMessage = str | Pin | CatalogueCart
 Texts = Annotated[tuple[str, ...], BeforeValidator(_listed)]
 """One or more texts, matched as case-insensitive substrings. ``/…/`` is a regular expression."""
 

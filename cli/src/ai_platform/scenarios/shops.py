@@ -7,7 +7,7 @@ from typing import Any
 
 from pydantic import Field, ValidationError, model_validator
 
-from ai_platform.demo.shop import kopi_braga
+from ai_platform.demo.shop import DemoOptions, kopi_braga
 from ai_platform.errors import CommandFailed
 from ai_platform.scenarios.scenario import StrictModel, documents, problem_of
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
@@ -32,6 +32,7 @@ class ProductSpec(StrictModel):
     category: str = ""
     description: str = ""
     variants: tuple[VariantSpec, ...]
+    options: tuple[DemoOptions, ...] = ()
 
     @model_validator(mode="before")
     @classmethod
@@ -123,6 +124,7 @@ def _demo_shop() -> ShopSpec:
                 name=product.name,
                 category=product.category,
                 description=product.description,
+                options=product.options,
                 variants=tuple(
                     VariantSpec(sku=v.sku, name=v.name, price=v.price, stock=v.stock)
                     for v in product.variants
@@ -138,6 +140,7 @@ def _draft(product: ProductSpec) -> ProductDraft:
         name=product.name,
         category=product.category,
         description=product.description,
+        option_groups=[each.group() for each in product.options],
         variants=[
             VariantDraft(
                 sku=variant.sku,

@@ -143,6 +143,8 @@ def _attachment(message: str) -> tuple[tuple[Request, ...], Destination | None, 
     match = ATTACHED.match(message)
     if match is None:
         return (), None, message
+    if match["kind"] == "catalogue cart" and "×" in (match["detail"] or ""):
+        return (Request(Intent.UNKNOWN),), None, message[match.end() :].strip()  # now the basket
     intent = _ATTACHMENTS.get(match["kind"], Intent.MEDIA)
     place = None
     if intent is Intent.LOCATION:

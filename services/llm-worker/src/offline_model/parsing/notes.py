@@ -28,6 +28,7 @@ _TASTES: Final = (
     r"(?:gula|es|ice|sugar|pedas|pedes|sambal|sambel|bawang|onions?|cabe|cabai|micin|manis|kecap"
     r"|mayo|spicy|sweet|hot|panas|shot|foam|plastik|sedotan|straw|sendok)"
 )
+_TOPPINGS: Final = r"(?:boba|cincau|jelly|pearl)"
 _PASSIVE: Final = (
     r"di(?!(?:tambah|ganti|hapus|kurang|batal|kirim|antar|anter|ambil|jemput|ubah|tukar|jadi|cek"
     r"|bayar|proses|buang|cancel|masuk|toko|mana|sini|tunggu|bantu|pes[ae]n|giling|siap|hitung"
@@ -42,7 +43,8 @@ _WISH: Final = re.compile(
     r"|jangan lupa(?= \w+nya(?! \d))|kal(?:au|o) (?:s?uda?h )?(?:sampai|sampe|nyampe)(?= tel| wa)"
     rf"|titip(?:in|kan)?(?= (?:ke |di )?(?:satpam|resepsionis|security|pos))){_REST}{{0,5}}"
     r"|(?:less|no|normal|extra|ekstra|sedikit|dikit|kurang(?:in?)?|with|light|jangan(?: yang)?)\s+"
-    rf"{_TASTES}|(?:pedas|pedes|manis)(?:nya)?\s+(?:level|lv)\s*\d+"
+    rf"{_TASTES}|(?:pakai|pake|with|topping(?:nya)?)\s+{_TOPPINGS}(?: (?:dan|sama|and) {_TOPPINGS})*"
+    rf"|(?:pedas|pedes|manis)(?:nya)?\s+(?:level|lv)\s*\d+"
     rf"|{_TASTES}(?: ?nya)?\s+(?:dikit|sedikit|banyak(?:in)?|dipisah|pisah|setengah|normal|standar"
     rf"|dikurangin?|(?<=nya )(?:biasa|sedang|jangan\s+\w+))(?:\s+aja|\s+saja)?"
     rf"|(?:(?:tolong|tlg|minta|mohon)\s+(?:\w+ ?nya\s+)?|\w{{3,}} ?nya\s+(?:tolong\s+|minta\s+)?)"

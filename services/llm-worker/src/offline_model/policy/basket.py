@@ -12,6 +12,8 @@ from offline_model.policy.tools import Call
 ADD: Final = "add_to_order"
 UPDATE: Final = "update_order_item"
 REMOVE: Final = "remove_from_order"
+CREATE: Final = "create_order"
+CHANGE_ORDER: Final = "change_order"
 CHANGES: Final = frozenset({ADD, UPDATE, REMOVE})
 
 
@@ -20,6 +22,9 @@ class Line:
     code: str
     name: str
     quantity: int
+    options: tuple[str, ...] = ()
+    line: str = ""
+    """The line's own code, if its variant is on several lines."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +56,13 @@ def basket_of(result: Result) -> Basket | None:
     lines = order.get("lines")
     return Basket(
         lines=tuple(
-            Line(str(each["product"]), str(each["name"]), int(each["quantity"]))
+            Line(
+                str(each["product"]),
+                str(each["name"]),
+                int(each["quantity"]),
+                tuple(each.get("options", ())),
+                each.get("line", ""),
+            )
             for each in (lines if isinstance(lines, list) else [])
         ),
         delivery=order.get("delivery"),
@@ -73,13 +84,21 @@ def now(results: Sequence[Result]) -> Basket:
 def expected(results: Sequence[Result], call: Call) -> Result:
     """Return the result that a basket tool will have if it succeeds."""
     basket = now(results)
-    units = {line.code: line.quantity for line in basket.lines}
+    units = {line.code: basket.quantity(line.code) for line in basket.lines}
     for each in call.args.get("items", [call.args]) if call.name in CHANGES else ():
         before = units.get(each["product"], 0) if call.name == ADD else 0
+        if "line" in each:  # the variant's other lines stay
+            lines_before = (line for result in results for line in _lines_of(result))
+            own = next(line.quantity for line in lines_before if line.line == each["line"])
+            before = units.get(each["product"], 0) - own
         units[each["product"]] = before + each.get("quantity", 0)
     lines = [{"product": code, "name": "", "quantity": n} for code, n in units.items() if n]
     order = {"lines": lines, "delivery": basket.delivery}
     return Result(call.name, call.args, {"order": order, "block": "[[order]]" if lines else ""})
+
+
+def _lines_of(result: Result) -> tuple[Line, ...]:
+    return (basket_of(result) or Basket()).lines
 
 
 def quantity_before(results: Sequence[Result], code: str) -> int:
@@ -95,6 +114,6 @@ def quantity_before(results: Sequence[Result], code: str) -> int:
 
 def last_change(results: Sequence[Result]) -> int:
     """Return the index after the last result that changed the basket; 0 if none did."""
-    made = (each.name in CHANGES and not each.failed for each in results)
+    made = (each.name in (*CHANGES, CREATE, CHANGE_ORDER) and not each.failed for each in results)
     positions = (at for at, is_made in enumerate(made, start=1) if is_made)
     return max(positions, default=0)

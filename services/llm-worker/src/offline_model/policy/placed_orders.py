@@ -1,19 +1,16 @@
 """Handling of placed orders: confirmation, payment, status and cancellation."""
 
 import re
-from collections.abc import Iterator, Set
-from dataclasses import replace
+from collections.abc import Set
 from typing import Final
 
 from offline_model.dialogue import Dialogue, Result
-from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.normalise import read
 from offline_model.parsing.order_actions import OrderAction
 from offline_model.parsing.phrases import is_yes
 from offline_model.parsing.sentences import sentences
 from offline_model.policy.basket import Basket, basket_of
 from offline_model.policy.lookups import STATUS, STOCK
-from offline_model.policy.naming import item_named
 from offline_model.policy.tools import Call, Tools
 from offline_model.replies.order_reply import OrderReply
 
@@ -102,16 +99,6 @@ class PlacedOrders:
             self._order.say("cancelled")
             self._order.block(done)
         self._order.closes = True
-
-    def reorder(self) -> Iterator[Change]:
-        """Yield an addition for each line of the last order."""
-        last = self._tools.ask(STATUS)
-        order = last.data.get("order") if last is not None and not last.failed else None
-        if not isinstance(order, dict) or not order.get("number"):
-            self._order.say("no_order")
-            return
-        for line in order["lines"]:
-            yield Change(Kind.ADD, replace(item_named(line["name"]), quantity=line["quantity"]))
 
     def last_address(self) -> str:
         listed = self._tools.ask(ORDERS)

@@ -6,7 +6,7 @@ what to call next and what to ask.
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import dropwhile, takewhile
+from itertools import chain, dropwhile, takewhile
 from typing import Any, Final
 
 from offline_model.dialogue import Dialogue, Result
@@ -22,9 +22,11 @@ from offline_model.pending_questions import Choice
 from offline_model.policy import addresses as places
 from offline_model.policy import basket as baskets
 from offline_model.policy.basket import ADD, REMOVE, UPDATE, Basket
+from offline_model.policy.basket_sources import start_basket
 from offline_model.policy.change_collector import ChangeCollector
 from offline_model.policy.lookups import STATUS
 from offline_model.policy.naming import item_named
+from offline_model.policy.options import Options, without_options
 from offline_model.policy.placed_orders import PlacedOrders
 from offline_model.policy.planned_basket import MIN_SIZE, Plan
 from offline_model.policy.planner import Planner
@@ -68,8 +70,13 @@ class Sale:
             self._placed.propose_consent()
         if self._has_agreed():
             return
-        self._resolver.look_up(self._named(), has_basket=self._has_basket)
-        before = self._before()
+        started = start_basket(self._dialogue, self._tools, self._order)
+        if started is not None:
+            self.taken.update(range(len(self._dialogue.incoming)))
+            if started.failed:
+                return
+        self._resolver.look_up(self._named(), has_basket=self._has_basket or started is not None)
+        before = (started and baskets.basket_of(started)) or self._before()
         known = str((before.delivery or {}).get("address") or "")
         addresses = places.bare_addresses(self._dialogue, known)
         corrected = places.corrected_address(self._dialogue, known)
@@ -81,9 +88,6 @@ class Sale:
         if self._collector.bargains and not self._dialogue.has(Intent.PROMO):
             self._order.say("no_bargain")
         actions = self._collector.actions
-        if OrderAction.REORDER in actions:
-            changes += self._placed.reorder()
-            self.taken.update(range(len(self._dialogue.incoming)))
         if OrderAction.CANCEL in actions and not any(
             each.kind is not Kind.REMOVE or before.named(each.item) for each in changes
         ):
@@ -93,13 +97,10 @@ class Sale:
             "semua" in read(each).words for each in self._dialogue.texts
         ):
             changes.append(Change(Kind.CLEAR, Item()))  # "ga jadi semua, guppy 2 aja"
-        if not before.lines and self._alters_placed(changes):
-            self._order.say("placed_already")
-            return
         plan = Planner(self._resolver, self._questions, before).plan(changes)
         wishes = self._set_aside_unknown(plan, has_order=bool(before.lines or plan.targets))
         basket = self._apply_plan(plan, before)
-        note = order_note(self._dialogue, before.note, wishes)
+        note = order_note(self._dialogue, before.note, wishes, self._options(before))
         self._placed.answer_questions(actions, basket)
         lacking = basket.until_free_shipping
         if OrderAction.FREE_SHIPPING in actions and lacking is not None:
@@ -162,12 +163,6 @@ class Sale:
         plan.open = [each for each in plan.open if each not in (*wishes, *vague)]
         return [each.source for each in wishes]
 
-    def _alters_placed(self, changes: Sequence[Change]) -> bool:
-        """Check whether the customer tries to change a placed order: "jadi 2 ya"."""
-        return self._dialogue.shop.state == "payment" and any(
-            each.kind is not Kind.ADD and not each.item.words for each in changes
-        )
-
     def _may_consent(self) -> bool:
         """Check that a recap is open and the messages neither change nor answer anything else."""
         asked, collector = self._dialogue.asked, self._collector
@@ -213,8 +208,6 @@ class Sale:
         asks_total = {OrderAction.CHECK_OUT, OrderAction.BASKET} & self._collector.actions
         if asks_total and not self._dialogue.asked.which:
             self._order.ask("basket_empty")
-        elif place is not None and place.address and self._dialogue.shop.state == "payment":
-            self._order.say("placed_already")
         elif place is not None and self._dialogue.asked.which:
             self._order.say("come_by" if place.method == "pick_up" else "will_deliver")
         elif place is not None and place.method == "pick_up":
@@ -235,13 +228,25 @@ class Sale:
         calls = [
             call for code in plan.targets if (call := self._call_for_target(plan, before, code))
         ]
-        if len(added := [call.args for call in calls if call.name == ADD]) > 1:
+        options = Options(self._dialogue, self._tools, before)
+        if calls or plan.targets:
+            calls = options.applied_to(calls)
+        elif not plan.open:
+            calls = options.for_existing_lines()
+        added = [call.args for call in calls if call.name == ADD]
+        if len(added) > 1 or any("options" in each for each in added):
             calls = [Call(ADD, {"items": added}), *(call for call in calls if call.name != ADD)]
         for result in self._tools.ask_all(sorted(calls, key=lambda call: call.name == REMOVE)):
             if result is not None and result.failed:
                 self._order.refused(result)
         results = self._tools.results
         return baskets.now(results[: baskets.last_change(results)]) if self._has_changed else before
+
+    def _options(self, before: Basket) -> list[str]:
+        """Return the options that the basket had, and those that this turn has set."""
+        calls = (result.args for result in self._tools.results if not result.failed)
+        given = (each.get("options", ()) for args in calls for each in args.get("items", [args]))
+        return [*chain(*(line.options for line in before.lines), *given)]
 
     @property
     def _has_changed(self) -> bool:
@@ -342,7 +347,9 @@ class Sale:
         self._order.ask("address" if is_address else "delivery")
 
 
-def order_note(dialogue: Dialogue, saved: str, wishes: Sequence[str]) -> str:
+def order_note(
+    dialogue: Dialogue, saved: str, wishes: Sequence[str], options: Sequence[str] = ()
+) -> str:
     """Add the notes given since the order began to the saved one; empty if there is nothing new."""
     since = list(takewhile(lambda each: not each.ends_order, reversed(dialogue.past)))[::-1]
     earlier = (incoming.purchase for each in since for incoming in each.incoming)
@@ -351,5 +358,5 @@ def order_note(dialogue: Dialogue, saved: str, wishes: Sequence[str]) -> str:
         *(each.purchase for each in dialogue.incoming),
     )
     notes = dict.fromkeys((*(note for each in given for note in each.notes), *wishes))
-    new = [note for note in notes if note.lower() not in saved.lower()]
+    new = [note for note in without_options(notes, options) if note.lower() not in saved.lower()]
     return "; ".join(filter(None, (saved, *new)))[-_MAX_NOTE_LENGTH:] if new else ""

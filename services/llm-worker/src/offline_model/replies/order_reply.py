@@ -19,6 +19,7 @@ _EXPLAINED_ERRORS: Final = frozenset(
         "out_of_stock", "not_for_sale", "too_many_holds", "bad_quantity", "location_needed",
         "too_far", "bad_shipping_rule", "unknown_order", "no_order", "payment_too_late",
         "no_payment_account", "order_not_open", "nothing_to_pay",
+        "order_not_changeable", "payment_still_open",
     }
 )  # fmt: skip
 """Tool error codes that have their own reply template."""
@@ -46,7 +47,12 @@ class OrderReply:
 
     def refused(self, result: Result) -> None:
         """Explain a tool error, or apologise if its code has no template."""
-        if result.error in _EXPLAINED_ERRORS:
+        if result.error == "option_required":
+            groups = result.details["choices"]
+            listed = (f"{each['group']}: {', '.join(each['choices'])}." for each in groups)
+            self.say(result.error, choices=" ".join(listed))
+            self.closes = True
+        elif result.error in _EXPLAINED_ERRORS:
             self.say(result.error, name=result.details.get("name") or self.reply.words["sale_it"])
         else:
             self.reply.say("tool_failed")

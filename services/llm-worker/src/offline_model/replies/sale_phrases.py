@@ -50,8 +50,9 @@ INDONESIAN: Final[Mapping[str, str]] = {
     "unknown_order": "Maaf kak, saya hanya bisa membuka pesanan dari nomor kakak sendiri.",
     "no_order": "Saya belum menemukan pesanannya, kak.",
     "order_not_open": "Pesanan itu tidak bisa diubah lagi, kak.",
-    "placed_already": "Pesanan yang sudah jadi tidak bisa diubah lagi, kak. Kalau belum dibayar, "
-    "tulis *batal* dulu, lalu kita buat yang baru ya.",
+    "order_not_changeable": "Maaf kak, pesanan itu tidak bisa diubah lagi.",
+    "payment_still_open": "Maaf kak, pesanannya belum bisa diubah. Coba sebentar lagi ya.",
+    "option_required": "Pilih dulu ya kak, lalu tulis lagi pesanannya. {choices}",
     "nothing_to_pay": "Tidak ada yang perlu dibayar sekarang, kak.",
     "payment_too_late": "Waktu pesanannya sudah habis, kak. Kita pesan ulang saja ya?",
     "no_payment_account": "Cara bayarnya akan dikabari oleh tim kami ya kak.",
@@ -110,8 +111,9 @@ ENGLISH: Final[Mapping[str, str]] = {
     "unknown_order": "Sorry, I can only open orders from your own number.",
     "no_order": "I can't find an order yet.",
     "order_not_open": "That order can't be changed any more.",
-    "placed_already": "That order can't be changed any more. If it isn't paid yet, write *cancel* "
-    "first, and then we make a new one.",
+    "order_not_changeable": "Sorry, that order can't be changed any more.",
+    "payment_still_open": "Sorry, the order can't be changed just now. Please try again shortly.",
+    "option_required": "Please choose, and write your order again with your choice. {choices}",
     "nothing_to_pay": "There's nothing to pay right now.",
     "payment_too_late": "The time for that order has run out. Shall we order again?",
     "no_payment_account": "Our team will tell you how to pay.",
