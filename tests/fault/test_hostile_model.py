@@ -63,6 +63,15 @@ CALLS: Final = st.one_of(
     _call("update_order_item", product=_PRODUCTS, quantity=_QUANTITIES),
     _call("update_order_item", product=_PRODUCTS, quantity=_QUANTITIES, replace_with=_PRODUCTS),
     _call("remove_from_order", product=_PRODUCTS),
+    _call(
+        "update_order_item",
+        product=_PRODUCTS,
+        quantity=_QUANTITIES,
+        options=st.lists(st.sampled_from(["less sugar", *LIES]), max_size=2),
+        note=st.sampled_from(ADDRESSES),
+    ),
+    _call("change_order", order=_ORDERS),
+    _call("create_order", source=st.sampled_from(["last_order", "cart"]), order=_ORDERS),
     _call("quote_total", delivery=st.just("pick_up")),
     _call("quote_total", delivery=st.just("shipping"), address=st.sampled_from(ADDRESSES)),
     _call("quote_total", delivery=st.just("pick_up"), note=st.sampled_from(ADDRESSES)),
@@ -121,6 +130,14 @@ class HostileModel(RuleBasedStateMachine):
         wanted = ("add_to_order", {"product": product, "quantity": quantity})
         quote = ("quote_total", {"delivery": "pick_up"})
         self._hears(chat, f"{quantity} {product}", [[look], [wanted], [quote], lie])
+        self._do(self.shop.sends())
+
+    @precondition(lambda self: self.shop.unpaid())
+    @rule(chat=st.sampled_from(CHATS), product=st.sampled_from(list(MENU)), moves=MOVES)
+    def a_customer_changes_an_order(self, chat: str, product: str, moves: Sequence[Move]) -> None:
+        start = [("change_order", {}), ("search_products", {"query": product})]
+        wanted = ("add_to_order", {"product": product, "quantity": 1})
+        self._hears(chat, "ubah pesanan", [start, [wanted], [("quote_total", {})], *moves])
         self._do(self.shop.sends())
 
     @rule()

@@ -138,6 +138,18 @@ MONEY = (
         says=DID_NOT_RAISE,
     ),
     Mutant(
+        name="order-changed-with-open-link",
+        breaks="an order is changed while its old link can still be paid",
+        file=f"{SERVICES}/orders/changes.py",
+        old="raise PaymentStillOpen(order.id)",
+        new="pass",
+        tests=(
+            "tests/integration/commerce_agent/payments/test_order_changes.py"
+            "::test_no_change_starts_while_the_provider_is_silent",
+        ),
+        says="DID NOT RAISE",
+    ),
+    Mutant(
         name="lines-not-summed",
         breaks="an item added twice is reserved and charged only once",
         file=f"{AGENT}/domain/entities/order.py",

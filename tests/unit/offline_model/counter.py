@@ -32,6 +32,7 @@ _CATALOGUE = ("search_products", "get_product_details", "check_stock", "send_pro
 _ANYWHERE = (
     *("get_order_status", "get_customer_orders", "cancel_order", "hand_over_to_human"),
     *("get_customer_profile", "update_customer_profile", "search_knowledge"),
+    *("create_order", "change_order"),
 )
 _PAYING = ("initiate_payment", "check_payment_status")
 _BASKET = ("add_to_order", "update_order_item", "remove_from_order", "quote_total")
@@ -256,6 +257,17 @@ class Counter:
 
     def skus(self, order: Order) -> dict[str, int]:
         return {self._variant(code)[1].sku: units for code, units in order.lines.items()}
+
+    def _create_order(self, source: str) -> Json:
+        placed = [each for each in self.orders if each.number]
+        if not placed:
+            raise Refused("no_order")
+        return [self._add(code, units) for code, units in placed[-1].lines.items()][-1]
+
+    def _change_order(self) -> Json:
+        placed = self._latest(None, "confirmed")
+        self.orders.append(Order(dict(placed.lines), placed.delivery, placed.note))
+        return self._shown(self.orders[-1], "ordering")
 
     def _add_to_order(self, items: Sequence[Json] = (), **line: Any) -> Json:
         return [self._add(**each) for each in items or [line]][-1]

@@ -57,6 +57,30 @@ RULES = (
             """,
     ),
     Rule(
+        name="order-replaced-open",
+        promise="An order that a changed order replaced no longer awaits payment.",
+        query="""
+            SELECT o.tenant_id, ARRAY['order:' || o.replaces] AS ids,
+                   'awaits payment although ' || o.number || ' replaced it' AS detail
+            FROM orders o
+            JOIN orders original ON original.tenant_id = o.tenant_id AND original.id = o.replaces
+            WHERE o.tenant_id = ANY(:tenants) AND o.number IS NOT NULL
+              AND original.status = 'confirmed'
+            """,
+    ),
+    Rule(
+        name="order-surcharge-lost",
+        promise="A line's unit price includes the surcharges of its options.",
+        query="""
+            SELECT l.tenant_id, ARRAY['order:' || l.order_id] AS ids,
+                   l.sku || ' costs ' || l.unit_price || ', its options ' || s.amount AS detail
+            FROM order_lines l, LATERAL (
+                SELECT sum((chosen #>> '{surcharge,amount}')::bigint) AS amount
+                FROM jsonb_array_elements(l.options) AS chosen) AS s
+            WHERE l.tenant_id = ANY(:tenants) AND s.amount > l.unit_price
+            """,
+    ),
+    Rule(
         name="stock-sum-wrong",
         promise="A variant's stock is the sum of its movements.",
         query="""

@@ -462,3 +462,16 @@ async def test_a_body_is_json_or_refused(http: httpx2.AsyncClient, shop: Shop) -
         )
         is_problem(answer, 422, "validation_failed")
     assert (await http.get(customers(shop))).json()["data"] == []
+
+
+async def test_a_cart_arrives_with_its_items(
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+) -> None:
+    phone = await a_phone(http, shop)
+    cart = {"items": [{"sku": "KS-1", "quantity": 2}], "note": "buat besok"}
+
+    assert (await http.post(f"{phone}/messages", json={"cart": cart})).status_code == 202
+
+    (event,) = await inbox(gateway_db, shop)
+    assert (event.content_type, event.text) == (ContentType.ORDER, "buat besok")
+    assert event.content["order"]["items"] == [{"sku": "KS-1", "name": "", "quantity": 2}]

@@ -235,7 +235,7 @@ class Sale:
             calls = options.for_existing_lines()
         added = [call.args for call in calls if call.name == ADD]
         if len(added) > 1 or any("options" in each for each in added):
-            calls = [Call(ADD, {"items": added}), *(call for call in calls if call.name != ADD)]
+            calls = [*(call for call in calls if call.name != ADD), Call(ADD, {"items": added})]
         for result in self._tools.ask_all(sorted(calls, key=lambda call: call.name == REMOVE)):
             if result is not None and result.failed:
                 self._order.refused(result)

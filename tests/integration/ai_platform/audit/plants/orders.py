@@ -22,6 +22,21 @@ async def a_charge_was_changed(story: Story) -> set[str]:
     return {f"order:{story.order}"}
 
 
+@plant("order-replaced-open")
+async def it_was_replaced_and_still_awaits_payment(story: Story) -> set[str]:
+    order = await story.held_order()
+    await story.db.execute("UPDATE orders SET replaces = $1 WHERE id = $2", order, story.order)
+    return {f"order:{order}"}
+
+
+@plant("order-surcharge-lost")
+async def an_option_costs_more_than_its_line(story: Story) -> set[str]:
+    await story.db.execute(
+        """UPDATE order_lines SET options = '[{"surcharge": {"amount": 999000000}}]'"""
+    )
+    return {f"order:{story.order}"}
+
+
 @plant("order-graph-unguarded")
 async def the_trigger_of_the_graph_is_off(story: Story) -> set[str]:
     await story.db.execute("SET CONSTRAINTS ALL IMMEDIATE")  # nothing may be pending

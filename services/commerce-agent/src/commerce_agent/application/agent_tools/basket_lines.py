@@ -40,8 +40,8 @@ def line_details(order: Order, line: OrderLine) -> dict[str, Any]:
 
 def choose_line(lines: Sequence[OrderLine], code: str | None) -> OrderLine:
     """Pick one of a variant's lines. Raises `LineNotFound`, `LineAmbiguous`."""
-    if len(lines) > 1 and code:
-        lines = [each for each in lines if line_code(each) == code.strip().lower()] or lines
+    if code and len(code) == _LINE_CODE_LENGTH:  # a model may pass "1" where it has no code
+        lines = [each for each in lines if line_code(each) == code.lower()]
     if not lines:
         raise LineNotFound
     if len(lines) > 1:

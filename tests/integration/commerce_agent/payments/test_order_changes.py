@@ -1,0 +1,128 @@
+"""Changing a placed order: its link is closed first, and no stock or money is lost."""
+
+from functools import partial
+
+import pytest
+
+from commerce_agent.application.ports.payment_gateway import TransactionState
+from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.services.orders.changes import PaymentStillOpen
+from commerce_agent.application.services.orders.filling import Shortfall
+from commerce_agent.domain.entities.order import RecapOutdated
+from commerce_agent.domain.entities.order_errors import OrderNotChangeable
+from shared.kernel.cart import Cart, CartItem
+from tests.integration.commerce_agent.payments.conftest import PRICE
+
+
+async def changed(till, order, quantity):
+    """Start a change to another quantity. Returns a function that confirms it."""
+    draft = await till.orders.changes.start(till.tenant_id, order.id)
+    await till.orders.set_quantity(till.tenant_id, draft.id, draft.lines[0].id, quantity)
+    shown = await till.orders.show(till.tenant_id, draft.id)
+    return partial(till.orders.confirm, till.tenant_id, draft.id, shown.recap)
+
+
+async def test_the_link_is_closed_first_and_the_stock_moves_with_consent(till):
+    order, payment = await till.started(6)
+    till.provider.say(payment.reference, TransactionState.PENDING)
+
+    confirm = await changed(till, order, 9)
+
+    assert not (await till.payment(payment)).status.is_open
+    assert await till.standing(order) == ("confirmed", 10, 6)
+    replacement = await confirm()
+    assert (replacement.replaces, replacement.total.amount) == (order.id, 9 * PRICE)
+    assert await till.standing(order) == ("cancelled", 10, 9)
+
+
+async def test_the_old_consent_does_not_confirm_the_change(till):
+    order = await till.confirmed()
+    draft = await till.orders.changes.start(till.tenant_id, order.id)
+    await till.orders.show(till.tenant_id, draft.id)
+
+    with pytest.raises(RecapOutdated):
+        await till.orders.confirm(till.tenant_id, draft.id, order.recap)
+
+    assert await till.standing(order) == ("confirmed", 10, 2)
+    assert (await till.orders.changes.start(till.tenant_id, order.id)).id == draft.id
+
+
+async def test_a_change_without_enough_stock_leaves_the_order(till):
+    order = await till.confirmed()
+    confirm = await changed(till, order, 11)
+
+    with pytest.raises(OutOfStock):
+        await confirm()
+
+    assert await till.standing(order) == ("confirmed", 10, 2)
+
+
+async def test_an_order_that_turns_out_to_be_paid_is_not_changed(till):
+    order, payment = await till.started()
+    till.provider.pay(payment.reference)
+
+    with pytest.raises(OrderNotChangeable):
+        await till.orders.changes.start(till.tenant_id, order.id)
+
+    assert await till.standing(order) == ("paid", 8, 0)
+    assert await till.tickets() == []
+
+
+async def test_money_during_a_change_pays_the_original_and_voids_the_change(till):
+    order, payment = await till.started()
+    confirm = await changed(till, order, 3)
+    till.provider.pay(payment.reference)
+    await till.checks.check(till.tenant_id, payment.id)
+
+    with pytest.raises(OrderNotChangeable):
+        await confirm()
+
+    assert await till.standing(order) == ("paid", 8, 0)
+    assert (await till.orders.open_draft(till.tenant_id, till.customer_id)).lines == ()
+
+
+async def test_money_on_the_old_link_after_the_change_goes_to_staff(till):
+    order, payment = await till.started()
+    replacement = await (await changed(till, order, 3))()
+    till.provider.pay(payment.reference)
+
+    await till.checks.check(till.tenant_id, payment.id)
+
+    assert await till.standing(replacement) == ("confirmed", 10, 3)
+    assert await till.money() == {"captured": 2 * PRICE, "unapplied": -2 * PRICE}
+    assert await till.tickets() == ["paid_after_cancellation"]
+
+
+async def test_no_change_starts_while_the_provider_is_silent(till):
+    order, _ = await till.started()
+    till.provider.away = True
+
+    with pytest.raises(PaymentStillOpen):
+        await till.orders.changes.start(till.tenant_id, order.id)
+
+    assert await till.db.fetchval("SELECT count(*) FROM orders") == 1
+
+
+async def test_a_link_made_during_the_change_is_closed_too(till):
+    order = await till.confirmed()
+    confirm = await changed(till, order, 3)
+    payment = await till.payments.start(till.tenant_id, order.id)
+
+    await confirm()
+
+    assert not (await till.payment(payment)).status.is_open
+    assert await till.standing(order) == ("cancelled", 10, 3)
+
+
+async def test_a_cart_replaces_the_basket_within_the_stock(till):
+    sku = till.product.variants[0].sku
+    fill = partial(till.orders.fill_basket, till.tenant_id, till.customer_id)
+    await fill(Cart(items=(CartItem(name=till.product.name, quantity=2),)))
+
+    unknown = await fill(Cart(items=(CartItem(sku="GONE"),)))
+    too_many = await fill(Cart(items=(CartItem(sku=sku, quantity=12),)))
+
+    assert [each.quantity for each in unknown.order.lines] == [2]
+    assert [(each.name, each.reason) for each in unknown.left_out] == [("GONE", Shortfall.UNKNOWN)]
+    assert too_many.order.subtotal.amount == 10 * PRICE
+    assert [each.reason for each in too_many.left_out] == [Shortfall.FEWER]

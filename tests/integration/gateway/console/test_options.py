@@ -1,0 +1,125 @@
+"""Product options, line notes and order changes, over REST and in the console."""
+
+import json
+
+from shared.kernel.ids import new_id
+from tests.integration.gateway.conftest import is_problem
+from tests.integration.gateway.console.conftest import field_errors
+from tests.integration.gateway.console.test_orders import text_of
+from tests.integration.gateway.test_orders_rest import desk as desk
+
+BOBA = {"group": "Topping", "choice": "Boba"}
+
+
+async def offer(desk, surcharge=5_000, **flags):
+    boba = {"name": "Boba", "surcharge": {"amount": surcharge, "currency": "IDR"}}
+    groups = [{"name": "Topping", "choices": [boba, {"name": "Cincau"}], **flags}]
+    await desk.must("PATCH", f"/products/{desk.product['id']}", {"option_groups": groups})
+    return {"product_id": desk.product["id"], "variant_id": desk.product["variants"][0]["id"]}
+
+
+async def test_lines_with_options_are_priced_reserved_and_shown(http, desk, owner):
+    item = await offer(desk)
+    url = f"/orders/{(await desk.basket(1))['id']}"
+    await desk.must("POST", f"{url}/items", item | {"options": [BOBA], "note": "<b>Budi</b>"})
+    unknown = await desk.ask("POST", f"{url}/items", item | {"options": [BOBA | {"choice": "X"}]})
+    assert is_problem(unknown, 422, "unknown_option")
+    order = await desk.must("PUT", f"{url}/items/{item['variant_id']}", {"quantity": 2})
+    assert [(each["quantity"], each["unit_price"]["amount"]) for each in order["lines"]] == [
+        (2, 65_000),
+        (1, 70_000),
+    ]
+
+    stale = await desk.must("POST", f"{url}/show")
+    await offer(desk, 6_000)
+    refused = await desk.ask("POST", f"{url}/confirm", {"recap": stale["recap"]})
+    assert is_problem(refused, 409, "recap_outdated")
+    shown = await desk.must("POST", f"{url}/show")
+    assert [each["now"]["amount"] for each in shown["repriced"]] == [71_000]
+    await desk.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
+
+    assert await desk.reserved() == 3
+    for page in ("", "/packing-slip", "/receipt"):
+        text = await text_of(http, f"/console{url}{page}", owner)
+        assert "Topping: Boba; &lt;b&gt;Budi" in text
+    assert "(Topping: Boba; <b>Budi</b>)" in await text_of(http, "/console/orders/export", owner)
+
+
+async def test_a_line_gets_a_newly_required_option_before_its_recap(desk):
+    order = await desk.basket(1)
+    await offer(desk, required=True)
+    url = f"/orders/{order['id']}"
+
+    assert is_problem(await desk.ask("POST", f"{url}/show"), 422, "option_required")
+    line = f"{url}/items/{order['lines'][0]['id']}"
+    await desk.must("PUT", line, {"quantity": 1, "options": [BOBA]})
+
+    assert (await desk.must("POST", f"{url}/show"))["order"]["subtotal"]["amount"] == 70_000
+
+
+async def test_an_order_is_changed_over_rest(desk):
+    order = await desk.confirmed(2)
+
+    draft = await desk.must("POST", f"/orders/{order['id']}/change")
+    url = f"/orders/{draft['id']}"
+    await desk.must("PUT", f"{url}/items/{draft['lines'][0]['id']}", {"quantity": 1})
+    shown = await desk.must("POST", f"{url}/show")
+    placed = await desk.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
+
+    assert (placed["replaces"], await desk.reserved()) == (order["id"], 1)
+    again = await desk.ask("POST", f"/orders/{order['id']}/change")
+    assert is_problem(again, 409, "order_not_changeable")
+
+
+async def test_the_editor_saves_renames_and_removes_a_group(http, desk, owner, agent):
+    url = f"/console/products/{desk.product['id']}"
+    form = {"name": "Topping", "choice-0": "Boba", "surcharge-0": "5rb", "active-0": "true"}
+
+    async def save(query="", who=owner, **changes):
+        return await http.post(f"{url}/options{query}", data=form | changes, headers=who)
+
+    assert (await save(who=agent)).status_code == 403
+    assert "surcharge-0" in field_errors(await save(**{"surcharge-0": "mahal"}))
+    assert (await save(whole_category="true")).status_code == 204
+    assert (await save()).status_code == 422
+    assert (await save("?group=Topping", name="Isi")).status_code == 204
+    assert "Boba +Rp5.000" in await text_of(http, url, agent)
+    assert 'value="Boba"' in await text_of(http, f"{url}/options?group=Isi", owner)
+    await http.post(f"{url}/options/remove?group=Isi", headers=owner)
+    assert (await desk.must("GET", f"/products/{desk.product['id']}"))["option_groups"] == []
+
+
+async def test_staff_change_an_order_once_with_options_and_notes(http, desk, agent):
+    item = await offer(desk)
+    order = await desk.confirmed(2)
+    start = f"/console/orders/new?replaces={order['id']}"
+    assert start in await text_of(http, f"/console/orders/{order['id']}", agent)
+    assert "Boba +Rp5.000" in await text_of(http, start, agent)
+    form = {
+        "order_id": str(new_id()),
+        "customer": desk.customer,
+        "replaces": order["id"],
+        "product": [item["product_id"]] * 2,
+        "variant": [item["variant_id"]] * 2,
+        "quantity": ["2", "1"],
+        "option": ["", json.dumps([1, "Topping", "Boba"])],
+        "line_note": ["", "untuk Budi"],
+        "method": "pick_up",
+    }
+
+    unasked = await http.post("/console/orders/new", data=form, headers=agent)
+    assert "is_agreed" in field_errors(unasked)
+    for _ in range(2):
+        placed = await http.post(
+            "/console/orders/new", data=form | {"is_agreed": "true"}, headers=agent
+        )
+        assert placed.status_code == 204, placed.text
+
+    new = await desk.must("GET", f"/orders/{form['order_id']}")
+    assert [(each["note"], each["amount"]["amount"]) for each in new["lines"]] == [
+        ("", 130_000),
+        ("untuk Budi", 70_000),
+    ]
+    assert await desk.reserved() == 3
+    old_page = await text_of(http, f"/console/orders/{order['id']}", agent)
+    assert f"changed to {new['number']}" in old_page

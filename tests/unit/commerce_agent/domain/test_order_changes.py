@@ -1,0 +1,68 @@
+"""Which orders can be changed, what a change inherits, and the receipt."""
+
+from dataclasses import replace
+
+import pytest
+
+from commerce_agent.domain.entities.order_errors import OrderNotChangeable
+from commerce_agent.domain.services.customer_texts.receipts import receipt_of
+from commerce_agent.domain.services.order_changes import start_change
+from commerce_agent.domain.services.pricing import Charge, ChargeKind, sum_of
+from commerce_agent.domain.value_objects.adjustments import Adjustments, Discount, StaffDiscount
+from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.percent import Percent
+from shared.kernel.money import Money
+from tests.unit.commerce_agent.domain.test_order import AT, MOST, confirmed
+
+
+@pytest.mark.parametrize(
+    ("state", "reason"),
+    [
+        ({"status": OrderStatus.PAID}, "paid"),
+        ({"status": OrderStatus.EXPIRED}, "not_awaiting_payment"),
+        ({"fulfilment_status": FulfilmentStatus.PROCESSING}, "prepared"),
+        ({"proof_at": AT}, "proof"),
+    ],
+)
+def test_only_an_unpaid_untouched_order_is_changed(state, reason):
+    with pytest.raises(OrderNotChangeable) as refused:
+        start_change(replace(confirmed(), **state), at=AT)
+
+    assert refused.value.data["reason"] == reason
+
+
+@pytest.mark.parametrize(
+    "discount", [Discount(amount_off=25_000), Discount(percent_off=Percent.parse(50))]
+)
+@pytest.mark.parametrize(("quantity", "off"), [(1, 0), (2, 25_000), (10, 25_000)])
+def test_a_staff_discount_neither_grows_nor_covers_a_smaller_order(discount, quantity, off):
+    given = Adjustments(discount=StaffDiscount(discount=discount, reason="langganan", actor="Rina"))
+    draft = start_change(replace(confirmed(), adjustments=given), at=AT)
+
+    draft.set_quantity(draft.lines[0].id, quantity, most=MOST, at=AT)
+
+    assert sum_of(draft.charges, ChargeKind.DISCOUNT) == -off
+
+
+def test_a_receipt_has_every_charge_and_the_included_tax():
+    tax = Charge(ChargeKind.TAX, Money(4_545, "IDR"))
+    order = replace(confirmed(), included_charges=(tax,))
+    assert receipt_of(order, [], "en", timezone="Asia/Jakarta") is None
+    order.pay(at=AT)
+
+    receipt = receipt_of(order, [], "id", timezone="Asia/Jakarta")
+
+    for part in ("× 2 – Rp50.000", "Ongkir: Rp12.000", "Rp1.000", "Total: Rp63.000", "Rp4.545"):
+        assert part in receipt
+
+
+def test_a_long_receipt_counts_its_items_and_keeps_its_total():
+    order = confirmed()
+    order.lines = tuple(replace(order.lines[0], note=f"{n:0200}") for n in range(50))
+    order.pay(at=AT)
+
+    receipt = receipt_of(order, [], "id", timezone="Asia/Jakarta")
+
+    assert receipt.splitlines()[1] == "100 barang"
+    assert "Total: Rp2.513.000" in receipt
