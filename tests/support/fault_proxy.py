@@ -102,6 +102,10 @@ class FaultProxy:
 
     # -- faults -----------------------------------------------------------------------------------
 
+    def redirect(self, url: str) -> None:
+        """Lead new connections to another server, as a load balancer does after a failover."""
+        self._upstream = self.before(url)._upstream
+
     def pass_through(self) -> None:
         """Pass everything on, as in the beginning. Connections that lost bytes are reset."""
         self._set(_pass)

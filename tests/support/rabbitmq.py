@@ -47,10 +47,16 @@ class RabbitForTests:
     """A broker. ``private`` forces one of our own, which may be killed, stopped and started.
 
     ``port`` and ``config``, the text of a rabbitmq.conf, are for one that is to be as another is.
+    ``joins`` is a running private broker with which this one forms a cluster.
     """
 
     def __init__(
-        self, *, private: bool = False, port: int | None = None, config: str | None = None
+        self,
+        *,
+        private: bool = False,
+        port: int | None = None,
+        config: str | None = None,
+        joins: "RabbitForTests | None" = None,
     ) -> None:
         given = os.environ.get("TEST_RABBITMQ_URL")
         self._folder: Path | None = None
@@ -66,8 +72,13 @@ class RabbitForTests:
         self._distribution_port, self._names_port = free_port(), free_port()
         self._port = port or free_port()
         self._config = config
-        self._name = f"aip{uuid4().hex[:8]}@localhost"
+        self.name = f"aip{uuid4().hex[:8]}@localhost"
         self.url = f"amqp://guest:guest@127.0.0.1:{self._port}/"
+        self._is_joining = joins is not None
+        if joins is not None:
+            self._names_port = joins._names_port
+            self._config = f"cluster_formation.classic_config.nodes.1 = {joins.name}\n"
+            shutil.copy2(joins._folder / ".erlang.cookie", self._folder)
 
     def __enter__(self) -> Self:
         if self._folder is not None:
@@ -90,7 +101,7 @@ class RabbitForTests:
         """Start it on its old data, or anew, and wait until it answers."""
         assert self._folder is not None, "a given broker is not ours to start"
         environment = self._environment(self._folder)
-        if self._names is None:
+        if self._names is None and not self._is_joining:
             # else the node starts this daemon itself, and nobody ever ends it
             argv = [shutil.which("epmd") or "epmd", "-port", str(self._names_port)]
             log = self._folder / "epmd.log"
@@ -137,7 +148,7 @@ class RabbitForTests:
         assert self._folder is not None, "a given broker is not ours to control"
         if quick := shutil.which("erl_call"):  # a hundredth of the time
             cookie = (self._folder / ".erlang.cookie").read_text()
-            argv = [quick, "-sname", self._name, "-c", cookie, "-e"]
+            argv = [quick, "-sname", self.name, "-c", cookie, "-e"]
         else:
             argv = [str(self._binary.with_name("rabbitmqctl")), "eval", expression]
         done = subprocess.run(
@@ -164,7 +175,7 @@ class RabbitForTests:
             "RUNNING_UNDER_SYSTEMD": "1",  # the script becomes the node instead of its parent
             "ERL_EPMD_PORT": str(self._names_port),
             "ERL_EPMD_ADDRESS": "127.0.0.1",
-            "RABBITMQ_NODENAME": self._name,
+            "RABBITMQ_NODENAME": self.name,
             "RABBITMQ_NODE_IP_ADDRESS": "127.0.0.1",
             "RABBITMQ_NODE_PORT": str(self._port),
             "RABBITMQ_DIST_PORT": str(self._distribution_port),
