@@ -22,6 +22,7 @@ from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.ticket_queries import TicketQueries
+from commerce_agent.application.queries.voucher_queries import VoucherQueries
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveries
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
@@ -31,6 +32,8 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
+from commerce_agent.application.services.discounts.voucher_service import VoucherService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.wizard import ImportWizard
@@ -214,6 +217,9 @@ class CommerceServices:
     order_queries: OrderQueries
     order_overviews: OrderOverviews = added_service()
     order_export: OrderExport = added_service()
+    vouchers: VoucherService = added_service()
+    voucher_queries: VoucherQueries = added_service()
+    order_adjustments: OrderAdjustmentService = added_service()
     staff_orders: StaffOrderService = added_service()
     shipping: ShippingService = added_service()
     payments: PaymentService

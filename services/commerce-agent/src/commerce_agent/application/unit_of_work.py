@@ -48,6 +48,7 @@ from commerce_agent.domain.repositories.ticket_repository import (
     TicketRepository,
     TicketTemplateRepository,
 )
+from commerce_agent.domain.repositories.voucher_repository import VoucherRepository
 from commerce_agent.domain.repositories.whatsapp_template_repository import (
     WhatsAppTemplateRepository,
 )
@@ -68,6 +69,7 @@ class UnitOfWork(Protocol):
     products: ProductRepository
     stock: Stock
     orders: OrderRepository
+    vouchers: VoucherRepository
     payments: PaymentRepository
     evidence: PaymentAuditLog
     reconciliations: ReconciliationStore

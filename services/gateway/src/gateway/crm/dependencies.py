@@ -22,6 +22,7 @@ from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.ticket_queries import TicketQueries
+from commerce_agent.application.queries.voucher_queries import VoucherQueries
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveries
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
@@ -30,6 +31,8 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
+from commerce_agent.application.services.discounts.voucher_service import VoucherService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.label_service import LabelService
@@ -371,6 +374,18 @@ async def get_payment_accounts(request: Request) -> PaymentAccountService:
     return get_container(request).payment_accounts
 
 
+async def get_vouchers(request: Request) -> VoucherService:
+    return get_container(request).vouchers
+
+
+async def get_voucher_queries(request: Request) -> VoucherQueries:
+    return get_container(request).voucher_queries
+
+
+async def get_order_adjustments(request: Request) -> OrderAdjustmentService:
+    return get_container(request).order_adjustments
+
+
 async def get_payment_probe(request: Request) -> PaymentAccountProbe:
     return get_container(request).payment_probe
 
@@ -433,6 +448,9 @@ Models = Annotated[LLMConfigs, Depends(get_llm_configs)]
 Templates = Annotated[PromptTemplates, Depends(get_prompt_templates)]
 Agents = Annotated[AgentConfigs, Depends(get_agent_configs)]
 PaymentAccounts = Annotated[PaymentAccountService, Depends(get_payment_accounts)]
+Vouchers = Annotated[VoucherService, Depends(get_vouchers)]
+VoucherList = Annotated[VoucherQueries, Depends(get_voucher_queries)]
+OrderAdjustments = Annotated[OrderAdjustmentService, Depends(get_order_adjustments)]
 PaymentProbe = Annotated[PaymentAccountProbe, Depends(get_payment_probe)]
 Addresses = Annotated[PublicAddresses, Depends(get_addresses)]
 Readiness = Annotated[ReadinessService, Depends(get_readiness)]

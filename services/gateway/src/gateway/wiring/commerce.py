@@ -4,6 +4,8 @@ import random
 from functools import partial
 
 from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
+from commerce_agent.application.services.discounts.voucher_service import VoucherService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.options import ListKind
@@ -27,6 +29,7 @@ from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProdu
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
 from commerce_agent.infrastructure.persistence.customers.timeline import SqlCustomerTimeline
+from commerce_agent.infrastructure.persistence.discounts.queries import SqlVoucherQueries
 from commerce_agent.infrastructure.persistence.imports.store import SqlImportStore
 from commerce_agent.infrastructure.persistence.orders.overviews import SqlOrderOverviews
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
@@ -82,6 +85,9 @@ def build_commerce(resources: Resources) -> CommerceServices:
         order_queries=SqlOrderQueries(database),
         order_overviews=overviews,
         order_export=OrderExport(files, overviews, SqlTenantQueries(database)),
+        vouchers=VoucherService(uow),
+        voucher_queries=SqlVoucherQueries(database),
+        order_adjustments=OrderAdjustmentService(uow),
         staff_orders=StaffOrderService(uow),
         shipping=ShippingService(uow, DeliverySettings(uow, resources.keys, couriers)),
         payments=PaymentService(uow, resources.gateways, checks, random.Random()),

@@ -54,7 +54,7 @@ from commerce_agent.domain.services.pricing import (
     price,
     total,
 )
-from commerce_agent.domain.value_objects.adjustments import Adjustments
+from commerce_agent.domain.value_objects.adjustments import Adjustments, AppliedVoucher
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
@@ -68,6 +68,7 @@ from commerce_agent.domain.value_objects.options import ChosenOption
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.recap import Recap
+from commerce_agent.domain.value_objects.refunds import Refunds
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
@@ -158,6 +159,7 @@ class Order(Aggregate):
     replaces: OrderId | None = None
     """The unpaid order that this one changes. Confirming this order cancels that one."""
     replaces_number: str = ""
+    refunds: Refunds = field(default_factory=Refunds)
 
     @classmethod
     def start(
@@ -215,6 +217,13 @@ class Order(Aggregate):
     def total(self) -> Money:
         """The amount the customer pays, including charges."""
         return total(self.subtotal, self.charges)
+
+    @property
+    def used_voucher(self) -> AppliedVoucher | None:
+        """The order's voucher, if it takes anything off."""
+        voucher = self.adjustments.voucher
+        labels = (each.label for each in self.charges if each.amount.amount < 0)
+        return voucher if voucher and voucher.code in labels else None
 
     @property
     def recap(self) -> Recap:

@@ -21,6 +21,8 @@ class PaymentIssue(StrEnum):
     """The payment arrived before a pending cancellation completed."""
     PAID_AFTER_EXPIRY = "paid_after_expiry"
     """Paid after the order expired, and its stock is sold out."""
+    VOUCHER_USED_UP = "voucher_used_up"
+    """Paid after the order expired, and another order has taken its voucher's use."""
     WRONG_ENVIRONMENT = "wrong_environment"
     """A test payment for a production order, or the reverse."""
     UNKNOWN_REFERENCE = "unknown_reference"

@@ -111,3 +111,5 @@ class Adjustments:
     voucher: AppliedVoucher | None = None
     discount: StaffDiscount | None = None
     shipping_fee: StaffShippingFee | None = None
+    lapsed_code: str = ""
+    """The code of a voucher that was dropped as no longer valid, so that the recap can say so."""

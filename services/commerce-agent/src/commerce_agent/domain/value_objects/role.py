@@ -18,6 +18,8 @@ class Right(StrEnum):
 
     REFUND = "refund"
     EXPORT = "export"
+    DISCOUNT = "discount"
+    """Set a discount or a shipping fee on one order."""
 
 
 class Visibility(StrEnum):

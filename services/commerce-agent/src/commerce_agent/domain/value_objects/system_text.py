@@ -30,6 +30,11 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "The payment arrived first, so the order is paid. Ask the customer whether they still want"
         " it, or refund it.",
     ),
+    "voucher_used_up": (
+        "Order %(number)s: paid too late, and its voucher is used up",
+        "The order had expired, and its voucher has reached its limit since. Refund this payment."
+        " To keep the sale, place a new order with a discount.",
+    ),
     "paid_after_expiry": (
         "Order %(number)s: paid too late, and now sold out",
         "The order had expired and its items are gone. Refund this payment, or offer the customer"

@@ -66,6 +66,7 @@ from commerce_agent.domain.repositories.ticket_repository import (
     TicketRepository,
     TicketTemplateRepository,
 )
+from commerce_agent.domain.repositories.voucher_repository import VoucherRepository
 from commerce_agent.domain.repositories.whatsapp_template_repository import (
     WhatsAppTemplateRepository,
 )
@@ -95,6 +96,7 @@ from commerce_agent.infrastructure.persistence.conversations.repository import (
 )
 from commerce_agent.infrastructure.persistence.customers.erasure import erase_customer_data
 from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
+from commerce_agent.infrastructure.persistence.discounts.repository import SqlVoucherRepository
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import SqlLabelRepository
 from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import (
     SqlQuickReplyRepository,
@@ -135,6 +137,7 @@ from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
 
 _FLUSH_ORDER = (
+    "vouchers",
     "tenants", "channels", "payment_accounts", "products", "customers", "orders", "conversations",
     "payments", "members", "notes", "labels", "quick_replies", "ticket_boards", "ticket_templates",
     "tickets", "knowledge", "whatsapp_templates",
@@ -161,6 +164,7 @@ class SqlUnitOfWork:
     )
     products: LazyStore[ProductRepository] = tenant_store(SqlProductRepository)
     stock: LazyStore[Stock] = tenant_store(SqlStock)
+    vouchers: LazyStore[VoucherRepository] = tenant_store(SqlVoucherRepository)
     orders: LazyStore[OrderRepository] = tenant_store(SqlOrderRepository)
     payments: LazyStore[PaymentRepository] = tenant_store(SqlPaymentRepository)
     evidence: LazyStore[PaymentAuditLog] = tenant_store(SqlPaymentAuditLog)

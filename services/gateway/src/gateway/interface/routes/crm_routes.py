@@ -31,6 +31,11 @@ from gateway.interface.controllers.crm import (
     ticket_controller,
     webhook_endpoint_controller,
 )
+from gateway.interface.controllers.crm.discounts import (
+    adjustment_controller,
+    tax_controller,
+    voucher_controller,
+)
 
 CRM_ROUTERS = tuple(
     controller.router
@@ -41,6 +46,9 @@ CRM_ROUTERS = tuple(
         sheet_controller,  # before the routes that would match "export" as an id
         product_controller,
         order_controller,
+        adjustment_controller,
+        voucher_controller,
+        tax_controller,
         payment_controller,
         manual_payment_controller,
         notice_controller,

@@ -57,6 +57,7 @@ class AgentRightsResponse(ResponseBody):
 
     refund: bool
     export: bool
+    discount: bool = False
 
     @classmethod
     def of(cls, rights: frozenset[Right]) -> "AgentRightsResponse":
@@ -68,6 +69,7 @@ class AgentRightsUpdate(RequestBody):
 
     refund: bool | None = None
     export: bool | None = None
+    discount: bool | None = None
 
     def rights(self) -> dict[Right, bool]:
         return {Right(name): value for name, value in self if value is not None}

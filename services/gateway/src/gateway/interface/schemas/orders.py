@@ -22,6 +22,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.domain.value_objects.selling import SellingRules
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.discounts.adjustments import AdjustmentsResponse, RefundsResponse
 from gateway.interface.schemas.options import ChosenOptionResponse, Options
 
 Fee = Annotated[int, Field(strict=True, ge=0, le=10**9)]
@@ -278,6 +279,8 @@ class OrderResponse(ResponseBody):
     included_charges: list[ChargeResponse] = Field(
         default=[], description="Tax and service charge that the prices already contain."
     )
+    adjustments: AdjustmentsResponse = AdjustmentsResponse()
+    refunds: RefundsResponse = RefundsResponse()
     subtotal: MoneyAmount
     total: MoneyAmount
     delivery: OrderDeliveryResponse | None

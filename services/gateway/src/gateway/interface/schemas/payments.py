@@ -1,14 +1,17 @@
 """Request and response schemas for payments, refunds and reconciliations."""
 
 from datetime import date, datetime
+from typing import Self
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payment_method import ManualMethod
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.refunds import RefundItems
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, read_fields
+from gateway.interface.schemas.discounts.adjustments import RefundLine
 from shared.kernel.money import Money
 
 
@@ -28,6 +31,32 @@ class Refund(RequestBody):
             "provider cannot refund."
         ),
     )
+    items: list[RefundLine] = Field(
+        default=[],
+        max_length=50,
+        description="Instead of `amount`: refund what the customer paid for these units.",
+    )
+    shipping: bool = Field(default=False, description="Instead of `amount`: the shipping fee.")
+    fees: bool = Field(
+        default=False,
+        description="Instead of `amount`: the flat service fee, payment fee and unique amount.",
+    )
+
+    @model_validator(mode="after")
+    def _check_choice(self) -> Self:
+        if self.amount is not None and self.chosen_items():
+            raise ValueError("give an amount, or items, shipping and fees, but not both")
+        if len({each.line_id for each in self.items}) < len(self.items):
+            raise ValueError("name each line once")
+        if "items" in self.model_fields_set and self.amount is None and not self.chosen_items():
+            raise ValueError("name at least one item, or leave items out to refund everything")
+        return self
+
+    def chosen_items(self) -> RefundItems | None:
+        if not (self.items or self.shipping or self.fees):
+            return None
+        lines = {each.line_id: each.quantity for each in self.items}
+        return RefundItems(lines=lines, shipping=self.shipping, fees=self.fees)
 
 
 class PaymentRecord(RequestBody):

@@ -19,8 +19,10 @@ from commerce_agent.application.services.orders.filling import (
     fill_from_cart,
     fill_from_order,
 )
+from commerce_agent.application.services.discounts.voucher_uses import take_voucher_use
 from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
 from commerce_agent.application.services.orders.recaps import show_order
+from commerce_agent.application.services.payments.outcomes import complete_sale
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.shipping.order_terms import require_current_delivery
 from commerce_agent.application.tasks.orders import expiry_task, follow_up_task, notification_task
@@ -310,6 +312,7 @@ class OrderService:
             RecapOutdated: the order or its prices changed since the recap, or the recap expired.
             NotForSale: a line is no longer on sale.
             OutOfStock: a line has insufficient stock.
+            VoucherRefused: its voucher has ended or been used up since the recap.
             TooManyUnpaidOrders: the customer must first pay their other orders.
             OrderNotChangeable, PaymentStillOpen: the order that it replaces cannot be cancelled.
         """
@@ -466,6 +469,11 @@ async def confirm_order(
         agreed, number=number, hold=tenant.selling.hold, at=at, in_chat=in_chat, note=note
     )
     await uow.stock.reserve(order)
+    await take_voucher_use(uow, order, at=at)
+    if order.charges and not order.total.amount:  # discounts leave nothing to pay
+        await uow.flush()  # the database follows the statuses one at a time
+        await complete_sale(uow, order, at=at)
+        return
     await uow.tx.enqueue(expiry_task(order))
     remind_at = tenant.selling.reminder_at(at + tenant.selling.hold)
     if remind_at is not None:

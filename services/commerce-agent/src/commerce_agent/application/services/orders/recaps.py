@@ -3,6 +3,7 @@
 from datetime import datetime
 
 from commerce_agent.application.services.shipping.order_terms import add_shipping_terms
+from commerce_agent.application.services.discounts.voucher_uses import refresh_voucher
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.pricing import PriceTerms
@@ -15,6 +16,7 @@ async def show_order(uow: UnitOfWork, order: Order, *, at: datetime) -> Recap:
     Raises as `Order.show` does.
     """
     tenant = await uow.tenants.get(order.tenant_id)
+    await refresh_voucher(uow, order, at=at)
     terms = PriceTerms(tax=tenant.tax)
     terms = await add_shipping_terms(uow, order, terms, at=at)
 

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from commerce_agent.application.services.discounts.voucher_uses import apply_voucher
 from commerce_agent.application.services.orders.items import OrderItem, add_to
 from commerce_agent.application.services.orders.order_service import confirm_order
 from commerce_agent.application.services.orders.recaps import show_order
@@ -11,6 +12,8 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.entities.order_errors import OrderNotFound
 from commerce_agent.domain.services.order_changes import link_change, require_changeable
+from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
+from commerce_agent.domain.value_objects.adjustments import StaffDiscount, StaffShippingFee
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from shared.kernel.ids import TenantId
@@ -28,6 +31,9 @@ class NewOrder:
     note: str = ""
     replaces: OrderId | None = None
     """The unpaid order that this one changes. Its payment link must be closed before `place`."""
+    voucher_code: str = ""
+    discount: StaffDiscount | None = None
+    shipping_fee: StaffShippingFee | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +49,7 @@ class StaffOrderService:
             CustomerNotFound, ProductNotFound, VariantNotFound: it does not exist.
             NotForSale, BadQuantity, BadOrder, BadText, OrderIncomplete: the order is not valid.
             BadShippingRule, LocationNeeded, TooFar: it cannot be delivered there.
+            VoucherNotFound, VoucherRefused, DiscountTooLarge, NotShipped: an adjustment is refused.
         """
         async with self.uow(tenant_id) as uow:
             order = await _start(uow, new, order_id=None, at=await uow.now())
@@ -114,4 +121,10 @@ async def _fill(uow: UnitOfWork, order: Order, new: NewOrder) -> None:
         await add_to(uow, order, item)
     order.set_delivery(new.delivery)
     order.set_note(new.note)
+    if new.voucher_code:
+        await apply_voucher(uow, order, new.voucher_code, at=at)
+    if new.discount:
+        give_discount(order, new.discount)
+    if new.shipping_fee:
+        set_shipping_fee(order, new.shipping_fee)
     await show_order(uow, order, at=at)

@@ -36,6 +36,7 @@ _UNAPPLIED: Final = frozenset(
         PaymentIssue.PAID_TWICE,
         PaymentIssue.PAID_AFTER_CANCELLATION,
         PaymentIssue.PAID_AFTER_EXPIRY,
+        PaymentIssue.VOUCHER_USED_UP,
     }
 )
 """Issues that are over when the payment's unapplied money is refunded."""

@@ -7,6 +7,7 @@ from datetime import datetime
 
 from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
 from commerce_agent.application.ports.payment_record import ProviderOperation
+from commerce_agent.application.services.discounts.voucher_uses import retake_voucher_use
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     resolve_missing_account,
@@ -88,6 +89,7 @@ class ManualPaymentService:
             OrderNotFound, AlreadyPaid, NothingToPay: the order is not waiting for money.
             AmountTooLow, AmountTooHigh, CurrencyMismatch, BadText: nothing is booked.
             OutOfStock: the order expired, and its items have been sold since.
+            VoucherRefused: the order expired, and its voucher has been used up since.
         """
         note = optional_line(note, field="note")
         async with self.uow(tenant_id) as uow:
@@ -96,6 +98,7 @@ class ManualPaymentService:
             _validate_amount(order, amount, allow_overpayment=allow_overpayment)
             if order.status is OrderStatus.EXPIRED:
                 await uow.stock.reserve(order)
+                await retake_voucher_use(uow, order)
             at = await uow.now()
             attempts = await uow.payments.of_order(order_id)
             payment = Payment.record(

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
+from commerce_agent.application.services.discounts.voucher_uses import retake_voucher_use
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     resolve_ticket,
@@ -16,7 +17,9 @@ from commerce_agent.application.tasks.payments import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.payment_rules import PaymentIssue, find_payment_issue
+from commerce_agent.domain.services.refund_shares import record_refund
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from shared.kernel.money import Money
@@ -84,10 +87,7 @@ class PaymentOutcome:
             # Refunded or disputed before it was first seen, so it pays for nothing.
             issue = issue or PaymentIssue.REFUNDED_ELSEWHERE
         if issue is None and self.order.status is OrderStatus.EXPIRED:
-            if self.sells_again:
-                await self.uow.stock.reserve(self.order)
-            else:
-                issue = PaymentIssue.PAID_AFTER_EXPIRY
+            issue = await self._revive()
         fee = self.answer.customer_fee
         self.payment.receive(
             money,
@@ -103,6 +103,18 @@ class PaymentOutcome:
                 await self._escalate(PaymentIssue.PAID_THOUGH_CALLED_OFF)
         else:
             await escalate_to_staff(self.uow, self.order, self.payment, issue, received=money)
+
+    async def _revive(self) -> PaymentIssue | None:
+        """Take an expired order's stock and voucher use again, or say which is gone."""
+        if not self.sells_again:
+            return PaymentIssue.PAID_AFTER_EXPIRY
+        await self.uow.stock.reserve(self.order)
+        try:
+            await retake_voucher_use(self.uow, self.order)
+        except VoucherRefused:
+            await self.uow.stock.release(self.order)
+            return PaymentIssue.VOUCHER_USED_UP
+        return None
 
     async def _record_refunds(self) -> None:
         """Record what the provider has refunded since the last check."""
@@ -216,9 +228,11 @@ async def refund(
 
     Raises `BadRefund`.
     """
-    applied = payment.balance.allocated > 0
+    left, as_asked = payment.balance.allocated, payment.refund_due is not None
     payment.refund(amount, by_hand=by_hand, at=at)
-    if applied and payment.balance.allocated == 0:
+    if part := left - payment.balance.allocated:
+        record_refund(order, part, left=left, as_asked=as_asked, at=at)
+    if left and payment.balance.allocated == 0:
         await _restock(uow, order)
         order.refund(at=at)
 

@@ -30,9 +30,11 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.refund_shares import ask_refund
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.refunds import BadRefundItems, RefundItems, SurplusFirst
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
@@ -184,8 +186,9 @@ class PaymentService:
         actor: str,
         by_hand: bool = False,
         expected_refunded: int | None = None,
+        items: RefundItems | None = None,
     ) -> Payment:
-        """Refund ``amount``, or the whole remaining balance.
+        """Refund ``amount``, or what the customer paid for ``items``, or the whole remaining balance.
 
         ``by_hand`` records a refund that staff made themselves, without calling the provider.
         A recorded payment has no provider, so its refunds are always by hand.
@@ -193,6 +196,7 @@ class PaymentService:
 
         Raises:
             PaymentNotFound, BadRefund, RefundInProgress, BadText: nothing is changed.
+            BadRefundItems, SurplusFirst: these items cannot be refunded from this payment.
             VersionConflict: another refund was booked since.
             ProviderRefused, AccountRefused: the provider rejected the refund; staff have a ticket.
             ProviderUnavailable: the outcome is unknown; the same refund is retried until it is
@@ -204,7 +208,7 @@ class PaymentService:
             at = await uow.now()
             expect_version(payment.balance.refunded, expected_refunded)
             by_hand = by_hand or payment.is_recorded
-            refund_amount = payment.balance.left if amount is None else amount
+            refund_amount = _refund_amount(order, payment, amount, items)
             refund_reason = optional_line(reason, field="reason", longest=200)
             payment.ask_refund(refund_amount, actor=actor, reason=refund_reason, by_hand=by_hand)
             if by_hand:
@@ -277,6 +281,22 @@ class PaymentService:
             order = await uow.orders.get(order_id)
             attempts = await uow.payments.of_order(order_id)
         return OrderPaymentStatus(order=order, payments=attempts, is_fresh=False)
+
+
+def _refund_amount(
+    order: Order, payment: Payment, amount: int | None, items: RefundItems | None
+) -> int:
+    """Return the amount of the refund that is asked for, and note its items on the order."""
+    balance = payment.balance
+    if items is None:
+        if balance.allocated:
+            order.refunds = replace(order.refunds, asked={})
+        return balance.left if amount is None else amount
+    if balance.unapplied:
+        raise SurplusFirst
+    if not balance.allocated:
+        raise BadRefundItems
+    return ask_refund(order, items, left=balance.allocated)
 
 
 async def _closing_time(uow: UnitOfWork, order: Order, at: datetime, *, is_first: bool) -> datetime:

@@ -13,6 +13,7 @@ from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.business_hours import Shift
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.domain.value_objects.service_rules import ServiceRules
+from commerce_agent.domain.value_objects.tax import TaxRule
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId, new_id
 from shared.security.crypto import KeyRing
@@ -189,6 +190,13 @@ class TenantService:
             tenant.set_selling_rules(replace(tenant.selling, shipping=rule), at=self.now())
 
             await uow.commit()
+
+    async def set_tax(self, tenant_id: TenantId, rule: TaxRule) -> TaxRule:
+        """Replace the tax and service charge. They apply from each basket's next recap."""
+        async with self.uow(tenant_id) as uow:
+            (await uow.tenants.get(tenant_id)).set_tax(rule, at=self.now())
+            await uow.commit()
+        return rule
 
     async def set_checking_model(self, tenant_id: TenantId, name: str | None) -> None:
         """Choose the model configuration that checks replies; ``None`` switches the check off."""

@@ -9,6 +9,7 @@ from typing import Final
 from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.entities.order import Order, OrderLine, PriceChange
+from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
@@ -151,6 +152,7 @@ def recap_text(order: Order, repriced: Sequence[PriceChange], language: str) -> 
             )
             for change in repriced
         ),
+        voucher_notice(order, language),
         "\n".join((words["recap"], *_replaces(order, language), *_bill(order, language))),
         words["ask"].format(code=order.shown.code),
     ]

@@ -49,7 +49,9 @@ _CLEAR_FREE_TEXT: Final = """
           AND (customer_id = :customer OR conversation_id = ANY(:conversations))
         RETURNING id
     ), bought AS (
-        UPDATE orders SET delivery = NULL, note = '', tracking = '', version = version + 1
+        UPDATE orders SET delivery = NULL, note = '', tracking = '', version = version + 1,
+            adjustments = jsonb_set(jsonb_set(adjustments, '{discount,reason}', '"-"', false),
+                                    '{shipping_fee,reason}', '"-"', false)
         WHERE tenant_id = :tenant AND customer_id = :customer
         RETURNING id
     ), noted AS (
@@ -91,6 +93,7 @@ _DELETE_ROWS: Final = tuple(
         ("import_runs", "kind = 'customers'"),  # any uploaded contact list may name them
         ("simulator_messages", "address = ANY(:addresses)"),
         ("simulator_customers", "address = ANY(:addresses)"),
+        ("voucher_misses", "customer_id = :customer"),
         ("customer_aliases", "customer_id = :customer"),
     )
 )

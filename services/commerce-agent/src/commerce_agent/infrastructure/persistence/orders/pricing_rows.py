@@ -1,7 +1,8 @@
-"""JSON forms of charges, discounts and an order's adjustments."""
+"""JSON forms of charges, discounts and an order's adjustments and refunds."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
@@ -15,6 +16,7 @@ from commerce_agent.domain.value_objects.adjustments import (
 )
 from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.percent import Percent
+from commerce_agent.domain.value_objects.refunds import Refund, Refunds, Share
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from shared.kernel.money import Money
 
@@ -65,6 +67,8 @@ def adjustments_row(adjustments: Adjustments) -> Row:
         row["discount"] |= discount_row(given.discount)
     if fee := adjustments.shipping_fee:
         row["shipping_fee"] = asdict(fee)
+    if adjustments.lapsed_code:
+        row["lapsed_code"] = adjustments.lapsed_code
     return row
 
 
@@ -80,4 +84,23 @@ def to_adjustments(row: Mapping[str, Any]) -> Adjustments:
             discount=to_discount(given), reason=given["reason"], actor=given["actor"]
         ),
         shipping_fee=fee and StaffShippingFee(**fee),
+        lapsed_code=row.get("lapsed_code", ""),
     )
+
+
+def refunds_row(refunds: Refunds) -> Row:
+    done = [
+        {"at": each.at.isoformat(), "shares": [asdict(share) for share in each.shares]}
+        for each in refunds.done
+    ]
+    return {name: value for name, value in (("done", done), ("asked", refunds.asked)) if value}
+
+
+def to_refunds(row: Mapping[str, Any]) -> Refunds:
+    done = (
+        Refund(
+            tuple(Share(**share) for share in each["shares"]), datetime.fromisoformat(each["at"])
+        )
+        for each in row.get("done", ())
+    )
+    return Refunds(done=tuple(done), asked=row.get("asked", {}))

@@ -38,8 +38,10 @@ from commerce_agent.infrastructure.persistence.catalogue.options import (
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
     charge_rows,
+    refunds_row,
     to_adjustments,
     to_charges,
+    to_refunds,
 )
 from commerce_agent.infrastructure.persistence.orders.tables import (
     order_lines,
@@ -214,6 +216,8 @@ def _to_row(order: Order) -> Row:
         "charges": charge_rows(order.charges),
         "included_charges": charge_rows(order.included_charges),
         "adjustments": adjustments_row(order.adjustments),
+        "voucher_id": order.used_voucher.id if order.number and order.used_voucher else None,
+        "refunds": refunds_row(order.refunds),
         "charged": order.total.amount - order.subtotal.amount,
         "total": order.total.amount,
         "delivery": delivery_row(order.delivery),
@@ -264,6 +268,7 @@ def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Ord
         delivery=to_delivery(row["delivery"]),
         charges=to_charges(row["charges"], currency),
         included_charges=to_charges(row["included_charges"], currency),
+        refunds=to_refunds(row["refunds"]),
         adjustments=to_adjustments(row["adjustments"]),
         note=row["note"],
         replaces=row["replaces"],

@@ -31,6 +31,8 @@ orders = Table(
     Column("charges", JSONB, nullable=False, server_default=text("'[]'")),
     Column("included_charges", JSONB, nullable=False, server_default=text("'[]'")),
     Column("adjustments", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("voucher_id", UUID),
+    Column("refunds", JSONB, nullable=False, server_default=text("'{}'")),
     Column("charged", BigInteger, nullable=False, server_default="0"),
     Column("total", BigInteger, nullable=False, server_default="0"),
     Column("delivery", JSONB(none_as_null=True)),
@@ -54,6 +56,9 @@ orders = Table(
     timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),
+    ForeignKeyConstraint(
+        ["tenant_id", "voucher_id"], ["vouchers.tenant_id", "vouchers.id"], name="fk_orders_voucher"
+    ),
     UniqueConstraint("tenant_id", "number"),
     CheckConstraint(
         "status in ('draft', 'confirmed', 'paid', 'processing', 'shipped', 'delivered',"
@@ -102,6 +107,12 @@ orders = Table(
     ),
     Index(
         "ix_orders_proofs", "tenant_id", "proof_at", postgresql_where=text("proof_at is not null")
+    ),
+    Index(
+        "ix_orders_voucher",
+        "tenant_id",
+        "voucher_id",
+        postgresql_where=text("voucher_id is not null"),
     ),
     Index("ix_orders_holds", "expires_at", postgresql_where=text("status = 'confirmed'")),
 )

@@ -44,6 +44,7 @@ class InvitationForm(MemberForm):
 class RightsForm(FormModel):
     refund: bool = False
     export: bool = False
+    discount: bool = False
 
 
 @router.get("")

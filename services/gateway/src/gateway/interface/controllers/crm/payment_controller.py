@@ -87,7 +87,10 @@ async def refund_payment(
     payments: Payments,
     caller: CurrentCaller,
 ) -> PaymentResponse:
-    """Refund a payment in full or in part.
+    """Refund a payment in full, by an amount or by items.
+
+    Items are refunded at what the customer paid for them, with their share of discounts and tax.
+    Returns 422 `bad_refund_items` for units that are not left to refund.
 
     Returns 409 `refund_under_way` while another refund is pending, 422 `bad_refund` if the amount
     cannot be refunded, 422 `payment_refused` if the provider rejects it and 503
@@ -102,6 +105,7 @@ async def refund_payment(
         reason=body.reason,
         actor=caller.name,
         by_hand=body.by_hand,
+        items=body.chosen_items(),
     )
     return PaymentResponse.of(refunded)
 

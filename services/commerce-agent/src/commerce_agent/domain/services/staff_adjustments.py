@@ -1,0 +1,41 @@
+"""Rules for a discount or a shipping fee that staff set on one order."""
+
+from dataclasses import replace
+
+from commerce_agent.domain.entities.order import Order, OrderIncomplete
+from commerce_agent.domain.value_objects.adjustments import StaffDiscount, StaffShippingFee
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod
+from shared.kernel.errors import Conflict, Invalid
+
+
+class DiscountTooLarge(Invalid):
+    code = "discount_too_large"
+    message = "The discount is more than the order's items cost."
+
+
+class NotShipped(Conflict):
+    code = "not_shipped"
+    message = "A shipping fee needs an order with a delivery address."
+
+
+def give_discount(order: Order, given: StaffDiscount) -> None:
+    """Give a discount that holds while the basket is worth at least what it is now.
+
+    Otherwise a customer could get Rp50.000 off a large basket and then empty most of it.
+
+    Raises `OrderIncomplete`, `DiscountTooLarge`, `OrderNotOpen`.
+    """
+    subtotal = order.subtotal.amount
+    if not order.lines:
+        raise OrderIncomplete("the order is empty", missing="lines")
+    if (given.discount.amount_off or 0) > subtotal:
+        raise DiscountTooLarge(subtotal=subtotal)
+    bound = replace(given, discount=replace(given.discount, min_spend=subtotal))
+    order.adjust(replace(order.adjustments, discount=bound))
+
+
+def set_shipping_fee(order: Order, fee: StaffShippingFee) -> None:
+    """Set a fee that holds until the address changes. Raises `NotShipped`, `OrderNotOpen`."""
+    if order.delivery is None or order.delivery.method is DeliveryMethod.PICK_UP:
+        raise NotShipped
+    order.adjust(replace(order.adjustments, shipping_fee=fee))

@@ -1,0 +1,129 @@
+"""Request and response schemas for vouchers."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+from typing import Annotated, Any
+
+from pydantic import AfterValidator, AwareDatetime, Field
+
+from commerce_agent.application.queries.voucher_queries import VoucherOverview
+from commerce_agent.domain.entities.voucher import MAX_CODE, MAX_USES, VoucherStatus, VoucherTerms
+from commerce_agent.domain.value_objects.adjustments import MAX_PRODUCTS, Discount
+from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
+from commerce_agent.domain.value_objects.percent import Percent
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.discounts.adjustments import PercentOff, minor_units
+
+
+def _in_utc(moment: datetime) -> datetime:
+    if not 2000 <= moment.year <= 2999:
+        raise ValueError("the year must be between 2000 and 2999")
+    return moment.astimezone(UTC)
+
+
+Moment = Annotated[AwareDatetime, AfterValidator(_in_utc)]
+UseLimit = Annotated[int, Field(strict=True, ge=1, le=MAX_USES)]
+
+
+class VoucherUpdate(RequestBody):
+    """Omitted fields keep their values. Null removes a date or a limit."""
+
+    percent_off: PercentOff | None = None
+    amount_off: MoneyAmount | None = None
+    free_shipping: bool = False
+    max_discount: MoneyAmount | None = Field(
+        default=None, description="The most that a percentage or free shipping takes off."
+    )
+    min_spend: MoneyAmount | None = Field(
+        default=None, description="The least that the covered items must come to."
+    )
+    product_ids: list[ProductId] = Field(
+        default=[], max_length=MAX_PRODUCTS, description="The products it covers; empty for all."
+    )
+    starts_at: Moment | None = None
+    ends_at: Moment | None = Field(default=None, description="From when it is no longer valid.")
+    max_uses: UseLimit | None = None
+    max_uses_per_customer: UseLimit | None = None
+    active: bool = True
+
+    def edit(self, terms: VoucherTerms, currency: str) -> VoucherTerms:
+        """Apply the fields that were sent. Naming another kind of discount replaces the old one."""
+        sent = self.model_fields_set
+        discount = _only(self._discount_fields(currency), sent)
+        if self.percent_off or self.amount_off or self.free_shipping:
+            discount = {"percent_off": None, "amount_off": None, "free_shipping": False} | discount
+        changed = replace(terms.discount, **discount)
+        return replace(terms, discount=changed, **_only(self._limit_fields(), sent))
+
+    def _discount_fields(self, currency: str) -> dict[str, Any]:
+        return {
+            "percent_off": self.percent_off and Percent.parse(self.percent_off),
+            "amount_off": self.amount_off and minor_units(self.amount_off, currency),
+            "free_shipping": self.free_shipping,
+            "max_discount": self.max_discount and minor_units(self.max_discount, currency),
+            "min_spend": minor_units(self.min_spend, currency) if self.min_spend else 0,
+            "product_ids": frozenset(self.product_ids),
+        }
+
+    def _limit_fields(self) -> dict[str, Any]:
+        names = ("starts_at", "ends_at", "max_uses", "max_uses_per_customer", "active")
+        return {name: getattr(self, name) for name in names}
+
+
+class VoucherCreate(VoucherUpdate):
+    """A code, and exactly one of `percent_off`, `amount_off` and `free_shipping`."""
+
+    code: str = Field(max_length=MAX_CODE, description="Stored in capitals.", examples=["KOPI10"])
+
+    def terms(self, currency: str) -> VoucherTerms:
+        discount = Discount(**self._discount_fields(currency))
+        return VoucherTerms(discount=discount, **self._limit_fields())
+
+
+class VoucherResponse(ResponseBody):
+    id: VoucherId
+    code: str
+    percent_off: float | None
+    amount_off: MoneyAmount | None
+    free_shipping: bool
+    max_discount: MoneyAmount | None
+    min_spend: MoneyAmount | None
+    product_ids: list[ProductId]
+    starts_at: datetime | None
+    ends_at: datetime | None
+    max_uses: int | None
+    max_uses_per_customer: int | None
+    active: bool
+    uses: int = Field(description="Placed orders with it, except expired, cancelled and tests.")
+    status: VoucherStatus
+    version: int
+
+    @classmethod
+    def of(cls, overview: VoucherOverview, currency: str) -> "VoucherResponse":
+        def money(amount: int | None) -> MoneyAmount | None:
+            return MoneyAmount(amount=amount, currency=currency) if amount else None
+
+        voucher = overview.voucher
+        terms, discount = voucher.terms, voucher.terms.discount
+        return cls(
+            id=voucher.id,
+            code=voucher.code,
+            percent_off=discount.percent_off.number if discount.percent_off else None,
+            amount_off=money(discount.amount_off),
+            free_shipping=discount.free_shipping,
+            max_discount=money(discount.max_discount),
+            min_spend=money(discount.min_spend),
+            product_ids=sorted(discount.product_ids),
+            starts_at=terms.starts_at,
+            ends_at=terms.ends_at,
+            max_uses=terms.max_uses,
+            max_uses_per_customer=terms.max_uses_per_customer,
+            active=terms.active,
+            uses=overview.uses,
+            status=overview.status,
+            version=voucher.version,
+        )
+
+
+def _only(fields: dict[str, Any], names: set[str]) -> dict[str, Any]:
+    return {name: value for name, value in fields.items() if name in names}
