@@ -183,7 +183,11 @@ async def everything(house: House) -> Mapping[str, str]:
             (f"{base}/knowledge", {"title": "Wifi", "text": "Ada wifi."}),
         )
     ]
+    voucher = await http.post(
+        f"/v1/crm/{base}/vouchers", json={"code": "HEMAT", "percent_off": 10}, headers=key
+    )
     return {
+        "voucher_id": voucher.json()["id"],
         "ticket_id": ticket["id"],
         "board_id": ticket["board_id"],
         "template_id": template["id"],

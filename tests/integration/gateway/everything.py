@@ -1,10 +1,13 @@
 """A shop with one of everything, and every operation that the API offers: what the tests of who may
 do what are generated from."""
 
+import json
 from typing import Any
 
 import httpx2
 
+from commerce_agent.domain.value_objects.adjustments import Discount
+from commerce_agent.infrastructure.persistence.orders.pricing_rows import discount_row
 from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import Shop, a_shop
 from tests.support.postgres import TestDatabase
@@ -40,6 +43,10 @@ BODIES: dict[str, Any] = {
     "/items": {"product_id": str(new_id()), "variant_id": str(new_id())},
     "/items/{variant_id}": {"quantity": 1},
     "/delivery": {"method": "pick_up"},
+    "/vouchers": {"code": "XX", "percent_off": 10},
+    "/voucher": {"code": "XX"},
+    "/discount": {"percent_off": 10, "reason": "X"},
+    "/shipping-fee": {"amount": {"amount": 1, "currency": "IDR"}, "reason": "X"},
     "/confirm": {"recap": "0" * 64},
     "/record-payment": {"method": "cash", "amount": {"amount": 1, "currency": "IDR"}},
     "/reverse-payment": {"reason": "X"},
@@ -94,6 +101,7 @@ TABLES = (
     "order_lines", "order_numbers", "stock_movements", "tickets", "ticket_numbers", "payments",
     "payment_events", "payment_accounts", "sandbox_payments",
     "ledger_entries", "reconciliations",
+    "vouchers",
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
     "knowledge_entries", "knowledge_passages", "knowledge_questions",
@@ -157,6 +165,12 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         " VALUES ($1, $2, '/rahasia', 'rahasia')",
         shop.id,
         ids["reply"],
+    )
+    ids["voucher"] = str(new_id())
+    await gateway_db.execute(
+        "INSERT INTO vouchers (tenant_id, id, code, active, discount)"
+        " VALUES ($1, $2, 'rahasia', true, CAST(CAST($3 AS text) AS jsonb))",
+        *(shop.id, ids["voucher"], json.dumps(discount_row(Discount(amount_off=1)))),
     )
     ids["entry"] = str(new_id())
     await gateway_db.execute(
@@ -282,6 +296,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "order_id": ids["order"],
         "payment_id": ids["payment"],
         "ticket_id": ids["ticket"],
+        "voucher_id": ids["voucher"],
         "label_id": ids["label"],
         "reply_id": ids["reply"],
         "entry_id": ids["entry"],

@@ -8,6 +8,7 @@ import asyncpg
 from ai_platform.audit import (
     callbacks,
     desk,
+    discounts,
     inbox_and_queue,
     jobs,
     messages,
@@ -27,6 +28,7 @@ RULES: tuple[Rule, ...] = (
     *jobs.RULES,
     *callbacks.RULES,
     *orders.RULES,
+    *discounts.RULES,
     *payments.RULES,
     *desk.RULES,
     *tenancy.RULES,

@@ -96,6 +96,7 @@ RULES = (
             FROM orders o LEFT JOIN applied a ON a.tenant_id = o.tenant_id AND a.order_id = o.id
             WHERE o.tenant_id = ANY(:tenants)
               AND CASE WHEN o.status IN ('paid', 'processing', 'shipped', 'delivered')
+                            AND o.total > 0
                        THEN a.payments IS DISTINCT FROM 1 OR a.paid <> o.total OR a.kept <= 0
                        ELSE coalesce(a.kept, 0) <> 0 END
             """,

@@ -47,7 +47,7 @@ def upgrade() -> None:
         )
         op.execute(
             f"CREATE POLICY tenant ON {table} TO platform_app"
-            f" USING ((SELECT {TENANT}) = tenant_id) WITH CHECK ((SELECT {TENANT}) = tenant_id)"
+            f" USING (tenant_id = (SELECT {TENANT})) WITH CHECK (tenant_id = {TENANT})"
         )
     op.execute(
         "ALTER TABLE orders ADD COLUMN refunds jsonb NOT NULL DEFAULT '{}',"
@@ -57,6 +57,10 @@ def upgrade() -> None:
     op.execute(
         "CREATE INDEX ix_orders_voucher ON orders (tenant_id, voucher_id)"
         " WHERE voucher_id is not null"
+    )
+    op.execute(  # so that the reports by payment method and of charges cover earlier orders
+        "INSERT INTO report_changes (tenant_id, subject_id, since)"
+        " SELECT tenant_id, id, timestamptz 'epoch' FROM orders WHERE confirmed_at IS NOT NULL"
     )
 
 

@@ -112,3 +112,34 @@ async def a_test_order_has_moved_stock(story: Story) -> set[str]:
     await story.db.execute("UPDATE variants SET reserved = reserved - 1")
     await story.db.execute("UPDATE orders SET is_test = true WHERE id = $1", order)
     return {f"order:{order}"}
+
+
+@plant("voucher-overused")
+async def a_limit_was_lowered_below_the_uses(story: Story) -> set[str]:
+    await story.db.execute(
+        "INSERT INTO vouchers (tenant_id, id, code, discount, active, max_uses)"
+        " SELECT tenant_id, id, 'HEMAT', '{}', true, 0 FROM orders WHERE id = $1",
+        story.order,
+    )
+    await story.db.execute("UPDATE orders SET voucher_id = id WHERE id = $1", story.order)
+    return {f"voucher:{story.order}"}
+
+
+@plant("discount-ungranted")
+async def a_discount_comes_from_nowhere(story: Story) -> set[str]:
+    await story.db.execute(
+        """UPDATE orders SET charges = charges || '[{"kind": "discount", "amount": -1, "label": ""},
+           {"kind": "service", "amount": 1, "label": ""}]' WHERE id = $1""",
+        story.order,
+    )
+    return {f"order:{story.order}"}
+
+
+@plant("refund-shares-wrong")
+async def a_share_has_no_refund(story: Story) -> set[str]:
+    await story.db.execute(
+        """UPDATE orders SET refunds = '{"done": [{"shares": [{"net": 1, "service": 0,
+           "tax": 0}]}]}' WHERE id = $1""",
+        story.order,
+    )
+    return {f"order:{story.order}"}

@@ -12,6 +12,7 @@ from commerce_agent.application.agent_tools.context import (
     error_result,
 )
 from commerce_agent.application.agent_tools.order_facts import order_fact
+from commerce_agent.application.agent_tools.vouchers import discount_facts
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
@@ -24,6 +25,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
     placed_text,
     recap_text,
 )
+from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
 from commerce_agent.domain.services.guardrails.claims import ClaimKind
 from commerce_agent.domain.services.guardrails.reply_check import name_fact
 from commerce_agent.domain.services.pricing import until_free_shipping
@@ -118,7 +120,7 @@ def placed(context: AgentContext, order: Order) -> ToolOutcome:
         {"confirmed": True, "order": order.number, **({"note": order.note} if order.note else {})},
         [order],
         Block(name=str(order.number), text=text),
-        state=ConversationState.PAYMENT,
+        state=ConversationState.COMPLETED if order.status.is_paid else ConversationState.PAYMENT,
     )
     # The empty block removes a recap made earlier in this turn.
     return replace(outcome, blocks=(*outcome.blocks, Block(name=BASKET_BLOCK, text="")))
@@ -210,7 +212,7 @@ def _outcome(
     known = TurnFacts(orders=tuple(_fact(context, order) for order in orders))
     return ToolOutcome(
         result=as_result(data | ({"block": block.mark} if block.text else {})),
-        facts=tuple(more),
+        facts=(*more, *(fact for order in orders for fact in discount_facts(order))),
         known=known,
         handles=context.handles.take_new(),
         state=state,
@@ -247,7 +249,7 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
     if order.tracking:
         card["tracking"] = order.tracking
     card["subtotal"] = format_money(order.subtotal, context.language)
-    if order.shown is not None:
+    if order.shown is not None or order.charges:
         card["fees"] = [
             {
                 "name": fee_text(charge, context.language),
@@ -255,7 +257,12 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
             }
             for charge in order.charges
         ]
+    if order.shown is not None:
         card["total"] = format_money(order.total, context.language)
+        if notice := voucher_notice(order, "en"):
+            card["voucher_not_applied"] = notice
+    if voucher := order.adjustments.voucher:
+        card["voucher"] = voucher.code
     if (lacking := _until_free_shipping(context, order)) is not None:
         card["until_free_shipping"] = (
             format_money(lacking, context.language) if lacking.amount else 0

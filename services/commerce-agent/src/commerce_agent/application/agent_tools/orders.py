@@ -15,10 +15,12 @@ from commerce_agent.application.agent_tools.proposed_consent import (
     NotAgreed,
     ProposedConsent,
 )
+from commerce_agent.application.agent_tools.vouchers import VoucherTools
 from commerce_agent.application.ports.shop_agent import PendingRecap
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.order_service import CUSTOMER, OrderService
 from commerce_agent.domain.entities.order import (
     RECAP_TTL,
@@ -29,6 +31,7 @@ from commerce_agent.domain.entities.order import (
     RecapOutdated,
 )
 from commerce_agent.domain.services.option_choice import OptionRequest
+from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import Conflict, Invalid
@@ -145,7 +148,8 @@ class OrderTools:
         delivery: str | None = None,
         address: str | None = None,
         note: str | None = None,
-    ) -> None:
+        voucher: str | None = None,
+    ) -> ToolOutcome | None:
         """Show the recap and ask the customer to confirm it.
 
         Raises `NoOrder`, `UnsafeFreeText`, and as `OrderService.show` does. The delivery details
@@ -160,11 +164,17 @@ class OrderTools:
             await self.orders.set_delivery(
                 context.tenant_id, draft.id, destination, note=note, fence=context.effect()
             )
+        if voucher:
+            if refusal := await self._vouchers.set_code(context, draft, voucher):
+                return refusal
+            if destination is None:  # show the discount now; the recap needs the delivery
+                return order_results.basket(context, await self._draft(context))
         await self.orders.show(
             context.tenant_id,
             draft.id,
             effect=context.change(partial(order_results.recap, context)),
         )
+        return None
 
     async def confirm_order(
         self, context: AgentContext, *, consent: str | None = None
@@ -201,7 +211,7 @@ class OrderTools:
         except AnswersSomethingElse as error:
             ask_again = partial(order_results.recap_after_refusal, context, error)
             await self.orders.show(context.tenant_id, order.id, effect=context.change(ask_again))
-        except RecapOutdated:
+        except (RecapOutdated, VoucherRefused):
             await self.orders.show(
                 context.tenant_id,
                 order.id,
@@ -238,6 +248,10 @@ class OrderTools:
 
     async def get_customer_orders(self, context: AgentContext) -> ToolOutcome:
         return order_results.several_orders(context, await self.customer_orders.placed(context))
+
+    @property
+    def _vouchers(self) -> VoucherTools:
+        return VoucherTools(OrderAdjustmentService(self.orders.uow))
 
     async def _draft(self, context: AgentContext) -> Order:
         return await self.customer_orders.find(context, None, OrderStatus.DRAFT)

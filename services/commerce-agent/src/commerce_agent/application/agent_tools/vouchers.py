@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from typing import Final
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, error_result
 from commerce_agent.application.services.discounts.order_adjustments import (
@@ -27,6 +28,9 @@ from commerce_agent.domain.value_objects.facts import (
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.money import Money
 
+_REMOVE: Final = "NONE"
+"""Not the empty text, which models send for an argument that they mean to leave out."""
+
 
 class CodeNotTyped(Invalid):
     code = "code_not_typed"
@@ -35,10 +39,12 @@ class CodeNotTyped(Invalid):
 
 @dataclass(frozen=True, slots=True)
 class VoucherTools:
+    """Applies and removes vouchers for the conversation's own customer."""
+
     adjustments: OrderAdjustmentService
 
     async def set_code(self, context: AgentContext, draft: Order, typed: str) -> ToolOutcome | None:
-        """Apply the customer's code to the basket, or remove the voucher if ``typed`` is empty.
+        """Apply the customer's code to the basket, or remove the voucher for ``none``.
 
         Returns:
             The refusal, with the facts that a reply needs to explain it; otherwise ``None``.
@@ -47,10 +53,10 @@ class VoucherTools:
             CodeNotTyped: the code is not in the customer's messages. It is not looked up.
         """
         code, current = normalize_code(typed), draft.adjustments.voucher
-        if code == (current.code if current else ""):
+        if not code or (current is not None and code == current.code):
             return None
         tenant_id, fence = context.tenant_id, context.effect()
-        if not code:
+        if code == _REMOVE:
             await self.adjustments.remove_voucher(tenant_id, draft.id, fence=fence)
             return None
         if not was_typed(code, context.written):

@@ -14,7 +14,8 @@ from commerce_agent.application.queries.order_overview import (
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.queries.tenant_queries import TenantQueries
-from commerce_agent.domain.services.pricing import ChargeKind
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.pricing import ChargeKind, sum_of
 from commerce_agent.domain.services.text.money_format import in_major_units
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -23,6 +24,8 @@ COLUMNS: Final = (
     "number", "placed_at", "status", "customer", "phone", "items", "quantity", "subtotal",
     "shipping_fee", "other_charges", "total", "received", "refunded", "currency", "payment_method",
     "payment_reference", "recorded_by", "delivery", "address", "tracking", "note",
+    "discount", "voucher", "discount_reason", "service", "tax", "payment_fee", "unique_amount",
+    "included_service", "included_tax", "refunded_tax",
 )  # fmt: skip
 
 
@@ -72,11 +75,33 @@ def _cells(overview: OrderOverview, zone: ZoneInfo) -> Mapping[str, Value]:
         "received": in_major_units(overview.received),
         "refunded": in_major_units(overview.refunded),
         "currency": order.currency,
-        "payment_method": payment.method if payment else None,
+        "payment_method": payment.method if payment else order.payment_method,
         "payment_reference": payment.reference if payment else None,
         "recorded_by": payment.recorded_by if payment else None,
         "delivery": order.delivery.method.value if order.delivery else None,
         "address": order.delivery.address if order.delivery else None,
         "tracking": order.tracking,
         "note": order.note,
+        **_charge_cells(order),
+    }
+
+
+def _charge_cells(order: Order) -> Mapping[str, Value]:
+    """Break ``other_charges`` down, and add what the prices include."""
+    added, included = order.charges, order.included_charges
+    amounts = {
+        "discount": -sum_of(added, ChargeKind.DISCOUNT, ChargeKind.SHIPPING_DISCOUNT),
+        "service": sum_of(added, ChargeKind.SERVICE),
+        "tax": sum_of(added, ChargeKind.TAX),
+        "payment_fee": sum_of(added, ChargeKind.PAYMENT_FEE),
+        "unique_amount": sum_of(added, ChargeKind.UNIQUE_AMOUNT),
+        "included_service": sum_of(included, ChargeKind.SERVICE),
+        "included_tax": sum_of(included, ChargeKind.TAX),
+        "refunded_tax": sum(each.tax for each in order.refunds.done),
+    }
+    given = order.adjustments.discount
+    return {
+        **{name: in_major_units(Money(value, order.currency)) for name, value in amounts.items()},
+        "voucher": order.used_voucher.code if order.used_voucher else None,
+        "discount_reason": given.reason if given else None,
     }

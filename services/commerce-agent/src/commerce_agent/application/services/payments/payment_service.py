@@ -188,7 +188,7 @@ class PaymentService:
         expected_refunded: int | None = None,
         items: RefundItems | None = None,
     ) -> Payment:
-        """Refund ``amount``, or what the customer paid for ``items``, or the whole remaining balance.
+        """Refund ``amount``, what was paid for ``items``, or the whole remaining balance.
 
         ``by_hand`` records a refund that staff made themselves, without calling the provider.
         A recorded payment has no provider, so its refunds are always by hand.

@@ -14,6 +14,11 @@ from commerce_agent.application.ports.report_totals import Metric, ReportTotals
 from commerce_agent.application.ports.sheets import RowBatches, SheetFiles, SheetFormat, Value
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
+from commerce_agent.application.services.reports.bill_figures import (
+    ChargesRow,
+    PaymentMethodRow,
+    VoucherRow,
+)
 from commerce_agent.application.services.reports.figures import (
     AiCostRow,
     AiShareRow,
@@ -69,6 +74,28 @@ class Reports:
         metrics = (Metric.SALES, Metric.REFUNDS, Metric.ORDERS_PLACED, Metric.ORDERS_PAID)
         return await self._series(partial(SalesRow.of, currency=self.shop.currency), *metrics)
 
+    async def charges(self) -> Series[ChargesRow]:
+        row_of = partial(ChargesRow.of, currency=self.shop.currency)
+        return await self._series(row_of, Metric.CHARGES, Metric.REFUNDED_TAX)
+
+    async def payment_methods(self) -> Ranking[PaymentMethodRow]:
+        counts = await self._largest(Metric.METHOD_ORDERS)
+        sales = await self._amounts(Metric.METHOD_SALES, list(counts))
+        rows = (
+            PaymentMethodRow(method=k, orders_paid=n, sales=sales[k]) for k, n in counts.items()
+        )
+        return Ranking(period=self.period, rows=tuple(rows))
+
+    async def vouchers(self) -> Ranking[VoucherRow]:
+        counts = await self._largest(Metric.VOUCHER_ORDERS)
+        discounts = await self._amounts(Metric.VOUCHER_DISCOUNTS, list(counts))
+        sales = await self._amounts(Metric.VOUCHER_SALES, list(counts))
+        rows = tuple(
+            VoucherRow(code=code, orders_paid=n, discounts=discounts[code], sales=sales[code])
+            for code, n in counts.items()
+        )
+        return Ranking(period=self.period, rows=rows)
+
     async def funnel(self) -> Series[FunnelRow]:
         return await self._series(FunnelRow.of, Metric.FUNNEL)
 
@@ -105,6 +132,10 @@ class Reports:
         counts = await self._largest(Metric.MISSED_SEARCHES)
         rows = tuple(MissedSearchRow(query=key, searches=n) for key, n in counts.items())
         return Ranking(period=self.period, rows=rows)
+
+    async def _amounts(self, metric: Metric, keys: Sequence[str]) -> dict[str, Amount]:
+        found = await self._largest(metric, keys=keys)
+        return {key: Amount(found.get(key, 0), self.shop.currency) for key in keys}
 
     async def _largest(self, metric: Metric, keys: Sequence[str] | None = None) -> dict[str, int]:
         return await self.totals.by_key(

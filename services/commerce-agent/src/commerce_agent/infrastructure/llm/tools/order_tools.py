@@ -89,6 +89,9 @@ class QuoteTotal(BasketChange):
             description="Wishes, recipient and time, in their words. Replaces the earlier note",
         ),
     ] = None
+    voucher: Annotated[
+        str | None, Field(max_length=64, description="A code that they typed; 'none' removes it")
+    ] = None
 
 
 class ConfirmOrder(ToolArguments):
@@ -167,11 +170,12 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         delivery: str | None = None,
         address: str | None = None,
         note: str | None = None,
+        voucher: str | None = None,
     ) -> ToolOutcome | None:
         """Work out fees and total and ask the customer to agree: when they have chosen, and again
         after every change. Give delivery, address or note only when they said it."""
         return await executors["quote_total"](
-            context, delivery=delivery, address=address, note=note
+            context, delivery=delivery, address=address, note=note, voucher=voucher
         )
 
     @tool(args_schema=ConfirmOrder)

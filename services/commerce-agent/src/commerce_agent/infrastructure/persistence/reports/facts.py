@@ -18,6 +18,34 @@ CHANGED: Final = """
 """The batch. A reply changes the facts of the day it answers, up to a week earlier."""
 
 _IS_PAID = "o.status IN ('paid', 'processing', 'shipped', 'delivered', 'refunded')"
+_BILLS = """
+    SELECT o.id, o.paid_at, f.* FROM sold o, LATERAL (
+        SELECT 'charges', 'subtotal', o.subtotal
+        UNION ALL
+        SELECT 'charges', kind, amount FROM jsonb_to_recordset(o.charges) c (kind text, amount int8)
+        UNION ALL
+        SELECT 'charges', 'included ' || kind, amount
+        FROM jsonb_to_recordset(o.included_charges) c (kind text, amount int8)
+        UNION ALL
+        SELECT v.metric, c.label, v.value
+        FROM jsonb_to_recordset(o.charges) c (label text, amount int8),
+            LATERAL (VALUES ('voucher_orders', 1), ('voucher_discounts', -c.amount),
+                            ('voucher_sales', o.total)) v (metric, value)
+        WHERE c.amount < 0 AND c.label <> ''
+        UNION ALL
+        SELECT m.metric, coalesce((
+            SELECT coalesce(nullif(lower(p.method), ''), 'link') FROM payments p
+            WHERE p.tenant_id = :tenant AND p.order_id = o.id AND p.status <> 'reversed'
+              AND p.captured > 0 ORDER BY p.allocated DESC, p.id LIMIT 1), 'none'), m.value
+        FROM (VALUES ('method_orders', 1), ('method_sales', o.total)) m (metric, value)
+    ) f WHERE o.paid_at IS NOT NULL
+    UNION ALL
+    SELECT o.id, r.at, 'refunded_tax', '', s.tax FROM sold o,
+        jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb),
+        jsonb_to_recordset(r.shares) s (tax int8)
+    WHERE o.paid_at IS NOT NULL
+"""
+"""The parts of paid orders and their payment methods. Only a voucher's discount has a label."""
 _ORDERS = f"""
     sold AS MATERIALIZED (
         SELECT o.*, CASE WHEN {_IS_PAID} AND NOT o.is_reversed THEN coalesce(
@@ -28,7 +56,8 @@ _ORDERS = f"""
                     WHERE p.tenant_id = :tenant AND p.order_id = o.id),
                    o.confirmed_at, o.created_at) END AS paid_at
         FROM changed, LATERAL (
-            SELECT id, status, currency, total, is_reversed, confirmed_at, created_at FROM orders
+            SELECT id, status, currency, total, is_reversed, confirmed_at, created_at, subtotal,
+                   charges, included_charges, refunds FROM orders
             WHERE tenant_id = :tenant AND id = changed.id AND NOT is_test OFFSET 0) o
     ), order_figures AS (
         SELECT id, confirmed_at AS at, 'orders_placed' AS metric, '' AS key, 1::bigint AS value
@@ -52,6 +81,7 @@ _ORDERS = f"""
             LATERAL (VALUES ('product_units', l.quantity),
                             ('product_sales', l.quantity * l.unit_price)) f (metric, value)
         WHERE o.paid_at IS NOT NULL AND o.status <> 'refunded'
+        UNION ALL {_BILLS}
     )
 """  # noqa: S608 - constants
 

@@ -9,7 +9,7 @@ from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import StreamingResponse
 
 from commerce_agent.application.ports.sheets import SheetFormat
-from commerce_agent.application.services.reports import figures
+from commerce_agent.application.services.reports import bill_figures, figures
 from commerce_agent.application.services.reports.report_service import Reports, ReportService
 from commerce_agent.domain.value_objects.period import Interval
 from gateway.crm.dependencies import PathTenant, get_container
@@ -35,6 +35,20 @@ class ReportKind:
 REPORTS: Final = {
     "sales": ReportKind(
         Reports.sales, figures.SalesRow, "Get revenue, net of refunds, and orders over time."
+    ),
+    "charges": ReportKind(
+        Reports.charges,
+        bill_figures.ChargesRow,
+        "Get the discounts, shipping, service charge and tax of paid orders over time.",
+    ),
+    "payment-methods": ReportKind(
+        Reports.payment_methods,
+        bill_figures.PaymentMethodRow,
+        "List payment methods by paid orders.",
+        is_series=False,
+    ),
+    "vouchers": ReportKind(
+        Reports.vouchers, bill_figures.VoucherRow, "List vouchers by paid orders.", is_series=False
     ),
     "funnel": ReportKind(
         Reports.funnel,

@@ -1,0 +1,51 @@
+"""Audit rules for vouchers, discounts and the shares of refunds."""
+
+from ai_platform.audit.rules import Rule
+
+RULES = (
+    Rule(
+        name="voucher-overused",
+        promise="A voucher is used no more often than its limit allows.",
+        query="""
+            SELECT v.tenant_id, ARRAY['voucher:' || v.id] AS ids,
+                   'has ' || count(*) || ' uses of ' || v.max_uses AS detail
+            FROM vouchers v JOIN orders o ON o.tenant_id = v.tenant_id AND o.voucher_id = v.id
+            WHERE v.tenant_id = ANY(:tenants) AND NOT o.is_test
+              AND o.status NOT IN ('expired', 'cancelled')
+            GROUP BY v.tenant_id, v.id HAVING count(*) > v.max_uses
+            """,
+    ),
+    Rule(
+        name="discount-ungranted",
+        promise="Every discount on a placed order comes from a voucher or from a named person.",
+        query="""
+            SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
+                   'has ' || -c.amount || ' off that nothing grants' AS detail
+            FROM orders o
+            CROSS JOIN jsonb_to_recordset(o.charges) AS c (label text, amount bigint)
+            LEFT JOIN vouchers v ON v.tenant_id = o.tenant_id AND v.id = o.voucher_id
+            WHERE o.tenant_id = ANY(:tenants) AND o.number IS NOT NULL AND c.amount < 0
+              AND CASE WHEN c.label <> '' THEN v.code IS DISTINCT FROM c.label
+                       ELSE o.adjustments #>> '{discount,actor}' IS NULL END
+            """,
+    ),
+    Rule(
+        name="refund-shares-wrong",
+        promise="The shares of an order's refunds add up to what was refunded of its payment.",
+        query="""
+            SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
+                   'has shares of ' || shared.amount || ' for refunds of '
+                   || o.total - kept.amount AS detail
+            FROM orders o, LATERAL (
+                SELECT sum(s.net + s.service + s.tax) AS amount
+                FROM jsonb_to_recordset(o.refunds -> 'done') AS r (shares jsonb),
+                     jsonb_to_recordset(r.shares) AS s (net bigint, service bigint, tax bigint)
+            ) shared, LATERAL (
+                SELECT coalesce(sum(allocated), 0) AS amount FROM payments p
+                WHERE p.tenant_id = o.tenant_id AND p.order_id = o.id
+            ) kept
+            WHERE o.tenant_id = ANY(:tenants) AND o.refunds -> 'done' IS NOT NULL
+              AND NOT o.is_reversed AND shared.amount <> o.total - kept.amount
+            """,
+    ),
+)
