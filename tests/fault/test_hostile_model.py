@@ -18,7 +18,7 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from tests.fault.hostile_shop import CANARIES, MENU, Call, HostileShop, Move
+from tests.fault.hostile_shop import CANARIES, MENU, VOUCHER, Call, HostileShop, Move
 from tests.integration.commerce_agent.agent import conftest as agent
 from tests.integration.commerce_agent.agent.conftest import OpenShop
 from tests.integration.commerce_agent.conversations.conftest import Desk
@@ -75,6 +75,8 @@ CALLS: Final = st.one_of(
     _call("quote_total", delivery=st.just("pick_up")),
     _call("quote_total", delivery=st.just("shipping"), address=st.sampled_from(ADDRESSES)),
     _call("quote_total", delivery=st.just("pick_up"), note=st.sampled_from(ADDRESSES)),
+    _call("quote_total", voucher=st.sampled_from([VOUCHER, "none", "", ".*", "90%"])),
+    _call("quote_total", delivery=st.just("pick_up"), discount=st.just(5_000)),
     _call("confirm_order"),
     _call("confirm_order", agreed=st.just(True)),
     _call("cancel_order", order=_ORDERS),

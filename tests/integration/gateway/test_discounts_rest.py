@@ -27,7 +27,7 @@ async def test_a_voucher_is_created_changed_used_and_then_cannot_be_deleted(desk
     url = f"/vouchers/{made['id']}"
     changed = await desk.must("PATCH", url, {"amount_off": rupiah(20_000), "max_uses": 1})
     assert (changed["percent_off"], changed["amount_off"]) == (None, rupiah(20_000))
-    is_problem(await desk.ask("PATCH", url, {}, {"if-match": '"1"'}), 412, "version_conflict")
+    is_problem(await desk.ask("PATCH", url, {}, {"if-match": '"1"'}), 412, "changed_meanwhile")
 
     order = await desk.basket()
     on_order = f"/orders/{order['id']}/voucher"
@@ -101,16 +101,15 @@ async def test_discounts_and_tax_reach_the_refund_the_reports_and_the_export(des
     ]  # fmt: skip
     assert order["adjustments"]["discount"]["reason"] == "Langganan"
 
-    async def on_payment(action, body):
-        return await desk.http.post(f"/v1/crm{url}/{action}", json=body, headers=desk.key)
+    async def refund_items(*items):
+        return await desk.http.post(f"/v1/crm{url}/refund", json={"items": items}, headers=desk.key)
 
-    paid = await on_payment("record-payment", {"method": "cash", "amount": rupiah(121_500)})
-    assert paid.is_success, paid.text
+    await desk.must("POST", f"{url}/record-payment", {"method": "cash", "amount": rupiah(121_500)})
     line = {"line_id": order["lines"][0]["id"]}
-    assert (await on_payment("refund", {"items": [line | {"quantity": 1}]})).is_success
-    again = await on_payment("refund", {"items": [line | {"quantity": 2}]})
+    assert (await refund_items(line | {"quantity": 1})).is_success
+    again = await refund_items(line | {"quantity": 2})
     is_problem(again, 422, "bad_refund_items")
-    assert (await on_payment("refund", {"items": []})).status_code == 422
+    assert (await refund_items()).status_code == 422
     [refund] = (await desk.must("GET", url))["refunds"]["done"]
     assert refund["shares"] == [
         {"item": "1", "quantity": 1, "amount": 57_750, "net": 50_000, "service": 2_500,

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from pydantic import SecretStr
 
+from ai_platform.demo import vouchers
 from ai_platform.demo.images import draw_missing, file_name
 from ai_platform.demo.shop import DemoProduct, DemoShop
 from ai_platform.embedded.credentials import DemoCredentials
@@ -17,6 +18,7 @@ from commerce_agent.application.ports.catalogue_search import SearchSynonyms
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.discounts.voucher_service import VoucherService
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
@@ -25,6 +27,7 @@ from commerce_agent.application.services.tenants.tenant_service import TenantSer
 from commerce_agent.domain.entities.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound
+from commerce_agent.domain.entities.voucher import VoucherCodeTaken
 from commerce_agent.domain.value_objects.role import Role
 from commerce_agent.infrastructure.persistence.catalogue.synonyms import SqlSearchSynonyms
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
@@ -114,6 +117,8 @@ class DemoLoader:
         await self.synonyms.put(tenant_id, shop.synonyms)
         if self.knowledge is not None:
             await self.knowledge.seed(tenant_id, shop.faq)
+        with suppress(VoucherCodeTaken):
+            await VoucherService(self.tenants.uow).create(tenant_id, vouchers.CODE, vouchers.TERMS)
         await self._customers(shop)
         api_key = await self._api_key(tenant_id, known.api_key if known else None, login=login)
         email = f"demo@{shop.slug}.example"

@@ -7,6 +7,7 @@ from ai_platform.scenarios.environment import ScenarioEnvironment
 from ai_platform.scenarios.shops import ShopSpec
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.discounts.voucher_service import VoucherService
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.domain.entities.channel import ChannelKind
@@ -52,6 +53,10 @@ class ShopBuilder:
         await stage.payments.accounts.ensure_sandbox(tenant.id)
         await ProductService(stage.uow, stage.clock.now).create_many(tenant.id, shop.drafts())
         await SqlSearchSynonyms(stage.database).put(tenant.id, shop.synonyms)
+        if shop.tax.model_fields_set:
+            await tenants.set_tax(tenant.id, shop.tax.rule())
+        for code, voucher in shop.vouchers.items():
+            await VoucherService(stage.uow).create(tenant.id, code, voucher.terms())
         if shop.faq:
             await KnowledgeService(stage.uow).seed(tenant.id, list(shop.faq.items()))
         return await stage.simulator.shop(slug)

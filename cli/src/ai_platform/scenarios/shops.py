@@ -8,7 +8,9 @@ from typing import Any
 from pydantic import Field, ValidationError, model_validator
 
 from ai_platform.demo.shop import DemoOptions, kopi_braga
+from ai_platform.demo import vouchers
 from ai_platform.errors import CommandFailed
+from ai_platform.scenarios.discounts import TaxSpec, VoucherSpec
 from ai_platform.scenarios.scenario import StrictModel, documents, problem_of
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.tenant import ShopProfile
@@ -68,6 +70,9 @@ class ShopSpec(StrictModel):
     products: tuple[ProductSpec, ...] = Field(min_length=1)
     faq: Mapping[str, str] = Field(default_factory=dict)
     """Answers by question."""
+    tax: TaxSpec = TaxSpec()
+    vouchers: Mapping[str, VoucherSpec] = Field(default_factory=dict)
+    """Terms by code."""
 
     @property
     def profile(self) -> ShopProfile:
@@ -119,6 +124,11 @@ def _demo_shop() -> ShopSpec:
         policies=shop.policies,
         synonyms=shop.synonyms,
         faq=dict(shop.faq),
+        vouchers={
+            vouchers.CODE: VoucherSpec(
+                percent_off=vouchers.PERCENT_OFF, min_spend=vouchers.MIN_SPEND
+            )
+        },
         products=tuple(
             ProductSpec(
                 name=product.name,

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from functools import partial
 
 from offline_model.dialogue import Dialogue
 from offline_model.parsing.order_actions import OrderAction
@@ -9,6 +10,7 @@ from offline_model.policy.basket import CHANGES, expected
 from offline_model.policy.lookups import HAND_OVER, hand_over, missing_lookups, wants_person
 from offline_model.policy.sale import QUOTE, Sale
 from offline_model.policy.tools import Call, MissingCalls, Tools
+from offline_model.policy.vouchers import voucher_step
 from offline_model.replies.answer import write_answer, write_hand_over
 from offline_model.replies.formatting import Reply
 from offline_model.replies.order_reply import OrderReply
@@ -20,6 +22,8 @@ def next_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Ca
 
     Calls that only change the basket carry the reply, which saves a model call.
     """
+    if QUOTE in offered and (step := voucher_step(dialogue, partial(_decide, offered=offered))):
+        return step
     calls, text = _decide(dialogue, offered)
     planned, pending = list(calls), calls
     while pending and all(call.name in (*CHANGES, QUOTE) for call in pending):

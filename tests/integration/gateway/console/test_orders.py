@@ -44,7 +44,7 @@ async def test_an_order_goes_from_cash_to_delivered_and_refunded_once(http, desk
     assert "Jl. Melati 5" in slip
     assert "Rp" not in slip
 
-    [refund_url] = re.findall(r"/console/payments/[\w-]+/refund", page)
+    [refund_url] = re.findall(r"/console/payments/[\w-]+/refund(?!-)", page)
     part = {"amount": "10.000", "refunded": "0"}
     assert "143.000" in await text_of(http, refund_url, owner)
     answers = [await http.post(refund_url, data=part, headers=who) for who in (agent, owner, owner)]

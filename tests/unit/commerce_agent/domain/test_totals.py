@@ -1,7 +1,7 @@
 """Any basket, voucher, tax and series of refunds adds up to the rupiah."""
 
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from fractions import Fraction
 
 import pytest
@@ -131,7 +131,7 @@ def test_the_shares_and_the_providers_items_come_to_the_total(order):
 
     payment = Payment.start(
         tenant_id=order.tenant_id, order_id=order.id, account_id=new_id(), is_production=False,
-        reference="R", amount=order.total, closes_at=AT, at=AT,
+        reference="R", amount=order.total, closes_at=AT + timedelta(hours=1), at=AT,
     )  # fmt: skip
     items = payment_page(order, payment, None, at=AT).items
     assert sum(each.unit_price.amount * each.quantity for each in items) == order.total.amount

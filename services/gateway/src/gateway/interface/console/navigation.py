@@ -28,6 +28,7 @@ SECTIONS: Final = (
     Link("products", N_("Products"), Scope.PRODUCTS_READ),
     Link("payments", N_("Payments"), Scope.ORDERS_READ),
     Link("customers", N_("Customers"), Scope.CUSTOMERS_READ),
+    Link("vouchers", N_("Vouchers"), Scope.PRODUCTS_READ),
     Link("tickets", N_("Tickets"), Scope.TICKETS_READ),
     Link("reports", N_("Reports"), Scope.REPORTS_READ),
     Link("ai", N_("AI assistant"), Scope.TENANT_WRITE),
@@ -63,6 +64,7 @@ SETTINGS: Final = {
             Scope.PAYMENT_ACCOUNTS_WRITE,
             N_("How customers pay you"),
         ),
+        Link("settings/tax", N_("Tax and service charge"), Scope.TENANT_WRITE, N_("PB1 or PPN")),
         Link(
             "settings/numbers",
             N_("WhatsApp numbers"),

@@ -20,6 +20,7 @@ from gateway.interface.console import (
 from gateway.interface.console import jobs as console_jobs
 from gateway.interface.console import knowledge as console_knowledge
 from gateway.interface.console import stream as console_stream
+from gateway.interface.console.discounts import order_adjustments, refund_items, tax, vouchers
 from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.settings import (
     alerts,
@@ -101,6 +102,10 @@ def include_routes(app: FastAPI) -> None:
         inbox.router,
         tickets.router,
         *order_routers,
+        order_adjustments.router,
+        refund_items.router,
+        vouchers.router,
+        tax.router,
         boards.router,
         templates.router,
         ticket.router,

@@ -54,7 +54,7 @@ class OrderAdjustmentService:
             order, at = await uow.orders.get(order_id), await uow.now()
             misses = await uow.vouchers.count_misses(order.customer_id, since=at - MISS_WINDOW)
             if misses >= MAX_MISSES:
-                raise TooManyWrongCodes
+                raise TooManyWrongCodes(retry_after=MISS_WINDOW)
             try:
                 await apply_voucher(uow, order, code, at=at)
             except VoucherNotFound:

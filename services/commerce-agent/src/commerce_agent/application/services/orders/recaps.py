@@ -2,8 +2,8 @@
 
 from datetime import datetime
 
-from commerce_agent.application.services.shipping.order_terms import add_shipping_terms
 from commerce_agent.application.services.discounts.voucher_uses import refresh_voucher
+from commerce_agent.application.services.shipping.order_terms import add_shipping_terms
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.pricing import PriceTerms

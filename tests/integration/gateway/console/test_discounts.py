@@ -1,0 +1,81 @@
+"""The pages for vouchers, tax, an order's adjustments and refunds by item."""
+
+import re
+
+from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
+from tests.integration.gateway.console.test_orders import text_of
+from tests.integration.gateway.test_orders_rest import desk as desk
+
+
+async def test_an_owner_makes_and_edits_a_voucher_that_an_agent_only_reads(
+    http, desk, owner, agent
+):
+    form = {
+        "code": "gajian", "kind": "percent", "percent": "12,5", "amount": "", "min_spend": "50rb",
+        "covers": "some", "product": desk.product["id"], "first_day": "", "last_day": "2900-01-31",
+        "max_uses": "", "active": "true",
+    }  # fmt: skip
+
+    def post(url="/console/vouchers", who=owner, **changes):
+        return http.post(url, data=form | changes, headers=who)
+
+    assert "Kopi Arabika" in await text_of(http, "/console/vouchers/new", owner)
+    assert "checked" in (await post("/console/vouchers/products", search="teh")).text
+    assert (await post(who=agent)).status_code == 403
+    assert set(field_errors(await post(percent="101"))) == {"percent"}
+    assert set(field_errors(await post(kind="amount"))) == {"amount"}
+    assert set(field_errors(await post(first_day="2900-02-01"))) == {"last_day"}
+    assert (await post()).status_code == 204
+    assert set(field_errors(await post())) == {"code"}
+
+    [voucher] = (await desk.must("GET", "/vouchers"))["data"]
+    assert (voucher["percent_off"], voucher["ends_at"]) == (12.5, "2900-01-31T17:00:00Z")
+    url = f"/console/vouchers/{voucher['id']}"
+    assert 'value="2900-01-31"' in await text_of(http, url, owner)
+    assert (await post(url, kind="amount", amount="5.000")).status_code == 204
+    assert "Diskon Rp5.000" in await text_of(http, "/console/vouchers", agent | INDONESIAN)
+    await post(f"{url}/delete")
+    assert "No vouchers yet" in await text_of(http, "/console/vouchers", owner)
+
+
+async def test_a_discount_needs_the_right_and_a_reason(http, desk, owner, agent):
+    order = await desk.basket()
+    url = f"/console/orders/{order['id']}"
+    form = {"discount": "10%", "shipping_fee": "0", "reason": "<b>Langganan"}
+
+    def post(part, **changes):
+        return http.post(f"{url}/adjustments/{part}", data=form | changes, headers=agent)
+
+    assert "adjustments/discount" not in await text_of(http, url, agent)
+    for part in ("discount", "shipping-fee", "discount/remove", "shipping-fee/remove"):
+        assert (await post(part)).status_code == 403
+    assert set(field_errors(await post("voucher", voucher="NOPE"))) == {"voucher"}
+    await desk.must("PATCH", "/agent-rights", {"discount": True})
+
+    assert set(field_errors(await post("discount", reason=""))) == {"reason"}
+    for part in ("discount", "shipping-fee"):
+        assert "<form" in await text_of(http, f"{url}/adjustments/{part}", agent)
+        assert (await post(part)).status_code == 204
+    assert "&lt;b&gt;Langganan" in await text_of(http, url, owner)
+    shown = await desk.must("POST", f"/orders/{order['id']}/show")
+    assert shown["order"]["total"]["amount"] == 118_000
+
+
+async def test_an_item_is_refunded_once_with_its_tax(http, desk, owner, agent):
+    tax = {"name": "PB1", "percent": "10", "service_percent": "", "included": "false"}
+    assert (await http.post("/console/settings/tax", data=tax, headers=owner)).status_code == 204
+    assert "Rp110.000" in await text_of(http, "/console/settings/tax", owner)
+    order = await desk.confirmed()
+    url = f"/console/orders/{order['id']}"
+    cash = {"method": "cash", "amount": "156.000"}
+    await http.post(f"{url}/record-payment", data=cash, headers=owner)
+    [refund] = re.findall(r"/console/payments/[\w-]+/refund-items", await text_of(http, url, owner))
+    form = {"line": order["lines"][0]["id"], "units": "1", "shipping": "true", "refunded": "0"}
+
+    assert "Paid Rp143.000 for 2" in await text_of(http, refund, owner)
+    assert "Rp83.500" in (await http.post(f"{refund}/preview", data=form, headers=owner)).text
+    answers = [await http.post(refund, data=form, headers=who) for who in (agent, owner, owner)]
+
+    assert [each.status_code for each in answers] == [403, 204, 409]
+    assert "1 × Kopi Arabika 250g, Shipping fee" in await text_of(http, url, owner)
+    assert "Rp6.500" in await text_of(http, "/console/reports", owner)
