@@ -7,8 +7,8 @@ from typing import Any
 
 from pydantic import Field, ValidationError, model_validator
 
-from ai_platform.demo.shop import DemoOptions, kopi_braga
 from ai_platform.demo import vouchers
+from ai_platform.demo.shop import DemoOptions, kopi_braga
 from ai_platform.errors import CommandFailed
 from ai_platform.scenarios.discounts import TaxSpec, VoucherSpec
 from ai_platform.scenarios.scenario import StrictModel, documents, problem_of

@@ -2,6 +2,7 @@
 
 import re
 
+from shared.kernel.ids import new_id
 from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
 from tests.integration.gateway.console.test_orders import text_of
 from tests.integration.gateway.test_orders_rest import desk as desk
@@ -59,6 +60,33 @@ async def test_a_discount_needs_the_right_and_a_reason(http, desk, owner, agent)
     assert "&lt;b&gt;Langganan" in await text_of(http, url, owner)
     shown = await desk.must("POST", f"/orders/{order['id']}/show")
     assert shown["order"]["total"]["amount"] == 118_000
+
+
+async def test_a_placed_order_gets_a_discount_through_the_order_form(http, desk, owner, agent):
+    await desk.must("POST", "/vouchers", {"code": "SEKALI", "percent_off": 10, "max_uses": 1})
+    basket = await desk.basket()
+    await desk.must("PUT", f"/orders/{basket['id']}/voucher", {"code": "SEKALI"})
+    fee = {"amount": {"amount": 5_000, "currency": "IDR"}, "reason": "Dekat"}
+    await desk.must("PUT", f"/orders/{basket['id']}/shipping-fee", fee)
+    page = await text_of(http, f"/console/orders/new?customer={desk.customer}", agent)
+    assert ('value="SEKALI"' in page, "Rp123.000" in page) == (True, True)
+    form = {
+        "customer": desk.customer, "product": desk.product["id"], "quantity": "2",
+        "variant": desk.product["variants"][0]["id"], "method": "shipping", "voucher": "SEKALI",
+        "address": "Jl. Melati 5, Bandung", "location": "-6.921831, 107.607083",
+    }  # fmt: skip
+    first, second = str(new_id()), str(new_id())
+
+    def place(who, **more):
+        return http.post("/console/orders/new", data=form | more, headers=who)
+
+    assert (await place(agent, order_id=first, total="123000")).status_code == 204
+    change = {"order_id": second, "replaces": first, "is_agreed": "true", "discount": "7rb"}
+    assert (await place(agent, **change, reason="Maaf")).status_code == 403
+    assert (await place(owner, **change, reason="Maaf")).status_code == 204
+
+    assert (await desk.must("GET", f"/orders/{second}"))["total"]["amount"] == 116_000
+    assert (await desk.must("GET", "/vouchers"))["data"][0]["uses"] == 1
 
 
 async def test_an_item_is_refunded_once_with_its_tax(http, desk, owner, agent):

@@ -19,8 +19,8 @@ from commerce_agent.application.agent_tools.vouchers import VoucherTools
 from commerce_agent.application.ports.shop_agent import PendingRecap
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
+from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import CUSTOMER, OrderService
 from commerce_agent.domain.entities.order import (
     RECAP_TTL,
@@ -30,8 +30,8 @@ from commerce_agent.domain.entities.order import (
     OrderNotOpen,
     RecapOutdated,
 )
-from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import Conflict, Invalid

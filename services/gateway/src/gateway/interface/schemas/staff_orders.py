@@ -47,6 +47,7 @@ class OrderPlacement(RequestBody):
     customer_id: CustomerId
     items: list[ItemAdd] = Field(min_length=1, max_length=50)
     delivery: DeliveryBody
+    voucher_code: str | None = Field(default=None, max_length=64)
 
     def new_order(self) -> NewOrder:
         return NewOrder(
@@ -54,6 +55,7 @@ class OrderPlacement(RequestBody):
             items=[each.item() for each in self.items],
             delivery=self.delivery.delivery(),
             note=self.delivery.note or "",
+            voucher_code=self.voucher_code,
         )
 
 

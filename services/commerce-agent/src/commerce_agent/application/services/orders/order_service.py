@@ -7,6 +7,7 @@ from functools import partial
 from typing import Final
 
 from commerce_agent.application.ports.shop_agent import Effect, EffectKey, journal_step_for
+from commerce_agent.application.services.discounts.voucher_uses import take_voucher_use
 from commerce_agent.application.services.orders.changes import (
     PLATFORM,
     OrderChanges,
@@ -19,7 +20,6 @@ from commerce_agent.application.services.orders.filling import (
     fill_from_cart,
     fill_from_order,
 )
-from commerce_agent.application.services.discounts.voucher_uses import take_voucher_use
 from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
 from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.services.payments.outcomes import complete_sale

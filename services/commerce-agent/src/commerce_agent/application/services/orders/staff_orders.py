@@ -1,7 +1,7 @@
 """Orders that staff make for a customer."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from commerce_agent.application.services.discounts.voucher_uses import apply_voucher
@@ -31,7 +31,10 @@ class NewOrder:
     note: str = ""
     replaces: OrderId | None = None
     """The unpaid order that this one changes. Its payment link must be closed before `place`."""
-    voucher_code: str = ""
+    from_basket: bool = False
+    """Start with the voucher, discount and shipping fee of the customer's basket."""
+    voucher_code: str | None = None
+    """Empty for no voucher; ``None`` keeps that of the basket or the replaced order."""
     discount: StaffDiscount | None = None
     shipping_fee: StaffShippingFee | None = None
 
@@ -52,8 +55,9 @@ class StaffOrderService:
             VoucherNotFound, VoucherRefused, DiscountTooLarge, NotShipped: an adjustment is refused.
         """
         async with self.uow(tenant_id) as uow:
+            basket = await uow.orders.find_draft(new.customer_id) if new.from_basket else None
             order = await _start(uow, new, order_id=None, at=await uow.now())
-            await _fill(uow, order, new)
+            await _fill(uow, order, new, basket)
         return order
 
     async def place(
@@ -82,7 +86,7 @@ class StaffOrderService:
                 basket.cancel(actor=actor, reason="Replaced by an order that staff made", at=at)
                 await uow.flush()
             order = await _start(uow, new, order_id=order_id, at=at)
-            await _fill(uow, order, new)
+            await _fill(uow, order, new, basket if new.from_basket else None)
             if expected_total not in (None, order.total.amount):
                 raise RecapOutdated("A price or fee has changed. Check the new total.")
             uow.orders.add(order)
@@ -107,7 +111,7 @@ async def _start(
     )
 
 
-async def _fill(uow: UnitOfWork, order: Order, new: NewOrder) -> None:
+async def _fill(uow: UnitOfWork, order: Order, new: NewOrder, basket: Order | None) -> None:
     at = order.created_at
     if new.replaces is not None:
         original = await uow.orders.get(new.replaces)
@@ -115,16 +119,25 @@ async def _fill(uow: UnitOfWork, order: Order, new: NewOrder) -> None:
             raise OrderNotFound
         require_changeable(original)
         link_change(order, original)
+    if basket is not None and basket.replaces == new.replaces:
+        order.delivery = basket.delivery  # a new address then ends the fee that staff set
+        order.adjust(basket.adjustments)
     for item in sorted(new.items, key=lambda each: each.product_id):  # one lock order
         await uow.products.get(item.product_id)
     for item in new.items:
         await add_to(uow, order, item)
     order.set_delivery(new.delivery)
     order.set_note(new.note)
+    await _adjust(uow, order, new)
+    await show_order(uow, order, at=at)
+
+
+async def _adjust(uow: UnitOfWork, order: Order, new: NewOrder) -> None:
     if new.voucher_code:
-        await apply_voucher(uow, order, new.voucher_code, at=at)
+        await apply_voucher(uow, order, new.voucher_code, at=order.created_at)
+    elif new.voucher_code is not None:
+        order.adjust(replace(order.adjustments, voucher=None))
     if new.discount:
         give_discount(order, new.discount)
     if new.shipping_fee:
         set_shipping_fee(order, new.shipping_fee)
-    await show_order(uow, order, at=at)

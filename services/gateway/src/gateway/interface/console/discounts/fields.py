@@ -1,19 +1,43 @@
 """Form fields for percentages, discounts and shipping fees, as people type them."""
 
+from dataclasses import replace
 from decimal import Decimal, InvalidOperation
 
+from pydantic import Field
+
+from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.value_objects.adjustments import (
+    MAX_REASON,
     BadDiscount,
     Discount,
     StaffDiscount,
     StaffShippingFee,
 )
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.percent import BadPercent, Percent
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.interface.console.forms import FieldError, errors_on, parse_money
+from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
+
+
+class AdjustmentForm(FormModel):
+    voucher: str = Field(default="", max_length=64)
+    discount: str = Field(default="", max_length=30)
+    shipping_fee: str = Field(default="", max_length=30)
+    reason: str = Field(default="", max_length=MAX_REASON)
+
+    def adjust(self, view: View, new: NewOrder) -> NewOrder:
+        """Add what was entered to an order made by hand. Raises `RightMissing`, `FieldError`."""
+        fee = self.shipping_fee if new.delivery.method is DeliveryMethod.SHIPPING else ""
+        return replace(
+            new,
+            from_basket=True,
+            voucher_code=self.voucher,
+            discount=staff_discount(view, self.discount, self.reason) if self.discount else None,
+            shipping_fee=staff_shipping_fee(view, fee, self.reason) if fee else None,
+        )
 
 
 def parse_percent(field: str, text: str) -> Percent:

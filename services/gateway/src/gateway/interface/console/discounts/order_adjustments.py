@@ -3,16 +3,18 @@
 from typing import Annotated, Literal
 
 from fastapi import Form, Response
-from pydantic import Field
 
 from commerce_agent.domain.entities.voucher import VoucherNotFound, VoucherRefused
 from commerce_agent.domain.services.staff_adjustments import DiscountTooLarge
-from commerce_agent.domain.value_objects.adjustments import MAX_REASON
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.role import Right
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.discounts.fields import staff_discount, staff_shipping_fee
-from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.discounts.fields import (
+    AdjustmentForm,
+    staff_discount,
+    staff_shipping_fee,
+)
+from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
@@ -20,13 +22,6 @@ from gateway.interface.i18n.translations import _
 router = console_router("/console/orders/{order_id:uuid}/adjustments", Scope.ORDERS_WRITE)
 
 Part = Literal["voucher", "discount", "shipping-fee"]
-
-
-class AdjustmentForm(FormModel):
-    voucher: str = Field(default="", max_length=64)
-    discount: str = Field(default="", max_length=30)
-    shipping_fee: str = Field(default="", max_length=30)
-    reason: str = Field(default="", max_length=MAX_REASON)
 
 
 @router.get("/{part}")

@@ -29,6 +29,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, Product
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.discounts.fields import AdjustmentForm
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.orders.actions import send_payment_link
 from gateway.interface.console.routing import console_router
@@ -51,7 +52,7 @@ class CustomerForm(FormModel):
     phone: str | None = Field(default=None, max_length=40)
 
 
-class OrderForm(FormModel):
+class OrderForm(AdjustmentForm):
     order_id: OrderId
     """Chosen when the form is drawn, so that sending it twice places one order."""
     customer: CustomerId
@@ -207,6 +208,7 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
         note=form.note,
         replaces=form.replaces,
     )
+    new = form.adjust(view, new)
     if form.replaces is not None:
         await _close_replaced(view, form, form.replaces)
     try:
@@ -252,7 +254,7 @@ def _with_one_more(
 
 async def _ask_for_payment(view: View, form: OrderForm, order: Order) -> str:
     """Send the link if that was asked for, and say what happened. The order stands either way."""
-    if form.conversation is None or not form.send_link:
+    if form.conversation is None or not form.send_link or order.status.is_paid:
         return _("The order is placed.")
     overview = await view.container.order_overviews.get(view.tenant_id, order.id)
     try:
@@ -277,6 +279,7 @@ def _starting_form(
         address=(delivery.address if delivery else "") or address or "",
         location=f"{point.latitude:.6f}, {point.longitude:.6f}" if point else "",
         note=basket.note if basket else "",
+        voucher=voucher.code if (voucher := basket and basket.adjustments.voucher) else "",
     )
 
 
@@ -289,12 +292,12 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
     quote, problem = None, ""
     if items:
         # The fee does not depend on the address, which may not be typed yet.
-        addressed = form.model_copy(update={"address": form.address or "-"})
+        addressed = form.model_copy(update={"address": form.address or "-", "reason": "-"})
         new = NewOrder(
             customer_id=form.customer, items=items, delivery=PICK_UP, replaces=form.replaces
         )
         try:
-            new = replace(new, delivery=addressed.delivery())
+            new = addressed.adjust(view, replace(new, delivery=addressed.delivery()))
             quote = await view.container.staff_orders.quote(view.tenant_id, new)
         except FieldError as error:
             problem = error.message
