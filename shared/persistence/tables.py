@@ -62,6 +62,7 @@ tenants = Table(
     Column("tax", JSONB, nullable=False, server_default=text("'{}'")),
     Column("service", JSONB, nullable=False, server_default=text("'{}'")),
     Column("agent_rights", ARRAY(Text), nullable=False, server_default=text("'{}'")),
+    Column("follow_up_rules", JSONB, nullable=False, server_default=text("'{}'")),
     timestamp_column("ai_paused_at"),
     Column("ai_paused_by", Text),
     Column("checking_model", Text),
@@ -280,7 +281,7 @@ sends = Table(
         postgresql_where=text("state in ('pending', 'sending', 'unknown')"),
     ),
     full_text_index("ix_sends_words"),
-    CheckConstraint("kind in ('ai', 'staff', 'notice', 'holding')", name="kind"),
+    CheckConstraint("kind in ('ai', 'staff', 'notice', 'holding', 'follow_up')", name="kind"),
     CheckConstraint(
         "state in ('pending', 'sending', 'unknown', 'sent', 'failed', 'cancelled')", name="state"
     ),

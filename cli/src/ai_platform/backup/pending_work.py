@@ -11,6 +11,7 @@ import asyncpg
 
 from commerce_agent.application.tasks.alerts import DISPATCH_ALERTS_TASK, SEND_ALERT_TASK
 from commerce_agent.application.tasks.email import EMAIL_TASK
+from commerce_agent.application.tasks.follow_ups import DUE_FOLLOW_UP_TASK
 from commerce_agent.application.tasks.orders import FOLLOW_UP_TASK, NOTIFICATION_TASK
 from commerce_agent.application.tasks.payments import CHECK_TASK
 from commerce_agent.application.tasks.turns import TURN_TASK
@@ -25,6 +26,7 @@ _OUTGOING_TASKS: Final = [
     "send",
     TURN_TASK,
     FOLLOW_UP_TASK,
+    DUE_FOLLOW_UP_TASK,
     CALLBACK,
     DISPATCH_EVENTS,
     DISPATCH_ALERTS_TASK,
@@ -74,6 +76,10 @@ _PARK_CALLBACKS: Final = """
 _DROP_NOTIFICATIONS: Final = """
     DELETE FROM queue_messages WHERE kind = $1 AND available_at <= platform_now()
     """
+_SKIP_FOLLOW_UPS: Final = """
+    UPDATE follow_ups SET state = 'skipped', reason = $1, version = version + 1
+    WHERE state = 'scheduled' AND due_at <= platform_now()
+    """
 # Events are read in the order of transaction ids, which another server counts by itself. Those of
 # the backup must lie below every new one, and endpoints and alerts go on after them.
 _REBASE_EVENTS: Final = """
@@ -121,6 +127,7 @@ async def settle_pending_work(connection: asyncpg.Connection) -> PendingWork:
     await connection.execute("UPDATE channels SET restored_at = platform_now()")
     await connection.execute(_REBASE_EVENTS)
     await connection.execute(_RELEASE_LEASES)
+    await connection.execute(_SKIP_FOLLOW_UPS, REASON)
     work = PendingWork(
         sends=await count(_FAIL_SENDS, REASON),
         conversations=await count(_END_TURNS),

@@ -32,6 +32,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
@@ -344,6 +345,7 @@ def shop_agent(
         tickets=TicketService(uow),
         places=SqlLocationFinder(database),
         map_links=HttpMapLinkResolver(),
+        stock_requests=StockRequestService(uow, conversations.announcements),
         knowledge=KnowledgeTools(
             KnowledgeSearch(SqlKnowledgeIndex(database), semantic),
             QuestionService(uow, conversations.announcements),

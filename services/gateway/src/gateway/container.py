@@ -13,6 +13,7 @@ from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.customer_timeline import CustomerTimeline
+from commerce_agent.application.queries.follow_up_queries import FollowUpQueries
 from commerce_agent.application.queries.helpdesk_queries import HelpdeskQueries
 from commerce_agent.application.queries.inbox_queries import InboxQueries
 from commerce_agent.application.queries.knowledge_queries import KnowledgeQueries
@@ -34,6 +35,9 @@ from commerce_agent.application.services.conversations.inbox_service import Inbo
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
 from commerce_agent.application.services.discounts.voucher_service import VoucherService
+from commerce_agent.application.services.follow_ups.follow_up_service import FollowUpService
+from commerce_agent.application.services.follow_ups.settings import FollowUpSettings
+from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.wizard import ImportWizard
@@ -116,6 +120,16 @@ def added_service() -> Any:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class FollowUpServices:
+    """Scheduled messages and automatic follow-ups."""
+
+    actions: FollowUpService
+    stock_requests: StockRequestService
+    queries: FollowUpQueries
+    settings: FollowUpSettings
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class HelpdeskServices:
     """The services that reach conversations, limited to those that one caller may see."""
 
@@ -132,6 +146,7 @@ class HelpdeskServices:
     customers: CustomerService
     sending: WhatsAppSender
     inbox_queries: InboxQueries = added_service()
+    follow_ups: FollowUpServices = added_service()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

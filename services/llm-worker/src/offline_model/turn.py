@@ -9,6 +9,7 @@ from offline_model.parsing.order_actions import OrderAction
 from offline_model.policy.basket import CHANGES, expected
 from offline_model.policy.lookups import HAND_OVER, hand_over, missing_lookups, wants_person
 from offline_model.policy.sale import QUOTE, Sale
+from offline_model.policy.stock_requests import answer_stock_request
 from offline_model.policy.tools import Call, MissingCalls, Tools
 from offline_model.policy.vouchers import voucher_step
 from offline_model.replies.answer import write_answer, write_hand_over
@@ -48,6 +49,11 @@ def _decide(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Call
             return [], write_hand_over(dialogue)
         return [hand_over(dialogue, reason)], ""
     tools = Tools(dialogue.results, offered)
+    try:
+        if reply := answer_stock_request(dialogue, tools):
+            return [], reply
+    except MissingCalls as error:
+        return error.calls, ""
     order = OrderReply(Reply(phrases(dialogue.language)), dialogue)
     sale = Sale(dialogue, tools, order)
     missing: list[Call] = []

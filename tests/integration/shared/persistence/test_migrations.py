@@ -17,6 +17,7 @@ from sqlalchemy.ext.asyncio import create_async_engine
 
 from commerce_agent.infrastructure.persistence import tables as commerce_tables
 from commerce_agent.infrastructure.persistence.alerts import tables as alert_tables
+from commerce_agent.infrastructure.persistence.follow_ups import tables as follow_up_tables
 from commerce_agent.infrastructure.persistence.helpdesk import tables as desk_tables
 from commerce_agent.infrastructure.persistence.imports import tables as import_tables
 from commerce_agent.infrastructure.persistence.knowledge import tables as knowledge_tables
@@ -41,6 +42,7 @@ CONTEXTS = (
     shared_tables,
     commerce_tables,
     desk_tables,
+    follow_up_tables,
     knowledge_tables,
     alert_tables,
     member_tables,

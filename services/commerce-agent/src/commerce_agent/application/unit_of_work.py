@@ -31,6 +31,7 @@ from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import ConversationRepository
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
+from commerce_agent.domain.repositories.follow_up_repository import FollowUpRepository
 from commerce_agent.domain.repositories.knowledge_repository import KnowledgeRepository
 from commerce_agent.domain.repositories.label_repository import LabelRepository
 from commerce_agent.domain.repositories.member_repository import MemberRepository
@@ -77,6 +78,7 @@ class UnitOfWork(Protocol):
     conversations: ConversationRepository
     members: MemberRepository
     notes: NoteRepository
+    follow_ups: FollowUpRepository
     participants: Participants
     labels: LabelRepository
     quick_replies: QuickReplyRepository

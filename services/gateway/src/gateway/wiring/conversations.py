@@ -14,6 +14,9 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.follow_ups.follow_up_service import FollowUpService
+from commerce_agent.application.services.follow_ups.settings import FollowUpSettings
+from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
@@ -29,6 +32,7 @@ from commerce_agent.infrastructure.persistence.base.visibility import Visibility
 from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
 from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
+from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -40,6 +44,7 @@ from gateway.application.services.whatsapp.sessions import WahaClientFactory, Wh
 from gateway.application.services.whatsapp.simulator import SimulatorService
 from gateway.container import (
     ConversationServices,
+    FollowUpServices,
     HelpdeskServices,
 )
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
@@ -109,6 +114,12 @@ def _build_helpdesk(
         customers=CustomerService(uow, utc_now),
         sending=WhatsAppSender(conversations, channels),
         inbox_queries=SqlInboxQueries(database, visibility),
+        follow_ups=FollowUpServices(
+            actions=FollowUpService(uow, announcements),
+            stock_requests=StockRequestService(uow, announcements),
+            queries=SqlFollowUpQueries(database, visibility),
+            settings=FollowUpSettings(uow),
+        ),
     )
 
 

@@ -1,6 +1,7 @@
 """Agent tools that read the catalogue."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -12,6 +13,11 @@ from commerce_agent.application.queries.product_queries import (
     ProductRow,
     VariantRow,
 )
+from commerce_agent.application.services.follow_ups.stock_requests import (
+    StockAlertsOff,
+    StockRequestService,
+)
+from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.facts import ProductFact, TurnFacts
@@ -24,6 +30,7 @@ MAX_PRODUCTS = 8
 _MAX_SUMMARY_LENGTH = 160
 _MAX_LISTED_VARIANTS = 8
 _BRIEF_KEYS = ("code", "name", "variants", "options")
+_WILL_NOT_NOTIFY = {"will_notify": False, "note": "No message will follow. Do not promise one."}
 _STATES_BEFORE_BROWSING = frozenset(
     {ConversationState.GREETING, ConversationState.COMPLETED, ConversationState.SUPPORT}
 )
@@ -40,6 +47,7 @@ class CatalogueTools:
 
     search: CatalogueSearch
     products: ProductQueries
+    stock_requests: StockRequestService | None = None
 
     async def search_products(
         self, context: AgentContext, *, query: str, category: str | None = None
@@ -76,8 +84,13 @@ class CatalogueTools:
         row = await self._row(context, product)
         return _outcome(context, {"product": _product_data(context, row)}, [row])
 
-    async def check_stock(self, context: AgentContext, *, product: str) -> ToolOutcome:
-        """Return the current stock. Raises as `get_product_details` does."""
+    async def check_stock(
+        self, context: AgentContext, *, product: str, notify: bool = False
+    ) -> ToolOutcome | None:
+        """Return the current stock. With ``notify``, record a back-in-stock request if it is none.
+
+        Raises as `get_product_details` does.
+        """
         handle = context.handles.get(product)
         row = await self._row(context, product)
         wanted = tuple(v for v in row.variants if handle.variant_id in (None, v.id))
@@ -92,7 +105,21 @@ class CatalogueTools:
             "variants": [_variant(context, codes[v.id], v) for v in wanted],
             **_stock_data(stock),
         }
-        return _outcome(context, data, [row])
+        outcome = _outcome(context, data, [row])
+        if not notify or stock:
+            return outcome
+        if self.stock_requests is not None:
+            recorded = replace(outcome, result=as_result(data | {"will_notify": True}))
+            with suppress(StockAlertsOff, RecipientOptedOut):
+                await self.stock_requests.record(
+                    context.tenant_id,
+                    context.conversation_id,
+                    handle.product_id,
+                    handle.variant_id,
+                    effect=context.change(lambda _: recorded),
+                )
+                return None
+        return replace(outcome, result=as_result(data | _WILL_NOT_NOTIFY))
 
     async def send_product_image(self, context: AgentContext, *, product: str) -> ToolOutcome:
         """Attach the product's first image to the reply.

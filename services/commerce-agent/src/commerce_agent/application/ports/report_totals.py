@@ -53,6 +53,13 @@ class Metric(StrEnum):
     """By query."""
     AI_COST = "ai_cost"
     """Billionths of a US dollar."""
+    FOLLOW_UPS = "follow_ups"
+    """Follow-ups that were sent, by kind."""
+    RECOVERED_ORDERS = "recovered_orders"
+    RECOVERED_SALES = "recovered_sales"
+    """Minor units, by currency."""
+    RATINGS = "ratings"
+    """By score."""
 
 
 class DayTotal(NamedTuple):

@@ -19,6 +19,8 @@ class SendKind(StrEnum):
     STAFF = "staff"
     NOTICE = "notice"
     HOLDING = "holding"
+    FOLLOW_UP = "follow_up"
+    """Checked again when it is claimed, and never resent."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -30,6 +30,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
     ConversationService,
 )
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.payment_service import PaymentService
@@ -70,9 +71,12 @@ class ChatbotOrchestrator:
         map_links: MapLinkResolver,
         conversations: ConversationService,
         knowledge: KnowledgeTools | None = None,
+        stock_requests: StockRequestService | None = None,
     ) -> None:
         self._llm_settings = setups
-        self._catalogue = CatalogueTools(search=search, products=products)
+        self._catalogue = CatalogueTools(
+            search=search, products=products, stock_requests=stock_requests
+        )
         self._customers = CustomerTools(customers)
         customer_orders = CustomerOrders(order_queries)
         self._payments = PaymentTools(payments, customer_orders)

@@ -21,6 +21,7 @@ from commerce_agent.domain.services.shipping.rules import DeliveryRules
 from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.currency import currency as read_currency
+from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES, FollowUpRules
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules, initials
@@ -144,6 +145,7 @@ class Tenant(Aggregate):
     agent_rights: frozenset[Right] = frozenset()
     """What members with the role ``agent`` may do beyond their daily work."""
     delivery: DeliveryRules = field(default_factory=DeliveryRules)
+    follow_ups: FollowUpRules = field(default_factory=lambda: DEFAULT_RULES)
 
     @classmethod
     def create(
@@ -243,6 +245,12 @@ class Tenant(Aggregate):
         if rules != self.service:
             self.service = rules
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("service",)))
+
+    def set_follow_up_rules(self, rules: FollowUpRules, *, at: datetime) -> None:
+        """Replace the rules of the automatic follow-ups."""
+        if rules != self.follow_ups:
+            self.follow_ups = rules
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("follow_ups",)))
 
     def set_agent_rights(self, rights: frozenset[Right], *, at: datetime) -> None:
         """Replace the rights of the shop's agents."""

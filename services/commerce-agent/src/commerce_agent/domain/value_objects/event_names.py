@@ -10,7 +10,7 @@ EVENTS: Final = frozenset(
         "channel": "added secret_rotated state_changed updated",
         "conversation": "answer_delayed assigned handed_over joined labelled left merged"
         " message_changed message_received moved note_written paused replied returned"
-        " send_progressed staff_replied taken_over unlabelled",
+        " follow_up_changed rated send_progressed staff_replied taken_over unlabelled",
         "customer": "created forgotten opted_in opted_out updated",
         "job": "cancelled completed created failed retrying",
         "member": "added changed",

@@ -13,6 +13,7 @@ from commerce_agent.application.ports.import_store import LIFETIME as IMPORT_LIF
 from commerce_agent.application.tasks.alerts import dispatch_alerts_task
 from commerce_agent.application.tasks.backfill import repair_task
 from commerce_agent.application.tasks.conversations import timer_task
+from commerce_agent.application.tasks.follow_ups import due_follow_up_task
 from commerce_agent.application.tasks.orders import expiry_task
 from commerce_agent.application.tasks.payments import check_task, reconcile_task
 from commerce_agent.application.tasks.tickets import clock_task
@@ -109,6 +110,23 @@ _CONVERSATION_TIMERS = text(
                       AND q.queue = 'crm_tasks' AND q.kind = 'conversation.clock'
                       AND q.key = c.id::text)
     ORDER BY c.tenant_id, c.next_at LIMIT :most
+    """
+)
+_DUE_FOLLOW_UPS = text(
+    """
+    SELECT f.tenant_id, f.id FROM (
+        SELECT tenant_id, id, due_at FROM follow_ups
+        WHERE state IN ('waiting', 'scheduled') AND due_at <= platform_now()
+        UNION
+        SELECT w.tenant_id, w.id, w.due_at FROM follow_ups w
+        JOIN products p ON p.tenant_id = w.tenant_id AND p.id = w.product_id AND p.active
+        JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
+        WHERE w.state = 'waiting' AND v.id = coalesce(w.variant_id, v.id)
+          AND v.active AND v.on_hand > v.reserved) f
+    WHERE NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = f.tenant_id
+                      AND q.queue = 'crm_tasks' AND q.kind = 'follow_up.due'
+                      AND q.key = f.id::text)
+    ORDER BY f.due_at LIMIT :most
     """
 )
 _UNRECONCILED_DAYS = text(
@@ -212,6 +230,12 @@ class SqlSweeper:
         ]
         await self._enqueue_all(found)
         return len(found)
+
+    async def enqueue_due_follow_ups(self) -> int:
+        """Enqueue the follow-ups that are due or whose product is back in stock."""
+        rows = await self._find(_DUE_FOLLOW_UPS)
+        await self._enqueue_all([(row.tenant_id, due_follow_up_task(row.id)) for row in rows])
+        return len(rows)
 
     async def look_after_jobs(self) -> int:
         """Fail overdue LLM jobs and requeue those that lost their task. Return the number found."""

@@ -27,6 +27,7 @@ from commerce_agent.application.ports.stock import Stock
 from commerce_agent.application.ports.turn_snapshot import TurnSnapshotReader
 from commerce_agent.application.ports.turn_store import JournalEntry, TurnStore
 from commerce_agent.application.ports.unanswered_questions import UnansweredQuestions
+from commerce_agent.application.services.follow_ups.planning import plan_follow_ups
 from commerce_agent.application.tasks.attachments import removal_task
 from commerce_agent.application.tasks.orders import follow_up_task, notification_tasks_for
 from commerce_agent.application.tasks.turns import turn_task
@@ -49,6 +50,7 @@ from commerce_agent.domain.events.payment_events import PaymentRefunded
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import ConversationRepository
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
+from commerce_agent.domain.repositories.follow_up_repository import FollowUpRepository
 from commerce_agent.domain.repositories.knowledge_repository import KnowledgeRepository
 from commerce_agent.domain.repositories.label_repository import LabelRepository
 from commerce_agent.domain.repositories.member_repository import MemberRepository
@@ -97,6 +99,7 @@ from commerce_agent.infrastructure.persistence.conversations.repository import (
 from commerce_agent.infrastructure.persistence.customers.erasure import erase_customer_data
 from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
 from commerce_agent.infrastructure.persistence.discounts.repository import SqlVoucherRepository
+from commerce_agent.infrastructure.persistence.follow_ups.repository import SqlFollowUpRepository
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import SqlLabelRepository
 from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import (
     SqlQuickReplyRepository,
@@ -141,6 +144,7 @@ _FLUSH_ORDER = (
     "tenants", "channels", "payment_accounts", "products", "customers", "orders", "conversations",
     "payments", "members", "notes", "labels", "quick_replies", "ticket_boards", "ticket_templates",
     "tickets", "knowledge", "whatsapp_templates",
+    "follow_ups",
 )  # fmt: skip
 """The repositories that hold aggregates, in the order in which they are flushed."""
 _ORDER_STATUS_EVENTS = (
@@ -173,6 +177,7 @@ class SqlUnitOfWork:
     conversations: LazyStore[ConversationRepository] = viewer_store(SqlConversationRepository)
     members: LazyStore[MemberRepository] = tenant_store(SqlMemberRepository)
     notes: LazyStore[NoteRepository] = tenant_store(SqlNoteRepository)
+    follow_ups: LazyStore[FollowUpRepository] = tenant_store(SqlFollowUpRepository)
     participants: LazyStore[Participants] = tenant_store(SqlParticipants)
     labels: LazyStore[LabelRepository] = viewer_store(SqlLabelRepository)
     quick_replies: LazyStore[QuickReplyRepository] = tenant_store(SqlQuickReplyRepository)
@@ -335,6 +340,7 @@ class SqlUnitOfWork:
         used = (self.stores[name] for name in _FLUSH_ORDER if name in self.stores)
         events = [event for each in used for event in await each.flush()]
         self.tx.record(*events)
+        await plan_follow_ups(self, events)
         for task in (task for event in events for task in notification_tasks_for(event)):
             await self.tx.enqueue(task)
         for customer_id in {

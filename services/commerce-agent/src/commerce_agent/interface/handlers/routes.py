@@ -8,6 +8,7 @@ from commerce_agent.application.handlers.wa_message_handler import WAMessageHand
 from commerce_agent.application.ports.webhook_endpoints import EventFanOut
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
+from commerce_agent.application.services.follow_ups.dispatcher import FollowUpDispatcher
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
 from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTranscription
@@ -32,6 +33,7 @@ from commerce_agent.application.tasks.attachments import (
 from commerce_agent.application.tasks.backfill import REPAIR_TASK
 from commerce_agent.application.tasks.conversations import CLOCK_TASK
 from commerce_agent.application.tasks.email import EMAIL_TASK
+from commerce_agent.application.tasks.follow_ups import DUE_FOLLOW_UP_TASK
 from commerce_agent.application.tasks.knowledge import EMBED_TASK, READ_TASK
 from commerce_agent.application.tasks.orders import EXPIRE_TASK, FOLLOW_UP_TASK, NOTIFICATION_TASK
 from commerce_agent.application.tasks.payments import CHECK_TASK, RECONCILE_TASK
@@ -78,6 +80,7 @@ def task_routes(
 ) -> dict[str, Route]:
     """Build the commerce agent's routes, by task kind."""
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
+    due_follow_ups = FollowUpDispatcher(notices.uow, notices.announcements)
     return {
         INBOX_TASK: Route(handle=messages.handle, give_up=_joined(join, messages.give_up)),
         MEDIA_TASK: Route(
@@ -103,6 +106,9 @@ def task_routes(
         CLOCK_TASK: Route(handle=inbox.handle),
         NOTIFICATION_TASK: Route(handle=notices.handle),
         FOLLOW_UP_TASK: Route(handle=follow_up.handle),
+        DUE_FOLLOW_UP_TASK: Route(
+            handle=due_follow_ups.handle, give_up=_joined(join, due_follow_ups.give_up)
+        ),
         DISPATCH_EVENTS: Route(handle=news.handle),
         CALLBACK: Route(handle=callbacks.handle, give_up=callbacks.desk.give_up),
         **(

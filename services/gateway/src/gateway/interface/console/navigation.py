@@ -79,6 +79,12 @@ SETTINGS: Final = {
             Scope.TENANT_WRITE,
             N_("What customers are told about their orders"),
         ),
+        Link(
+            "settings/follow-ups",
+            N_("Follow-ups"),
+            Scope.TENANT_WRITE,
+            N_("Basket reminders, back in stock, ratings and quiet hours"),
+        ),
         Link("settings/labels", N_("Labels"), Scope.DESK_WRITE, N_("Sort chats by topic")),
         Link(
             "settings/quick-replies",

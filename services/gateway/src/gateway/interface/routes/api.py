@@ -21,6 +21,8 @@ from gateway.interface.console import jobs as console_jobs
 from gateway.interface.console import knowledge as console_knowledge
 from gateway.interface.console import stream as console_stream
 from gateway.interface.console.discounts import order_adjustments, refund_items, tax, vouchers
+from gateway.interface.console.follow_ups import chat as chat_follow_ups
+from gateway.interface.console.follow_ups import settings as follow_up_settings
 from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.settings import (
     alerts,
@@ -84,6 +86,7 @@ def include_routes(app: FastAPI) -> None:
         team.router,
         alerts.router,
         notifications.router,
+        follow_up_settings.router,
         labels.router,
         quick_replies.router,
         api_keys.router,
@@ -100,6 +103,7 @@ def include_routes(app: FastAPI) -> None:
         customers.router,
         console_stream.router,
         inbox.router,
+        chat_follow_ups.router,
         tickets.router,
         *order_routers,
         order_adjustments.router,

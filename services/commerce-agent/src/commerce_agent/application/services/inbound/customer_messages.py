@@ -18,6 +18,7 @@ from commerce_agent.application.services.inbound.opt_out import apply_opt_out_ke
 from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
 )
+from commerce_agent.application.services.inbound.ratings import find_rating_answer, record_rating
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.tasks.attachments import schedule_download
 from commerce_agent.application.tasks.turns import turn_task
@@ -132,7 +133,9 @@ class CustomerMessageIngestor:
         sent_at = effective_sent_at(event, arrival)
         wanted = parse_opt_keyword(event.text, opted_out=customer.opted_out)
         wants_marketing = False if wanted is False else parse_marketing_keyword(event.text)
-        is_keyword = wanted is not None or wants_marketing is not None
+        rated = await find_rating_answer(uow, conversation, event, sent_at=sent_at)
+        is_bare_rating = rated is not None and not rated.rating.comment
+        is_keyword = wanted is not None or wants_marketing is not None or is_bare_rating
         resolution = _initial_resolution(
             event, sent_at, now, conversation, customer, is_opt_keyword=is_keyword
         )
@@ -155,7 +158,7 @@ class CustomerMessageIngestor:
             seq=conversation.inbound_seq + 1 if resolution is None else None,
             content_type=event.content_type.value,
             body=event.text,
-            content=event.content,
+            content={**event.content, **rated.content} if rated else event.content,
             reply_to=event.reply_to,
             inbox_id=arrival.id,
             inbox_sequence=arrival.sequence,
@@ -185,6 +188,8 @@ class CustomerMessageIngestor:
             await apply_opt_out_keyword(
                 uow, conversation, customer, message_id, wanted=wanted, answered=answered
             )
+        if rated is not None:
+            await record_rating(uow, conversation, customer, rated, with_reply=answered, now=now)
         is_revoked = await apply_out_of_order_events(
             uow, channel, conversation, message_id, event.native_id
         )

@@ -14,6 +14,7 @@ from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.value_objects.ids import ReplyId
 from commerce_agent.domain.value_objects.service_window import ServiceWindow, WindowClosed
 from shared.channels.capabilities import capabilities_of
+from shared.channels.choices import MAX_BODY_LENGTH, Choices
 from shared.kernel.ids import SendId
 
 
@@ -36,11 +37,13 @@ async def queue_proactive(
     reply_id: ReplyId,
     author: str | None,
     kind: SendKind = SendKind.NOTICE,
+    choices: Choices | None = None,
 ) -> tuple[SendId, ...]:
     """Queue ``text`` if the window is open, and ``template`` if it is closed or there is no text.
 
     If the window closes before the text is sent, the messenger sends the template in its place.
-    The caller holds the conversation's lock, checks consent and commits.
+    ``choices`` go with the text only. The caller holds the conversation's lock, checks consent
+    and commits.
 
     Raises:
         WindowClosed: the window is closed and there is no template.
@@ -51,6 +54,8 @@ async def queue_proactive(
         parts = [template_part(template)]
     elif is_open:
         parts = split_into_parts(text or "")
+        if len(parts[-1].body) <= MAX_BODY_LENGTH:
+            parts[-1] = replace(parts[-1], choices=choices)
         if template is not None:
             parts[0] = replace(parts[0], fallback=template_part(template))
     else:

@@ -7,6 +7,7 @@ from decimal import Decimal
 from typing import Generic, Self, TypeAlias, TypeVar
 
 from commerce_agent.application.ports.report_totals import RESPONSE_LIMITS_SECONDS, Metric
+from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.period import Period
 
@@ -166,6 +167,50 @@ class AiCostRow:
             cost=Dollars.of_nanos(nanos),
             orders_paid=paid,
             cost_per_paid_order=Dollars.of_nanos(nanos // paid) if paid else None,
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecoveryRow:
+    date: datetime.date
+    basket_reminders: int
+    stock_messages: int
+    recovered_orders: int
+    recovered_revenue: Amount
+
+    @classmethod
+    def of(cls, day: datetime.date, sums: Sums, currency: str) -> Self:
+        return cls(
+            date=day,
+            basket_reminders=sums[Metric.FOLLOW_UPS, FollowUpKind.ABANDONED_BASKET],
+            stock_messages=sums[Metric.FOLLOW_UPS, FollowUpKind.BACK_IN_STOCK],
+            recovered_orders=sums[Metric.RECOVERED_ORDERS, ""],
+            recovered_revenue=Amount(sums[Metric.RECOVERED_SALES, currency], currency),
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RatingRow:
+    date: datetime.date
+    asked: int
+    ratings: int
+    average: float | None
+    stars_1: int
+    stars_2: int
+    stars_3: int
+    stars_4: int
+    stars_5: int
+
+    @classmethod
+    def of(cls, day: datetime.date, sums: Sums) -> Self:
+        counts = {score: sums[Metric.RATINGS, str(score)] for score in range(1, 6)}
+        ratings, points = sum(counts.values()), sum(score * n for score, n in counts.items())
+        return cls(
+            date=day,
+            asked=sum(sums[Metric.FOLLOW_UPS, kind] for kind in FollowUpKind if kind.is_rating),
+            ratings=ratings,
+            average=round(points / ratings, 2) if ratings else None,
+            **{f"stars_{score}": count for score, count in counts.items()},
         )
 
 

@@ -28,6 +28,8 @@ from commerce_agent.application.services.reports.figures import (
     HandOverRow,
     MissedSearchRow,
     Ranking,
+    RatingRow,
+    RecoveryRow,
     ResponseTimeRow,
     SalesRow,
     Series,
@@ -107,6 +109,13 @@ class Reports:
 
     async def ai_cost(self) -> Series[AiCostRow]:
         return await self._series(AiCostRow.of, Metric.AI_COST, Metric.ORDERS_PAID)
+
+    async def follow_ups(self) -> Series[RecoveryRow]:
+        metrics = (Metric.FOLLOW_UPS, Metric.RECOVERED_ORDERS, Metric.RECOVERED_SALES)
+        return await self._series(partial(RecoveryRow.of, currency=self.shop.currency), *metrics)
+
+    async def ratings(self) -> Series[RatingRow]:
+        return await self._series(RatingRow.of, Metric.FOLLOW_UPS, Metric.RATINGS)
 
     async def top_products(self) -> Ranking[TopProductRow]:
         units = await self._largest(Metric.PRODUCT_UNITS)

@@ -8,6 +8,8 @@ from shared.kernel.cart import Cart
 
 TRANSCRIPT: Final = "transcript"
 """The content key that holds the result of transcribing a voice note."""
+RATING: Final = "rating"
+"""The content key that holds the score and comment of an answer to a rating question."""
 
 _NAMES: Final = {
     "image": "picture",
@@ -59,7 +61,12 @@ def transcript_of(content: Mapping[str, Any]) -> str:
 
 
 def as_typed(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
-    """Render a message like `describe`, but a transcribed voice note as if it had been typed."""
+    """Render a message like `describe`, but a transcribed voice note as if it had been typed.
+
+    A rating's score is left out, so that the agent cannot take it for a quantity.
+    """
+    if RATING in content:
+        body = content[RATING]["comment"] or "[gave a rating]"
     return describe("text" if transcript_of(content) else content_type, body, content)
 
 

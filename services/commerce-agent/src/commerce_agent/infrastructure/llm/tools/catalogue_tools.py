@@ -28,6 +28,10 @@ class OneProduct(ToolArguments):
     product: Handle
 
 
+class CheckStock(OneProduct):
+    notify: bool = False
+
+
 def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     """Build the catalogue tools, bound to their executors."""
 
@@ -44,10 +48,11 @@ def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         """Read the full description and all variants of one product."""
         return await executors["get_product_details"](context, product=product)
 
-    @tool(args_schema=OneProduct)
-    async def check_stock(context: AgentContext, product: str) -> ToolOutcome | None:
-        """Look up how many of a product or variant there are right now."""
-        return await executors["check_stock"](context, product=product)
+    @tool(args_schema=CheckStock)
+    async def check_stock(context: AgentContext, product: str, **more: bool) -> ToolOutcome | None:
+        """Look up how many of a product or variant there are right now. Set notify if they ask to
+        be told when it is back."""
+        return await executors["check_stock"](context, product=product, **more)
 
     @tool(args_schema=OneProduct)
     async def send_product_image(context: AgentContext, product: str) -> ToolOutcome | None:

@@ -95,6 +95,10 @@ _QUESTIONS = text(
     "UPDATE knowledge_questions SET conversation_id = :kept WHERE tenant_id = :tenant"
     " AND conversation_id = :gone"
 )
+_FOLLOW_UPS = text(
+    "UPDATE follow_ups SET conversation_id = :kept WHERE tenant_id = :tenant"
+    " AND conversation_id = :gone"
+)
 _PARTICIPANTS = text(
     """
     WITH gone AS (
@@ -149,6 +153,7 @@ async def merge_conversations(
         _TICKETS,
         _NOTES,
         _QUESTIONS,
+        _FOLLOW_UPS,
         _PARTICIPANTS,
         _DRAFTS,
     ):

@@ -7,6 +7,7 @@ all of a shop's rows, however wrong its statistics are.
 from typing import Final
 
 from commerce_agent.application.ports.report_totals import RESPONSE_LIMITS_SECONDS
+from commerce_agent.infrastructure.persistence.follow_ups.facts import FOLLOW_UP_FIGURES
 from shared.persistence.tables import ACTIVITY
 
 CHANGED: Final = """
@@ -174,10 +175,11 @@ _CHATS = f"""
 """  # noqa: S608 - constants
 
 FACTS: Final = f"""
-    {_ORDERS}, {_ACTIVITY}, {_CHATS}, facts AS (
+    {_ORDERS}, {_ACTIVITY}, {_CHATS}, {FOLLOW_UP_FIGURES}, facts AS (
         SELECT id, day, jsonb_agg(jsonb_build_array(metric, key, value)) AS figures FROM (
             SELECT id, CAST(at AT TIME ZONE :zone AS date) AS day, metric, key, sum(value) AS value
-            FROM (TABLE order_figures UNION ALL TABLE chat_figures) figures
+            FROM (TABLE order_figures UNION ALL TABLE chat_figures
+                  UNION ALL TABLE follow_up_figures) figures
             WHERE value <> 0 AND (metric, key) <> ('missed_searches', '') GROUP BY 1, 2, 3, 4
         ) summed GROUP BY id, day
     )

@@ -34,6 +34,10 @@ from commerce_agent.infrastructure.persistence.shipping.rule_rows import (
     delivery_rules_row,
     to_delivery_rules,
 )
+from commerce_agent.infrastructure.persistence.follow_ups.rules import (
+    follow_up_rules_row,
+    to_follow_up_rules,
+)
 from commerce_agent.infrastructure.persistence.tenants.service_rules import service_row, to_service
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
@@ -138,6 +142,7 @@ def _to_row(tenant: Tenant) -> Row:
         "service": service_row(tenant.service),
         "delivery": delivery_rules_row(tenant.delivery),
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
+        "follow_up_rules": follow_up_rules_row(tenant.follow_ups),
         "wrapped_key": tenant.wrapped_key,
         "ai_paused_at": tenant.ai_paused_at,
         "ai_paused_by": tenant.ai_paused_by,
@@ -242,6 +247,7 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         tax=_to_tax(row["tax"]),
         service=to_service(row["service"]),
         delivery=to_delivery_rules(row["delivery"]),
+        follow_ups=to_follow_up_rules(row["follow_up_rules"]),
         ai_paused_at=row["ai_paused_at"],
         ai_paused_by=row["ai_paused_by"],
         agent_rights=frozenset(right for right in Right if right in row["agent_rights"]),

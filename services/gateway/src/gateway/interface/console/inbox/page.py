@@ -8,6 +8,7 @@ from fastapi import Depends
 from starlette.responses import Response
 
 from commerce_agent.application.queries.conversation_queries import ConversationRow
+from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from gateway.crm.dependencies import (
     ChannelList,
@@ -28,7 +29,7 @@ from shared.kernel.ids import ConversationId
 TemplateContext: TypeAlias = dict[str, Any]
 
 _PANEL_ITEMS: Final = 5
-"""The number of the customer's latest orders and tickets in the side panel."""
+"""The number of the customer's latest orders, tickets and follow-ups in the side panel."""
 _VIEW: Final = Depends(get_view)
 
 
@@ -54,6 +55,7 @@ class InboxPage:
         self._orders, self._tickets, self._helpdesk = orders, tickets, desks
         self._channels, self._staff = channels, staff
         self._inbox = view.container.desk_for(view.caller.viewer).inbox_queries
+        self._follow_ups = view.container.desk_for(view.caller.viewer).follow_ups.queries
 
     async def page(self, conversation_id: ConversationId | None = None) -> Response:
         """Render the whole inbox, optionally with one chat open, or only the list's tabs."""
@@ -87,6 +89,12 @@ class InboxPage:
         """Render the latest messages, or with ``cursor`` and ``before`` earlier ones."""
         values = await self._thread(conversation_id, count, cursor, before)
         return self._fragment("_thread", values)
+
+    async def upcoming(self, conversation_id: ConversationId) -> Response:
+        """Render the follow-ups that are scheduled in the chat."""
+        await self.conversation(conversation_id)
+        values = await self._upcoming(conversation_id)
+        return self.view.fragment("console/follow_ups/_upcoming.html", **values)
 
     async def about(self, conversation_id: ConversationId) -> Response:
         """Render the side panel, or the one section of it that is asked for."""
@@ -142,6 +150,7 @@ class InboxPage:
             **values,
             **await self._thread(conversation_id, PAGE_SIZE),
             **await self._panel(values["conversation"]),
+            **await self._upcoming(conversation_id),
             "only": None,
             "draft": draft.text if draft else "",
             "quick_replies": [reply for reply in quick_replies.data if reply.active],
@@ -169,6 +178,10 @@ class InboxPage:
             "known": self._known(),
         }
 
+    async def _upcoming(self, conversation_id: ConversationId) -> TemplateContext:
+        which = FollowUpFilter(conversation_id=conversation_id, is_open=True)
+        return {"upcoming": (await self._follow_ups.list(self.tenant_id, which)).data}
+
     async def _panel(self, conversation: ConversationRow) -> TemplateContext:
         tenant_id, customer_id = self.tenant_id, conversation.customer_id
         only, values = self.view.region, dict[str, Any]()
@@ -189,6 +202,12 @@ class InboxPage:
         if only in (None, "panel-tickets"):
             theirs = TicketFilter(customer_id=customer_id)
             values["tickets"] = await self._tickets.list(tenant_id, theirs, limit=_PANEL_ITEMS)
+        if only in (None, "panel-follow-ups"):
+            here = FollowUpFilter(conversation_id=conversation.id)
+            latest = (await self._follow_ups.list(tenant_id, here)).data
+            values["follow_ups"] = [
+                each for at, each in enumerate(latest) if at < _PANEL_ITEMS or each.is_open
+            ]
         return values
 
 

@@ -46,6 +46,11 @@ async def header_fragment(conversation_id: ConversationId, read: CurrentInboxPag
     return await read.header(conversation_id)
 
 
+@router.get("/{conversation_id}/upcoming")
+async def upcoming_fragment(conversation_id: ConversationId, read: CurrentInboxPage) -> Response:
+    return await read.upcoming(conversation_id)
+
+
 @router.get("/{conversation_id}/messages")
 async def messages_fragment(
     conversation_id: ConversationId,

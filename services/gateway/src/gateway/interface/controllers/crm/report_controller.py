@@ -64,6 +64,10 @@ REPORTS: Final = {
     "ai-cost": ReportKind(
         Reports.ai_cost, figures.AiCostRow, "Get the cost of the AI's replies, and per paid order."
     ),
+    "follow-ups": ReportKind(
+        Reports.follow_ups, figures.RecoveryRow, "Get the revenue that follow-ups recovered."
+    ),
+    "ratings": ReportKind(Reports.ratings, figures.RatingRow, "Get customers' ratings."),
     "top-products": ReportKind(
         Reports.top_products, figures.TopProductRow, "List products by units sold.", is_series=False
     ),

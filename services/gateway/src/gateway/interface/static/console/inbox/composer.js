@@ -97,6 +97,10 @@ document.addEventListener("change", ({ target }) => target.name === "as" && save
 document.addEventListener("click", ({ target, detail }) => {
   if (detail && target.closest(".modes label")) setTimeout(() => textField().focus());
 });
+// A text that was scheduled leaves the composer.
+document.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
+  if (ctx.sourceElement.matches("[data-clears-composer]") && ctx.response.headers.has("x-done")) setText("");
+});
 document.addEventListener("chat:closing", () => saveTimer && saveDraft());
 addEventListener("pagehide", () => saveTimer && saveDraft());
 

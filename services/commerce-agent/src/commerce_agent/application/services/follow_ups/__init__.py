@@ -1,0 +1,1 @@
+"""Follow-ups: scheduled messages, basket reminders, stock alerts and rating questions."""

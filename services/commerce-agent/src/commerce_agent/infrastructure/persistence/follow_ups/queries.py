@@ -1,0 +1,108 @@
+"""SQL read queries for follow-ups."""
+
+from datetime import datetime
+from typing import Any, Final
+from uuid import UUID
+
+from commerce_agent.application.queries.follow_up_queries import (
+    FollowUpFilter,
+    FollowUpRow,
+    FollowUpStatus,
+)
+from commerce_agent.application.queries.page import (
+    Page,
+    decode_cursor,
+    encode_cursor,
+    page_of,
+    validate_limit,
+)
+from commerce_agent.domain.entities.follow_up import FollowUpNotFound
+from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
+from commerce_agent.domain.value_objects.ids import FollowUpId
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.follow_ups.tables import IS_OPEN
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+
+_SELECT: Final = """
+    SELECT f.id, f.conversation_id, f.kind, f.text, f.author, f.is_unconditional, f.order_id,
+           f.product_id, f.variant_id, f.due_at, f.queued_at, f.rating, f.created_at,
+           coalesce(u.name, u.phone) AS customer_name,
+           nullif(btrim(concat_ws(' ', p.name, v.name)), '') AS product_name,
+           CASE WHEN s.state IN ('sent', 'unknown', 'failed') THEN s.state
+                WHEN s.state = 'cancelled' THEN 'skipped' ELSE f.state END AS status,
+           CASE WHEN f.state = 'scheduled' THEN follow_up_obstacle(f.tenant_id, f.id)
+                WHEN s.state IN ('failed', 'cancelled') THEN s.error_code
+                ELSE f.reason END AS reason
+    FROM (SELECT * FROM follow_ups WHERE tenant_id = :tenant AND {which}
+          ORDER BY created_at DESC, id DESC LIMIT :limit) f
+    JOIN conversations c ON c.tenant_id = f.tenant_id AND c.id = f.conversation_id
+    JOIN customers u ON u.tenant_id = c.tenant_id AND u.id = c.customer_id
+    LEFT JOIN products p ON p.tenant_id = f.tenant_id AND p.id = f.product_id
+    LEFT JOIN variants v ON v.tenant_id = f.tenant_id AND v.id = f.variant_id
+    LEFT JOIN LATERAL (SELECT state, error_code FROM sends
+                       WHERE tenant_id = f.tenant_id AND reply_id = f.id
+                       ORDER BY seq LIMIT 1) s ON true
+    ORDER BY f.created_at DESC, f.id DESC
+"""
+_CONDITIONS: Final = {
+    "id": "id = :id",
+    "conversation_id": "conversation_id = :conversation_id",
+    "kind": "kind = :kind",
+    "is_open": f"({IS_OPEN}) = :is_open",
+    "before_at": "(created_at, id) < (:before_at, :before_id)",
+}
+"""The condition that each parameter adds."""
+
+
+class SqlFollowUpQueries:
+    """SQL implementation of `FollowUpQueries`."""
+
+    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
+        self._database = database
+        self._visibility = visibility
+
+    async def get(self, tenant_id: TenantId, follow_up_id: FollowUpId) -> FollowUpRow:
+        for row in await self._select(tenant_id, id=follow_up_id, limit=1):
+            return row
+        raise FollowUpNotFound
+
+    async def list(
+        self,
+        tenant_id: TenantId,
+        which: FollowUpFilter,
+        *,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[FollowUpRow]:
+        before = (
+            {}
+            if cursor is None
+            else decode_cursor(cursor, before_at=datetime.fromisoformat, before_id=UUID)
+        )
+        rows = await self._select(
+            tenant_id,
+            conversation_id=which.conversation_id,
+            kind=which.kind,
+            is_open=which.is_open,
+            limit=validate_limit(limit) + 1,
+            **before,
+        )
+        return page_of(
+            rows, limit, lambda row: encode_cursor(before_at=row.created_at, before_id=row.id)
+        )
+
+    async def _select(self, tenant_id: TenantId, **values: Any) -> tuple[FollowUpRow, ...]:
+        given = {name: value for name, value in values.items() if value is not None}
+        conditions = [_CONDITIONS[name] for name in given if name in _CONDITIONS]
+        which = " AND ".join([*conditions, self._visibility.beside("follow_ups")])
+        statement = self._visibility.text(_SELECT.format(which=which))
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = await tx.connection.execute(statement, given | {"tenant": tenant_id})
+        return tuple(_to_row(dict(row)) for row in rows.mappings())
+
+
+def _to_row(row: dict[str, Any]) -> FollowUpRow:
+    row.update(kind=FollowUpKind(row["kind"]), status=FollowUpStatus(row["status"]))
+    return FollowUpRow(**row)

@@ -1,0 +1,139 @@
+"""SQL repository for follow-ups."""
+
+from collections.abc import Sequence
+from dataclasses import fields
+from datetime import datetime
+from typing import Final
+
+from sqlalchemy import RowMapping, func, select, text
+from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.entities.follow_up import (
+    FollowUp,
+    FollowUpNotFound,
+    FollowUpState,
+    SkipReason,
+)
+from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
+from commerce_agent.domain.value_objects.ids import CustomerId, FollowUpId
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
+from commerce_agent.infrastructure.persistence.follow_ups.tables import IS_OPEN, follow_ups
+from commerce_agent.infrastructure.persistence.tables import conversations, messages
+from shared.kernel.ids import ConversationId, TenantId
+
+_OBSTACLE: Final = text("SELECT follow_up_obstacle(:tenant, :follow_up)")
+# WhatsApp's timestamps have whole seconds.
+_RATING_QUESTION: Final = text(
+    """
+    SELECT f.id FROM follow_ups f
+    JOIN sends s ON s.tenant_id = f.tenant_id AND s.reply_id = f.id
+    WHERE f.tenant_id = :tenant AND f.conversation_id = :conversation
+      AND f.kind IN ('order_rating', 'chat_rating')
+      AND s.state IN ('sending', 'unknown', 'sent')
+      AND CAST(:sent_at AS timestamptz)
+          BETWEEN date_trunc('second', s.claimed_at) AND s.claimed_at + interval '7 days'
+      AND CASE WHEN CAST(:reply_to AS text) IS NOT NULL
+          THEN :reply_to IN (s.native_id, s.reserved_id, s.echoed_id)
+          ELSE coalesce(f.rated_at > platform_now() - interval '1 hour', true)
+           AND NOT EXISTS (SELECT FROM sends l WHERE l.tenant_id = s.tenant_id
+                           AND l.conversation_id = s.conversation_id AND l.seq > s.seq
+                           AND l.state NOT IN ('failed', 'cancelled')
+                           AND (l.kind <> 'notice' OR l.author <> 'platform'))
+           AND NOT EXISTS (SELECT FROM messages m WHERE m.tenant_id = s.tenant_id
+                           AND m.conversation_id = s.conversation_id AND m.kind = 'message'
+                           AND m.received_at > s.created_at
+                           AND m.answered_how IS DISTINCT FROM 'nothing_to_answer')
+          END
+    ORDER BY s.seq DESC LIMIT 1
+    """
+)
+
+
+class SqlFollowUpRepository(OneRowRepository[FollowUp]):
+    """SQL implementation of `FollowUpRepository`."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        super().__init__(connection, tenant_id, _FOLLOW_UPS)
+
+    async def add_once(self, follow_up: FollowUp) -> bool:
+        row = _to_row(follow_up) | {"tenant_id": self._tenant_id, "id": follow_up.id}
+        result = await self._connection.execute(
+            insert(follow_ups).values(row).on_conflict_do_nothing()
+        )
+        if result.rowcount:
+            self._identity_map.load(follow_up)
+        return bool(result.rowcount)
+
+    async def open_in(self, conversation_id: ConversationId) -> Sequence[FollowUp]:
+        return await self._all(follow_ups.c.conversation_id == conversation_id, text(IS_OPEN))
+
+    async def find_conversation(self, follow_up_id: FollowUpId) -> ConversationId | None:
+        query = select(follow_ups.c.conversation_id).filter_by(
+            tenant_id=self._tenant_id, id=follow_up_id
+        )
+        found: ConversationId | None = await self._connection.scalar(query)
+        return found
+
+    async def latest_conversation(self, customer_id: CustomerId) -> ConversationId | None:
+        found: ConversationId | None = await self._connection.scalar(
+            select(conversations.c.id)
+            .filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
+            .order_by(conversations.c.last_message_at.desc().nulls_last(), conversations.c.id)
+            .limit(1)
+        )
+        return found
+
+    async def last_customer_message_at(self, conversation_id: ConversationId) -> datetime | None:
+        found: datetime | None = await self._connection.scalar(
+            select(func.max(messages.c.received_at)).where(
+                messages.c.tenant_id == self._tenant_id,
+                messages.c.conversation_id == conversation_id,
+                messages.c.direction == "in",
+                messages.c.kind == "message",
+            )
+        )
+        return found
+
+    async def find_obstacle(self, follow_up: FollowUp) -> SkipReason | None:
+        values = {"tenant": self._tenant_id, "follow_up": follow_up.id}
+        reason = await self._connection.scalar(_OBSTACLE, values)
+        return SkipReason(reason) if reason else None
+
+    async def find_rating_question(
+        self, conversation_id: ConversationId, *, sent_at: datetime, reply_to: str | None
+    ) -> FollowUp | None:
+        values = {
+            "tenant": self._tenant_id,
+            "conversation": conversation_id,
+            "sent_at": sent_at,
+            "reply_to": reply_to,
+        }
+        found = await self._connection.scalar(_RATING_QUESTION, values)
+        return await self.get(found) if found else None
+
+
+_FIELDS: Final = tuple(each.name for each in fields(FollowUp) if each.name in follow_ups.c)
+
+
+def _to_row(follow_up: FollowUp) -> Row:
+    own = (name for name in _FIELDS if name not in ("tenant_id", "id", "version"))
+    return {name: getattr(follow_up, name) for name in own}
+
+
+def _from_row(row: RowMapping) -> FollowUp:
+    parsed = {
+        "kind": FollowUpKind(row["kind"]),
+        "state": FollowUpState(row["state"]),
+        "reason": row["reason"] and SkipReason(row["reason"]),
+    }
+    return FollowUp(**{name: row[name] for name in _FIELDS} | parsed)
+
+
+_FOLLOW_UPS: Final = AggregateMapping(
+    table=follow_ups, to_row=_to_row, from_row=_from_row, missing=FollowUpNotFound
+)

@@ -1,0 +1,1 @@
+"""Follow-ups in the console: in a chat, and their settings."""

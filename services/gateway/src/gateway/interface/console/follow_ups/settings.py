@@ -1,0 +1,160 @@
+"""``/console/settings/follow-ups``: automatic follow-ups, quiet hours and recent outcomes."""
+
+from datetime import time, timedelta
+from typing import Annotated, Final, Literal
+
+from fastapi import Form, Query, Response
+from pydantic import Field
+
+from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
+from commerce_agent.domain.services.customer_texts import follow_ups as texts
+from commerce_agent.domain.services.customer_texts.order_notifications import PLACEHOLDERS
+from commerce_agent.domain.value_objects.contact import QuietHours
+from commerce_agent.domain.value_objects.follow_up_rules import (
+    BadFollowUpDelay,
+    FollowUpKind,
+    FollowUpRule,
+)
+from commerce_agent.domain.value_objects.language import Language
+from gateway.crm.follow_up_dependencies import FollowUps
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import N_, _
+from gateway.interface.schemas.follow_ups import AutomaticKind
+from shared.kernel.errors import Invalid
+
+router = console_router("/console/settings/follow-ups", Scope.TENANT_WRITE)
+
+_PAGE_SIZE: Final = 15
+_UNITS: Final = ("days", "hours", "minutes")
+_PLACEHOLDER_LABELS: Final = {
+    "name": N_("Customer's name"),
+    "shop": N_("Shop's name"),
+    "number": N_("Order number"),
+    "items": N_("Products"),
+}
+
+
+class RuleForm(FormModel):
+    enabled: bool = False
+    delay: int = Field(ge=1, le=100_000)
+    unit: Literal["days", "hours", "minutes"]
+    text: str = Field(default="", max_length=texts.MAX_TEXT_LENGTH)
+    template: str = Field(default="", max_length=512)
+
+
+class QuietHoursForm(FormModel):
+    begins: time
+    ends: time
+
+    def hours(self) -> QuietHours:
+        return QuietHours(*(time(each.hour, each.minute) for each in (self.begins, self.ends)))
+
+
+@router.get("")
+async def follow_ups_page(
+    view: CurrentView,
+    follow_ups: FollowUps,
+    language: Language | None = None,
+    cursor: Annotated[str | None, Query(max_length=500)] = None,
+) -> Response:
+    tenant = await view.container.tenants.get(view.tenant_id)
+    language = language or tenant.language
+    rules = [
+        (
+            kind,
+            rule,
+            _in_largest_unit(rule.delay),
+            _preview(view, kind, texts.text_in_effect(kind, rule, language), language),
+        )
+        for kind, rule in tenant.follow_ups.items()
+    ]
+    recent = await follow_ups.queries.list(
+        view.tenant_id, FollowUpFilter(), limit=_PAGE_SIZE, cursor=cursor
+    )
+    return await view.page(
+        "console/follow_ups/settings.html",
+        rules=rules,
+        chosen=language,
+        quiet=tenant.selling.quiet_hours,
+        recent=recent,
+    )
+
+
+@router.post("/quiet-hours")
+async def save_quiet_hours(
+    view: CurrentView, follow_ups: FollowUps, form: Annotated[QuietHoursForm, Form()]
+) -> Response:
+    await follow_ups.settings.set_quiet_hours(view.tenant_id, form.hours())
+    return done(_("Saved"))
+
+
+@router.get("/{name}/{language}")
+async def rule_dialog(
+    view: CurrentView, follow_ups: FollowUps, name: AutomaticKind, language: Language
+) -> Response:
+    kind = FollowUpKind(name)
+    rule = (await follow_ups.settings.rules(view.tenant_id))[kind]
+    text = texts.text_in_effect(kind, rule, language)
+    return view.fragment(
+        "console/follow_ups/rule.html",
+        kind=kind,
+        rule=rule,
+        text=text,
+        delay=_in_largest_unit(rule.delay),
+        placeholders={each: _PLACEHOLDER_LABELS[each] for each in texts.PLACEHOLDERS[kind]},
+        templates=await follow_ups.settings.template_names(view.tenant_id, kind),
+        preview=_preview(view, kind, text, language),
+        refusal=None,
+    )
+
+
+@router.post("/{name}/{language}/preview")
+async def preview(
+    view: CurrentView, name: AutomaticKind, language: Language, text: Annotated[str, Form()] = ""
+) -> Response:
+    """Render the text as it is typed."""
+    try:
+        rendered, refusal = _preview(view, FollowUpKind(name), text, language), None
+    except Invalid as error:
+        rendered, refusal = "", error_message(error)
+    return view.fragment("console/settings/preview.html", preview=rendered, refusal=refusal)
+
+
+@router.post("/{name}/{language}")
+async def save_rule(
+    view: CurrentView,
+    follow_ups: FollowUps,
+    name: AutomaticKind,
+    language: Language,
+    form: Annotated[RuleForm, Form()],
+) -> Response:
+    kind = FollowUpKind(name)
+    before = (await follow_ups.settings.rules(view.tenant_id))[kind]
+    with errors_on("text", Invalid):
+        text = texts.validate_follow_up_text(kind, form.text)
+    with errors_on("delay", BadFollowUpDelay):
+        rule = FollowUpRule(
+            enabled=form.enabled,
+            delay=timedelta(**{form.unit: form.delay}),
+            texts={**before.texts, language.value: text},
+            template=form.template,
+        )
+    await follow_ups.settings.set_rule(view.tenant_id, kind, rule)
+    return done(_("Saved"))
+
+
+def _preview(view: View, kind: FollowUpKind, text: str, language: Language) -> str:
+    examples = {**PLACEHOLDERS, "shop": view.shop.name}
+    if kind is FollowUpKind.BACK_IN_STOCK:
+        examples["items"] = examples["items"].partition("× ")[2]
+    text = texts.validate_follow_up_text(kind, text) or texts.DEFAULT_TEXTS[kind][language]
+    return texts.render_follow_up(kind, text, examples, language)
+
+
+def _in_largest_unit(delay: timedelta) -> tuple[int, str]:
+    unit = next((each for each in _UNITS if not delay % timedelta(**{each: 1})), "minutes")
+    return delay // timedelta(**{unit: 1}), unit

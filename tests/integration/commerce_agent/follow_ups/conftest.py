@@ -1,0 +1,134 @@
+"""A coffee shop with the offline model, every follow-up switched on and no quiet hours."""
+
+from dataclasses import replace
+from datetime import time, timedelta
+from functools import partial
+
+import pytest_asyncio
+
+from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
+from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.conversations.inbox_service import (
+    InboxChanges,
+    InboxService,
+)
+from commerce_agent.application.services.follow_ups.follow_up_service import FollowUpService
+from commerce_agent.application.services.follow_ups.settings import FollowUpSettings
+from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.domain.value_objects.contact import QuietHours
+from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
+from commerce_agent.domain.value_objects.delivery import PICK_UP
+from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES
+from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.clock import utc_now
+from tests.integration.commerce_agent.agent.conftest import gateways as gateways
+from tests.integration.commerce_agent.agent.conftest import open_shop as open_shop
+from tests.integration.commerce_agent.agent.conftest import provider as provider
+from tests.support.memory_provider import MemoryGateways
+from tests.support.waha_webhooks import CUSTOMER
+
+
+class Shop:
+    """Plays the customer, staff, the clock and the messenger around one conversation."""
+
+    def __init__(self, desk):
+        self.desk, self.tenant, self.ahead = desk, desk.tenant, timedelta(0)
+        self.uow = partial(SqlUnitOfWork, desk.work.database)
+        announcements = desk.people.announcements
+        self.settings = FollowUpSettings(self.uow)
+        self.actions = FollowUpService(self.uow, announcements)
+        self.stock_requests = StockRequestService(self.uow, announcements)
+        self.inbox = InboxService(self.uow, announcements)
+        self.orders = OrderService(self.uow, PaymentStatusSync(self.uow, MemoryGateways({})))
+
+    def now(self):
+        return utc_now() + self.ahead
+
+    async def customer(self, text, **more):
+        """Write as the customer and return the shop's answer."""
+        before = len(await self.desk.bubbles())
+        at = self.now().timestamp()
+        await self.desk.deliver(self.desk.hooks.message(text, chat=CUSTOMER, at=at, **more))
+        await self.desk.drain()
+        await self.deliver()
+        return "\n".join((await self.desk.bubbles())[before:])
+
+    async def wait(self, **delay):
+        """Move the clock and queue what has become due. The messenger does not run."""
+        self.ahead += timedelta(**delay)
+        await self.desk.db.jump(self.ahead.total_seconds())
+        await self.desk.container.sweeper.enqueue_due_follow_ups()
+        await self.desk.drain()
+
+    async def deliver(self):
+        """Claim and send what is queued, as the messenger does. Return the follow-ups' texts."""
+        db, sent = self.desk.db, []
+        for row in await db.fetch("SELECT * FROM sends WHERE state = 'pending' ORDER BY seq"):
+            if await self.desk.claim_send(row["id"]) == "claimed":
+                await db.execute(
+                    "UPDATE sends SET state = 'sent', ended_at = platform_now(),"
+                    " native_id = 'S' || seq WHERE id = $1",
+                    row["id"],
+                )
+                sent += [row["body"]] if row["kind"] == "follow_up" else []
+        await db.execute("DELETE FROM queue_messages WHERE queue = 'wa_messages'")
+        return sent
+
+    async def after(self, **delay):
+        await self.wait(**delay)
+        return await self.deliver()
+
+    async def follow_ups(self, kind):
+        queries = SqlFollowUpQueries(self.desk.work.database)
+        return (await queries.list(self.tenant, FollowUpFilter(kind=kind))).data
+
+    async def outcomes(self, kind):
+        return [(each.status, each.reason) for each in await self.follow_ups(kind)]
+
+    async def switch(self, kind, **changes):
+        await self.settings.set_rule(self.tenant, kind, replace(DEFAULT_RULES[kind], **changes))
+
+    async def take_over(self, actor="Ani"):
+        chat = await self.desk.conversation_id()
+        await self.desk.people.take_over(self.tenant, chat, actor=actor)
+
+    async def set_status(self, status=ConversationStatus.RESOLVED):
+        chat = await self.desk.conversation_id()
+        await self.inbox.change(self.tenant, chat, InboxChanges(status=status), actor="Ani")
+
+    async def place_basket(self):
+        """Place the customer's basket as staff do, without a message from the customer."""
+        basket = await self.desk.db.fetchval("SELECT id FROM orders WHERE status = 'draft'")
+        await self.orders.set_delivery(self.tenant, basket, PICK_UP)
+        shown = await self.orders.show(self.tenant, basket)
+        return await self.orders.confirm(self.tenant, basket, shown.recap)
+
+    async def pay(self, order, *, deliver=False):
+        async with self.uow(self.tenant) as uow:
+            paid, at = await uow.orders.get(order.id), await uow.now()
+            paid.pay(at=at)
+            await uow.stock.consume(paid)
+            await uow.commit()
+        if deliver:
+            await self.orders.ship(self.tenant, order.id)
+            await self.orders.deliver(self.tenant, order.id)
+        await self.desk.drain()
+        await self.deliver()
+
+    async def set_stock(self, name, units):
+        product = await self.desk.db.fetchval("SELECT id FROM products WHERE name ~* $1", name)
+        await ProductService(self.uow, self.now).set_available(self.tenant, product, None, units)
+        return product
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def shop(open_shop):
+    async with open_shop() as desk:
+        opened = Shop(desk)
+        await opened.settings.set_quiet_hours(desk.tenant, QuietHours(time(), time()))
+        for kind in DEFAULT_RULES:
+            await opened.switch(kind, enabled=True)
+        yield opened

@@ -1,0 +1,98 @@
+"""Messages that staff schedule."""
+
+from datetime import timedelta
+
+import pytest
+
+from commerce_agent.application.services.follow_ups.follow_up_service import (
+    TemplateNeeded,
+    UnusableTemplate,
+)
+from commerce_agent.domain.entities.whatsapp_template import (
+    TemplateCategory,
+    TemplateStatus,
+    WhatsAppTemplate,
+)
+from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
+from commerce_agent.domain.value_objects.template_content import TemplateContent
+from tests.support import rows
+
+SCHEDULED = FollowUpKind.SCHEDULED
+
+
+async def schedule(shop, text="Jadi pesan?", hours=2, **more):
+    chat, at = await shop.desk.conversation_id(), shop.now() + timedelta(hours=hours)
+    return await shop.actions.schedule(shop.tenant, chat, text, send_at=at, actor="Ani", **more)
+
+
+async def test_it_is_sent_once_although_its_author_has_the_chat(shop):
+    await shop.customer("halo")
+    message = await schedule(shop)
+    await shop.actions.cancel(shop.tenant, (await schedule(shop, "Batal")).id)
+    await shop.take_over("Ani")
+
+    assert await shop.after(hours=1) == []
+    assert await shop.after(hours=1, minutes=1) == ["Jadi pesan?"]
+    await shop.desk.enqueue("follow_up.due", str(message.id))
+    assert await shop.after(hours=1) == []
+    assert await shop.outcomes(SCHEDULED) == [("cancelled", None), ("sent", None)]
+
+
+@pytest.mark.parametrize("reason", ["replied", "taken_over"])
+async def test_only_an_unconditional_one_survives_a_reply_or_a_colleague(shop, reason):
+    await shop.customer("halo")
+    await schedule(shop)
+    await schedule(shop, "Selamat ulang tahun!", is_unconditional=True)
+    await (shop.customer("halo lagi") if reason == "replied" else shop.take_over("Budi"))
+
+    assert await shop.after(hours=3) == ["Selamat ulang tahun!"]
+    assert await shop.outcomes(SCHEDULED) == [("sent", None), ("skipped", reason)]
+
+
+async def test_stop_holds_back_even_an_unconditional_one(shop):
+    await shop.customer("halo")
+    await schedule(shop, is_unconditional=True)
+    await shop.customer("STOP")
+
+    assert await shop.after(hours=3) == []
+    assert await shop.outcomes(SCHEDULED) == [("skipped", "opted_out")]
+
+
+async def test_outside_the_window_it_goes_as_its_template_or_is_skipped(shop):
+    await shop.customer("halo")
+    cloud = await rows.a_cloud_channel(shop.desk.db, shop.tenant)
+    await shop.desk.db.execute("UPDATE conversations SET channel_id = $1", cloud)
+    template = WhatsAppTemplate.draft(
+        tenant_id=shop.tenant,
+        channel_id=cloud,
+        name="note",
+        language="id",
+        category=TemplateCategory.UTILITY,
+        content=TemplateContent(body="Pesan dari toko kami: {{message}} Terima kasih."),
+    )
+    template.status = TemplateStatus.APPROVED
+    async with shop.uow(shop.tenant) as uow:
+        uow.whatsapp_templates.add(template)
+        await uow.commit()
+
+    with pytest.raises(TemplateNeeded):
+        await schedule(shop, hours=30)
+    with pytest.raises(UnusableTemplate):
+        await schedule(shop, hours=30, template="other")
+    await schedule(shop, hours=30, template="note")
+    await schedule(shop, hours=30, is_unconditional=True)
+
+    assert await shop.after(hours=31) == ["Pesan dari toko kami: Jadi pesan? Terima kasih."]
+    assert await shop.outcomes(SCHEDULED) == [("skipped", "window_closed"), ("sent", None)]
+
+
+async def test_erasing_the_customer_erases_it(shop):
+    await shop.customer("halo")
+    await schedule(shop)
+
+    async with shop.uow(shop.tenant) as uow:
+        customer = await uow.customers.get(await shop.desk.db.fetchval("SELECT id FROM customers"))
+        await uow.forget_customer(customer)
+        await uow.commit()
+
+    assert await shop.desk.count("follow_ups") == 0

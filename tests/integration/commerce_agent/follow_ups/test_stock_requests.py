@@ -1,0 +1,46 @@
+"""Customers who asked are told once when a product is back."""
+
+from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
+
+STOCK = FollowUpKind.BACK_IN_STOCK
+
+
+async def test_a_request_in_the_chat_is_answered_once_after_the_restock(shop):
+    await shop.set_stock("cinnamon roll", 0)
+    assert "habis" in await shop.customer("cinnamon roll ada?")
+    assert "kami kabari" in await shop.customer("kabari ya kalau sudah ada")
+    assert "kami kabari" in await shop.customer("tolong kabarin kalo cinnamon roll ready lagi")
+    assert await shop.after(days=2) == []
+    assert await shop.outcomes(STOCK) == [("waiting", None)]
+
+    await shop.set_stock("cinnamon roll", 5)
+    await shop.wait(seconds=1)
+    await shop.set_stock("cinnamon roll", 0)  # a mistake, corrected within the delay
+    assert await shop.after(minutes=6) == []
+    await shop.set_stock("cinnamon roll", 5)
+    await shop.wait(seconds=1)
+
+    [message] = await shop.after(minutes=6)
+    assert "sudah tersedia lagi" in message
+    assert await shop.after(hours=1) == []
+    await shop.customer("2")
+    assert await shop.desk.db.fetchval("SELECT quantity FROM order_lines") == 2
+
+
+async def test_nothing_is_promised_while_it_is_switched_off(shop):
+    await shop.switch(STOCK, enabled=False)
+    await shop.set_stock("cinnamon roll", 0)
+
+    assert "belum bisa mengabari" in await shop.customer("kabari kalau cinnamon roll sudah ada")
+    assert await shop.outcomes(STOCK) == []
+
+
+async def test_a_request_expires(shop):
+    await shop.customer("halo")
+    product = await shop.set_stock("cinnamon roll", 0)
+    chat = await shop.desk.conversation_id()
+    await shop.stock_requests.record(shop.tenant, chat, product, None, actor="Ani")
+
+    await shop.wait(days=61)
+
+    assert await shop.outcomes(STOCK) == [("skipped", "expired")]
