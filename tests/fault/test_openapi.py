@@ -200,6 +200,8 @@ async def everything(house: House) -> Mapping[str, str]:
         "question_id": str(new_id()),
         "device_id": str(new_id()),
         "key_id": "abcdefghijkl",  # a key that exists would be the one that asks
+        "follow_up_id": str(new_id()),
+        "follow_up_kind": "chat_rating",
         "occasion": "order.paid",
         "language": "id",
         "shortcut": "halo",

@@ -1,8 +1,15 @@
 """Faults of the work queue: rows, hints, attempts, dead letters."""
 
 from tests.mutants.mutant import Mutant
+from tests.mutants.scratch import ROOT
 
 MIGRATION = "shared/persistence/migrations/versions/0001_foundation.py"
+CLAIM_SEND = max(
+    each.relative_to(ROOT).as_posix()
+    for each in (ROOT / MIGRATION).parent.glob("*.py")
+    if "FUNCTION claim_send" in each.read_text()
+)
+"""The newest migration that defines ``claim_send``. A change to an older one has no effect."""
 RULES = "tests/fault/test_model_rules.py"
 
 QUEUE = (

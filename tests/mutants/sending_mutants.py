@@ -1,7 +1,7 @@
 """Faults of sending: the claim and what it checks, outcomes, echoes, repeats."""
 
 from tests.mutants.mutant import Mutant
-from tests.mutants.queue_mutants import MIGRATION, RULES
+from tests.mutants.queue_mutants import CLAIM_SEND, RULES
 
 MESSENGER = "services/messenger/src/messenger"
 CLAIMNO = f"{RULES}::test_claimno_the_outcome_of_an_older_claim_ends_nothing"
@@ -12,9 +12,21 @@ POSTPONED = 'assert await desk.send(await desk.claim_bubble()) == "postponed"'
 
 SENDING = (
     Mutant(
+        name="follow-up-unchecked-at-the-claim",
+        breaks="a queued follow-up is sent after a purchase, a takeover or an opt-out",
+        file=CLAIM_SEND,
+        old="refusal := follow_up_obstacle(s.tenant_id, s.reply_id);",
+        new="refusal := NULL;",
+        tests=(
+            "tests/integration/commerce_agent/follow_ups/test_basket_reminders.py"
+            "::test_an_obstacle_stops_it_until_the_messenger_has_claimed_it",
+        ),
+        says="assert await shop.after(minutes=31) == []",
+    ),
+    Mutant(
         name="claim-without-the-lock",
         breaks="a takeover that commits during the claim is not seen by it",
-        file=MIGRATION,
+        file=CLAIM_SEND,
         old="WHERE b.id = p_send FOR NO KEY UPDATE OF v;",
         new="WHERE b.id = p_send;",
         tests=(f"{RULES}::test_lock_a_claim_waits_for_the_takeover_that_is_being_committed",),
@@ -24,7 +36,7 @@ SENDING = (
     Mutant(
         name="owner-check-dropped",
         breaks="the AI's message is sent after a takeover",
-        file=MIGRATION,
+        file=CLAIM_SEND,
         old="AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch) THEN",
         new="AND false THEN",
         tests=(f"{RULES}::test_owneratcommit_a_takeover_after_the_commit_is_seen_by_the_claim",),
@@ -34,7 +46,7 @@ SENDING = (
     Mutant(
         name="owner-epoch-ignored",
         breaks="a reply from before a takeover is sent after the return to the AI",
-        file=MIGRATION,
+        file=CLAIM_SEND,
         old="AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch) THEN",
         new="AND (c.owner <> 'ai') THEN",
         tests=(f"{RULES}::test_owneratcommit_nor_is_it_sendable_when_the_conversation_comes_back",),
@@ -43,7 +55,7 @@ SENDING = (
     Mutant(
         name="revoke-check-dropped",
         breaks="an answer to messages that were all deleted is sent",
-        file=MIGRATION,
+        file=CLAIM_SEND,
         old="refusal := 'all_revoked';",
         new="refusal := NULL;",
         tests=(f"{RULES}::test_revoke_a_reply_goes_unless_everything_it_answers_was_revoked",),
@@ -53,7 +65,7 @@ SENDING = (
     Mutant(
         name="one-revoked-refuses-all",
         breaks="a reply is dropped because one of its messages was deleted",
-        file=MIGRATION,
+        file=CLAIM_SEND,
         old="ELSIF s.kind = 'ai' AND NOT EXISTS (\n"
         "            SELECT FROM messages m WHERE m.tenant_id = s.tenant_id\n"
         "            AND m.answered_by = s.reply_id AND m.revoked_at IS NULL",
@@ -67,7 +79,7 @@ SENDING = (
     Mutant(
         name="head-of-line-not-asked",
         breaks="a message is sent while an earlier one is still open",
-        file=MIGRATION,
+        file=CLAIM_SEND,
         old="outcome := 'blocked';\n            RETURN;",
         new="NULL;",
         tests=(
@@ -78,7 +90,7 @@ SENDING = (
     Mutant(
         name="no-bubble-too-old",
         breaks="a restored backup sends its old pending messages",
-        file=MIGRATION,
+        file=CLAIM_SEND,
         old="IF s.created_at < platform_now() - interval '1 hour' AND s.released_by IS NULL THEN",
         new="IF false THEN",
         tests=(

@@ -1,7 +1,7 @@
 """Faults of the turn: lease, fencing, journal, effects, the conditions of its commit."""
 
 from tests.mutants.mutant import Mutant
-from tests.mutants.queue_mutants import MIGRATION, RULES
+from tests.mutants.queue_mutants import CLAIM_SEND, MIGRATION, RULES
 
 SERVICES = "services/commerce-agent/src/commerce_agent/application/services"
 PERSISTENCE = "services/commerce-agent/src/commerce_agent/infrastructure/persistence"
@@ -21,7 +21,7 @@ TURN = (
     Mutant(
         name="void-reply-stays-an-answer",
         breaks="the messages of a cancelled reply count as answered",
-        file=MIGRATION,
+        file=CLAIM_SEND,
         old="PERFORM take_back_reply(s.tenant_id, s.conversation_id, s.reply_id);",
         new="NULL;",
         tests=(f"{RULES}::test_cancel_makes_the_messages_of_a_void_reply_due_again",),

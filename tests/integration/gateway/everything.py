@@ -60,6 +60,9 @@ BODIES: dict[str, Any] = {
     "/orders": {"customer_id": str(new_id())},
     "/assign": {"assignee": None},
     "/notes": {"text": "X"},
+    "/scheduled-messages": {"text": "X", "send_at": "2100-01-01T00:00:00Z"},
+    "/stock-requests": {"product_id": str(new_id())},
+    "/{follow_up_kind}": {"enabled": True, "delay_minutes": 5},
     "/conversations": {"phone": "081234567890", "text": "Halo"},
     "/summary": {},
     "/improve-text": {"text": "Halo"},
@@ -105,7 +108,7 @@ TABLES = (
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
     "knowledge_entries", "knowledge_passages", "knowledge_questions",
-    "participants", "drafts", "webhook_endpoints",
+    "participants", "drafts", "follow_ups", "webhook_endpoints",
 )  # fmt: skip
 
 
@@ -171,6 +174,12 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "INSERT INTO vouchers (tenant_id, id, code, active, discount)"
         " VALUES ($1, $2, 'rahasia', true, CAST(CAST($3 AS text) AS jsonb))",
         *(shop.id, ids["voucher"], json.dumps(discount_row(Discount(amount_off=1)))),
+    )
+    ids["follow_up"] = str(new_id())
+    await gateway_db.execute(
+        "INSERT INTO follow_ups (tenant_id, id, conversation_id, kind, state, text, planned_at,"
+        " due_at) VALUES ($1, $2, $3, 'scheduled', 'scheduled', 'rahasia', now(), '2100-01-01')",
+        *(shop.id, ids["follow_up"], ids["conversation"]),
     )
     ids["entry"] = str(new_id())
     await gateway_db.execute(
@@ -299,6 +308,8 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "voucher_id": ids["voucher"],
         "label_id": ids["label"],
         "reply_id": ids["reply"],
+        "follow_up_id": ids["follow_up"],
+        "follow_up_kind": "chat_rating",
         "entry_id": ids["entry"],
         "question_id": ids["entry"],
         "user_id": ids["member"],

@@ -10,6 +10,7 @@ from ai_platform.audit.rules import Bounds, Violation
 from shared.kernel.ids import TenantId, new_id
 from tests.integration.ai_platform.audit.plants import callbacks as callbacks
 from tests.integration.ai_platform.audit.plants import desk as desk
+from tests.integration.ai_platform.audit.plants import follow_ups as follow_ups
 from tests.integration.ai_platform.audit.plants import (
     inbox_and_queue as inbox_and_queue,
 )

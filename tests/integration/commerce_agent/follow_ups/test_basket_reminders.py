@@ -20,7 +20,7 @@ async def test_a_basket_is_recalled_once_and_its_sale_counts_as_recovered(shop):
 
     [reminder] = await shop.after(minutes=2)
     assert "2 × Cinnamon Roll" in reminder
-    assert "diambil sendiri" in await shop.customer("LANJUT")
+    assert "Balas *YA*" in await shop.customer("LANJUT")
     assert await shop.after(hours=5) == []
     assert await shop.outcomes(BASKET) == [("sent", None)]
 

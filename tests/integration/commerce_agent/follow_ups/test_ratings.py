@@ -18,7 +18,7 @@ async def rating(shop, kind=CHAT):
     return question.rating
 
 
-async def test_a_delivered_order_is_rated_once_without_the_model(shop):
+async def test_a_delivered_order_is_rated_without_the_model(shop):
     await shop.customer("pesan 2 cinnamon roll")
     order = await shop.place_basket()
     await shop.pay(order, deliver=True)
@@ -28,9 +28,10 @@ async def test_a_delivered_order_is_rated_once_without_the_model(shop):
 
     assert await shop.customer("5 makasih kak") == "Terima kasih atas penilaiannya, Kak! 🙏"
 
-    assert await shop.desk.count("turns") == turns
-    await shop.customer("3")
     assert await rating(shop, ORDER) == 5
+    await shop.customer("4")  # a correction
+    assert await rating(shop, ORDER) == 4
+    assert await shop.desk.count("turns") == turns
     await shop.set_status()
     assert await shop.after(minutes=11) == []
     assert await shop.outcomes(CHAT) == [("skipped", "asked_recently")]

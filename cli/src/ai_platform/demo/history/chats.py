@@ -9,6 +9,7 @@ from uuid import UUID
 
 from sqlalchemy import Table
 
+from ai_platform.demo.history.follow_ups import BASKET_PAUSE, FollowUpPlan
 from ai_platform.demo.history.plan import STAFF, Visit
 from ai_platform.demo.history.sales import MINUTES_UNTIL
 from commerce_agent.application.ports.shop_agent import (
@@ -22,6 +23,8 @@ from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.entities.label import Label
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.events.label_events import ConversationLabelled
+from commerce_agent.domain.services.customer_texts.follow_ups import rating_reply
+from commerce_agent.domain.services.intents.rating import Rating
 from commerce_agent.domain.services.knowledge.terms import topic_of
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import (
@@ -30,8 +33,10 @@ from commerce_agent.domain.value_objects.conversation_state import (
     Owner,
 )
 from commerce_agent.domain.value_objects.delivery import PICK_UP
+from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import MessageId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.infrastructure.persistence.follow_ups.tables import follow_ups
 from commerce_agent.infrastructure.persistence.helpdesk.tables import conversation_labels
 from commerce_agent.infrastructure.persistence.knowledge.tables import knowledge_questions
 from commerce_agent.infrastructure.persistence.tables import messages, turn_steps, turns
@@ -65,10 +70,12 @@ class Chats:
         self._labelled: set[tuple[UUID, str]] = set()
         self._paid_orders: defaultdict[UUID, int] = defaultdict(int)
         self.events: list[DomainEvent] = []
+        self._follow_ups = FollowUpPlan()
         self.rows: dict[Table, list[dict[str, Any]]] = {
             table: []
             for table in (
-                messages, turns, turn_steps, sends, conversation_labels, knowledge_questions
+                messages, turns, turn_steps, sends, conversation_labels, knowledge_questions,
+                follow_ups,
             )
         }  # fmt: skip
 
@@ -78,7 +85,13 @@ class Chats:
         values = {"name": (visit.customer.name or "").split()[0], **_order_texts(visit.order)}
         script = visit.script[:-2] if visit.outcome is OrderStatus.DRAFT else visit.script
         search: tuple[str, bool] | None = None
-        for kind, text, *more in script:
+        is_recovered = self._follow_ups.is_recovered(visit, self._now)
+        self._at -= BASKET_PAUSE * is_recovered
+        for position, (kind, text, *more) in enumerate(script):
+            if is_recovered and position == len(script) - 2:  # before the yes to the recap
+                self._at = visit.at - timedelta(minutes=5)
+                self._send_follow_up(visit, FollowUpKind.ABANDONED_BASKET)
+                self._at = visit.at
             filled = text.format(**values)
             match kind:
                 case "customer":
@@ -106,6 +119,8 @@ class Chats:
                     )
         if visit.order is not None:
             self._follow_order(visit, visit.order, values)
+        if score := self._follow_ups.rating(visit, self._now):
+            self._rate(visit, score)
         self._finish()
 
     def _receive(self, text: str) -> None:
@@ -202,7 +217,7 @@ class Chats:
         )
         return reply_id
 
-    def _settle(self, how: str, reply_id: UUID) -> None:
+    def _settle(self, how: str, reply_id: UUID | None) -> None:
         if self._message["answered_how"] is None:
             self._message.update(answered_how=how, answered_by=reply_id)
         self._chat.settle(oldest_waiting=None)
@@ -232,6 +247,19 @@ class Chats:
         self._paid_orders[order.customer_id] += was_paid
         if self._paid_orders[order.customer_id] >= _REGULAR_FROM_ORDERS:
             self._label("Langganan")
+
+    def _send_follow_up(self, visit: Visit, kind: FollowUpKind) -> dict[str, Any]:
+        row = self._follow_ups.row(visit, kind, sent_at=self._at)
+        return self._add(follow_ups, id=self._send("follow_up", row["text"]), **row)
+
+    def _rate(self, visit: Visit, score: int) -> None:
+        self._at = visit.at + timedelta(hours=3)
+        question = self._send_follow_up(visit, FollowUpKind.ORDER_RATING)
+        self._receive(str(score))
+        self._settle("nothing_to_answer", None)
+        question.update(rating=score, rated_at=self._at)
+        self._wait(1, 2)
+        self._send("notice", rating_reply("id", is_poor=Rating(score).is_poor))
 
     def _finish(self) -> None:
         """Return an answered chat to the AI, and resolve it unless it is recent."""

@@ -2,6 +2,7 @@
 
 import random
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
@@ -23,6 +24,7 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
 from commerce_agent.domain.entities.ticket_template import TemplateDraft, TicketTemplate
 from commerce_agent.domain.services.payment_rules import PaymentIssue
+from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.infrastructure.persistence.base.bulk import (
@@ -104,6 +106,9 @@ async def write_history(database: Database, tenant_id: TenantId, channel_id: Cha
         await _escalate_surplus(uow, sales.payment_of)
         for days_ago in (1, 2, 3):  # recorded payments have no provider to compare with
             await uow.reconciliations.close(now.date() - timedelta(days=days_ago))
+        await uow.flush()  # first, so that the history's events plan no follow-ups
+        rules = {kind: replace(rule, enabled=True) for kind, rule in DEFAULT_RULES.items()}
+        tenant.set_follow_up_rules(rules, at=now)
         await uow.commit()
 
 

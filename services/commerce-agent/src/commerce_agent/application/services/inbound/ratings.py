@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from shared.kernel.ids import new_id
 from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
@@ -16,6 +15,7 @@ from commerce_agent.domain.services.intents.rating import Rating, parse_rating
 from commerce_agent.domain.services.text.message_text import RATING
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.channels.events import MessageEvent
+from shared.kernel.ids import new_id
 
 
 @dataclass(frozen=True, slots=True)

@@ -30,13 +30,13 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     violated_constraint,
     write_changes,
 )
-from commerce_agent.infrastructure.persistence.shipping.rule_rows import (
-    delivery_rules_row,
-    to_delivery_rules,
-)
 from commerce_agent.infrastructure.persistence.follow_ups.rules import (
     follow_up_rules_row,
     to_follow_up_rules,
+)
+from commerce_agent.infrastructure.persistence.shipping.rule_rows import (
+    delivery_rules_row,
+    to_delivery_rules,
 )
 from commerce_agent.infrastructure.persistence.tenants.service_rules import service_row, to_service
 from shared.kernel.events import DomainEvent
