@@ -7,8 +7,8 @@ Runs as the owner on PostgreSQL 15 to 18 with core features only.
 
 from alembic import op
 
-revision = "0065"
-down_revision = "0064"
+revision = "0066"
+down_revision = "0065"
 
 TENANT = "nullif(current_setting('app.tenant', true), '')::uuid"
 TABLE = """
