@@ -12,6 +12,7 @@ from opentelemetry.sdk.resources import Resource
 from opentelemetry.sdk.trace import TracerProvider
 from opentelemetry.sdk.trace.export import BatchSpanProcessor
 from opentelemetry.sdk.trace.id_generator import RandomIdGenerator
+from opentelemetry.sdk.trace.sampling import Decision
 from opentelemetry.trace import Span, SpanKind, StatusCode
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
@@ -90,7 +91,9 @@ class OtlpTracer:
         trace_id, span_id = _ids_of(event_id)
         # a ratio sampler decides by the trace id, so this repeats the gateway's decision
         decision = self._provider.sampler.should_sample(Context(), trace_id, "webhook").decision
-        return f"00-{trace_id:032x}-{span_id:016x}-{int(decision.is_sampled()):02x}"
+        return (
+            f"00-{trace_id:032x}-{span_id:016x}-{int(decision is Decision.RECORD_AND_SAMPLE):02x}"
+        )
 
     def current_traceparent(self) -> str | None:
         carrier: dict[str, str] = {}

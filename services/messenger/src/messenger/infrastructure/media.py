@@ -2,9 +2,9 @@
 
 from dataclasses import dataclass
 
+from shared.channels.errors import NotSent
 from shared.kernel.errors import Unavailable
 from shared.media.folder import MediaStore
-from shared.waha.send import NotSent
 
 
 @dataclass(frozen=True, slots=True)
