@@ -91,9 +91,8 @@ class OtlpTracer:
         trace_id, span_id = _ids_of(event_id)
         # a ratio sampler decides by the trace id, so this repeats the gateway's decision
         decision = self._provider.sampler.should_sample(Context(), trace_id, "webhook").decision
-        return (
-            f"00-{trace_id:032x}-{span_id:016x}-{int(decision is Decision.RECORD_AND_SAMPLE):02x}"
-        )
+        flags = int(decision is Decision.RECORD_AND_SAMPLE)
+        return f"00-{trace_id:032x}-{span_id:016x}-{flags:02x}"
 
     def current_traceparent(self) -> str | None:
         carrier: dict[str, str] = {}
