@@ -47,7 +47,7 @@ def upgrade() -> None:
         )
         op.execute(
             f"CREATE POLICY tenant ON {table} TO platform_app"
-            f" USING (tenant_id = (SELECT {TENANT})) WITH CHECK (tenant_id = {TENANT})"
+            f" USING (tenant_id = {TENANT}) WITH CHECK (tenant_id = {TENANT})"
         )
     op.execute(
         "ALTER TABLE orders ADD COLUMN refunds jsonb NOT NULL DEFAULT '{}',"
